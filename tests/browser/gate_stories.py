@@ -67,6 +67,9 @@ class Gate(PageTest):
         self.look("52-gate-line-phone")
         self.browser.reload()
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place after a reload")
+        self.stack.act(self.event, "pause")
+        self.browser.wait(lambda: "paused" in line() and "minute" not in line(), "no estimate while nobody is let in")
+        self.stack.act(self.event, "resume")
         self.stack.complete("shop", token)
         self.browser.wait_text("the shop: GET /lamps?colour=green", "body")
 

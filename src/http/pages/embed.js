@@ -13,6 +13,9 @@
       join: 'Join the line',
       place: (n) => `You are number ${n} in line`,
       wait: (minutes) => (minutes > 1 ? `about ${minutes} minutes` : 'about a minute'),
+      early: 'People are let in when the sale opens.',
+      paused: 'The sale is paused. You keep your place.',
+      standby: 'You are on stand-by: the places may be gone when your turn comes.',
       stay: 'Keep this page open. Your place is kept if you reload it.',
       turn: 'It is your turn',
       over: 'Your place in this line has ended.',
@@ -27,6 +30,9 @@
       join: '줄 서기',
       place: (n) => `대기 순서 ${n}번째`,
       wait: (minutes) => `약 ${Math.max(minutes, 1)}분`,
+      early: '판매가 시작되면 입장이 시작됩니다.',
+      paused: '판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.',
+      standby: '예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.',
       stay: '이 페이지를 열어 두세요. 새로 고쳐도 순서는 유지됩니다.',
       turn: '내 차례입니다',
       over: '이 대기열에서의 순서가 끝났습니다.',
@@ -187,11 +193,13 @@
         this.source.addEventListener(name, (e) => this.tell(token, JSON.parse(e.data)));
     }
 
-    tell(token, { state, position, estimatedWaitSeconds }) {
+    tell(token, { state, phase, position, estimatedWaitSeconds }) {
       if (['ADMITTED', 'ACTIVE'].includes(state)) return this.enter(token);
       if (hasEnded(state)) return this.end();
       const minutes = Math.ceil((estimatedWaitSeconds?.max ?? 0) / 60);
-      this.show([this.t.place(position), 'place'], [this.t.wait(minutes), ''], [this.t.stay, 'small']);
+      const halt = { SCHEDULED: this.t.early, PREQUEUE: this.t.early, PAUSED: this.t.paused }[phase];
+      const outlook = halt ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? this.t.standby : this.t.wait(minutes));
+      this.show([this.t.place(position), 'place'], [outlook, ''], [this.t.stay, 'small']);
     }
 
     end() {
