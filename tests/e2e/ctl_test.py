@@ -7,6 +7,7 @@ import signal
 import stat
 import subprocess
 import time
+import zipfile
 
 from harness import PROGRAMS, REPOSITORY, Case, Customer, free_port, main, wait_for
 
@@ -217,6 +218,20 @@ class Plans(CtlCase):
         self.assertEqual((listed["capacity"], listed["startsAt"]), (done["seats"], "2031-01-02T18:00:00.000Z"))
         Customer(self.node, "opera").enter().buy("parquet-1-1", "parquet-1-2")
         self.assertEqual(self.ctl_json("event", "stats", "opera")[0]["revenue"], 24000)
+
+    def test_a_spreadsheet_becomes_an_event(self):
+        rows = [("Block", "Row", "Seat", "Category", "Price"), ("가", "1", "1", "R석", "89.00"), ("가", "1", "2", "R석", "89.00")]
+        cells = "".join(f'<row r="{n}">' + "".join(f'<c r="{column}{n}" t="inlineStr"><is><t>{text}</t></is></c>' for column, text in zip("ABCDE", row))
+                        + "</row>" for n, row in enumerate(rows, 1))
+        schemas, kind = "http://schemas.openxmlformats.org", "application/vnd.openxmlformats-officedocument.spreadsheetml"
+        names = f'xmlns="{schemas}/spreadsheetml/2006/main" xmlns:r="{schemas}/officeDocument/2006/relationships"'
+        with zipfile.ZipFile(self.files / "Ann's seats.xlsx", "w") as book:
+            book.writestr("[Content_Types].xml", f'<Types xmlns="{schemas}/package/2006/content-types">'
+                          f'<Override PartName="/xl/workbook.xml" ContentType="{kind}.sheet.main+xml"/></Types>')
+            book.writestr("xl/workbook.xml", f'<workbook {names}><sheets><sheet name="Seats" sheetId="1" r:id="rId1"/></sheets></workbook>')
+            book.writestr("xl/worksheets/sheet1.xml", f"<worksheet {names}><sheetData>{cells}</sheetData></worksheet>")
+        done = self.ctl_json("event", "import-seats", "Ann's seats.xlsx", "--id", "sheet", "-o", "sheet.yaml")[0]
+        self.assertEqual((done["seats"], [(c["name"], c["price"]) for c in done["categories"]]), (2, [("R석", 8900)]))
 
     def test_twenty_thousand_seats_in_two_seconds(self):
         made = subprocess.run(["bash", str(REPOSITORY / "tests/tools/ctl/make_plan.sh"), "20000"], capture_output=True, check=True)

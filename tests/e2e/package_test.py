@@ -123,6 +123,14 @@ class Contents(PackageCase):
         self.assertIn("payment\\-provider", pages["sluiced.8.gz"])
         self.assertIn("apply", pages["sluicectl.1.gz"])
 
+    def test_cmake_installs_the_three_programs_below_a_prefix(self):
+        prefix = self.folder / "prefix"
+        subprocess.run(["cmake", "--install", BUILD, "--prefix", prefix], check=True, capture_output=True, timeout=120)
+        self.assertEqual(sorted(p.name for p in (prefix / "bin").iterdir()), ["sandbox-provider", "sluicectl", "sluiced"])
+        node = self.make_node(name="installed", provider=self.make_provider("installed").start())
+        node.build = prefix / "bin"
+        self.assertEqual(self.buy(node.start(), "installed")["state"], "CONFIRMED")
+
     def test_completion(self):
         script = self.root / "usr/share/bash-completion/completions/sluicectl"
         ask = (f"source {script}; PATH={self.root}/usr/bin:$PATH; for line in 'sluicectl ev' 'sluicectl event im' "
