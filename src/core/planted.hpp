@@ -65,6 +65,10 @@ enum class planted : std::uint8_t {
   overtakes_stay,     // facts of an event that moved come before those of its earlier partition
   skips_rest,         // an offset within an entry's facts goes on with the next entry
   sells_in_doubt,     // a block whose counts do not add up goes on selling
+  books_taken_seat,   // a sale that only the provider knows is booked on a seat that somebody has
+  opens_cold,         // a warm-up that failed opens the sale
+  forgets_failed,     // a webhook goes past a fact that its receiver did not take, and keeps no letter
+  history_unshifted,  // the history of an event that moved has the clock of its new partition
   // the partition
   lost_note,         // a note is sent, but not kept until it arrived
   repeated_note,     // a note that comes twice is executed twice
@@ -129,6 +133,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(decline_lets_go), SLUICE_PLANTED(refuses_in_progress),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),
+    SLUICE_PLANTED(books_taken_seat), SLUICE_PLANTED(opens_cold), SLUICE_PLANTED(forgets_failed), SLUICE_PLANTED(history_unshifted),
     SLUICE_PLANTED(lost_note), SLUICE_PLANTED(repeated_note), SLUICE_PLANTED(forgets_effects),
     SLUICE_PLANTED(forgets_deadlines), SLUICE_PLANTED(drops_dirty), SLUICE_PLANTED(late_share),
     SLUICE_PLANTED(unflushed), SLUICE_PLANTED(skips_fsync), SLUICE_PLANTED(arrival_order),

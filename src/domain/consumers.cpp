@@ -45,7 +45,7 @@ bool has_room_for(consumer& of, const std::vector<fact_outcome>& outcomes) {
 /// Each wait is twice the letter's age and up to a tenth more, so that letters of one moment spread. Zero: its time is over.
 wall_time next_try(const letter& l, const consumer_terms& terms, wall_time now) {
   auto last = l.since + std::chrono::seconds{terms.retry_seconds};
-  if (now >= last)
+  if (now >= last || l.last.is_final)
     return {};
   auto wait = std::clamp<milliseconds>(2 * (now - l.since), first_resend, longest_resend);
   wait += wait * static_cast<std::int64_t>(hash_of(l.last.fact) % 100) / 1'000;
@@ -261,9 +261,10 @@ reply consumers::on(const moment& at, consumer& of, const report_sent& c, effect
   for (const auto& outcome : c.outcomes) {
     // A letter that fails again says little about the receiver: it may be that one fact which it cannot take.
     bool is_news = letter_about(of, outcome.fact) == of.letters.end() || outcome.wait.count() > 0;
-    if (!outcome.reason.empty() && is_news)
+    if (!outcome.reason.empty() && is_news && !outcome.is_final)
       count_failure(of, outcome, now);
-    take_outcome(of, outcome, now);
+    if (!is_planted(planted::forgets_failed))
+      take_outcome(of, outcome, now);
   }
   if (c.is_gone)
     stop(of, consumer_state::off, "the receiver answered 410 Gone", out);

@@ -52,10 +52,13 @@ struct fact_outcome {
   partition_id partition;
   std::string event;
   std::string type;
-  std::string reason;  // why it failed; empty: it is done
-  milliseconds wait{}; // what the receiver asked for before the next try
+  std::string reason;    // why it failed; empty: it is done
+  milliseconds wait{};   // what the receiver asked for before the next try
+  bool is_final = false; // the receiver is well, and will never take this one: a mail address that does not exist
 
-  static void fields(auto& m, auto& f) { f(1, m.fact)(2, m.partition)(3, m.event)(4, m.type)(5, m.reason)(6, m.wait); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.fact)(2, m.partition)(3, m.event)(4, m.type)(5, m.reason)(6, m.wait)(7, m.is_final);
+  }
 
   friend bool operator==(const fact_outcome&, const fact_outcome&) = default;
 };

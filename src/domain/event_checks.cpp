@@ -34,7 +34,7 @@ void event::on(const moment& at, const note_warm_up& c, effects& out) {
     out.push_back(answer{refusal{errc::action_not_allowed, "the event changed during its warm-up; run it again", {}}});
     return;
   }
-  head_.warm = {at.now.wall, c.failure};
+  head_.warm = {at.now.wall, is_planted(planted::opens_cold) ? std::string{} : c.failure};
   board_changed_ = true;
   out.push_back(fact{sale_checked{c.failure.empty() ? "warmed_up" : "warm_up_failed", {}, c.failure, c.by}});
   out.push_back(answer{done{}});

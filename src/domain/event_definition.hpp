@@ -178,9 +178,10 @@ enum class challenge_policy : std::uint8_t {
   never = 0,
   at_join = 1,  // everybody, before they get a place
   on_score = 2, // whoever behaves like one, before their turn begins
+  dry_run = 3,  // nobody; whom `on_score` would ask is counted
 };
 
-inline constexpr std::string_view challenge_words[] = {"never", "at-join", "on-score"};
+inline constexpr std::string_view challenge_words[] = {"never", "at-join", "on-score", "dry-run"};
 
 /// The languages in which customers are told of their turn and their bookings.
 enum class notice_languages : std::uint8_t { off = 0, english = 1, korean = 2, both = 3 };
@@ -191,6 +192,16 @@ inline constexpr std::string_view notice_words[] = {"off", "en", "ko", "ko+en"};
 enum class warm_up_policy : std::uint8_t { warn = 0, require = 1 };
 
 inline constexpr std::string_view warm_up_words[] = {"warn", "require"};
+
+/// For how long nodes keep an event's log and checkpoints, see history/recorder.hpp.
+enum class history_span : std::uint8_t { off = 0, hour = 1, day = 2, week = 3, month = 4, year = 5 };
+
+inline constexpr std::string_view history_words[] = {"off", "hour", "day", "week", "month", "year"};
+
+constexpr std::chrono::hours length_of(history_span span) {
+  constexpr int hours[] = {0, 1, 24, 7 * 24, 31 * 24, 366 * 24};
+  return std::chrono::hours{hours[static_cast<std::size_t>(span)]};
+}
 
 struct category_definition {
   std::string id;
@@ -312,6 +323,7 @@ struct event_definition {
   challenge_policy challenge = challenge_policy::never;
   notice_languages notices = notice_languages::off;
   warm_up_policy warm_up = warm_up_policy::warn;
+  history_span history = history_span::off;
   // These are texts.
   std::string identity_key; // PEM; whose signatures count under `signed`
   std::string raffle_value; // names the public value that the draw waits for; empty: it needs none
@@ -382,6 +394,10 @@ inline constexpr setting<event_definition> event_table[] = {
     choice<&event_definition::warm_up>(
         28, "warmUp", warm_up_words,
         "with `require`, the sale opens only after stock, nodes and the payment provider were found ready")
+        .since(4),
+    choice<&event_definition::history>(
+        29, "history", history_words,
+        "how far back `sluicectl replay --state` can show the whole state of the event, a block or a session")
         .since(4),
 };
 

@@ -262,7 +262,8 @@ void seat_block::on(const moment&, const give_back& t, effects& out) {
 void seat_block::on(const moment& at, const book_lost_sale& t, effects& out) {
   std::vector<seat_index> booked;
   for (auto s : t.seats)
-    if (s < state_.seats.size() && state_.seats[s].status == seat_status::available) {
+    if (s < state_.seats.size() &&
+        (state_.seats[s].status == seat_status::available || is_planted(planted::books_taken_seat))) {
       mark(s, seat_status::confirmed);
       state_.seats[s].hold = t.hold;
       booked.push_back(s);

@@ -18,6 +18,15 @@ std::span<const domain::call_limit> limits_for(const call& c, domain::limited_ca
   return is_claim ? c.plan->own_poll_limits() : c.plan->limits_of(what);
 }
 
+domain::challenge_policy judged_as(domain::challenge_policy policy) {
+  return policy == domain::challenge_policy::dry_run ? domain::challenge_policy::on_score : policy;
+}
+
+std::string narrowest_name(const caller& who) {
+  using scope = domain::limit_scope;
+  return who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
+}
+
 } // namespace
 
 caller bridge::caller_of(const call_ptr& c, std::string_view identity, domain::limited_call what) const {
@@ -79,7 +88,7 @@ std::optional<response> bridge::refused_at_edge(const call_ptr& c, domain::limit
   bool can_be_blocked = what == join || what == hold || what == pay;
   if (!call_limits_ || (limits.empty() && !can_be_blocked))
     return std::nullopt;
-  bool watches = takes && c->plan->definition().challenge == domain::challenge_policy::on_score;
+  bool watches = takes && judged_as(c->plan->definition().challenge) == domain::challenge_policy::on_score;
   if (limits.empty() && !watches && services_.models.bans()->empty())
     return std::nullopt;
   auto who = caller_of(c, identity, what);
@@ -162,11 +171,16 @@ void bridge::ask_to_work(const call_ptr& c, const std::string& identity, const s
 std::optional<suspicion> bridge::must_show(const call_ptr& c, domain::challenge_policy policy,
                                            const std::string& identity) {
   // Servers answer for their people themselves.
-  if (c->plan->definition().challenge != policy || !works_ || !call_limits_ || !c->key_name.empty())
+  if (judged_as(c->plan->definition().challenge) != policy || !works_ || !call_limits_ || !c->key_name.empty())
     return std::nullopt;
-  auto why = suspicion_of(*call_limits_, services_.beat, caller_of(c, identity), c->req);
+  auto who = caller_of(c, identity);
+  auto why = suspicion_of(*call_limits_, services_.beat, who, c->req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;
+  if (c->plan->definition().challenge == domain::challenge_policy::dry_run) {
+    note_at_edge(who, narrowest_name(who), edge_deed::counted, why.reasons);
+    return std::nullopt;
+  }
   if (why.reasons.empty())
     why.reasons = "everybody is asked";
   if (why.is_rush)
@@ -183,8 +197,7 @@ void bridge::challenge(const call_ptr& c, domain::challenge_policy policy, const
   if (!why)
     return go_on();
   auto who = caller_of(c, identity);
-  using scope = domain::limit_scope;
-  auto client = who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
+  auto client = narrowest_name(who);
   const auto& given = c->req.challenge;
   if (given.empty()) {
     note_at_edge(who, client, edge_deed::challenged, why->reasons);

@@ -16,7 +16,7 @@ namespace sluice::http {
 
 enum class edge_deed : std::uint8_t {
   limited = 0,
-  counted = 1, // would have been limited, but for a dry run
+  counted = 1, // would have been limited or challenged, but for a dry run
   challenged = 2,
   passed = 3, // showed that they are no robot
   failed = 4,

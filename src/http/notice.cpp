@@ -32,7 +32,7 @@ constexpr notice_wording in_english{
     "Enter before",
     "Tickets",
     "Amount",
-    "Booking number",
+    "Reservation number",
     [](const domain::placed_seat& s) { return "row " + s.row + ", seat " + s.number; }};
 
 constexpr notice_wording in_korean{

@@ -1,6 +1,7 @@
 // Admin routes that the event's leader answers from its facts, or by checking it: search, replay, certificate, reconciliation,
 // warm-up and rehearsal.
 #include "core/letters.hpp"
+#include "core/text_id.hpp"
 #include "http/feed_calls.hpp"
 
 namespace sluice::http::routes {
@@ -55,10 +56,16 @@ void search_reservations(bridge& b, const call_ptr& c) {
 
 void replay(bridge& b, const call_ptr& c) {
   auto r = request_for(b, c, sale_task::replay);
-  if (!r || !has_only(b, c, {"at", "block", "user"}) || !read_moment(b, c, "at", r->until, true))
+  if (!r || !has_only(b, c, {"at", "block", "user", "state"}) || !read_moment(b, c, "at", r->until, true))
     return;
   r->user = c->req.parameter("user").value_or("");
   r->place = c->req.parameter("block").value_or("");
+  if (!r->user.empty() && !is_valid_user(r->user))
+    return b.fail(c, errc::bad_value, "user must be a user's id: at most 128 bytes of UTF-8, without controls");
+  auto state = c->req.parameter("state").value_or("false");
+  if (state != "true" && state != "false")
+    return b.fail(c, errc::bad_value, "state must be true or false");
+  r->with_state = state == "true";
   pass_to_leader(b, c, *r);
 }
 

@@ -31,10 +31,11 @@ struct sale_request {
   bool repairs = false;
   std::vector<std::string> accepted; // mismatches
   std::string reason;                // for accepting them
+  bool with_state = false;           // replay: also the whole state of the entities
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.hops)(3, m.task)(4, m.by)(5, m.user)(6, m.place)(7, m.state)(8, m.from)(9, m.until)(10, m.after);
-    f(11, m.count)(12, m.repairs)(13, m.accepted)(14, m.reason);
+    f(11, m.count)(12, m.repairs)(13, m.accepted)(14, m.reason)(15, m.with_state);
   }
 };
 

@@ -56,6 +56,8 @@ void cluster::settle_waits() {
 }
 
 void cluster::note(const domain::note_deed& deed) {
+  if (feature_level() < domain::note_deed::level())
+    return;
   catalogue_->propose(deed, std::chrono::minutes{10}, [deed](const std::optional<domain::reply>& reply) {
     if (!reply)
       spdlog::warn("audit.not-written what=\"{}\" subject={} detail=\"{}\"", deed.what, deed.subject, deed.detail);

@@ -66,8 +66,7 @@ void edge_watch::tick() {
 }
 
 void edge_watch::audit(const http::bridge_services& services) {
-  if (clock::now() - audited_ < std::chrono::seconds{5} ||
-      services.models.catalogue()->feature_level < domain::note_deed::level())
+  if (clock::now() - audited_ < std::chrono::seconds{5})
     return;
   audited_ = clock::now();
   for (const auto& [number, text] : audit_.news(services.book, http::wall_now())) {

@@ -23,6 +23,8 @@
 #include "node/event_port.hpp"
 #include "node/feed_reader.hpp"
 #include "node/folder_lock.hpp"
+#include "node/history_watch.hpp"
+#include "node/housekeeping.hpp"
 #include "node/identity.hpp"
 #include "node/order_watch.hpp"
 #include "node/outflow_watch.hpp"
@@ -75,6 +77,8 @@ public:
   http::read_models& models() { return models_; }
 
 private:
+  static constexpr std::string_view uncompared_fact = "uncompared"; // `is_restored_`, for the next start
+
   // building
   void open_store();
   void restore();
@@ -88,8 +92,9 @@ private:
   void forget_untrue(partition_id partition);
   void copy_everything_again();
   void know_who_we_are();
+  void empty_shelf();
 
-  // running
+  // running (node_watch.cpp)
   void watch();
   void look_at_partitions();
   void watch_lines();
@@ -105,6 +110,8 @@ private:
   proto::NodeStatus own_status() const;
   void take_over_secrets();
   bool awaits_comparison();
+  std::vector<std::string> partitions_not_ready() const;
+  std::vector<std::string> events_not_loaded() const;
 
   // what others ask
   http::node_services services();
@@ -127,6 +134,7 @@ private:
 
   // the feed, and checks of sales (node_feed.cpp)
   void start_feed();
+  void start_history();
   void stop_feed();
   void watch_feed();
   void give_page(const feed::page_request& asked, const questions::on_answer<question::feed_page>& done);
@@ -166,6 +174,8 @@ private:
   std::unique_ptr<reconciler> reconciler_;
   std::unique_ptr<warm_up> warm_up_;
   std::unique_ptr<rehearsal> rehearsal_;
+  std::unique_ptr<history_watch> history_;
+  std::unique_ptr<housekeeping> housekeeping_;
   std::string taken_keys_; // the cluster's signing keys, as the catalogue had them; watch thread only
   std::unique_ptr<http::provider_client> provider_;
   std::unique_ptr<provider_front> provider_front_;

@@ -31,8 +31,28 @@ void node::start_feed() {
   });
 }
 
+void node::start_history() {
+  history_ = std::make_unique<history_watch>(history_watch::parts{
+      store_.get(), &models_, routes_.get(), [this] { return seen(); },
+      [this](partition_id p) { caf::anon_send(partitions_[p.value], actors::checkpoint_please{}); }});
+  auto update_archive = [this](event_number event, const std::function<void(bool)>& done) {
+    read_feed(
+        event, [done](const auto& text) { done(text && !text->empty()); },
+        [this](const event_feed& facts) {
+          archive updated{*store_, facts};
+          return std::string{"done"};
+        });
+  };
+  housekeeping_ = std::make_unique<housekeeping>(
+      housekeeping::parts{store_.get(), &models_, commands_.get(), identity_.partitions,
+                          std::chrono::seconds{config_.feed_retention_seconds},
+                          [this](event_number event) { return cluster_->leads(event); }, update_archive});
+}
+
 void node::stop_feed() {
   commands_->stop();
+  housekeeping_->stop();
+  history_->stop();
   rehearsal_->stop();
   warm_up_->stop();
   reconciler_->stop();
@@ -45,6 +65,8 @@ void node::watch_feed() {
   reconciler_->look();
   warm_up_->look();
   rehearsal_->look();
+  history_->look();
+  housekeeping_->look();
   auto handle = routes_->local().handle_of(routes_->partition_of(consumers_group));
   if (!handle)
     return consumers_->look(false);
@@ -101,8 +123,11 @@ void node::ask_sale(http::sale_request asked, const on_report& done) {
       asked.event, [done, report](const auto&) { done(std::move(*report)); },
       [this, asked, report](const event_feed& facts) {
         auto view = models_.find(asked.event);
+        if (asked.with_state)
+          look_at_partitions(); // history is copied as far as they were seen
         if (auto plan = view ? view->plan() : nullptr)
-          *report = (asked.task == http::sale_task::search ? search_reservations : replay_sale)(facts, *plan, asked);
+          *report = asked.task == http::sale_task::search ? search_reservations(archive{*store_, facts}, *plan, asked)
+                                                          : replay_sale(facts, *history_, *plan, asked);
         return std::string{};
       });
 }

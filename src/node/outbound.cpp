@@ -7,6 +7,7 @@
 #include <curl/curl.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include <netdb.h>
 #include <strings.h>
@@ -113,6 +114,8 @@ void outbound::prepare(const std::string& url, milliseconds patience) {
   curl_easy_setopt(h, CURLOPT_NOSIGNAL, 1L);
   curl_easy_setopt(h, CURLOPT_TIMEOUT_MS, static_cast<long>(patience.count()));
   curl_easy_setopt(h, CURLOPT_USERAGENT, "Sluice/" SLUICE_VERSION);
+  if (const char* authorities = std::getenv("SSL_CERT_FILE"); authorities != nullptr && *authorities != '\0')
+    curl_easy_setopt(h, CURLOPT_CAINFO, authorities);
 }
 
 outbound::outcome outbound::perform(bool keeps_body) {
@@ -172,7 +175,9 @@ outbound::outcome outbound::mail(const std::string& url, const std::string& logi
   curl_easy_setopt(h, CURLOPT_UPLOAD, 1L);
   curl_easy_setopt(h, CURLOPT_READFUNCTION, give_text);
   curl_easy_setopt(h, CURLOPT_READDATA, &text);
-  return perform(false);
+  auto sent = perform(false);
+  sent.is_final = sent.failure.starts_with("RCPT failed: 55"); // libcurl has no code of its own for it
+  return sent;
 }
 
 } // namespace sluice::node

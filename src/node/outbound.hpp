@@ -21,6 +21,7 @@ public:
     std::string failure;      // for people; empty: the server took it
     milliseconds come_back{}; // by Retry-After
     std::string body;         // of `get`
+    bool is_final = false;    // of `mail`: the server refuses this recipient for good
   };
 
   /// Only hosts that are `allowed` may have addresses that are not public. The address is checked as each connection is

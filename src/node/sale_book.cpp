@@ -32,6 +32,12 @@ void sale_book::take(wall_time at, const domain::reservation_moved& m) {
   b.changed = at;
 }
 
+void sale_book::resume(booking b) {
+  by_id_.emplace(b.last.reservation, all_.size());
+  count(b.last, 1);
+  all_.push_back(std::move(b));
+}
+
 void sale_book::count(const domain::reservation_moved& m, int sign) {
   if (m.state != domain::reservation_state::confirmed)
     return;

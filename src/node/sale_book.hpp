@@ -15,12 +15,16 @@ struct booking {
   wall_time created{};
   wall_time changed{};
   std::optional<domain::payment_stepped> step = {}; // the provider's last answer
+
+  static void fields(auto& m, auto& f) { f(1, m.last)(2, m.created)(3, m.changed)(4, m.step); }
 };
 
 /// Pass it the event's facts in order.
 class sale_book {
 public:
   void take(wall_time at, const domain::fact& f);
+  /// Stands for the earlier facts of a reservation that it does not have.
+  void resume(booking b);
 
   /// Oldest first.
   const std::vector<booking>& all() const { return all_; }

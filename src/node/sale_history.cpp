@@ -50,14 +50,40 @@ bool is_word_for(const std::string& word, domain::reservation_state state) {
   return is_known(state) && ::strcasecmp(word.c_str(), std::string{word_of(state)}.c_str()) == 0;
 }
 
-bool matches(const booking& b, const http::plan_view& plan, const http::sale_request& asked) {
-  auto has_place = [&] {
-    auto ids = places_of(b, plan);
-    return std::find(ids.begin(), ids.end(), asked.place) != ids.end();
-  };
+bool matches(const booking& b, const http::sale_request& asked) {
   return (asked.user.empty() || asked.user == b.last.user) &&
          (asked.state.empty() || is_word_for(asked.state, b.last.state)) && b.created >= asked.from &&
-         (asked.until == wall_time{} || b.created < asked.until) && (asked.place.empty() || has_place());
+         (asked.until == wall_time{} || b.created < asked.until);
+}
+
+/// In whichever blocks the event's files have put the id. Empty: in none.
+std::optional<archive::numbers> with_place(const archive& all, const http::plan_view& plan, const std::string& id) {
+  archive::numbers found;
+  bool is_known = false;
+  auto add = [&](block_number block, seat_index seat) {
+    is_known = true;
+    found.merge(all.of_seat(block, seat));
+  };
+  for (const auto& block : plan.placed().blocks) {
+    if (block.area && block.id == id)
+      add(block.number, 0);
+    for (seat_index i = 0; i < block.seats.size(); ++i)
+      if (block.seats[i].id == id)
+        add(block.number, i);
+  }
+  return is_known ? std::optional{std::move(found)} : std::nullopt;
+}
+
+std::vector<entity_ref> entities_meant(const http::plan_view& plan, const http::sale_request& asked) {
+  std::vector<entity_ref> all;
+  for (const auto& block : plan.placed().blocks)
+    if (block.id == asked.place)
+      all.push_back(entity_ref::of_stock(asked.event, block.number, block.area));
+  if (!asked.user.empty())
+    all.push_back(entity_ref::of_session(asked.event, asked.user));
+  if (all.empty())
+    all.push_back(entity_ref::of_event(asked.event));
+  return all;
 }
 
 /// Line and stock after the facts that it was given.
@@ -152,7 +178,7 @@ void write_user(codec::json_writer& w, const sale_moment& then, const sale_book&
 
 } // namespace
 
-result<std::string> search_reservations(const event_feed& feed, const http::plan_view& plan,
+result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
                                         const http::sale_request& asked) {
   bool is_a_state = asked.state.empty();
   for (auto n = static_cast<int>(domain::reservation_state::stuck); n > 0; --n)
@@ -160,30 +186,36 @@ result<std::string> search_reservations(const event_feed& feed, const http::plan
   if (!is_a_state)
     return error{errc::bad_value,
                  "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED or STUCK"};
-  sale_book book;
-  feed.each([&](const told_fact& f) {
-    if (f.what)
-      book.take(f.at, *f.what);
-  });
+  std::optional<archive::numbers> among;
+  if (!asked.place.empty())
+    among = with_place(all, plan, asked.place);
+  else if (!asked.user.empty())
+    among = all.of_user(asked.user);
+  if (!asked.place.empty() && !among)
+    return error{errc::seat_unknown, "the event never had a seat or area with this id; capitals count"};
   std::string text;
   codec::json_writer w{text};
   w.begin_object().key("reservations").begin_array();
   std::uint64_t listed = 0;
-  auto next = asked.after;
-  for (; next < book.all().size(); ++next)
-    if (matches(book.all()[next], plan, asked)) {
-      if (listed++ == asked.count)
-        break;
-      write_booking(w, book.all()[next], plan);
-    }
+  std::optional<std::uint64_t> next;
+  all.each(asked.after, among, [&](std::uint64_t number, const booking& b) {
+    if (!matches(b, asked))
+      return true;
+    if (listed++ == asked.count)
+      next = number;
+    else
+      write_booking(w, b, plan);
+    return !next;
+  });
   w.end_array();
-  if (next < book.all().size())
-    w.field("next", next);
+  if (next)
+    w.field("next", *next);
   w.end_object();
   return text;
 }
 
-result<std::string> replay_sale(const event_feed& feed, const http::plan_view& plan, const http::sale_request& asked) {
+result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
+                                const http::sale_request& asked) {
   const auto& blocks = plan.placed().blocks;
   if (!asked.place.empty() &&
       std::none_of(blocks.begin(), blocks.end(), [&](const auto& b) { return b.id == asked.place; }))
@@ -205,13 +237,16 @@ result<std::string> replay_sale(const event_feed& feed, const http::plan_view& p
   if (version == 0)
     return error{errc::bad_value,
                  "the event did not exist yet at " + codec::to_text(asked.until) + "; its earliest moment is " + first};
+  auto past = asked.with_state ? history.entities_at(plan, entities_meant(plan, asked), asked.until) : past_entities{};
+  if (!past)
+    return past.why();
   using state = domain::ticket_state;
   std::string text;
   codec::json_writer w{text};
   w.begin_object()
       .field("event", plan.definition().id)
       .field("at", codec::to_text(asked.until))
-      .field("earliest", first);
+      .field("earliest", codec::to_text(std::max(*earliest, past->earliest)));
   w.field("version", version)
       .field("lastChange", then.change.what)
       .field("usersPerMinute", then.change.users_per_minute);
@@ -228,6 +263,12 @@ result<std::string> replay_sale(const event_feed& feed, const http::plan_view& p
   w.end_array();
   if (!asked.user.empty())
     write_user(w, then, book, plan);
+  if (asked.with_state) {
+    w.key("entities").begin_object();
+    for (const auto& [of, json] : past->states)
+      w.key(name_of(of.kind)).raw(json);
+    w.end_object();
+  }
   w.end_object();
   return text;
 }

@@ -107,12 +107,15 @@ bool webhook_sender::send(pass& p, const http::feed_line& line) {
   } else if (const auto& n = line.for_customer; n && n->is_vouched && http::is_mail_address(n->user)) {
     sent =
         out_.mail(terms.url, p.secret, terms.sender, n->user, http::mail_text(*n, terms.sender, id, http::http_date()));
+  } else if (n && n->is_vouched && n->user.find('@') != std::string::npos) {
+    sent = outbound::outcome{0, "the user's id is no e-mail address in ASCII; tell them another way", {}, {}, true};
   }
   auto outcome = sent.value_or(outbound::outcome{});
   bool is_letter =
       std::any_of(p.hook.letters.begin(), p.hook.letters.end(), [&](const auto& l) { return l.last.fact == id; });
   if (is_letter || !outcome.failure.empty())
-    p.report.outcomes.push_back({id, line.id.partition, line.event, line.type, outcome.failure, outcome.come_back});
+    p.report.outcomes.push_back(
+        {id, line.id.partition, line.event, line.type, outcome.failure, outcome.come_back, outcome.is_final});
   p.report.delivered += sent && outcome.failure.empty() ? 1 : 0;
   return outcome.failure.empty() && !stopping_ && std::chrono::steady_clock::now() < p.ends;
 }

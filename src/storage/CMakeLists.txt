@@ -7,7 +7,7 @@ sluice_room(sluice_snapshot
 if(NOT SLUICE_PURE_ONLY)
   sluice_room(sluice_storage
     SOURCES checkpoint_writer.cpp durable_mark.cpp log_writer.cpp rocks_image.cpp rocks_options.cpp rocks_pieces.cpp
-            rocks_store.cpp stored_bytes.cpp
+            rocks_shelf.cpp rocks_store.cpp stored_bytes.cpp
     LINKS sluice_core sluice_snapshot
     PRIVATE_LINKS RocksDB::rocksdb-shared Threads::Threads)
 endif()

@@ -16,6 +16,7 @@ namespace sluice::storage {
 //   log      partition (2) index (8)                      → checksum (8) term (8) kind (1) payload
 //   state    partition (2) event (4) kind (1) block (4) user 0x00 piece (4) ~checkpoint (8) → flag (1) bytes
 //   feed     partition (2) index (8)                      → FeedRecord
+//            0xFE00 key                                   → a value of shelf.hpp
 // A user id holds no control character, so 0x00 ends it. The complement puts the newest checkpoint's version first.
 
 template <class Integer>

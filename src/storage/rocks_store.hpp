@@ -4,6 +4,7 @@
 #include "storage/durable_mark.hpp"
 #include "storage/log_store.hpp"
 #include "storage/piece_versions.hpp"
+#include "storage/shelf.hpp"
 
 #include <atomic>
 #include <filesystem>
@@ -28,7 +29,7 @@ struct rocks_settings {
   std::size_t background_bytes_per_second = 96 * 1024 * 1024; // of flushes and compactions
 };
 
-class rocks_store final : public log_store {
+class rocks_store final : public log_store, public shelf {
 public:
   /// Opens or creates. Stops the process with a message if the folder is in use, damaged or not writable.
   explicit rocks_store(const rocks_settings& settings);
@@ -52,6 +53,16 @@ public:
   std::optional<std::string> get_fact(std::string_view name) override;
   void put_fact(std::string_view name, std::string_view value) override;
   figures count() const override;
+
+  void put(const items& all) override;
+  void scan(const std::string& prefix, std::string_view from, const visitor& visit) const override;
+  void erase(const std::string& prefix) override;
+  std::optional<std::string> get(const std::string& key) const override;
+
+  /// `records` ascend. Housekeeping: may be lost.
+  void drop_feed(partition_id partition, const std::vector<log_index>& records);
+  /// Gives back the disk space of what `erase` and `drop_feed` deleted. Takes long, unless `stopping` is set.
+  void reclaim(std::atomic<bool>& stopping);
 
   /// Damaged records in an older file of the log were skipped, of whichever partitions: no replica is whole. Until
   /// `forgive_lost_records`, across restarts.
@@ -87,6 +98,7 @@ private:
   /// The slice of a sweep from `from` on: removes what is dead or outdated, returns where the next begins.
   std::string sweep_from(partition_id partition, const std::string& from, const piece_versions& versions);
   void wait_for_room(rocksdb::ColumnFamilyHandle* family);
+  void note_deleted(std::string first, std::string last);
 
   std::optional<std::string> get_meta(char what, partition_id partition);
   void recover_log(partition_id partition, recovered& found);
@@ -101,6 +113,9 @@ private:
 
   std::mutex replicas_lock_;
   std::map<partition_id, replica> replicas_;
+
+  std::mutex deleted_lock_;
+  std::vector<std::pair<std::string, std::string>> deleted_; // ranges of keys, until `reclaim`
 
   std::atomic<std::uint64_t> syncs_{0};
   std::atomic<std::uint64_t> batches_{0};

@@ -95,7 +95,7 @@ private:
       {"action", 2},      {"call", 3},    {"challenge", 1}, {"gate_when_down", 1}, {"per", 4},          {"category", 1},
       {"first_state", 2}, {"gate", 2},    {"identity", 1},  {"keys", 1},           {"method", 1},       {"mode", 2},
       {"move", 3},        {"outcome", 3}, {"payment", 3},   {"phase", 4},          {"raffle_stage", 1}, {"role", 2},
-      {"state", 2},       {"step", 2},    {"why", 10},      {"notices", 2},        {"warm_up", 1}};
+      {"state", 2},       {"step", 2},    {"why", 10},      {"notices", 2},        {"warm_up", 1},      {"history", 3}};
   inline static const std::set<std::string> once{"confirmed"};
 
   int alternative_;

@@ -170,3 +170,15 @@ TEST_CASE("consumers: a receiver that is away is left in peace", "[domain][consu
     CHECK(r.it().state == consumer_state::paused);
   }
 }
+
+TEST_CASE("consumers: addresses that do not exist are dead letters at once, and stop no other mail", "[domain]") {
+  readers r{true};
+  for (const auto* fact : {"a", "b", "c"}) {
+    auto outcome = failed(fact);
+    outcome.is_final = true;
+    r.report({outcome});
+    CHECK(r.it().letters.back().is_dead());
+  }
+  CHECK(r.it().letters.size() == 3);
+  CHECK(standing_of(r.it(), true) == "ACTIVE");
+}

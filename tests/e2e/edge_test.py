@@ -306,6 +306,14 @@ class Challenges(EdgeCase):
         self.assertEqual(claim(X_Challenge=solved(work)).status, 200)
         self.assertIn("many places from one device", self.ctl("edge", "show"))
 
+    def test_a_dry_run_counts_robots_and_asks_nobody(self):
+        base = self.put("dry-run", challenge="dry-run")
+        robots = [self.join(base, "203.0.113.67", f"robot-{n}", User_Agent="script").json for n in range(8)]
+        script = {"X_Forwarded_For": "203.0.113.67", "User_Agent": "script", "Accept_Language": "de"}
+        claimed = self.node.client().post(base + "/queue/admission", {}, robots[0]["token"], **script)
+        self.assertEqual(claimed.status, 200)
+        self.assertRegex(self.ctl("edge", "show"), "COUNTED.*many places from one device")
+
 
 class Turnstile(EdgeCase):
     NAME, SOURCE = "turnstile", "https://challenges.cloudflare.com"

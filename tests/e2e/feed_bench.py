@@ -1,9 +1,10 @@
 """The feed's figures, for a quiet machine.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/feed_bench.py read|latency|slow
+    SLUICE_BIN=build/bin python3 tests/e2e/feed_bench.py read|latency|slow|history
 
 `read`: facts a second from the disk of a restarted node, and disk for each booking. `latency`: from the answer to a join until a stream at another
-node has its fact. `slow`: CPU for joins and holds, in turns with and without readers who take nothing."""
+node has its fact. `slow`: CPU for joins and holds, in turns with and without readers who take nothing. `history`: what that setting costs, and how long
+a replay and a search take."""
 import json
 import pathlib
 import re
@@ -17,14 +18,23 @@ from harness import Customer, Node, Provider, definition, free_port
 from readers import Member, ask, metrics
 
 
-def read(folder, provider, started):
-    bookings = 50_000
-    node = started(Node(folder, provider.port).start())
+def sell_out(node, folder, bookings, **settings):
     file = folder / "event.json"
-    file.write_text(json.dumps(definition("sale", rows=0, area=bookings, limitPerUser=1,
+    file.write_text(json.dumps(definition("sale", rows=0, area=bookings, limitPerUser=1, **settings,
                                           admission={"usersPerMinute": 6_000_000, "maxActiveUsers": 1_000_000, "batchMs": 10})))
     load = node.bench("sellout", "--file", file)
     assert load.communicate() and load.returncode == 0
+
+
+def stored_bytes(node, family):
+    """Each table file names its column family among its properties."""
+    return sum(len(t) for t in (table.read_bytes() for table in node.data.rglob("*.sst")) if b"name" + family.encode() in t[-4096:])
+
+
+def read(folder, provider, started):
+    bookings = 50_000
+    node = started(Node(folder, provider.port).start())
+    sell_out(node, folder, bookings)
     node.stop()
     node.start()
     for _ in range(3):
@@ -37,9 +47,30 @@ def read(folder, provider, started):
     assert node.act("sale", "reconcile")["ok"]
     print(f"reconciled in {time.monotonic() - began:.1f} s")
     node.stop()
-    tables = [table.read_bytes() for table in node.data.rglob("*.sst")]
-    for family in (b"state", b"feed"):  # each table file names its column family among its properties
-        print(f"{family.decode()}: {sum(len(t) for t in tables if b'name' + family in t[-4096:]) / bookings:.0f} bytes a booking")
+    for family in ("state", "feed"):
+        print(f"{family}: {stored_bytes(node, family) / bookings:.0f} bytes a booking")
+
+
+def history(folder, provider, started):
+    bookings, cpu, disk = 50_000, {"off": [], "week": []}, {}
+    for turn, setting in enumerate(["off", "week"] * 3):
+        (own := folder / str(turn)).mkdir()
+        node = started(Node(own, provider.port).start())
+        sell_out(node, own, bookings, history=setting)
+        cpu[setting].append(node.cpu_seconds())
+        node.stop()
+        disk[setting] = stored_bytes(node, "feed")
+    print(f"{statistics.median(cpu['week']) / statistics.median(cpu['off']):.2f} of the CPU without; {(disk['week'] - disk['off']) / bookings:.0f} bytes a booking")
+    node.start()
+
+    def timed(what, path, **query):
+        began, answer = time.monotonic(), ask(node, "/admin/v1/events/sale/" + path, **query)
+        assert answer.status == 200, answer
+        print(f"{what}: {time.monotonic() - began:.3f} s")
+        return answer.json
+    last = timed("archiving", "reservations", after=bookings - 1)["reservations"][0]
+    timed("a search by user", "reservations", user=last["userId"])
+    timed("a replay with state", "replay", at=last["createdAt"], user=last["userId"], state="true")
 
 
 def latency(folder, provider, started):
@@ -76,7 +107,7 @@ def slow(_, provider, started):
 
 
 def main():
-    figure = {f.__name__: f for f in (read, latency, slow)}.get(sys.argv[-1]) or sys.exit(__doc__)
+    figure = {f.__name__: f for f in (read, latency, slow, history)}.get(sys.argv[-1]) or sys.exit(__doc__)
     programs = []
 
     def started(program):

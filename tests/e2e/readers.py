@@ -115,26 +115,45 @@ class Receiver:
 
 
 class MailSink(socketserver.ThreadingTCPServer):
-    """Takes mail for anybody but nobody@. It offers a login, but no TLS."""
+    """Takes mail for anybody but nobody@. It offers a login, and TLS if it has a context: at once, or after STARTTLS."""
 
     daemon_threads = True
 
     class Talk(socketserver.StreamRequestHandler):
+        def encrypt(self):
+            self.request = self.server.tls.wrap_socket(self.request, server_side=True)
+            self.setup()
+
+        def finish(self):
+            super().finish()
+            self.request.close()
+
         def handle(self):
+            if self.server.url.startswith("smtps"):
+                self.encrypt()
             self.wfile.write(b"220 sink\r\n")
-            for line in self.rfile:
+            while line := self.rfile.readline():
                 self.server.heard.append(line)
+                if line.startswith(b"STARTTLS"):
+                    self.wfile.write(b"220 go on\r\n")
+                    self.encrypt()
+                    continue
+                if line.startswith(b"AUTH"):
+                    self.wfile.write(b"334 \r\n")
+                    self.server.heard.append(base64.b64decode(self.rfile.readline()))
+                    self.wfile.write(b"235 welcome\r\n")
+                    continue
                 if line.startswith(b"DATA"):
                     self.wfile.write(b"354 go on\r\n")
                     text = b"".join(iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n"))
                     self.server.mail.append(email.message_from_bytes(text, policy=email.policy.default))
-                offer = b"250-sink\r\n250-AUTH PLAIN\r\n" if line.startswith(b"EHLO") else b""
+                offer = b"250-sink\r\n250-AUTH PLAIN\r\n" + b"250-STARTTLS\r\n" * bool(self.server.tls) if line.startswith(b"EHLO") else b""
                 self.wfile.write(b"550 no such user\r\n" if b"<nobody@" in line else offer + b"250 ok\r\n")
 
-    def __init__(self):
+    def __init__(self, tls=None, scheme="smtp"):
         super().__init__(("127.0.0.1", 0), self.Talk)
-        self.mail, self.heard = [], []
-        self.url = f"smtp://127.0.0.1:{self.server_address[1]}"
+        self.mail, self.heard, self.tls = [], [], tls
+        self.url = f"{scheme}://127.0.0.1:{self.server_address[1]}"
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def end(self):

@@ -1,4 +1,10 @@
 """Webhooks against the reference library of Standard Webhooks, and notices against a mail server."""
+import http.server
+import os
+import ssl
+import subprocess
+import threading
+
 from harness import Case, Customer, definition, main, wait_for
 from readers import SECRET, MailSink, Receiver, facts, ids, letters, warnings
 
@@ -82,7 +88,7 @@ class Webhooks(Case):
         self.assertEqual(self.node.ctl("webhook", "add", "mail", self.sink.url, "--sender", "tickets@shop.example").returncode, 0)
         self.node.admin("POST", "/webhooks", {"name": "login", "url": self.sink.url, "sender": "a@shop.example", "secret": "a:b"})
         Customer(self.node, "unproven", "stranger@shop.example").enter().buy("A-1-1")
-        for user in ("nobody@shop.example", "no-address", "ann@shop.example"):
+        for user in ("nobody@shop.example", "no-address", "앤@shop.example", "ann@shop.example"):
             ann = Customer(self.node, "told", user)
             ann.http.token = self.node.key
             ann.enter()
@@ -90,16 +96,50 @@ class Webhooks(Case):
         ann.await_state(ann.pay(hold, "4000000000009995"), "FAILED")
         booking = ann.await_state(ann.pay(hold), "CONFIRMED")["reservationId"]
         ann.http.delete(f"/api/v1/reservations/{booking}", ann.token)
-        posted = self.receiver.await_taken("notices", 6)[2:]
+        posted = self.receiver.await_taken("notices", 7)[3:]
         self.assertEqual([f["type"] for f in posted], ["ticket.called", "reservation.failed", "reservation.confirmed", "reservation.refunded"])
         wait_for(lambda: len(self.sink.mail) >= 4, 30, "four mails")
         self.assertEqual([(m["To"], m["Subject"], m.get_content().replace("\r\n", "\n")) for m in self.sink.mail],
                          [("ann@shop.example", f["notice"]["subject"], f["notice"]["text"]) for f in posted])
         for part in (name, "1열 7번", "row 1, seat 7", "50.00 EUR", booking):
             self.assertIn(part, self.sink.mail[2].get_content())
-        self.assertIn("550", self.first_reason("mail"))
+        self.assertRegex(str([(x["state"], x["reason"]) for x in letters(self.node, consumer="mail")]), "DEAD.*550.*DEAD.*ASCII")
         self.assertIn("STARTTLS", self.first_reason("login"))
         self.assertFalse([line for line in self.sink.heard if line.startswith(b"AUTH")])
+
+    def test_tls_to_receivers_and_mail_servers(self):
+        certificate, key = self.folder / "receiver.crt", self.folder / "receiver.key"
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", key, "-out", certificate, "-subj", "/CN=receiver",
+                        "-addext", "subjectAltName=IP:127.0.0.1"], check=True, capture_output=True)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(certificate, key)
+        posted = []
+
+        class Takes(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                posted.append(self.path)
+                self.wfile.write(b"HTTP/1.0 204 Taken\r\n\r\n")
+        site = http.server.HTTPServer(("127.0.0.1", 0), Takes)
+        site.socket = tls.wrap_socket(site.socket, server_side=True)
+        threading.Thread(target=site.serve_forever, daemon=True).start()
+        self.addCleanup(site.server_close)
+        self.addCleanup(site.shutdown)
+        self.joins("stranger", 204, 1, url=f"https://127.0.0.1:{site.server_port}/stranger")
+        self.assertIn("certificate", self.first_reason("stranger"))
+
+        node = self.make_node("--webhook-allow", "127.0.0.1,localhost", name="trusting").start(env={**os.environ, "SSL_CERT_FILE": certificate})
+        node.put_event(definition("show", notices="en", identity="keyed", admission={"mode": "always"}))
+        for name, host in (("right", "127.0.0.1"), ("misnamed", "localhost")):
+            node.admin("POST", "/webhooks", {"name": name, "url": f"https://{host}:{site.server_port}/{name}", "types": ["notice"]})
+        sinks = [MailSink(tls), MailSink(tls, "smtps")]
+        self.programs += sinks
+        for n, sink in enumerate(sinks):
+            node.admin("POST", "/webhooks", {"name": f"mail{n}", "url": sink.url, "sender": "a@shop.example", "secret": "shop:pass:word"})
+        node.client(node.key).post("/api/v1/events/show/queue", {"userId": "ann@shop.example"})
+        wait_for(lambda: posted and all(sink.mail for sink in sinks) and letters(node), 30, "all were tried", 0.1)
+        self.assertEqual((posted, len(letters(node, consumer="misnamed"))), (["/right"], 1))
+        self.assertLess(sinks[0].heard.index(b"STARTTLS\r\n"), sinks[0].heard.index(b"\0shop\0pass:word"))
 
 
 if __name__ == "__main__":

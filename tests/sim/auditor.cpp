@@ -1,25 +1,52 @@
 #include "auditor.hpp"
 
+#include "core/slot.hpp"
+#include "core/text_id.hpp"
+
 namespace sluice::simulation {
 
 void auditor::begin() {
-  if (run_.options.seed % 16 != 11 || run_.settings.newest_level_from != 0) // half of the runs with feed_readers
-    return;
-  think();
+  if (run_.settings.is_audited)
+    think();
 }
 
 void auditor::think() {
   run_.time.after(run_.dice.about(second), [this] {
     if (!run_.stormy)
       return;
-    domain::note_mismatches command;
-    if (run_.dice.coin())
-      command.found = {1, "in doubt", {{static_cast<std::uint32_t>(run_.dice.between(1, 4))}}, false};
-    if (const auto& s = run_.dice.one_of(operators_.shows()); s.defined)
-      net_.call(
-          entity_ref::of_event(s.number), [command] { return command; }, [](const outcome&) {});
+    if (const auto* event = checkers_.placed(run_.dice.one_of(operators_.shows()).number))
+      audit(*event);
     think();
   });
+}
+
+void auditor::audit(const domain::placed_event& event) {
+  auto to = entity_ref::of_event(event.number);
+  domain::note_warm_up warm_up{event.revision, run_.dice.coin() ? "cold" : "", {}};
+  net_.call(
+      to, [warm_up] { return warm_up; }, [](const outcome&) {});
+  const auto& block = run_.dice.one_of(event.blocks);
+  domain::note_mismatches command;
+  if (run_.dice.coin())
+    command.found = {1, "in doubt", {block.number}, false};
+  net_.call(
+      to, [command] { return command; }, [this, to, block](const outcome&) { book_lost_sale(to.event, block); });
+}
+
+void auditor::book_lost_sale(event_number event, const domain::placed_block& block) {
+  if (!run_.stormy || (!block.area && block.seats.empty()))
+    return;
+  std::array<std::uint8_t, 14> random{};
+  for (auto& byte : random)
+    byte = static_cast<std::uint8_t>(run_.dice.next());
+  auto id = make_routed_id<reservation_id>(slot_of(event), event, random);
+  auto name = to_text(hold_id{id.bytes}); // by which stock_checker knows it
+  domain::wanted_part part{block.number, block.area, {}, block.area ? 1u : 0u};
+  if (!block.area)
+    part.seats = {static_cast<seat_index>(run_.dice.below(block.seats.size()))};
+  domain::settle_mismatch command{name, "repaired", {}, "operator", name, id, {part}, 4'500};
+  net_.call(
+      entity_ref::of_event(event), [command] { return command; }, [](const outcome&) {});
 }
 
 } // namespace sluice::simulation

@@ -1,4 +1,5 @@
-// Reports mismatches as a node's reconciliation would, in the middle of holds and payments.
+// Does what a node's checks would, in the middle of holds and payments: reports warm-ups and mismatches, and books lost sales on
+// seats that may have been taken since.
 #pragma once
 
 #include "operator_client.hpp"
@@ -8,14 +9,18 @@ namespace sluice::simulation {
 /// Owned by one run; lasts as long.
 class auditor {
 public:
-  auditor(scene& run, network& net, const operator_client& operators) : run_{run}, net_{net}, operators_{operators} {}
+  auditor(scene& run, const checkers& all, network& net, const operator_client& operators)
+      : run_{run}, checkers_{all}, net_{net}, operators_{operators} {}
 
   void begin();
 
 private:
   void think();
+  void audit(const domain::placed_event& event);
+  void book_lost_sale(event_number event, const domain::placed_block& block);
 
   scene& run_;
+  const checkers& checkers_;
   network& net_;
   const operator_client& operators_;
 };

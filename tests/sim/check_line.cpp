@@ -115,6 +115,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
         back_to_schedule(l);
     }
     l.definition = *defined;
+    l.is_warm = false;
     l.defined_at = at.index;
     l.is_forced = l.is_forced || !f.detail.empty();
     return settings_changed(at, l);
@@ -152,6 +153,21 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     l.removed_at = at.index;
     ++run_.counts[deed::removed];
   }
+}
+
+void line_checker::on(const entry_stamp&, event_number event, const domain::sale_checked& f) {
+  if (f.what == "warmed_up" || f.what == "warm_up_failed")
+    lines_[event].is_warm = f.what == "warmed_up";
+}
+
+bool line_checker::is_cold(const line& l) {
+  return l.definition->warm_up == domain::warm_up_policy::require && !l.is_warm && !l.was_selling && !l.flags.opened;
+}
+
+void line_checker::note_selling(event_number event, line& l, wall_time now) const {
+  using enum domain::event_phase;
+  auto p = phase(event, l, now);
+  l.was_selling = p != scheduled && p != prequeue && p != closed;
 }
 
 /// What was done by hand counts no more.
@@ -485,6 +501,7 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   auto& l = found->second;
   time_raffle(at, l); // the entry may have opened the sale
   check_progress(at, event, l);
+  note_selling(event, l, at.wall);
   l.awaited_draw = l.raffle == decltype(l.raffle)::awaits_draw;
   l.flags_before = l.flags;
   l.opens_before = l.definition->sale_opens_at;
@@ -521,7 +538,7 @@ bool line_checker::may_pass(const line& l, wall_time now) const {
   bool closed = l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now);
   bool scheduled = !l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at;
   bool awaits_draw = d.raffle && l.raffle == decltype(l.raffle)::awaits_draw;
-  return !closed && !scheduled && !l.flags.paused && !awaits_draw;
+  return !closed && !scheduled && !l.flags.paused && !awaits_draw && !is_cold(l);
 }
 
 domain::event_phase line_checker::phase(event_number event, const line& l, wall_time now) const {
@@ -532,6 +549,8 @@ domain::event_phase line_checker::phase(event_number event, const line& l, wall_
   if (!l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at)
     return now < *d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds} ? event_phase::scheduled
                                                                               : event_phase::prequeue;
+  if (is_cold(l))
+    return event_phase::scheduled;
   if (l.flags.paused)
     return event_phase::paused;
   if (d.raffle && l.raffle == decltype(l.raffle)::awaits_draw)
@@ -557,7 +576,7 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
   bool closed = flags.closed || (closes && *closes <= l.seen);
   bool scheduled = !flags.opened && opens && now < *opens;
   bool awaits_draw = l.definition->raffle && (before ? l.awaited_draw : l.raffle == decltype(l.raffle)::awaits_draw);
-  return !closed && !scheduled && !awaits_draw;
+  return !closed && !scheduled && !awaits_draw && !is_cold(l);
 }
 
 void line_checker::compare(const entry_stamp& at, const domain::board_update& board) {
@@ -577,6 +596,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   if (auto counted = phase(board.event, l, at.wall); board.phase != counted)
     fail(at, board.event,
          "the board says " + std::string{word_of(board.phase)} + ", it is " + std::string{word_of(counted)});
+  note_selling(board.event, l, at.wall);
   auto differs = [&](const char* what, std::uint64_t told, std::uint64_t counted) {
     if (told != counted)
       fail(at, board.event,

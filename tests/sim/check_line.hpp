@@ -52,6 +52,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::presence_changed& f);
   void on(const entry_stamp& at, event_number event, const domain::places_drawn& f);
   void on(const entry_stamp& at, event_number event, const domain::visits_renewed& f);
+  void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void end_entry(const entry_stamp& at, event_number event);
 
   /// The board as of the end of the entry.
@@ -108,6 +109,8 @@ private:
     phase_flags flags, flags_before;
     // Whether the schedule counts again depends on the entry's feature level, which facts do not tell: the next board does.
     bool is_unclear = false;
+    bool is_warm = false;                                 // by the last warm-up of its definition
+    bool was_selling = false;                             // after the last entry
     std::optional<wall_time> opens_before, closes_before; // as of the last entry
     wall_time seen{};                                     // the last entry that addressed the event
     std::vector<ticket> tickets;                          // by number - 1
@@ -171,6 +174,8 @@ private:
   void check_rate(const entry_stamp& at, event_number event, const line& l);
   void check_progress(const entry_stamp& at, event_number event, line& l);
   bool may_pass(const line& l, wall_time now) const;
+  static bool is_cold(const line& l);
+  void note_selling(event_number event, line& l, wall_time now) const;
   domain::event_phase phase(event_number event, const line& l, wall_time now) const;
   void fail(const entry_stamp& at, event_number event, const std::string& what);
 

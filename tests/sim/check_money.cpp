@@ -46,6 +46,11 @@ bool money_checker::may_follow(reservation_state before, reservation_state after
 }
 
 void money_checker::on(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
+  if (f.reason == "RESTORED") { // paid before this run
+    sales_[event].first += f.seats;
+    sales_[event].second += f.amount;
+    return;
+  }
   auto word = std::string{domain::word_of(f.state)};
   auto [found, is_new] = bookings_.try_emplace(f.reservation);
   auto& b = found->second;

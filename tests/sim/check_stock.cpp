@@ -26,11 +26,17 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 }
 
 void stock_checker::on(const entry_stamp& at, event_number event, const domain::sale_checked& f) {
+  if (f.what == "repaired" && !lost_sales_.insert(f.mismatch).second)
+    return fail(at, event, "a lost sale was booked twice");
+  if (f.what != "mismatch" && f.what != "agreed")
+    return;
   events_[event].stopped = {f.stopped.begin(), f.stopped.end()};
   events_[event].stopped_at = at.index;
 }
 
 void stock_checker::on(const entry_stamp& at, event_number event, const domain::stock_moved& f) {
+  if (!lost_sales_.empty() && lost_sales_.contains(to_text(f.hold)))
+    return book_lost_sale(at, event, f);
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
     if (known.stopped_at < at.index && (f.move == domain::stock_move::held || f.move == domain::stock_move::pinned))
@@ -53,6 +59,18 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   case stock_move::unpinned:
     return advance(at, event, s, f);
   }
+}
+
+void stock_checker::book_lost_sale(const entry_stamp& at, event_number event, const domain::stock_moved& f) {
+  if (f.move != stock_move::confirmed)
+    return;
+  auto& b = events_[event].blocks[f.block];
+  for (auto seat : f.seats)
+    if (!b.owners.emplace(seat, f.hold).second)
+      return fail(at, event, "a lost sale was booked on seat " + std::to_string(seat) + ", which somebody has");
+  b.confirmed += f.quantity + static_cast<std::uint32_t>(f.seats.size());
+  events_[event].in_areas += f.quantity;
+  changes_[event].blocks.insert(f.block);
 }
 
 void stock_checker::take(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f) {

@@ -106,6 +106,7 @@ private:
   };
 
   void check_areas(const entry_stamp& at, event_number event, const stock& s);
+  void book_lost_sale(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void take(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
   void give(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
   void advance(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
@@ -125,6 +126,7 @@ private:
   const chair_checker& chairs_;
   const cluster_checker& cluster_;
   std::map<event_number, stock> events_;
+  std::set<std::string> lost_sales_; // their holds
   std::map<hold_id, log_time> promises_;
   std::map<hold_id, std::set<std::string>> extensions_answered_;
   std::map<hold_id, log_time> held_at_;                 // every hold there ever was

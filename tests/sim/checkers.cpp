@@ -126,9 +126,9 @@ void checkers::tell(const entry_stamp& at, event_number event, std::string_view 
           chairs.on(at, event, f);
         if constexpr (requires { lines.on(at, event, f); })
           lines.on(at, event, f);
-        else if constexpr (requires { stock.on(at, event, f); })
+        if constexpr (requires { stock.on(at, event, f); })
           stock.on(at, event, f);
-        else if constexpr (requires { money.on(at, event, f); })
+        if constexpr (requires { money.on(at, event, f); })
           money.on(at, event, f);
       },
       *fact);

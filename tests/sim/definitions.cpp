@@ -101,6 +101,8 @@ event_definition definition_book::first() {
                          {},
                          static_cast<std::uint32_t>(edits_.between(1, 5)),
                          {"CODE" + std::to_string(i)}});
+  if (run_.settings.is_audited && !d.sale_opens_at && !d.sale_closes_at)
+    d.warm_up = warm_up_policy::require;
   return d;
 }
 
@@ -119,6 +121,8 @@ event_definition definition_book::next() {
     }
   while (edits_.coin())
     edit();
+  if (now_.sale_opens_at || now_.sale_closes_at)
+    now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
     now_.raffle = false; // somebody thinks better of it
   now_.admission.users_per_minute = fresh_rate(60, 6'000);
@@ -288,6 +292,7 @@ event_definition definition_book::calm() {
   for (auto& area : d.areas)
     area.category = 0;
   d.raffle = false;
+  d.warm_up = warm_up_policy::warn;
   d.lanes.clear();
   d.admission.max_waiting_users = 0;
   d.admission.mode = admission_mode::automatic;

@@ -16,6 +16,10 @@ bool any_partition(partition_id) {
   return true;
 }
 
+std::string fact_name(const feed::fact_id& id) {
+  return std::to_string(id.partition.value) + "/" + std::to_string(id.index) + "/" + std::to_string(id.item);
+}
+
 } // namespace
 
 void feed_readers::begin() {
@@ -29,6 +33,15 @@ void feed_readers::begin() {
   read_alone();
   for (auto& m : members_)
     work(m);
+  if (!run_.settings.is_audited)
+    return;
+  domain::add_consumer hook{"shop", {}, {}, "add-hook"};
+  hook.terms.url = "https://shop.example/";
+  hook.terms.retry_seconds = 8;
+  net_.call(
+      entity_ref::of_consumers(), [hook] { return hook; }, [](const outcome&) {});
+  send_webhook();
+  send_webhook(); // by a leader that has not heard of its successor
 }
 
 void feed_readers::learn(partition_id partition, const partition::feed_out& f) {
@@ -122,6 +135,56 @@ void feed_readers::commit(member& m) {
       });
 }
 
+void feed_readers::send_webhook() {
+  run_.time.after(run_.dice.about(500 * ms), [this] {
+    if (!run_.stormy)
+      return;
+    net_.ask(entity_ref::of_consumers(), domain::ask_consumers{"shop"}, [this](const outcome& o) {
+      send_webhook();
+      const auto* told = o.as<domain::consumers_reply>();
+      if (told == nullptr || !run_.stormy)
+        return;
+      auto report = send(told->consumers.at(0));
+      if (!run_.dice.permille(100)) // else it crashed
+        net_.call(
+            entity_ref::of_consumers(), [report] { return report; }, [](const outcome&) {});
+    });
+  });
+}
+
+domain::report_sent feed_readers::send(const domain::consumer& hook) {
+  domain::report_sent report{hook.name, hook.generation, hook.offset};
+  report.request_id = "report-" + std::to_string(++requests_);
+  auto post = [&](const std::string& fact, partition_id partition) {
+    if (run_.dice.permille(100))
+      return domain::fact_outcome{fact, partition, {}, {}, "refused", {}, run_.dice.permille(200)};
+    received_.insert(fact);
+    ++report.delivered;
+    return domain::fact_outcome{fact, partition, {}, {}, {}};
+  };
+  for (const auto& l : hook.letters)
+    report.outcomes.push_back(post(l.last.fact, l.last.partition));
+  feed::merge(pages_after(report.offset), report.offset, any_partition, [&](const feed::found_fact& f) {
+    auto sent = post(fact_name(f.id), f.id.partition);
+    if (sent.reason.empty())
+      return feed::verdict::go_on;
+    report.outcomes.push_back(sent);
+    return feed::verdict::enough;
+  });
+  return report;
+}
+
+void feed_readers::check_webhook(const domain::consumer& hook) {
+  auto known = received_;
+  for (const auto& l : hook.letters)
+    known.insert(l.last.fact);
+  for (const auto& [id, nth] : ordinals_)
+    if (!position_in(hook.offset, id.partition).is_before({id.index, id.item + 1, id.at}) &&
+        !known.contains(fact_name(id)))
+      return run_.fail("feed",
+                       "a webhook went past fact " + fact_name(id) + ", which has neither arrived nor a letter");
+}
+
 void feed_readers::read_the_rest() {
   if (!has_readers(run_))
     return;
@@ -133,12 +196,14 @@ void feed_readers::read_the_rest() {
         run_.fail("feed", "it ends after " + std::to_string(seen[event]) + " of " + std::to_string(count) +
                               " facts of event " + std::to_string(event.value));
   };
-  net_.ask(entity_ref::of_consumers(), domain::ask_consumers{}, [this, to_the_end](const outcome& o) {
-    to_the_end(own_, seen_alone_, false);
-    to_the_end({}, {}, false);
-    if (const auto* told = o.as<domain::consumers_reply>(); told != nullptr && !told->consumers.empty())
-      to_the_end(told->consumers.front().offset, seen_by_group_, true);
-  });
+  net_.ask(entity_ref::of_consumers(), domain::ask_consumers{{}, run_.settings.is_audited},
+           [this, to_the_end](const outcome& o) {
+             to_the_end(own_, seen_alone_, false);
+             to_the_end({}, {}, false);
+             if (const auto* told = o.as<domain::consumers_reply>(); told != nullptr)
+               for (const auto& c : told->consumers)
+                 c.terms.is_webhook() ? check_webhook(c) : to_the_end(c.offset, seen_by_group_, true);
+           });
 }
 
 } // namespace sluice::simulation

@@ -1,5 +1,6 @@
 // Readers of the feed: one with an offset of its own, and a group whose members crash, fall asleep, and commit what they never
-// read. Their pages come from whoever believes that it leads, in any size, or not at all.
+// read; and a webhook with two senders, whose receiver often fails. Their pages come from whoever believes that it leads,
+// in any size, or not at all.
 #pragma once
 
 #include "client.hpp"
@@ -35,6 +36,9 @@ private:
   void read_alone();
   void work(member& m);
   void commit(member& m);
+  void send_webhook();
+  domain::report_sent send(const domain::consumer& hook);
+  void check_webhook(const domain::consumer& hook);
 
   scene& run_;
   checkers& checkers_;
@@ -47,6 +51,7 @@ private:
   progress seen_alone_;
   progress seen_by_group_;
   std::array<member, 3> members_{{{"a"}, {"b"}, {"c"}}};
+  std::set<std::string> received_; // by the webhook
   std::uint32_t requests_ = 0;
 };
 

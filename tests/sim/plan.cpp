@@ -163,6 +163,7 @@ plan plan::of(const run_options& options) {
     p.newest_level_from = late.between(0, p.storm);
   if (p.newest_level_from > 0)
     p.late_authorisation = p.slow_capture = 0; // older levels do not look after what they gave up, nor wait so long
+  p.is_audited = options.seed % 16 == 11 && p.newest_level_from == 0; // half of the runs with feed_readers
   auto size = dice.below(20);
   p.nodes = size < 4 ? 1 : size < 16 ? 3 : 5;
   p.replicas = p.nodes < 5 || dice.below(4) == 0 ? p.nodes : 3;

@@ -90,6 +90,7 @@ struct plan {
   bool one_stays_dead = false;     // after the storm, while there is a majority without it
 
   micros newest_level_from = 0; // until then the cluster's feature level is the one before
+  bool is_audited = false;      // warm-ups, mismatches, lost sales and a webhook
 
   std::uint64_t digest_every = 1; // indexes
   bool replay = false;            // the whole log once more at the end

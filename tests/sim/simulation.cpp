@@ -7,6 +7,7 @@
 #include "crowd.hpp"
 #include "feed_readers.hpp"
 #include "full_replay.hpp"
+#include "historian.hpp"
 #include "operator_client.hpp"
 #include "reckoning.hpp"
 #include "scene.hpp"
@@ -40,6 +41,7 @@ public:
     bans_.begin();
     readers_.begin();
     auditor_.begin();
+    historian_.begin();
     for (auto& u : users_)
       u.begin();
     crowd_.begin();
@@ -153,7 +155,8 @@ private:
   ban_operator bans_;
   crowd crowd_;
   feed_readers readers_{run_, checkers_, net_, home_};
-  auditor auditor_{run_, net_, operators_};
+  auditor auditor_{run_, checkers_, net_, operators_};
+  historian historian_{run_, checkers_, home_};
   std::deque<user_client> users_;
 };
 

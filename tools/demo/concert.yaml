@@ -5,6 +5,7 @@ venue: River Hall
 startsAt: 2030-06-21T20:00
 timeZone: Europe/Berlin
 currency: EUR
+history: week # for sluicectl replay --state
 
 categories:
   - {id: front, name: Front stalls, price: 8900}      # minor units: 89.00 EUR

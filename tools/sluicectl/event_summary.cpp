@@ -35,7 +35,9 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
                     (d.gate_when_down == domain::gate_failure::open ? "; everybody does while nobody can tell" : ""));
   for (const auto& limit : d.limits)
     lines.push_back("limit " + limit.name() + ": " + text_of(limit));
-  if (d.challenge != domain::challenge_policy::never)
+  if (d.challenge == domain::challenge_policy::dry_run)
+    lines.emplace_back("robots are only counted: nobody gets a challenge");
+  else if (d.challenge != domain::challenge_policy::never)
     lines.push_back(d.challenge == domain::challenge_policy::at_join
                         ? "whoever joins shows first that they are no robot"
                         : "whoever behaves like a robot shows that they are none before their turn begins");

@@ -118,6 +118,9 @@ void feed_options::add_sale(CLI::App& app) {
   text(replay, "--at", "at", "2030-06-21T10:00:05 in the event's time zone, or with Z or an offset")->required();
   text(replay, "--block", "block", "also the holds of this block or area");
   text(replay, "--user", "user", "also this user's ticket and reservations");
+  replay.add_flag_callback(
+      "--state", [this] { fields_.texts["state"] = "true"; },
+      "also the whole state of that block and that user's session, or else of the event; needs `history` in its file");
   auto& reconcile = command(app, "reconcile",
                             "compare an event's stock, its log and the payment provider; says what a repair would do",
                             "event", [this] { reconcile_event(common_, name_, fields_); });

@@ -125,6 +125,8 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
       put("\n");
       shown->print();
     }
+  if (const auto* entities = then.find("entities"))
+    put_line("\n" + pretty(*entities));
 }
 
 void show_certificate(const settings& s, const std::string& event) {

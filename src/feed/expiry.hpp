@@ -1,0 +1,21 @@
+// Which records of a partition's feed can be deleted. The last of each run stays, without its facts: a reader whose offset is
+// before it learns that something is gone.
+#pragma once
+
+#include "core/time.hpp"
+#include "storage/log_store.hpp"
+
+namespace sluice::feed {
+
+/// To be written in this order.
+struct expired {
+  std::vector<storage::feed_write> emptied;
+  std::vector<log_index> dropped; // ascending
+  log_index last = 0;             // that was looked at
+};
+
+/// Looks at up to 16 MiB of records behind `after` that are older than `before`. One goes if all its events are gone.
+expired find_expired(storage::log_store& store, partition_id partition, log_index after, wall_time before,
+                     const std::function<bool(event_number)>& is_gone);
+
+} // namespace sluice::feed

@@ -1,0 +1,55 @@
+#include "history/replay.hpp"
+
+#include "cluster/partition/superstep.hpp"
+
+#include <algorithm>
+
+namespace sluice::history {
+
+const stretch* stretch_for(const std::deque<stretch>& all, wall_time at) {
+  auto found = std::find_if(all.rbegin(), all.rend(), [at](const stretch& s) { return s.from <= at; });
+  if (found == all.rend())
+    return nullptr;
+  return at <= found->until || (found == all.rbegin() && !found->has_ended) ? &*found : nullptr;
+}
+
+replay::replay(const storage::shelf& shelf, stretch of, wall_time until, const on_fact& told)
+    : shelf_{shelf}, of_{std::move(of)} {
+  shelf_.scan(of_.entries(), {}, [&](std::string_view version, std::string_view bytes) {
+    auto entry = partition::decode_entry(std::string{bytes}).value();
+    return entry.now.wall <= until && execute(storage::read_be<log_index>(version), std::move(entry), told);
+  });
+}
+
+actors::entity_shell& replay::entity(const entity_ref& of) {
+  auto& known = entities_[of];
+  if (!known) {
+    loaded_pieces pieces;
+    shelf_.scan(of_.pieces_of(of), {}, [&](std::string_view number, std::string_view bytes) {
+      pieces.emplace_back(static_cast<std::uint32_t>(storage::read_be<std::uint64_t>(number)), bytes);
+      return true;
+    });
+    known = actors::make_entity(of, pieces);
+  }
+  return *known;
+}
+
+bool replay::execute(log_index version, partition::log_entry entry, const on_fact& told) {
+  partition::superstep step;
+  for (auto due = step.begin(version, std::move(entry), [](const auto&) { return false; });
+       !due.empty() && !step.ran_away(); due = step.next())
+    for (auto& d : due) {
+      d.as_of = version;
+      step.accept(entity(d.to).deliver(d));
+    }
+  bool goes_on = true;
+  for (const auto& [from, done] : step.finish()) {
+    goes_on = goes_on && !done.forget_group;
+    if (told)
+      for (const auto& fact : done.facts)
+        told(version, fact);
+  }
+  return goes_on;
+}
+
+} // namespace sluice::history

@@ -1,0 +1,99 @@
+#include "node/housekeeping.hpp"
+
+#include "feed/expiry.hpp"
+#include "http/bridge.hpp"
+#include "http/feed_text.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::node {
+
+namespace {
+
+/// The time of the partition's oldest fact that a consumer has not read, or has a letter about.
+wall_time needed_from(const std::vector<domain::consumer>& all, partition_id partition) {
+  auto oldest = wall_time::max();
+  for (const auto& c : all) {
+    oldest = std::min(oldest, position_in(c.offset, partition).at);
+    for (const auto& l : c.letters)
+      if (auto id = http::fact_id_from(l.last.fact); id && id->partition == partition)
+        oldest = std::min(oldest, id->at);
+  }
+  return oldest;
+}
+
+} // namespace
+
+void housekeeping::stop() {
+  stopping_ = true;
+  worker_.stop();
+}
+
+void housekeeping::look() {
+  worker_.run(
+      [this] {
+        archive_closed();
+        note_deleted();
+        expire_facts();
+        parts_.store->reclaim(stopping_);
+      },
+      1);
+}
+
+/// Again and again, so that a search has few facts to add: refunds go on, and other events write to the same feed.
+void housekeeping::archive_closed() {
+  constexpr std::chrono::hours again{1};
+  for (const auto& event : parts_.models->all()) {
+    auto number = event->number();
+    auto plan = event->plan();
+    auto known = archived_.find(number);
+    bool is_first = known == archived_.end();
+    if (!plan || (!is_first && clock::now() - known->second < again) || !parts_.leads(number) ||
+        event->with_board([](const auto& b) { return b.figures().phase != domain::event_phase::closed; }))
+      continue;
+    archived_[number] = clock::now();
+    if (awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false) && is_first)
+      spdlog::info("event.archived event={}", plan->definition().id);
+    return; // one a second: operators' questions wait for the same thread
+  }
+}
+
+void housekeeping::note_deleted() {
+  auto catalogue = parts_.models->catalogue();
+  auto known = std::exchange(deleted_, {});
+  for (const auto& former : catalogue->former_events) {
+    deleted_.insert(former.number);
+    if (known.contains(former.number))
+      continue;
+    parts_.store->erase(shelf_key(storage::shelf_part::archives, former.number));
+    archived_.erase(former.number);
+    expired_to_.clear(); // records that were passed may go now
+  }
+}
+
+void housekeeping::expire_facts() {
+  milliseconds retention = parts_.retention;
+  if (retention.count() == 0 || clock::now() < expires_next_)
+    return;
+  expires_next_ = clock::now() + std::min<milliseconds>(retention / 10, std::chrono::hours{1});
+  auto before = http::wall_now() - retention * 12 / 10; // readers get 410 from eleven tenths on
+  auto reply = parts_.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
+  const auto* told = std::get_if<domain::consumers_reply>(&reply);
+  if (told == nullptr)
+    return;
+  auto is_gone = [this](event_number e) { return is_rehearsal(e) ? !parts_.models->find(e) : deleted_.contains(e); };
+  std::size_t records = 0;
+  for (partition_id p{0}; p.value < parts_.partitions; ++p.value)
+    for (auto until = std::min(before, needed_from(told->consumers, p)); !stopping_;) {
+      auto found = feed::find_expired(*parts_.store, p, expired_to_[p], until, is_gone);
+      if (std::exchange(expired_to_[p], found.last) == found.last)
+        break;
+      parts_.store->put_feed(p, found.emptied);
+      parts_.store->drop_feed(p, found.dropped);
+      records += found.dropped.size();
+    }
+  if (records > 0)
+    spdlog::info("feed.expired records={}: facts of deleted events, older than --feed-retention", records);
+}
+
+} // namespace sluice::node
