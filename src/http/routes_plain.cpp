@@ -56,6 +56,11 @@ public:
     return is_korean_ ? korean : english;
   }
 
+  std::string time(wall_time t, const std::string& time_zone) const {
+    auto text = codec::local_text(t, time_zone);
+    return is_korean_ ? text.substr(text.find(' ') + 1) : text; // without the English weekday
+  }
+
   plain_page& add(std::string_view html) {
     body_ += html;
     return *this;
@@ -148,7 +153,7 @@ void tell_of_block(const bridge& b, const call_ptr& c) {
 
 void ask_for_patience(const bridge& b, const call_ptr& c, response refused) {
   plain_page page{c};
-  page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page renews itself.",
+  page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page refreshes itself.",
                           "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
   page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 5, std::move(refused));
 }
@@ -165,7 +170,7 @@ void enter_site(bridge& b, const call_ptr& c) {
     if (visit == nullptr) {
       plain_page page{c};
       page.paragraph(
-          page.say("This page renews itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
+          page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
       return page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 3);
     }
     auto back = way_back(c->req.query);
@@ -177,10 +182,35 @@ void enter_site(bridge& b, const call_ptr& c) {
   });
 }
 
+void tell_of_wait(plain_page& page, const domain::event_definition& d, const ticket_view& v) {
+  using phase = domain::event_phase;
+  bool is_early = v.phase == phase::prequeue || v.phase == phase::scheduled;
+  bool awaits_draw = is_early && d.raffle;
+  std::string_view halt;
+  if (awaits_draw)
+    halt = page.say("Places are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
+  else if (is_early)
+    halt = page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다.");
+  else if (v.phase == phase::paused)
+    halt = page.say("The sale is paused. You keep your place.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
+  else if (v.is_standby || v.phase == phase::sold_out)
+    halt = page.say("You are on stand-by: the places may be gone when your turn comes.",
+                    "예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.");
+  if (!halt.empty())
+    page.paragraph(halt);
+  page.add("<dl class=\"facts\">");
+  if (!awaits_draw)
+    page.fact(page.say("Your place in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
+  page.fact(page.say("People in line", "전체 대기 인원"), std::to_string(v.waiting));
+  if (auto minutes = std::max<std::uint32_t>((v.wait.max_seconds + 59) / 60, 1); halt.empty())
+    page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), "≤ " + std::to_string(minutes));
+  page.add("</dl>");
+}
+
 void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
   plain_page page{c};
   const auto& d = c->plan->definition();
-  page.paragraph(d.name + " · " + codec::local_text(d.starts_at, d.time_zone));
+  page.paragraph(d.name + " · " + page.time(d.starts_at, d.time_zone));
   if (!v.text.empty())
     page.add("<p class=\"message\">" + escaped(v.text) + "</p>");
   using state = domain::ticket_state;
@@ -194,7 +224,7 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
         "device.",
         "좌석 선택 화면에는 자바스크립트가 필요합니다. 자바스크립트를 켜거나 다른 기기에서 아래 링크를 여세요."));
     page.add("<dl class=\"facts\">");
-    page.fact(page.say("Your place waits until", "순서가 유지되는 시각"), codec::local_text(v.ends, d.time_zone));
+    page.fact(page.say("Enter before", "입장 마감 시각"), page.time(v.ends, d.time_zone));
     page.add("</dl>");
     page.add("<p><a class=\"button\" href=\"" + escaped(link) + "\">")
         .add(page.say("Choose seats", "좌석 선택하기"))
@@ -207,15 +237,11 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
         .add("</button></form>");
     return page.answer(b, page.say("Your place in this line has ended", "이 줄에서의 순서가 끝났습니다"));
   }
-  auto minutes = std::max<std::uint32_t>((v.wait.max_seconds + 59) / 60, 1);
-  page.add("<dl class=\"facts\">");
-  page.fact(page.say("Your place in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
-  page.fact(page.say("People in line", "전체 대기 인원"), std::to_string(v.waiting));
-  page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), "≤ " + std::to_string(minutes));
-  page.add("</dl>").paragraph(
-      page.say("This page renews itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
+  tell_of_wait(page, d, v);
+  page.paragraph(
+      page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
   constexpr std::uint32_t shortest = 3;
-  page.answer(b, page.say("You are in line", "줄을 서 있습니다"), std::max(poll_after_ms(v) / 1'000, shortest));
+  page.answer(b, page.say("You are in line", "대기 중입니다"), std::max(poll_after_ms(v) / 1'000, shortest));
 }
 
 /// What the page says of seats, before anybody waits for nothing.
@@ -257,7 +283,7 @@ void line(bridge& b, const call_ptr& c) {
   }
   plain_page page{c};
   const auto& d = c->plan->definition();
-  page.paragraph((d.venue.empty() ? "" : d.venue + " · ") + codec::local_text(d.starts_at, d.time_zone));
+  page.paragraph((d.venue.empty() ? "" : d.venue + " · ") + page.time(d.starts_at, d.time_zone));
   if (d.challenge == domain::challenge_policy::at_join)
     return ask_for_script(b, c);
   add_needs(page, d);

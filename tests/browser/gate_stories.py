@@ -67,9 +67,6 @@ class Gate(PageTest):
         self.look("52-gate-line-phone")
         self.browser.reload()
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place after a reload")
-        self.stack.act(self.event, "pause")
-        self.browser.wait(lambda: "paused" in line() and "minute" not in line(), "no estimate while nobody is let in")
-        self.stack.act(self.event, "resume")
         self.stack.complete("shop", token)
         self.browser.wait_text("the shop: GET /lamps?colour=green", "body")
 
@@ -211,6 +208,9 @@ class Embedded(PageTest):
         self.browser.screenshot(self.output("53-embedded"))
         self.browser.reload()
         self.browser.wait(lambda: "You are number 1 in line" in line(), "the place after a reload")
+        self.stack.act(self.event, "pause")
+        self.browser.wait(lambda: "paused" in line() and "minute" not in line(), "no estimate while nobody is let in")
+        self.stack.act(self.event, "resume")
         self.stack.complete(self.event, inside)
         self.browser.wait_text("Held: 1", "h1")
         own = "return Object.entries(localStorage).find(([name]) => name.startsWith('sluice-line') && !name.endsWith('.key'))[1]"

@@ -222,7 +222,7 @@ class Line(PageTest):
         self.stack.act(self.event, "resume")
         self.browser.run("window.unseen = true")  # or it would take its turn at once
         self.stack.complete(self.event, first)
-        shows("turn", "입장 가능 시간")
+        shows("turn", "입장 마감까지")
         self.stack.complete(self.event, self.journey()["token"])
         shows("ended", "다시 줄 서기")
         self.change(admission={**SMALL["admission"], "claimWindowSeconds": 1})

@@ -39,7 +39,7 @@ class Order(PageTest):
         self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, preQueueSeconds=600, raffle=True)
         self.browser.wait_text("places are drawn by lot")
         self.join()
-        self.browser.wait_text("take part in the draw")
+        self.browser.wait_text("taking part in the draw")
         self.look("44-lots")
         self.change(sale={"opensAt": from_now(2).isoformat()})
         self.at_step("seats")

@@ -236,6 +236,10 @@ class OpenOrder(Case):
         self.assertGreater(int(waiting.headers["Refresh"]), 0)
         korean = client.request("GET", "/plain/plain", headers={"Cookie": cookie, "Accept-Language": "ko-KR,en;q=0.5"})
         self.assertIn("내 대기 순서".encode(), korean.body)
+        self.node.act("plain", "pause")
+        paused = wait_for(lambda: b"is paused" in (p := client.get("/plain/plain", Cookie=cookie).body) and p, 5, "the pause is told")
+        self.assertNotIn(b"Estimated wait", paused)
+        self.node.act("plain", "resume")
         first.post("/api/v1/events/plain/queue/admission", {}, token)
         first.post("/api/v1/events/plain/queue/complete", {}, token)
         turn = wait_for(lambda: (p := client.request("GET", "/plain/plain", headers={"Cookie": cookie})) and b"your turn" in p.body and p, 10,

@@ -13,6 +13,8 @@
       join: 'Join the line',
       place: (n) => `You are number ${n} in line`,
       wait: (minutes) => (minutes > 1 ? `about ${minutes} minutes` : 'about a minute'),
+      joined: 'You are in line',
+      closed: 'The sale has ended.',
       early: 'People are let in when the sale opens.',
       paused: 'The sale is paused. You keep your place.',
       standby: 'You are on stand-by: the places may be gone when your turn comes.',
@@ -30,12 +32,14 @@
       join: '줄 서기',
       place: (n) => `대기 순서 ${n}번째`,
       wait: (minutes) => `약 ${Math.max(minutes, 1)}분`,
-      early: '판매가 시작되면 입장이 시작됩니다.',
+      joined: '대기 중입니다',
+      closed: '판매가 끝났습니다.',
+      early: '판매가 시작되면 차례대로 입장합니다.',
       paused: '판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.',
       standby: '예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.',
       stay: '이 페이지를 열어 두세요. 새로 고쳐도 순서는 유지됩니다.',
       turn: '내 차례입니다',
-      over: '이 대기열에서의 순서가 끝났습니다.',
+      over: '대기가 종료되었습니다.',
       shut: '지금은 줄을 설 수 없습니다.',
       away: '연결이 끊겼습니다. 다시 시도하고 있습니다…',
       busy: '지금 접속한 사람이 많습니다. 다시 시도하고 있습니다…',
@@ -45,7 +49,7 @@
     },
   };
   const look = `
-    :host { display: block; font: inherit; text-align: center; }
+    :host { display: block; font: inherit; text-align: center; word-break: keep-all; }
     p { margin: 0.4em 0; }
     .place { font-size: 1.4em; font-weight: 700; }
     .small { opacity: 0.75; font-size: 0.9em; }
@@ -178,7 +182,7 @@
       this.followed = token;
       const { status, body } = await this.surely('GET', '', token);
       if (status === 0) return;
-      if (status !== 200 || hasEnded(body.state)) return this.end();
+      if (status !== 200 || hasEnded(body.state)) return this.end(body.phase);
       this.tell(token, body);
       if (this.over) return;
       const address = new URL(`api/v1/events/${encodeURIComponent(this.getAttribute('event'))}/queue/stream`, home);
@@ -195,18 +199,20 @@
 
     tell(token, { state, phase, position, estimatedWaitSeconds }) {
       if (['ADMITTED', 'ACTIVE'].includes(state)) return this.enter(token);
-      if (hasEnded(state)) return this.end();
+      if (hasEnded(state)) return this.end(phase);
       const minutes = Math.ceil((estimatedWaitSeconds?.max ?? 0) / 60);
       const halt = { SCHEDULED: this.t.early, PREQUEUE: this.t.early, PAUSED: this.t.paused }[phase];
       const outlook = halt ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? this.t.standby : this.t.wait(minutes));
-      this.show([this.t.place(position), 'place'], [outlook, ''], [this.t.stay, 'small']);
+      const place = phase === 'PREQUEUE' ? this.t.joined : this.t.place(position); // places may still be drawn
+      this.show([place, 'place'], [outlook, ''], [this.t.stay, 'small']);
     }
 
-    end() {
+    end(phase) {
       this.followed = null;
       this.over = true;
       this.source?.close();
       kept.set(this.key, '');
+      if (phase === 'CLOSED') return this.show([this.t.closed, '']);
       if (this.hasAttribute('token')) return this.show([this.t.over, '']); // the site's server joins for people
       this.over = false;
       this.offer(this.t.over);

@@ -84,7 +84,7 @@ export class SeatMap {
 
   /// As wide as there is room for, but never too small to touch.
   fit(width, height) {
-    const least = this.toggle ? smallest : 12;
+    const least = this.toggle ? smallest : 8;
     const size = Math.min(largest, Math.max(least, this.scroller.clientWidth / (width / cell)));
     this.svg.setAttribute('width', (width / cell) * size);
     this.svg.setAttribute('height', (height / cell) * size);

@@ -95,7 +95,7 @@ export async function mount(root, context) {
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
     el('p', {
       class: 'muted small',
-      text: t`Keep this page open. You may reload it: ticket ${own.ticket} stays yours.`,
+      text: t`Keep this page open. You may reload it: you keep your place.`,
     }),
     event.receipts
       ? el('p', { class: 'small' }, el('a', { href: `#/order/${encodeURIComponent(id)}`, target: '_blank', rel: 'noopener', text: t`Check the order of this line` }))
@@ -164,7 +164,7 @@ export async function mount(root, context) {
     if (most !== known.ahead) store.update(id, { ahead: most });
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
-    setText(label, lots ? t`people take part in the draw` : t`your place in line`);
+    setText(label, lots ? t`taking part in the draw` : t`your place in line`);
     setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
     const stopped = ['PAUSED', 'SOLD_OUT', 'SCHEDULED'].includes(v.phase);
