@@ -86,3 +86,7 @@ TEST_CASE("seat_list: what is missing is said with its line", "[tools][seats]") 
   CHECK_THAT(seats_in("Seat,Category,Price\n1,P,10\n2,P,12\n"), Catch::Contains("3 gives 'P' another price"));
   CHECK(read_seat_list("Seat,Category,Price\n1,P,\"10,00\"\n").prices.at("P") == "10,00");
 }
+
+TEST_CASE("seat_list: a Korean list with floors and zones keeps both", "[tools][seats]") {
+  CHECK(seats_in("층,구역,열,번호,등급\n1층,A,1,1,R\n1층,B,1,1,R\n") == "1층 A/1/1 R\n1층 B/1/1 R\n");
+}

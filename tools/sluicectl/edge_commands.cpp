@@ -50,7 +50,7 @@ void print_clients(const codec::document& told, std::size_t most, bool only_seen
   std::stable_sort(all.begin(), all.end(),
                    [](const auto& a, const auto& b) { return a.second.calls > b.second.calls; });
   all.resize(std::min(all.size(), most));
-  put_line(only_seen ? "\nWho called most in the last hour:" : "\nWho was kept off in the last hour:");
+  put_line(only_seen ? "\nWho called most in the last hour:" : "\nWho was kept off, or counted, in the last hour:");
   table shown{{"CLIENT", "FROM", "EVENT", "DEED", "CALLS", "LAST", "WHY"}};
   for (const auto& [key, sum] : all) {
     constexpr std::size_t date = std::string_view{"2030-06-21T"}.size();

@@ -19,10 +19,12 @@ namespace {
 
 constexpr std::size_t mistakes_shown_max = 50;
 
-/// Counts characters instead of bytes. Good enough to align most names.
+/// Counts characters instead of bytes, and U+3000 to U+D7FF (Korean, Chinese, Japanese) twice. Good enough to align most names.
 std::size_t width_of(std::string_view text) {
-  return static_cast<std::size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
+  std::size_t width = 0;
+  for (unsigned char c : text)
+    width += c >= 0xE3 && c <= 0xED ? 2 : (c & 0xC0) != 0x80 ? 1 : 0;
+  return width;
 }
 
 bool looks_numeric(std::string_view text) {

@@ -78,7 +78,8 @@ codec::document plan_of_list(const std::string& path, const std::string& encodin
     if (!amount)
       list.errors.push_back({errc::bad_value,
                              {},
-                             "'" + price + "' is no price in " + o.currency + "; give --currency if it is another one",
+                             "'" + price + "' is no price in " + o.currency +
+                                 "; write it without a mark between thousands, or give --currency if it is another one",
                              0});
     else
       o.prices.try_emplace(category, *amount);
@@ -205,7 +206,7 @@ void import_plan_file(const settings& s, plan_command c) {
   tell(d.id + ": " + grouped(static_cast<std::int64_t>(d.capacity())) + " seats in " + std::to_string(blocks) +
        (blocks == 1 ? " block" : " blocks") + " of " + std::to_string(d.sections.size()) +
        (d.sections.size() == 1 ? " section" : " sections") + (c.output == "-" ? "" : ", written to " + c.output));
-  tell("prices: " + prices);
+  tell("prices: " + prices + (d.currency == import_options{}.currency ? " (--currency names another currency)" : ""));
   if (!made.unpriced.empty())
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");

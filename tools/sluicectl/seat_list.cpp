@@ -87,28 +87,49 @@ struct column_name {
   column is;
 };
 
-constexpr column_name names[] = {{"section", column::section},    {"bereich", column::section},
-                                 {"zone", column::section},       {"area", column::section},
-                                 {"구역", column::section},       {"층", column::section},
-                                 {"block", column::block},        {"블록", column::block},
-                                 {"sektor", column::block},       {"sector", column::block},
-                                 {"secteur", column::block},      {"row", column::row},
-                                 {"reihe", column::row},          {"rangée", column::row},
-                                 {"fila", column::row},           {"열", column::row},
-                                 {"row number", column::row},     {"seat", column::seat},
-                                 {"platz", column::seat},         {"sitz", column::seat},
-                                 {"sitzplatz", column::seat},     {"platznummer", column::seat},
-                                 {"seat number", column::seat},   {"place", column::seat},
-                                 {"siège", column::seat},         {"asiento", column::seat},
-                                 {"좌석", column::seat},          {"number", column::seat},
-                                 {"nummer", column::seat},        {"번호", column::seat},
-                                 {"좌석번호", column::seat},      {"category", column::category},
-                                 {"kategorie", column::category}, {"preiskategorie", column::category},
-                                 {"catégorie", column::category}, {"categoría", column::category},
-                                 {"등급", column::category},      {"price category", column::category},
-                                 {"price", column::price},        {"preis", column::price},
-                                 {"prix", column::price},         {"precio", column::price},
-                                 {"가격", column::price},         {"금액", column::price}};
+constexpr column_name names[] = {{"section", column::section},
+                                 {"bereich", column::section},
+                                 {"zone", column::section},
+                                 {"area", column::section},
+                                 {"층", column::section},
+                                 {"block", column::block},
+                                 {"블록", column::block},
+                                 {"sektor", column::block},
+                                 {"sector", column::block},
+                                 {"secteur", column::block},
+                                 {"row", column::row},
+                                 {"reihe", column::row},
+                                 {"rangée", column::row},
+                                 {"fila", column::row},
+                                 {"열", column::row},
+                                 {"row number", column::row},
+                                 {"seat", column::seat},
+                                 {"platz", column::seat},
+                                 {"sitz", column::seat},
+                                 {"sitzplatz", column::seat},
+                                 {"platznummer", column::seat},
+                                 {"seat number", column::seat},
+                                 {"place", column::seat},
+                                 {"siège", column::seat},
+                                 {"asiento", column::seat},
+                                 {"좌석", column::seat},
+                                 {"number", column::seat},
+                                 {"nummer", column::seat},
+                                 {"번호", column::seat},
+                                 {"좌석번호", column::seat},
+                                 {"category", column::category},
+                                 {"kategorie", column::category},
+                                 {"preiskategorie", column::category},
+                                 {"catégorie", column::category},
+                                 {"categoría", column::category},
+                                 {"등급", column::category},
+                                 {"price category", column::category},
+                                 {"price", column::price},
+                                 {"preis", column::price},
+                                 {"prix", column::price},
+                                 {"precio", column::price},
+                                 {"가격", column::price},
+                                 {"금액", column::price}};
 
 /// "Platz-Nr." is "platz", "Preis (€)" is "preis".
 std::string heading(std::string_view text) {
@@ -125,6 +146,7 @@ std::string heading(std::string_view text) {
 std::map<column, std::size_t> columns_of(const table_row& row) {
   std::map<column, std::size_t> found;
   std::optional<std::size_t> rang; // a row in French, a tier in German
+  std::optional<std::size_t> zone; // 구역: a block beside a floor, a section beside a block
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     auto word = heading(row.cells[i]);
     for (const auto& known : names)
@@ -132,9 +154,13 @@ std::map<column, std::size_t> columns_of(const table_row& row) {
         found.try_emplace(known.is, i);
     if (word == "rang")
       rang = i;
+    if (word == "구역")
+      zone = i;
     if (word.size() > 5 && (word.ends_with("preis") || word.ends_with("price")))
       found.try_emplace(column::price, i);
   }
+  if (zone)
+    found.try_emplace(found.contains(column::section) ? column::block : column::section, *zone);
   if (rang)
     found.try_emplace(found.contains(column::row) ? column::section : column::row, *rang);
   return found;
