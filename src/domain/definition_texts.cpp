@@ -115,6 +115,9 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
         {"/id", "is that of \"" + before.name +
                     "\" already, which has another name and another date: this changes that event. Another event needs "
                     "an id of its own"});
+  if (after.history < before.history)
+    doubts.push_back({"/history", "was `" + std::string{history_words[static_cast<std::size_t>(before.history)]} +
+                                      "`: what the nodes have kept beyond the new setting is deleted for good"});
   auto line_opens = before.sale_opens_at.value_or(wall_time{}) - std::chrono::seconds{before.pre_queue_seconds};
   if (now < line_opens)
     return doubts;

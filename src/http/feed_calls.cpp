@@ -67,13 +67,23 @@ std::optional<wall_time> moment_from(const std::string& text, const std::string&
   return codec::time_from(text.find(':') == std::string::npos ? text + " 00:00" : text, time_zone);
 }
 
+bool has_passed(bridge& b, const call_ptr& c, const std::string& name, wall_time at, const std::string& time_zone) {
+  constexpr std::chrono::minutes clocks_differ{1};
+  if (at <= wall_now() + clocks_differ)
+    return true;
+  b.fail(c, errc::bad_value,
+         name + " is in the future: a time without an offset is read in " + time_zone + ", where it is now " +
+             codec::zoned_text(wall_now(), time_zone));
+  return false;
+}
+
 void find_offset(bridge& b, const call_ptr& c, const std::string& from, std::function<void(feed_offset&)> go_on) {
   auto then = or_fail<feed_offset>(b, c, std::move(go_on));
   auto& facts = *b.services().node.feed;
   if (from == "start" || from == "now")
     return facts.locate(from == "now" ? wall_time::max() : wall_time{}, then);
   if (auto at = moment_from(from, "UTC"))
-    return facts.locate(*at - milliseconds{1}, then);
+    return has_passed(b, c, "from", *at, "UTC") ? facts.locate(*at - milliseconds{1}, then) : void();
   if (!from.starts_with('o'))
     return b.fail(c, errc::bad_value, "from must be start, now, a time such as 2030-06-21T18:00:00Z, or an offset");
   then(offset_from(from, cluster_of(b)));

@@ -34,6 +34,8 @@ void write_texts(codec::json_writer& w, std::string_view name, const std::vector
 
 /// A time, or the beginning of a day.
 std::optional<wall_time> moment_from(const std::string& text, const std::string& time_zone);
+/// False: the call was answered.
+bool has_passed(bridge& b, const call_ptr& c, const std::string& name, wall_time at, const std::string& time_zone);
 /// Goes on with the offset that `from` means: "start", "now", a time, or an offset.
 void find_offset(bridge& b, const call_ptr& c, const std::string& from, std::function<void(feed_offset&)> go_on);
 

@@ -180,14 +180,14 @@ void add_consumer(bridge& b, const call_ptr& c) {
   });
 }
 
-/// Goes on with a command for the consumer in the path, which has its present terms.
+/// Goes on with a command for the consumer in the path, which has its present offset and terms.
 void control(bridge& b, const call_ptr& c, domain::consumer_action action,
              std::function<void(domain::control_consumer&)> go_on) {
   auto unknown = [&b, c] { b.fail(c, errc::consumer_unknown, "there is no " + noun_of(c) + " of that name"); };
   if (!is_valid_name(c->parameters.front()))
     return unknown();
   auto found = [c, action, unknown, go_on = std::move(go_on)](const consumer_list& all) {
-    domain::control_consumer command{all.at(0).name, action, new_request_id(), {}, {}, all.at(0).terms};
+    domain::control_consumer command{all.at(0).name, action, new_request_id(), all.at(0).offset, {}, all.at(0).terms};
     command.terms.is_webhook() == is_about_webhooks(c) ? go_on(command) : unknown();
   };
   if (has_feed(b, c))
@@ -221,6 +221,10 @@ void rewind_consumer(bridge& b, const call_ptr& c) {
     return;
   control(b, c, domain::consumer_action::rewind, [&b, c, from](domain::control_consumer& command) {
     find_offset(b, c, from, [&b, c, from, command = command](feed_offset& offset) mutable {
+      if (from == "start") // facts that have expired stay for a consumer that has not read them
+        for (auto& [partition, position] : offset)
+          if (auto own = position_in(command.offset, partition); own.is_before(position))
+            position = own;
       command.offset = std::move(offset);
       decree(b, c, command, "rewound", from.starts_with('o') ? "to an offset" : "to " + from, 204);
     });

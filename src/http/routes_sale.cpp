@@ -56,7 +56,8 @@ void search_reservations(bridge& b, const call_ptr& c) {
 
 void replay(bridge& b, const call_ptr& c) {
   auto r = request_for(b, c, sale_task::replay);
-  if (!r || !has_only(b, c, {"at", "block", "user", "state"}) || !read_moment(b, c, "at", r->until, true))
+  if (!r || !has_only(b, c, {"at", "block", "user", "state"}) || !read_moment(b, c, "at", r->until, true) ||
+      !has_passed(b, c, "at", r->until, c->plan->definition().time_zone))
     return;
   r->user = c->req.parameter("user").value_or("");
   r->place = c->req.parameter("block").value_or("");

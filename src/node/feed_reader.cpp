@@ -181,8 +181,11 @@ void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::
 }
 
 void feed_reader::locate(wall_time until, std::function<void(result<feed_offset>)> done) {
-  if (parts_.retention.count() > 0)
-    until = std::max<wall_time>(until, http::wall_now() - parts_.retention);
+  if (wall_time oldest = http::wall_now() - parts_.retention; parts_.retention.count() > 0 && until < oldest) {
+    if (until > wall_time{})
+      return done(error{errc::offset_gone, "facts of that time are older than --feed-retention: take from=start"});
+    until = oldest;
+  }
   if (until <= wall_time{})
     return done(feed_offset{});
   auto wanted = requests_after({});

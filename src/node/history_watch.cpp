@@ -15,7 +15,7 @@ namespace {
 error gap_around(const std::deque<history::stretch>& all, wall_time at) {
   auto next = std::find_if(all.begin(), all.end(), [at](const auto& s) { return s.from > at; });
   if (next == all.end())
-    return {errc::node_not_ready, "the history of that moment is not copied yet; try again"};
+    return {errc::node_not_ready, "the history of that moment is not copied yet"};
   return {errc::bad_value, "the event's leader has no history between " + codec::to_text(std::prev(next)->until) +
                                " and " + codec::to_text(next->from) +
                                ": the event moved, or that node was away. Take one of these two moments"};
@@ -25,7 +25,10 @@ error gap_around(const std::deque<history::stretch>& all, wall_time at) {
 
 history_watch::history_watch(parts p)
     : parts_{std::move(p)}, recorder_{*parts_.store, *parts_.store,
-                                      [map = parts_.routes->assigned()](event_number e) { return map.of_event(e); }} {}
+                                      [map = parts_.routes->assigned()](event_number e) { return map.of_event(e); }} {
+  for (const auto& [event, all] : recorder_.stretches())
+    logged_[event] = all.back().number;
+}
 
 void history_watch::look() {
   worker_.run(
@@ -84,10 +87,12 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
   if (known == recorder_.stretches().end())
     return gap_around({}, at);
   const auto& all = known->second;
-  past_entities then{std::max<wall_time>(all.front().from, http::wall_now() - all.back().kept)};
+  past_entities then{all.front().from};
   if (at < then.earliest)
-    return error{errc::bad_value, "the event's history does not go back to " + codec::to_text(at) +
-                                      "; its earliest moment is " + codec::to_text(then.earliest)};
+    return error{errc::bad_value,
+                 "the history at the event's leader does not go back to " + codec::to_text(at) +
+                     " (a replay without the state does, and another leader may); its earliest moment is " +
+                     codec::to_text(then.earliest)};
   const auto* stretch = history::stretch_for(all, at);
   if (stretch == nullptr || (at > stretch->until && stretch->partition != parts_.routes->partition_of(stretch->event)))
     return gap_around(all, at);

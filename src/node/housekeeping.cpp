@@ -40,21 +40,20 @@ void housekeeping::look() {
       1);
 }
 
-/// Again and again, so that a search has few facts to add: refunds go on, and other events write to the same feed.
+/// Only those that this node saw closing: after a restart or a failover, old events wait for their first search.
 void housekeeping::archive_closed() {
-  constexpr std::chrono::hours again{1};
   for (const auto& event : parts_.models->all()) {
     auto number = event->number();
     auto plan = event->plan();
-    auto known = archived_.find(number);
-    bool is_first = known == archived_.end();
-    if (!plan || (!is_first && clock::now() - known->second < again) || !parts_.leads(number) ||
-        event->with_board([](const auto& b) { return b.figures().phase != domain::event_phase::closed; }))
+    auto phase =
+        event->with_board([](const auto& b) { return b.known() ? std::optional{b.figures().phase} : std::nullopt; });
+    if (!plan || !phase)
       continue;
-    archived_[number] = clock::now();
-    if (awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false) && is_first)
+    if (phase != domain::event_phase::closed)
+      on_sale_.insert(number);
+    else if (on_sale_.erase(number) > 0 && parts_.leads(number) &&
+             awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false))
       spdlog::info("event.archived event={}", plan->definition().id);
-    return; // one a second: operators' questions wait for the same thread
   }
 }
 
@@ -66,7 +65,7 @@ void housekeeping::note_deleted() {
     if (known.contains(former.number))
       continue;
     parts_.store->erase(shelf_key(storage::shelf_part::archives, former.number));
-    archived_.erase(former.number);
+    on_sale_.erase(former.number);
     expired_to_.clear(); // records that were passed may go now
   }
 }

@@ -40,7 +40,7 @@ private:
   parts parts_;
   std::atomic<bool> stopping_{false};
   // On `worker_` only:
-  std::map<event_number, clock::time_point> archived_;
+  std::set<event_number> on_sale_;
   std::set<event_number> deleted_;
   std::map<partition_id, log_index> expired_to_;
   clock::time_point expires_next_{};

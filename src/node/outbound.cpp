@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <cstring>
 
 #include <netdb.h>
 #include <strings.h>
@@ -73,6 +74,23 @@ std::size_t give_text(char* to, std::size_t size, std::size_t count, void* text)
   auto given = rest.copy(to, size * count);
   rest.remove_prefix(given);
   return given;
+}
+
+/// libcurl passes on each line that a mail server says.
+std::size_t keep_refusal(char* bytes, std::size_t, std::size_t size, void* refusal) {
+  constexpr std::size_t kept_max = 150;
+  if (std::string_view line{bytes, std::min(size, kept_max)}; line.starts_with('5'))
+    static_cast<std::string*>(refusal)->assign(
+        line.begin(), std::find_if(line.begin(), line.end(), [](char c) { return c < ' ' || c > '~'; }));
+  return size;
+}
+
+/// Servers also refuse a recipient because they do not relay, or do not like the sender. Their codes of RFC 3463 tell which.
+bool is_about_recipient(const std::string& refusal) {
+  auto has = [&](const char* word) { return ::strcasestr(refusal.c_str(), word) != nullptr; };
+  if (refusal.find("5.") == 4)
+    return has("5.1.1") || has("5.1.2") || has("5.1.3") || has("5.1.6") || has("5.2.1");
+  return refusal.starts_with("550") && !has("relay") && !has("sender") && !has("auth");
 }
 
 std::shared_ptr<curl_slist> list_of(const std::vector<std::string>& lines) {
@@ -175,8 +193,14 @@ outbound::outcome outbound::mail(const std::string& url, const std::string& logi
   curl_easy_setopt(h, CURLOPT_UPLOAD, 1L);
   curl_easy_setopt(h, CURLOPT_READFUNCTION, give_text);
   curl_easy_setopt(h, CURLOPT_READDATA, &text);
+  std::string refusal;
+  curl_easy_setopt(h, CURLOPT_HEADERFUNCTION, keep_refusal);
+  curl_easy_setopt(h, CURLOPT_HEADERDATA, &refusal);
   auto sent = perform(false);
-  sent.is_final = sent.failure.starts_with("RCPT failed: 55"); // libcurl has no code of its own for it
+  if (sent.failure.starts_with("RCPT failed: 5")) { // libcurl has no code of its own for it
+    sent.failure = "the server refuses the recipient: " + refusal;
+    sent.is_final = is_about_recipient(refusal);
+  }
   return sent;
 }
 

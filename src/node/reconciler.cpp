@@ -313,13 +313,15 @@ result<std::string> reconciler::certify(event_number event) {
   for (const auto& b : made->book.all())
     if (b.last.state == domain::reservation_state::refunded || b.last.state == domain::reservation_state::cancelled)
       refunded = {refunded.first + b.last.seats, refunded.second + b.last.amount};
+  // A seat that was kept by force and its withheld twin are one chair.
+  auto capacity = std::max<std::uint64_t>(plan->definition().capacity(), stock.available + stock.confirmed);
   std::string claims;
   codec::json_writer w{claims};
   w.begin_object()
       .field("iss", secrets->cluster_id)
       .field("certifies", "end of sale")
       .field("event", plan->definition().id);
-  w.field("at", codec::to_text(http::wall_now())).field("capacity", stock.capacity()).field("sold", made->book.sold);
+  w.field("at", codec::to_text(http::wall_now())).field("capacity", capacity).field("sold", made->book.sold);
   w.field("refunded", refunded.first).field("oversold", made->recount.oversold).field("revenue", made->book.revenue);
   w.field("refundedAmount", refunded.second)
       .field("currency", plan->definition().currency)

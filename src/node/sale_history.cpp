@@ -14,28 +14,53 @@ namespace sluice::node {
 
 namespace {
 
-/// The ids of its seats, and of its area.
-std::vector<std::string_view> places_of(const booking& b, const http::plan_view& plan) {
-  std::vector<std::string_view> ids;
+/// A seat or an area. Ids that were made from names in other scripts tell people nothing, so either finds it.
+struct named_place {
+  std::string id;
+  std::string name;
+
+  explicit named_place(const domain::placed_block& b) : id{b.id}, name{b.name.empty() ? b.id : b.name} {}
+
+  named_place(const domain::placed_block& b, const domain::placed_seat& s)
+      : id{s.id}, name{named_place{b}.name + '-' + s.row + '-' + s.number} {}
+
+  bool is(const std::string& word) const { return word == id || word == name; }
+};
+
+std::vector<named_place> places_of(const booking& b, const http::plan_view& plan) {
+  std::vector<named_place> all;
   for (const auto& part : b.last.parts) {
     if (!plan.has(part.block))
       continue;
     const auto& block = plan.block(part.block);
     if (part.area)
-      ids.emplace_back(block.id);
+      all.emplace_back(block);
     for (const auto& seat : part.seats)
       if (seat.seat < block.seats.size())
-        ids.emplace_back(block.seats[seat.seat].id);
+        all.emplace_back(block, block.seats[seat.seat]);
   }
-  return ids;
+  return all;
+}
+
+/// An id goes before a name, and the newest block before older ones. Null: there is none.
+const domain::placed_block* block_called(const http::plan_view& plan, const std::string& word) {
+  const domain::placed_block* found = nullptr;
+  for (const auto& block : plan.placed().blocks)
+    if (block.id == word || (named_place{block}.is(word) && (found == nullptr || found->id != word)))
+      found = &block;
+  return found;
 }
 
 void write_booking(codec::json_writer& w, const booking& b, const http::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
   w.field("userId", r.user).field("state", word_of(r.state)).field("count", r.seats).key("places").begin_array();
-  for (auto id : places_of(b, plan))
-    w.string(id);
+  auto places = places_of(b, plan);
+  for (const auto& p : places)
+    w.string(p.id);
+  w.end_array().key("placeNames").begin_array();
+  for (const auto& p : places)
+    w.string(p.name);
   w.end_array()
       .field("amount", r.amount)
       .field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
@@ -56,8 +81,8 @@ bool matches(const booking& b, const http::sale_request& asked) {
          (asked.until == wall_time{} || b.created < asked.until);
 }
 
-/// In whichever blocks the event's files have put the id. Empty: in none.
-std::optional<archive::numbers> with_place(const archive& all, const http::plan_view& plan, const std::string& id) {
+/// In whichever blocks the event's files have put it. Empty: in none.
+std::optional<archive::numbers> with_place(const archive& all, const http::plan_view& plan, const std::string& word) {
   archive::numbers found;
   bool is_known = false;
   auto add = [&](block_number block, seat_index seat) {
@@ -65,20 +90,19 @@ std::optional<archive::numbers> with_place(const archive& all, const http::plan_
     found.merge(all.of_seat(block, seat));
   };
   for (const auto& block : plan.placed().blocks) {
-    if (block.area && block.id == id)
+    if (block.area && named_place{block}.is(word))
       add(block.number, 0);
     for (seat_index i = 0; i < block.seats.size(); ++i)
-      if (block.seats[i].id == id)
+      if (named_place{block, block.seats[i]}.is(word))
         add(block.number, i);
   }
   return is_known ? std::optional{std::move(found)} : std::nullopt;
 }
 
-std::vector<entity_ref> entities_meant(const http::plan_view& plan, const http::sale_request& asked) {
+std::vector<entity_ref> entities_meant(const domain::placed_block* block, const http::sale_request& asked) {
   std::vector<entity_ref> all;
-  for (const auto& block : plan.placed().blocks)
-    if (block.id == asked.place)
-      all.push_back(entity_ref::of_stock(asked.event, block.number, block.area));
+  if (block != nullptr)
+    all.push_back(entity_ref::of_stock(asked.event, block->number, block->area));
   if (!asked.user.empty())
     all.push_back(entity_ref::of_session(asked.event, asked.user));
   if (all.empty())
@@ -192,7 +216,9 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
   else if (!asked.user.empty())
     among = all.of_user(asked.user);
   if (!asked.place.empty() && !among)
-    return error{errc::seat_unknown, "the event never had a seat or area with this id; capitals count"};
+    return error{
+        errc::seat_unknown,
+        "the event never had a seat or area with this id or name; capitals count, and a seat's name is BLOCK-ROW-NUMBER"};
   std::string text;
   codec::json_writer w{text};
   w.begin_object().key("reservations").begin_array();
@@ -216,10 +242,9 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
 
 result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
                                 const http::sale_request& asked) {
-  const auto& blocks = plan.placed().blocks;
-  if (!asked.place.empty() &&
-      std::none_of(blocks.begin(), blocks.end(), [&](const auto& b) { return b.id == asked.place; }))
-    return error{errc::block_unknown, "the event never had a block or area with this id"};
+  const auto* block = block_called(plan, asked.place);
+  if (!asked.place.empty() && block == nullptr)
+    return error{errc::block_unknown, "the event never had a block or area with this id or name"};
   sale_moment then{asked.user};
   sale_book book;
   std::optional<wall_time> earliest;
@@ -237,7 +262,7 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
   if (version == 0)
     return error{errc::bad_value,
                  "the event did not exist yet at " + codec::to_text(asked.until) + "; its earliest moment is " + first};
-  auto past = asked.with_state ? history.entities_at(plan, entities_meant(plan, asked), asked.until) : past_entities{};
+  auto past = asked.with_state ? history.entities_at(plan, entities_meant(block, asked), asked.until) : past_entities{};
   if (!past)
     return past.why();
   using state = domain::ticket_state;
@@ -258,7 +283,7 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
       .key("blocks")
       .begin_array();
   for (const auto& [number, stock] : then.blocks)
-    if (asked.place.empty() || plan.block(number).id == asked.place)
+    if (block == nullptr || plan.block(number).id == block->id)
       write_stock(w, stock, plan.block(number), !asked.place.empty());
   w.end_array();
   if (!asked.user.empty())

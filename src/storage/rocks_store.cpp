@@ -303,9 +303,11 @@ void rocks_store::scan_feed(partition_id partition, log_index after,
   rocksdb::ReadOptions read;
   read.total_order_seek = true;
   read.readahead_size = 256 * 1024;
-  auto prefix = partition_prefix(partition);
+  auto end = partition_prefix({partition.value + 1});
+  auto bound = slice(end);
+  read.iterate_upper_bound = &bound; // or it steps over all that has expired in the next partition
   std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, feed_)};
-  for (at->Seek(index_key(partition, after + 1)); at->Valid() && view(at->key()).starts_with(prefix); at->Next())
+  for (at->Seek(index_key(partition, after + 1)); at->Valid(); at->Next())
     if (!visit(index_of(view(at->key())), view(at->value())))
       break;
   must(at->status(), "reading the feed", settings_.folder);

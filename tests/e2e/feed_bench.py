@@ -60,7 +60,8 @@ def history(folder, provider, started):
         cpu[setting].append(node.cpu_seconds())
         node.stop()
         disk[setting] = stored_bytes(node, "feed")
-    print(f"{statistics.median(cpu['week']) / statistics.median(cpu['off']):.2f} of the CPU without; {(disk['week'] - disk['off']) / bookings:.0f} bytes a booking")
+    print(f"{statistics.median(cpu['week']) / statistics.median(cpu['off']):.2f} of the CPU without")
+    print(f"{(disk['week'] - disk['off']) / bookings:.0f} bytes a booking")
     node.start()
 
     def timed(what, path, **query):

@@ -83,6 +83,9 @@ class OneNode(Case):
         gone = wait_for(lambda: (a := ask(node, after=offset)).status != 200 and a, 20, "facts expire", 0.2)
         self.assert_problem(gone, 410, "OFFSET_GONE")
         wait_for(lambda: facts(node) == [], 10, "the start is behind them", 0.2)
+        self.assert_problem(ask(node, **{"from": "2020-01-01"}), 410, "OFFSET_GONE")
+        self.assertEqual(node.ctl("consumer", "rewind", "patient", "--from", "2020-01-01").returncode, 1)
+        self.assertEqual(node.ctl("consumer", "rewind", "patient", "--from", "start").returncode, 0)
         self.assertIn("event.changed", [f["type"] for f in Member(node, "patient", "m").read()])
         self.assert_problem(ask(self.node, after=offset), 410, "OFFSET_GONE")
 

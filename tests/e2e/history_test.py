@@ -54,7 +54,8 @@ class OneNode(Case):
             return json.loads(node.ctl("--json", "replay", "show", "--at", at, "--state").stdout)["entities"]["event"]
         told = facts(node, event="show")
         self.assertEqual([event_at(f["timestamp"]).get("paused", False) for f in (told[0], told[-1])], [False, True])
-        node.put_event(definition("show"))
+        self.assertIn("future", node.ctl("replay", "show", "--at", "2099-01-01").stderr)
+        self.assertIn("deleted for good", str(node.put_event(definition("show"))["warnings"]))
         self.assertIn("history: week", node.ctl("replay", "show", "--at", moments[0][0], "--state").stderr)
 
     def test_history_begins_about_when_it_is_asked_for(self):

@@ -115,7 +115,7 @@ class Receiver:
 
 
 class MailSink(socketserver.ThreadingTCPServer):
-    """Takes mail for anybody but nobody@. It offers a login, and TLS if it has a context: at once, or after STARTTLS."""
+    """Takes mail for anybody but nobody@ and afar@. It offers a login, and TLS if it has a context: at once, or after STARTTLS."""
 
     daemon_threads = True
 
@@ -148,7 +148,8 @@ class MailSink(socketserver.ThreadingTCPServer):
                     text = b"".join(iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n"))
                     self.server.mail.append(email.message_from_bytes(text, policy=email.policy.default))
                 offer = b"250-sink\r\n250-AUTH PLAIN\r\n" + b"250-STARTTLS\r\n" * bool(self.server.tls) if line.startswith(b"EHLO") else b""
-                self.wfile.write(b"550 no such user\r\n" if b"<nobody@" in line else offer + b"250 ok\r\n")
+                refusal = b"550 5.1.1 no such user\r\n" * (b"<nobody@" in line) + b"550 5.7.1 no relay\r\n" * (b"<afar@" in line)
+                self.wfile.write(refusal or offer + b"250 ok\r\n")
 
     def __init__(self, tls=None, scheme="smtp"):
         super().__init__(("127.0.0.1", 0), self.Talk)

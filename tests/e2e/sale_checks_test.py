@@ -54,6 +54,20 @@ class Sale(Case):
                 compared += told.get("reservations", 0)
         self.assertGreater(compared, 0, load.communicate())
 
+    def test_a_seat_of_a_renamed_block_is_found_by_name_and_certified_once(self):
+        def apply(name, *more):
+            file = self.folder / "gala.yaml"
+            file.write_text("id: gala\nname: Gala\nvenue: Hall\nstartsAt: 2031-05-01T20:00Z\ncategories: [{id: r, price: 5000}]\n"
+                            f"sections: [{{id: s, blocks: [{{name: {name}, category: r, rows: 1, seatsPerRow: 3}}]}}]\n")
+            return self.node.ctl("event", "apply", "-f", str(file), *more)
+        self.assertEqual(apply("가구역").returncode, 0)
+        Customer(self.node, "gala", "ann").enter().buy(facts(self.node, event="gala", type="stock.named")[0]["data"]["names"][0]["id"])
+        self.assertRegex(self.node.ctl("reservations", "gala", "--seat", "가구역-1-1").stdout, "ann .* 가구역-1-1")
+        self.assertIn("only renamed", apply("나구역").stderr)
+        self.assertEqual(apply("나구역", "--force").returncode, 0)
+        self.node.act("gala", "close")
+        self.assertIn("capacity 3, sold 1", self.node.ctl("certificate", "gala").stdout)
+
     def test_history(self):
         node = self.node
         node.put_event(definition("slow", rows=1, seats=3))

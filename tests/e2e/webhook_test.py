@@ -88,7 +88,7 @@ class Webhooks(Case):
         self.assertEqual(self.node.ctl("webhook", "add", "mail", self.sink.url, "--sender", "tickets@shop.example").returncode, 0)
         self.node.admin("POST", "/webhooks", {"name": "login", "url": self.sink.url, "sender": "a@shop.example", "secret": "a:b"})
         Customer(self.node, "unproven", "stranger@shop.example").enter().buy("A-1-1")
-        for user in ("nobody@shop.example", "no-address", "앤@shop.example", "ann@shop.example"):
+        for user in ("nobody@shop.example", "no-address", "앤@shop.example", "afar@shop.example", "ann@shop.example"):
             ann = Customer(self.node, "told", user)
             ann.http.token = self.node.key
             ann.enter()
@@ -96,14 +96,14 @@ class Webhooks(Case):
         ann.await_state(ann.pay(hold, "4000000000009995"), "FAILED")
         booking = ann.await_state(ann.pay(hold), "CONFIRMED")["reservationId"]
         ann.http.delete(f"/api/v1/reservations/{booking}", ann.token)
-        posted = self.receiver.await_taken("notices", 7)[3:]
+        posted = self.receiver.await_taken("notices", 8)[4:]
         self.assertEqual([f["type"] for f in posted], ["ticket.called", "reservation.failed", "reservation.confirmed", "reservation.refunded"])
         wait_for(lambda: len(self.sink.mail) >= 4, 30, "four mails")
         self.assertEqual([(m["To"], m["Subject"], m.get_content().replace("\r\n", "\n")) for m in self.sink.mail],
                          [("ann@shop.example", f["notice"]["subject"], f["notice"]["text"]) for f in posted])
         for part in (name, "1열 7번", "row 1, seat 7", "50.00 EUR", booking):
             self.assertIn(part, self.sink.mail[2].get_content())
-        self.assertRegex(str([(x["state"], x["reason"]) for x in letters(self.node, consumer="mail")]), "DEAD.*550.*DEAD.*ASCII")
+        self.assertRegex(str([(x["state"], x["reason"]) for x in letters(self.node, consumer="mail")]), "DEAD.*no such user.*DEAD.*ASCII.*RETRYING.*no relay")
         self.assertIn("STARTTLS", self.first_reason("login"))
         self.assertFalse([line for line in self.sink.heard if line.startswith(b"AUTH")])
 

@@ -57,6 +57,10 @@ std::string force_hint(const std::string& why, bool force) {
   if (!helps)
     return "";
   std::string hint = "; --force leaves such seats with their owners and applies the rest";
+  if (why.find('~') != std::string::npos)
+    hint +=
+        ". If a block or area was only renamed, keep the id that was made from its old name: write it into the file as `id:` "
+        "(`sluicectl event show` has it)";
   if (why.find("moved to") != std::string::npos)
     hint += ". If an imported plan was cut into other blocks, import it with the --block-seats of before";
   return hint;

@@ -109,7 +109,7 @@ void feed_options::add_sale(CLI::App& app) {
   auto& search = command(app, "reservations", "search an event's reservations", "event",
                          [this] { list_reservations(common_, name_, fields_); });
   text(search, "--user", "user", "only this user's");
-  text(search, "--seat", "seat", "only for this seat or area, by id");
+  text(search, "--seat", "seat", "only for this seat or area: its id, or its name (a seat's is BLOCK-ROW-NUMBER)");
   text(search, "--state", "state", "only CONFIRMED, FAILED, REFUNDED, STUCK, …");
   text(search, "--from", "from", "made on this day, at this time or later, in the event's time zone");
   text(search, "--before", "before", "made before this day or time");

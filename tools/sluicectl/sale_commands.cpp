@@ -14,11 +14,17 @@ table reservation_table() {
   return table{{"RESERVATION", "MADE (UTC)", "USER", "STATE", "COUNT", "AMOUNT", "PLACES", "REASON"}};
 }
 
+/// By name where ids were made from names, see codec::made_id.
+std::string places_text(const codec::document& reservation) {
+  auto ids = texts_in(reservation, "places");
+  return ids.find('~') == std::string::npos ? ids : texts_in(reservation, "placeNames");
+}
+
 void add_reservations(table& to, const codec::document& from) {
   for (const auto& r : list_in(from, "reservations"))
     to.add({printable(text_in(r, "reservationId")), printable(text_in(r, "createdAt")), printable(text_in(r, "userId")),
             printable(text_in(r, "state")), figure_in(r, "count"),
-            money(number_in(r, "amount"), text_in(r, "currency")), printable(texts_in(r, "places")),
+            money(number_in(r, "amount"), text_in(r, "currency")), printable(places_text(r)),
             printable(text_in(r, "reason"))});
 }
 
@@ -90,7 +96,9 @@ void list_reservations(const settings& s, const std::string& event, api_fields f
     f.texts["after"] = figure_in(told.body, "next");
   }
   if (!s.json)
-    shown.size() == 0 ? put_line("no reservation matches") : shown.print();
+    shown.size() == 0
+        ? put_line("no reservation matches (capitals count in a user's id; a paid one that was cancelled is REFUNDED)")
+        : shown.print();
 }
 
 void replay_event(const settings& s, const std::string& event, const api_fields& f) {
