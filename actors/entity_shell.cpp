@@ -21,10 +21,10 @@ namespace sluice::actors {
 namespace {
 
 /// As the message type of the entity that it is for, which opens the box.
-partition::boxed_message boxed_tell(domain::tell&& t) {
+partition::boxed_message boxed_tell(decltype(domain::tell::body)&& body) {
   return std::visit(
       []<class Message>(Message& m) { return partition::boxed_message{std::make_shared<const Message>(std::move(m))}; },
-      t.body);
+      body);
 }
 
 /// Moves a machine's effects into the partition's result, each kind into its own list.
@@ -35,8 +35,7 @@ void carry(domain::effects& effects, std::uint32_t ordinal, partition::delivered
                      out.answers.push_back({ordinal, box(std::move(a.body))});
                    },
                    [&](domain::tell& t) {
-                     auto body = boxed_tell(std::move(t));
-                     out.tells.push_back({ordinal, std::move(t.to), std::move(body)});
+                     out.tells.push_back({ordinal, std::move(t.to), boxed_tell(std::move(t.body))});
                    },
                    [&](domain::note& n) {
                      auto bytes = std::visit([](const auto& body) { return codec::encode(body); }, n.body);

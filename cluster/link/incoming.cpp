@@ -75,7 +75,7 @@ bool links::incoming::is_in_use_by_another(std::uint64_t incarnation) const {
   return incarnation_ != incarnation && std::chrono::steady_clock::now() - heard_ < owner_.options_.silent_max;
 }
 
-void links::incoming::let_in(join_request request) {
+void links::incoming::let_in(const join_request& request) {
   patience_.expires_after(std::chrono::seconds{30});
   owner_.hears_.asked_to_join(request, [self = shared_from_this()](std::string joined, std::string refused) {
     asio::post(self->owner_.context_, [self, joined = std::move(joined), refused = std::move(refused)] {

@@ -20,7 +20,7 @@ public:
 
 private:
   void take_hello(const std::string& body);
-  void let_in(join_request request);
+  void let_in(const join_request& request);
   void answer(std::string welcome, bool stay);
   void listen();
   void take(const std::string& envelope);

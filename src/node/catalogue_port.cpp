@@ -13,7 +13,7 @@ constexpr partition_id catalogue_partition{0};
 
 } // namespace
 
-void catalogue_port::propose_bytes(std::string body, std::chrono::milliseconds patience, on_reply done) {
+void catalogue_port::propose_bytes(const std::string& body, std::chrono::milliseconds patience, on_reply done) {
   std::uint64_t number = 0;
   {
     std::lock_guard lock{lock_};

@@ -45,7 +45,7 @@ private:
     bool refused = false;
   };
 
-  void propose_bytes(std::string body, std::chrono::milliseconds patience, on_reply done);
+  void propose_bytes(const std::string& body, std::chrono::milliseconds patience, on_reply done);
   void send(std::uint64_t number, const std::string& body);
 
   actors::router& routes_;

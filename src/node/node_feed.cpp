@@ -26,7 +26,7 @@ void node::start_feed() {
       [this](const question::feed_page& q, const auto& done) { give_page(q.body.record, done); });
   questions_->answer_with<question::sale>([this](const question::sale& q, const auto& done) {
     ask_sale(q.body.record, [done](result<std::string> r) {
-      done(question::sale::answer{{r ? errc::ok : r.why().code, r ? std::move(*r) : r.why().detail}});
+      done(question::sale::answer{{r ? errc::ok : r.why().code, r ? std::move(*r) : std::string{r.why().detail}}});
     });
   });
 }

@@ -14,8 +14,8 @@ void questions::pass(node_id to, const std::string& name, const std::string& tex
   if (to == self_)
     return answer(name, text, std::move(done));
   peers_->ask(
-      to, name, text, [done = std::move(done)](std::optional<std::string> answer) { done(answer.value_or("")); },
-      patience);
+      to, name, text,
+      [done = std::move(done)](std::optional<std::string> answer) { done(std::move(answer).value_or("")); }, patience);
 }
 
 } // namespace sluice::node
