@@ -184,8 +184,14 @@ void recorder::copy_logs(const std::map<event_number, wish>& wishes, const std::
   for (auto& [event, all] : stretches_)
     if (auto& s = all.back(); !s.has_ended && wishes.contains(event) && replicas.contains(s.partition))
       by_position[{s.partition, s.last}].push_back(&s);
-  for (auto& [position, some] : by_position)
-    copy_log(std::move(some), replicas.at(position.first).applied);
+  for (auto& [position, some] : by_position) {
+    const auto& [partition, last] = position;
+    const auto& r = replicas.at(partition);
+    // A replica counts a fetched checkpoint as applied before the store has dropped its log, which may end in entries that
+    // were never committed.
+    if (last < r.applied && (r.checkpoint == 0 || store_.pin(partition, r.checkpoint)))
+      copy_log(std::move(some), r.applied);
+  }
 }
 
 void recorder::copy_log(std::vector<stretch*> to, log_index applied) {

@@ -82,6 +82,7 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
     return error{errc::action_not_allowed, "the event keeps no history: give its file `history: week`, for example. "
                                            "Line, stock and reservations can be replayed without the state"};
   std::lock_guard lock{lock_};
+  auto replicas = parts_.replicas();
   record();
   auto known = recorder_.stretches().find(plan.placed().number);
   if (known == recorder_.stretches().end())
@@ -94,7 +95,10 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
                      " (a replay without the state does, and another leader may); its earliest moment is " +
                      codec::to_text(then.earliest)};
   const auto* stretch = history::stretch_for(all, at);
-  if (stretch == nullptr || (at > stretch->until && stretch->partition != parts_.routes->partition_of(stretch->event)))
+  auto is_up_to_date = [&](const history::stretch& s) {
+    return s.partition == parts_.routes->partition_of(s.event) && s.last >= replicas.at(s.partition.value).applied;
+  };
+  if (stretch == nullptr || (at > stretch->until && !is_up_to_date(*stretch)))
     return gap_around(all, at);
   history::replay again{*parts_.store, *stretch, at};
   for (const auto& of : wanted)

@@ -2,6 +2,7 @@
 #include "codec/fact.hpp"
 #include "feed/expiry.hpp"
 #include "feed/page.hpp"
+#include "history/recorder.hpp"
 #include "history/replay.hpp"
 #include "node/archive.hpp"
 #include "sluice/fact.pb.h"
@@ -156,4 +157,19 @@ TEST_CASE("history: a moment in a gap has no stretch", "[node]") {
   CHECK(found == "-122-33");
   all.back().has_ended = true;
   CHECK(history::stretch_for(all, wall_time_from_ms(61)) == nullptr);
+}
+
+TEST_CASE_METHOD(disk, "history: a log that a fetched checkpoint is about to replace is not copied", "[node]") {
+  storage::log_batch log;
+  log.partition = {1};
+  log.append = {{1, 1, 0, nullptr}, {2, 1, 0, nullptr}};
+  store.write({log});
+  history::recorder recorder{store, store, [](event_number) { return partition_id{1}; }};
+  auto copied_to = [&](history::recorder::replica r) {
+    recorder.pass({{event_number{1}, {partition_id{1}, milliseconds{1'000}}}}, {{partition_id{1}, r}}, {});
+    return recorder.stretches().at({1}).back().last;
+  };
+  CHECK(copied_to({1, 0}) == 1);
+  CHECK(copied_to({2, 7}) == 1);
+  CHECK(copied_to({2, 0}) == 2);
 }

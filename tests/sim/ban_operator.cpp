@@ -65,8 +65,8 @@ void ban_operator::change(const std::string& client, known from) {
 
 void ban_operator::check(const domain::catalogue_update& published) const {
   for (const auto& [client, state] : clients_) {
-    bool is_listed =
-        std::any_of(published.bans.begin(), published.bans.end(), [&](const auto& b) { return b.client == client; });
+    bool is_listed = std::any_of(published.bans.begin(), published.bans.end(),
+                                 [&name = client](const auto& b) { return b.client == name; });
     if (state != known::unclear && is_listed != (state == known::blocked))
       run_.fail("catalogue", client + (is_listed ? " was let go, and is still blocked" : " was blocked, and is not"));
   }
