@@ -309,7 +309,8 @@ class Walk(Running):
         for action, body in (("reconcile", {}), ("warm-up", {}), ("rehearse", {"people": 5})):
             self.ask("POST", "/admin/v1/events/concert/actions/" + action, 200, body, key)
         self.ask("POST", "/admin/v1/events/open/actions/close", 204, {}, key)
-        for path in ("concert/reservations", "concert/replay?at=2099-01-01&block=A&user=ada", "concert/stats", "concert/audit", "open/certificate"):
+        now = time.strftime("%Y-%m-%dT%H:%M:%S.999Z", time.gmtime())
+        for path in ("concert/reservations", f"concert/replay?at={now}&block=A&user=ada", "concert/stats", "concert/audit", "open/certificate"):
             self.ask("GET", "/admin/v1/events/" + path, 200, token=key)
 
     def mistakes(self):

@@ -101,7 +101,7 @@ class Outcomes(PaymentCase):
         told = self.assert_consistent(*self.slow[SILENT], "FAILED")
         self.assertEqual(told["reason"], "PAYMENT_TIMED_OUT")
         took = moment(told["updatedAt"]) - moment(told["createdAt"])
-        self.assertTrue(WINDOW <= took < WINDOW + 2, told)
+        self.assertTrue(WINDOW - 0.01 <= took < WINDOW + 2, told)  # the window is in log time, which is rounded apart from these
 
     def test_nothing_to_pay_needs_no_provider(self):
         self.node.put_event(definition("free", price=0))

@@ -57,7 +57,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
   std::vector<std::pair<std::string, ticket_number>> lots;
   for (std::uint32_t t = 1; t <= l->tickets.size(); ++t)
     if (l->at({t})->state == ticket_state::waiting)
-      lots.emplace_back(t <= f.entrants.value ? hex_of(sha256(f.seed + ":" + std::to_string(t))) : "later", t);
+      lots.emplace_back(t <= f.entrants.value ? hex_of(sha256(f.seed + ":" + std::to_string(t))) : "later",
+                        ticket_number{t});
   std::sort(lots.begin(), lots.end());
   if (lots.size() != f.tickets.size())
     return fail(at, event,
