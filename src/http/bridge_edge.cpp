@@ -39,8 +39,9 @@ caller bridge::caller_of(const call_ptr& c, std::string_view identity, domain::l
     services_.has_unnamed_proxy = true;
     who.address.reset();
   }
+  bool needs_device = what != domain::limited_call::poll || !c->plan->own_poll_limits().empty();
   // Phones of one kind look alike, so the address belongs to it.
-  if (who.address && call_limits_)
+  if (who.address && call_limits_ && needs_device)
     who.device = call_limits_->name_for(
         who.address->network(32, 64).text() + ' ' +
         (is_valid_name(c->req.device) ? c->req.device : c->req.user_agent + ' ' + c->req.accept_language));

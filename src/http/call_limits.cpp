@@ -1,6 +1,7 @@
 #include "http/call_limits.hpp"
 
 #include "core/text_id.hpp"
+#include "http/read_models.hpp"
 
 #include <array>
 #include <charconv>
@@ -185,7 +186,8 @@ call_limits::verdict call_limits::count(std::span<const domain::call_limit> limi
     for (auto& state : states)
       state.told.left += state.told.fits ? 1 : 0;
   }
-  v.fields = fields_for(states);
+  if (limits.size() != 1 || limits.front() != steady_polls) // which answers do not tell
+    v.fields = fields_for(states);
   return v;
 }
 
