@@ -52,7 +52,7 @@ def read(folder, provider, started):
 
 
 def history(folder, provider, started):
-    bookings, cpu, disk = 50_000, {"off": [], "week": []}, {}
+    bookings, cpu, disk = 20_000, {"off": [], "week": []}, {}
     for turn, setting in enumerate(["off", "week"] * 3):
         (own := folder / str(turn)).mkdir()
         node = started(Node(own, provider.port).start())

@@ -101,8 +101,8 @@ event_definition definition_book::first() {
                          {},
                          static_cast<std::uint32_t>(edits_.between(1, 5)),
                          {"CODE" + std::to_string(i)}});
-  if (run_.settings.is_audited && !d.sale_opens_at && !d.sale_closes_at)
-    d.warm_up = warm_up_policy::require;
+  bool is_gated = run_.settings.is_audited && !d.sale_opens_at && !d.sale_closes_at;
+  d.warm_up = is_gated ? warm_up_policy::require : warm_up_policy::warn;
   return d;
 }
 

@@ -89,7 +89,7 @@ export const korean = {
   Joined: '줄을 선 인원',
   'Keep it': '취소하지 않기',
   'Keep them': '그대로 두기',
-  'Keep this page open. You may reload it: you keep your place.': '이 페이지를 열어 두세요. 새로 고쳐도 내 순서는 그대로 유지됩니다.',
+  'Keep this page open. You may reload it: ticket {0} stays yours.': '이 페이지를 열어 두세요. 새로 고쳐도 접수 번호 {0}번은 그대로 유지됩니다.',
   'Last signed': '마지막 서명 시각',
   Leave: '나가기',
   'Leave the line': '대기 그만두기',

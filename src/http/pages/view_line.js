@@ -95,7 +95,7 @@ export async function mount(root, context) {
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
     el('p', {
       class: 'muted small',
-      text: t`Keep this page open. You may reload it: you keep your place.`,
+      text: t`Keep this page open. You may reload it: ticket ${own.ticket} stays yours.`,
     }),
     event.receipts
       ? el('p', { class: 'small' }, el('a', { href: `#/order/${encodeURIComponent(id)}`, target: '_blank', rel: 'noopener', text: t`Check the order of this line` }))
