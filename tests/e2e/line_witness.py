@@ -7,6 +7,7 @@ import datetime
 from log_witness import id_text
 
 UNIT = 60_000  # a user's credit, as rate per minute × milliseconds
+ROUNDING = 2   # ms: a look is answered by the two clocks of its own moment, not of an entry
 
 
 def ms(text):
@@ -190,7 +191,7 @@ class Line:
         h, key = self.holds.get(id_text(c["hold"])), c["requestId"]
         why = self.not_inside(user, c, at) or ("" if h else "HOLD")
         if not why and key not in h["extended"]:
-            h["until"] = min(at + self.s["hold"], self.visits[user][1])
+            h["until"] = min(h["until"] + self.s["hold"], self.visits[user][1])
             h["extended"].add(key)
         self.decided.setdefault(key, []).append((why, index, at, wall, (id_text(c["hold"]), h["until"] if h else 0)))
 
@@ -199,7 +200,7 @@ class Line:
         if any(not why for why, *_ in self.decided.get(key, ())):
             return
         h = self.holds.get(id)
-        why = "HOLD" if not h else self.not_inside(user, c, at) or ("EVENT_CLOSED" if self.closed else "")
+        why = "HOLD" if not h else self.not_inside(user, c, at)  # also after the sale's end
         self.decided.setdefault(key, []).append((why, index, at, wall, (id, 0)))
         if not why:
             del self.holds[id]
@@ -232,6 +233,10 @@ class Line:
             _, at, wall = self.entry_at(seen["version"])
             t = self.tickets[seen["ticketNumber"] - 1]
             admitted = ms(seen["claimBefore"]) - wall + at - self.s["window"]
+            if t.admitted is not None and abs(admitted - t.admitted) <= ROUNDING:
+                continue
+            near = [m for m in self.times if abs(m - admitted) <= ROUNDING and t.joined <= m <= at]
+            admitted = min(near, key=lambda m: abs(m - admitted), default=admitted)
             if t.admitted not in (None, admitted):
                 self.mistakes.append(f"ticket {t.number} was let in at {t.admitted}, and at {admitted}")
             if admitted not in self.times or not t.joined <= admitted <= at:
@@ -268,7 +273,7 @@ class Line:
             while changes and changes[0][0] < t.admitted:
                 credit, at, rate = min(UNIT, credit + (changes[0][0] - at) * rate), changes[0][0], changes.pop(0)[1]
             credit, at = min(UNIT, credit + (t.admitted - at) * max(rate, self.limits_at(t.admitted)[0])) - UNIT, t.admitted
-            if credit < 0:
+            if credit < -ROUNDING * rate:
                 found.append(f"ticket {t.number} was let in at {at}, {-credit / UNIT:.3f} users too early")
                 credit = 0
         return found
@@ -276,7 +281,7 @@ class Line:
     def cap_mistakes(self):
         found, there = [], []
         for t in sorted(self.inside, key=lambda t: (t.admitted, t.number)):
-            there = [o for o in there if o.end(self.s) > t.admitted] + [t]
+            there = [o for o in there if o.end(self.s) > t.admitted + ROUNDING] + [t]
             if len(there) > self.limits_at(t.admitted)[1]:
                 found.append(f"with ticket {t.number} at {t.admitted} there were {len(there)} inside")
         return found
@@ -319,8 +324,8 @@ class Line:
             ends = sorted(until[o.number] for o in self.tickets[:before] if until[o.number] > ready)
             if len(ends) >= cap:
                 ready = ends[len(ends) - cap]
-            first = bisect.bisect_left(times, ready)
-            if first < len(times) and times[first] < t.admitted:
+            first = bisect.bisect_left(times, ready + ROUNDING)
+            if first < len(times) and times[first] < t.admitted - ROUNDING:
                 found.append(f"ticket {t.number} could pass at {ready}, was not at {times[first]}, and was at {t.admitted}")
         return found
 

@@ -206,7 +206,10 @@ class Model:
 
     def fail(self, r):
         r["state"] = "FAILED"
-        self.free(r["hold"])
+        h = self.holds[r["hold"]]
+        h["reservation"] = None  # the seats stay for another card, as long as the visit lasts
+        if h["user"] not in self.tickets:
+            self.free(r["hold"])
 
     def on_cancelReservation(self, index, user, c):
         id = id_text(c["reservation"])
