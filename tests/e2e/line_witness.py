@@ -176,6 +176,8 @@ class Line:
             self.over_limit.append((index, user, has, len(seats)))
         until = min(at + self.s["hold"], self.visits[user][1]) if user in self.visits else at
         self.decided.setdefault(key, []).append((why, index, at, wall, (id, until)))
+        if why == "LIMIT_PER_USER" and (self.closed or any(s in self.owner for s in seats)):  # blocks may refuse first
+            self.decided[key].append(("EVENT_CLOSED" if self.closed else "SEAT_NOT_AVAILABLE", index, at, wall, (id, until)))
         if not why:
             self.accepted[key] = id
             self.holds[id] = {"user": user, "seats": seats, "until": until, "extended": set()}

@@ -12,10 +12,7 @@ def operations_of_seats(history):
     released = {o["path"].rsplit("/", 1)[1]: o for o in history.of("release") if o["status"] == 204}
     cancelled = {o["path"].rsplit("/", 1)[1]: o for o in history.of("cancel")}
     completed = {o["token"]: o for o in history.of("complete")}
-    failed = {}
-    for o in history.of("settle"):
-        if o["answer"]["state"] == "FAILED":
-            failed.setdefault(o["answer"]["reservationId"], o)
+    failed = {o["answer"]["reservationId"] for o in history.of("settle") if o["answer"]["state"] == "FAILED"}
     for o in history.of("hold"):
         if o["status"] == 409:
             named = o["answer"].get("seats", [])
@@ -27,11 +24,9 @@ def operations_of_seats(history):
     for id, h in history.holds.items():
         if id in released:
             ends = (released[id]["asked"], released[id]["told"])
-        elif h["reservation"] in failed:
-            ends = (h["paid"], failed[h["reservation"]]["told"])
         elif h["reservation"] in cancelled:
             ends = (cancelled[h["reservation"]]["asked"], cancelled[h["reservation"]]["told"])
-        elif not h["reservation"]:
+        elif not h["reservation"] or h["reservation"] in failed:  # a failed payment leaves the hold
             done = completed.get(h["token"])
             gone = h.get("free_from", forever)  # a release that was told the hold is gone took effect before
             ends = (min(gone, done["asked"]) if done else gone, forever)

@@ -188,7 +188,6 @@ class Shopper(threading.Thread):
         body = {"method": "card", "card": self.random.choice(CARDS)}
         paid = self.sure("pay", "POST", path + "/payment", body, user["admission"], secrets.token_hex(8), (202,))
         hold["reservation"] = paid["answer"]["reservationId"]
-        hold["paid"] = paid["asked"]
         where = "/api/v1/reservations/" + hold["reservation"]
         while True:
             told = self.sure("settle", "GET", where + "?waitMs=2000", token=user["token"], expect=(200,))["answer"]
