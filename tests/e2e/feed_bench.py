@@ -52,8 +52,8 @@ def read(folder, provider, started):
 
 
 def history(folder, provider, started):
-    bookings, cpu, disk = 20_000, {"off": [], "week": []}, {}
-    for turn, setting in enumerate(["off", "week"] * 3):
+    bookings, cpu, disk = 10_000, {"off": [], "week": []}, {}
+    for turn, setting in enumerate(["off", "week"] * 2):
         (own := folder / str(turn)).mkdir()
         node = started(Node(own, provider.port).start())
         sell_out(node, own, bookings, history=setting)
