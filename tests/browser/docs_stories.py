@@ -35,7 +35,7 @@ class Docs(PageTest):
         self.assertTrue(self.browser.run("return document.getElementById('makeHold').open"))
         self.look("docs-3-one-call")
         everything = self.browser.run(CALLS)
-        self.browser.type(self.browser.find("#search"), "post pay")
+        self.browser.type("#search", "post pay")
         self.browser.wait(lambda: 0 < self.browser.run(CALLS) < everything / 4, "few are left")
         self.browser.run("location.hash = 'shape-Ticket'")
         self.browser.wait(lambda: self.browser.run("return document.getElementById('shape-Ticket').open"), "the shape opens")

@@ -24,19 +24,19 @@ class Journey(PageTest):
         self.look("01-events")
         self.browser.wait_text("Connected", "footer")
 
-        self.browser.click(self.browser.find(f'h2 a[href$="{self.event}"]'))
+        self.browser.click(f'h2 a[href$="{self.event}"]')
         self.at_step("join")
         self.reload_at("join")
         self.browser.wait_text("60 left")
         self.look("02-join")
-        self.browser.type(self.browser.find("#name"), "Ada")
+        self.browser.type("#name", "Ada")
         self.browser.press("button", "Join the line")
 
         self.at_step("seats")
         self.browser.find(".seat-map .seat")
         self.reload_at("seats")
         for seat in ("A-2-9", "A-2-10"):
-            self.browser.click(self.browser.find(f'[data-seat="{seat}"]'))
+            self.browser.click(f'[data-seat="{seat}"]')
         self.assertEqual(self.browser.text(".total .amount"), "€178.00")
         self.look("03-seats")
         self.reload_at("seats")
@@ -125,7 +125,7 @@ class Journey(PageTest):
               return new Promise(() => {});
             };""")
         self.browser.reload()
-        self.browser.click(self.browser.find('[data-seat="A-1-4"]'))
+        self.browser.click('[data-seat="A-1-4"]')
         self.browser.run("window.lose = true")
         self.browser.press("button", "Hold these places")
         self.browser.wait(lambda: self.journey().get("holding"), "the order to be stored")
@@ -274,7 +274,7 @@ class Journey(PageTest):
     def test_the_way_back_leads_through_the_steps_and_to_the_place_in_the_list(self):
         self.sell(CONCERT)
         self.browser.open(self.stack.url + "/")
-        self.browser.click(self.browser.find(f'h2 a[href$="{self.event}"]'))
+        self.browser.click(f'h2 a[href$="{self.event}"]')
         self.join()
         self.choose("A-6-1")
         self.browser.run("history.back()")
@@ -295,7 +295,7 @@ class Journey(PageTest):
     def test_what_was_chosen_before_comes_back_when_one_asks_for_it(self):
         self.sell(CONCERT)
         self.join()
-        self.browser.click(self.browser.find('[data-seat="A-1-1"]'))
+        self.browser.click('[data-seat="A-1-1"]')
         self.browser.press("button.step", "+")
         self.browser.wait_text("What you had chosen before was removed.")
         self.assertEqual(self.browser.text(".total .amount"), "€35.00")
@@ -363,9 +363,9 @@ class Journey(PageTest):
         self.assertEqual(self.browser.text(".total .amount"), "€178.00")
         tabs = self.browser.run("return document.querySelectorAll('.seat-map [tabindex=\"0\"]').length")
         self.assertEqual(tabs, 1, "one seat is in the tab order")
-        seat = self.browser.find('[data-seat="A-2-4"]')
-        self.assertEqual(self.browser.label(seat), "Row 2, seat 4, Front, €89.00, your choice")
-        self.assertEqual(self.browser.role(seat), "gridcell")
+        seat = '[data-seat="A-2-4"]'
+        self.assertEqual(self.browser.use(seat, self.browser.label), "Row 2, seat 4, Front, €89.00, your choice")
+        self.assertEqual(self.browser.use(seat, self.browser.role), "gridcell")
         self.look("11-keyboard")
         self.tab_to(lambda: "Hold these" in self.focused()["text"])
         self.browser.keys("enter")

@@ -194,7 +194,7 @@ class Line(PageTest):
             self.place(1)
             self.look(f"61-away-{language}")
             self.browser.wait(lambda: self.stack.stats(self.event)["awayUsers"] == 0, "the return")
-            self.browser.click(self.browser.find("#language"))
+            self.browser.click("#language")
 
     def test_the_line_in_korean_on_a_phone(self):
         def shows(state, text, css="main"):
@@ -246,7 +246,7 @@ class Line(PageTest):
     def test_somebody_else_is_faster(self):
         self.sell(CONCERT)
         self.join()
-        self.browser.click(self.browser.find('[data-seat="A-1-1"]'))
+        self.browser.click('[data-seat="A-1-1"]')
         _, other = self.stack.enter(self.event, "faster")
         self.assertEqual(self.stack.hold(self.event, other, {"seats": ["A-1-1", "A-1-2"]})[0], 201)
         self.browser.wait_text("somebody else was faster")

@@ -46,11 +46,11 @@ class Order(PageTest):
 
     def test_an_access_code_is_asked_for(self):
         self.sell(SMALL, lanes=[{"name": "Members", "codes": ["SPRING"]}])
-        self.browser.type(self.browser.find("#code"), "winter")
+        self.browser.type("#code", "winter")
         self.join()
         self.browser.wait_text("This access code is not known")
         self.look("48-access-code")
-        self.browser.type(self.browser.find("#code"), "spring")
+        self.browser.type("#code", "spring")
         self.browser.press("button", "Join the line")
         self.at_step("seats")
 
@@ -70,7 +70,7 @@ class Order(PageTest):
         self.browser.cdp("Emulation.setScriptExecutionDisabled", value=True)
         try:
             self.browser.open(f"{self.stack.url}/plain/{self.event}")
-            self.browser.click(self.browser.find("button"))
+            self.browser.click("button")
             self.browser.wait(lambda: self.browser.find("dd"), "the place")
             self.browser.screenshot(self.output("46-plain"))
             self.stack.complete(self.event, inside)
@@ -78,5 +78,5 @@ class Order(PageTest):
             self.browser.screenshot(self.output("47-plain-turn"))
         finally:
             self.browser.cdp("Emulation.setScriptExecutionDisabled", value=False)
-        self.browser.click(self.browser.find(".button"))
+        self.browser.click(".button")
         self.at_step("seats")

@@ -108,17 +108,18 @@ class PageTest(unittest.TestCase):
 
     def check_names(self, view):
         controls = "main :is(button, a, input, select, progress:not([aria-hidden])), .top a, .foot a"
-        for element in self.browser.all(controls):
-            shown = self.browser.run("return arguments[0].checkVisibility()", {webdriver.ELEMENT: element})
-            if shown:
-                html = self.browser.run("return arguments[0].outerHTML", {webdriver.ELEMENT: element})[:200]
-                self.assertTrue(self.browser.label(element).strip(), f"a control without a name in {view}: {html}")
+
+        def nameless(_):
+            shown = self.browser.run("return [...document.querySelectorAll(arguments[0])].filter((e) => e.checkVisibility())", controls)
+            found = [e for e in shown if not self.browser.label(e[webdriver.ELEMENT]).strip()]
+            return self.browser.run("return arguments[0].filter((e) => e.checkVisibility()).map((e) => e.outerHTML.slice(0, 200))", found)
+        self.assertEqual(self.browser.use("body", nameless), [], f"controls without a name in {view}")
 
     def at_step(self, step):
         self.browser.find(f".view-{step}")
 
     def join(self, name="ada@example.org"):
-        self.browser.type(self.browser.find("#name"), name)
+        self.browser.type("#name", name)
         self.browser.press("button", "Join the line")
 
     def reload_at(self, step):
@@ -129,12 +130,12 @@ class PageTest(unittest.TestCase):
         if block:
             self.browser.press("button.tile", block)
         for seat in seats:
-            self.browser.click(self.browser.find(f'[data-seat="{seat}"]'))
+            self.browser.click(f'[data-seat="{seat}"]')
         self.browser.press("button", "Hold these places")
         self.at_step("checkout")
 
     def card(self, number):
-        self.browser.type(self.browser.find("#card"), number)
+        self.browser.type("#card", number)
 
     def pay(self, number=GOOD):
         self.card(number)

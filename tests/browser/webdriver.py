@@ -131,7 +131,14 @@ class Browser:
             return found and found[ELEMENT]
         return self.wait(look, f'an element {css} saying "{text}"', seconds)
 
-    def click(self, element):
+    def use(self, css, action):
+        """Returns action(element). A page may draw itself anew at any time: then the element is looked for again."""
+        return self.wait(lambda: [action(self.find(css))], f"{css} to stay")[0]
+
+    def click(self, css):
+        self.use(css, self._click)
+
+    def _click(self, element):
         # Not under what sticks to the edge of a small screen.
         self.run("arguments[0].scrollIntoView({ block: 'center' })", {ELEMENT: element})
         self.call("POST", f"/element/{element}/click", {})
@@ -141,15 +148,17 @@ class Browser:
         until = time.monotonic() + seconds
         while True:
             try:
-                return self.click(self.with_text(css, text, 1))
+                return self._click(self.with_text(css, text, 1))
             except DriverError as error:
                 if time.monotonic() > until:
                     raise DriverError(f'cannot press "{text}": {error}') from None
                 time.sleep(0.05)
 
-    def type(self, element, text):
-        self.call("POST", f"/element/{element}/clear", {})
-        self.call("POST", f"/element/{element}/value", {"text": text})
+    def type(self, css, text):
+        def fill(element):
+            self.call("POST", f"/element/{element}/clear", {})
+            self.call("POST", f"/element/{element}/value", {"text": text})
+        self.use(css, fill)
 
     def keys(self, *names):
         actions = []
