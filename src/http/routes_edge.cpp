@@ -46,7 +46,7 @@ void list_blocked(bridge& b, const call_ptr& c) {
   std::string text;
   codec::json_writer w{text};
   w.begin_object().key("blocked").begin_array();
-  for (const auto& ban : b.services().models.bans()->all())
+  for (auto bans = b.services().models.bans(); const auto& ban : bans->all())
     if (ban.until > wall_now()) {
       w.begin_object();
       write_fields(w, ban);

@@ -362,7 +362,7 @@ std::vector<std::string> cluster::missing() const {
   std::vector<std::string> names;
   auto known = fresh_statuses();
   auto ever = desk_->statuses(); // a new node has sent no status yet
-  for (const auto& n : parts_.models->catalogue()->nodes)
+  for (auto catalogue = parts_.models->catalogue(); const auto& n : catalogue->nodes)
     if (n.state == domain::node_state::active &&
         (!is_reachable(n.id) || (!known.contains(n.id) && ever.contains(n.id))))
       names.push_back(n.name);
@@ -477,7 +477,7 @@ std::string cluster::standing_still() const {
   if (standing_still_.empty())
     return {};
   std::string events;
-  for (const auto& e : parts_.models->catalogue()->events)
+  for (auto catalogue = parts_.models->catalogue(); const auto& e : catalogue->events)
     if (e.defined && standing_still_.contains(parts_.routes->partition_of(e.number).value) && events.size() < 200)
       events += (events.empty() ? " (events: " : ", ") + e.slug;
   return "no leader for partitions " + list_of(standing_still_) + (events.empty() ? "" : events + ")") +

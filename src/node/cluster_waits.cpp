@@ -88,7 +88,7 @@ void cluster::transfer(partition_id partition, node_id to, http::node_services::
 }
 
 std::string cluster::name_of(node_id node) const {
-  for (const auto& n : parts_.models->catalogue()->nodes)
+  for (auto catalogue = parts_.models->catalogue(); const auto& n : catalogue->nodes)
     if (n.id == node)
       return n.name;
   return std::to_string(node.value);
@@ -103,7 +103,7 @@ void cluster::rebalance(http::node_services::on_done done) {
 
 std::vector<node_id> cluster::reachable_others() const {
   std::vector<node_id> others;
-  for (const auto& n : parts_.models->catalogue()->nodes)
+  for (auto catalogue = parts_.models->catalogue(); const auto& n : catalogue->nodes)
     if (n.id != parts_.who->self && n.state != domain::node_state::removed && links_->is_open(n.id))
       others.push_back(n.id);
   return others;

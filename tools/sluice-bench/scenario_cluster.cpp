@@ -64,7 +64,7 @@ bool is_replicated(plain_client& admin, std::size_t copies) {
 
 std::vector<std::pair<std::int64_t, std::int64_t>> leaders_and_terms(plain_client& admin) {
   std::vector<std::pair<std::int64_t, std::int64_t>> all;
-  for (const auto& p : admin.must("GET", "/admin/v1/cluster").json().find("partitions")->items)
+  for (auto told = admin.must("GET", "/admin/v1/cluster").json(); const auto& p : told.find("partitions")->items)
     all.emplace_back(p.find("leader")->integer, p.find("term")->integer);
   return all;
 }
