@@ -42,13 +42,22 @@ std::vector<named_place> places_of(const booking& b, const http::plan_view& plan
   return all;
 }
 
-/// An id goes before a name, and the newest block before older ones. Null: there is none.
-const domain::placed_block* block_called(const http::plan_view& plan, const std::string& word) {
-  const domain::placed_block* found = nullptr;
+/// An id goes before a name.
+result<const domain::placed_block*> block_called(const http::plan_view& plan, const std::string& word) {
+  std::map<std::string, const domain::placed_block*> by_id; // the newest of each
   for (const auto& block : plan.placed().blocks)
-    if (block.id == word || (named_place{block}.is(word) && (found == nullptr || found->id != word)))
-      found = &block;
-  return found;
+    if (block.id == word || named_place{block}.is(word))
+      by_id[block.id] = &block;
+  if (by_id.empty())
+    return error{errc::block_unknown, "the event never had a block or area with this id or name"};
+  if (by_id.contains(word))
+    return by_id[word];
+  if (by_id.size() == 1)
+    return by_id.begin()->second;
+  std::string ids;
+  for (const auto& [id, block] : by_id)
+    (ids += ids.empty() ? "" : ", ") += id;
+  return error{errc::bad_value, "several blocks have this name; take one of their ids: " + ids};
 }
 
 void write_booking(codec::json_writer& w, const booking& b, const http::plan_view& plan) {
@@ -242,9 +251,13 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
 
 result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
                                 const http::sale_request& asked) {
-  const auto* block = block_called(plan, asked.place);
-  if (!asked.place.empty() && block == nullptr)
-    return error{errc::block_unknown, "the event never had a block or area with this id or name"};
+  const domain::placed_block* block = nullptr;
+  if (!asked.place.empty()) {
+    auto called = block_called(plan, asked.place);
+    if (!called)
+      return called.why();
+    block = *called;
+  }
   sale_moment then{asked.user};
   sale_book book;
   std::optional<wall_time> earliest;

@@ -18,6 +18,14 @@ class Sale(Case):
         cls.provider = cls.make_provider().start()
         cls.node = cls.make_node(provider=cls.provider).start()
 
+    def test_a_replay_does_not_guess_which_of_two_blocks_is_meant(self):
+        self.node.put_event(definition("tiers", sections=[
+            {"id": tier, "name": tier, "blocks": [{"id": tier + "-left", "name": "Left", "category": "seat", "rows": 1, "seatsPerRow": 2}]}
+            for tier in ("circle", "stalls")]))
+        moment = wait_for(lambda: facts(self.node, event="tiers"), 20, "its first facts")[-1]["timestamp"]
+        self.assertIn("ids: circle-left, stalls-left", self.node.ctl("replay", "tiers", "--at", moment, "--block", "Left").stderr)
+        self.assertEqual(self.node.ctl("replay", "tiers", "--at", moment, "--block", "circle-left").returncode, 0)
+
     def test_a_required_warm_up_holds_the_opening_until_the_provider_answers(self):
         self.provider.control(mode="down")
         self.addCleanup(self.provider.behave)
