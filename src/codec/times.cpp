@@ -137,4 +137,9 @@ std::string local_text(wall_time t, const std::string& time_zone) {
   return absl::FormatTime("%a %Y-%m-%d %H:%M ", absl_time(t), zone) + time_zone;
 }
 
+std::string local_digits(wall_time t, const std::string& time_zone) {
+  auto text = local_text(t, time_zone);
+  return text.substr(text.find(' ') + 1);
+}
+
 } // namespace sluice::codec

@@ -35,5 +35,7 @@ std::string local_date(wall_time t, const std::string& time_zone);
 std::string zoned_text(wall_time t, const std::string& time_zone);
 /// For people, "Fri 2030-06-21 20:00 Europe/Berlin".
 std::string local_text(wall_time t, const std::string& time_zone);
+/// The same without the English weekday, for texts in any language.
+std::string local_digits(wall_time t, const std::string& time_zone);
 
 } // namespace sluice::codec

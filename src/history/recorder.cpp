@@ -33,8 +33,7 @@ stretch stretch_at(event_number event, partition_id partition, const partition::
 }
 
 bool can_follow(const stretch& before, const stretch& next) {
-  bool overlaps = !before.has_ended && before.partition == next.partition;
-  return next.first + next.index_shift >= (overlaps ? before.first + 1 : before.last) + before.index_shift;
+  return next.first + next.index_shift >= (before.overlaps(next) ? before.first + 1 : before.last) + before.index_shift;
 }
 
 bool accept(stretch& s, const partition::note_source& note) {

@@ -34,6 +34,9 @@ struct stretch {
   bool is_known = false;
   std::map<partition_id, sender> senders = {};
 
+  /// Whether there is no gap between this stretch and the one after it.
+  bool overlaps(const stretch& next) const { return !has_ended && partition == next.partition; }
+
   std::string key() const { return storage::with_number(shelf_key(storage::shelf_part::stretches, event), number); }
 
   std::string data() const { return storage::with_number(shelf_key(storage::shelf_part::stretch_data, event), number); }

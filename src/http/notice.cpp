@@ -95,10 +95,7 @@ void add_language(notice& to, const domain::fact& f, const domain::placed_event&
     if (!value.empty())
       to.text.append(label).append(": ").append(value).append("\n");
   };
-  auto when = [&](wall_time t) {
-    auto text = codec::local_text(t, d.time_zone);
-    return text.substr(text.find(' ') + 1); // without the English weekday
-  };
+  auto when = [&](wall_time t) { return codec::local_digits(t, d.time_zone); };
   line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
   if (const auto* called = std::get_if<domain::user_called>(&f)) {
     to.user = called->user;

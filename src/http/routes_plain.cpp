@@ -57,8 +57,7 @@ public:
   }
 
   std::string time(wall_time t, const std::string& time_zone) const {
-    auto text = codec::local_text(t, time_zone);
-    return is_korean_ ? text.substr(text.find(' ') + 1) : text; // without the English weekday
+    return is_korean_ ? codec::local_digits(t, time_zone) : codec::local_text(t, time_zone);
   }
 
   plain_page& add(std::string_view html) {

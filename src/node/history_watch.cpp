@@ -68,7 +68,7 @@ void history_watch::log_beginnings() {
     const auto& s = all.back();
     logged_[number] = s.number;
     const auto* before = all.size() > 1 ? &all[all.size() - 2] : nullptr;
-    if (logged[number] == s.number || (before != nullptr && !before->has_ended && before->partition == s.partition))
+    if (logged[number] == s.number || (before != nullptr && before->overlaps(s)))
       continue;
     auto event = parts_.models->find(number);
     if (auto plan = event ? event->plan() : nullptr)
