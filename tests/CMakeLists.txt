@@ -53,7 +53,7 @@ if(NOT SLUICE_PURE_ONLY)
   sluice_test(document_tests LABEL codec SOURCES codec/document_test.cpp codec/event_file_test.cpp codec/written_test.cpp
     LINKS sluice_documents)
   sluice_test(http_tests LABEL http
-    SOURCES http/challenge_test.cpp http/client_address_test.cpp http/feed_test.cpp http/gate_test.cpp http/openapi_test.cpp http/push_stream_test.cpp http/provider_test.cpp http/request_parser_test.cpp http/request_seal_test.cpp http/serving_board_test.cpp http/spending_test.cpp http/tokens_test.cpp http/user_token_test.cpp http/web_socket_test.cpp
+    SOURCES http/challenge_test.cpp http/client_address_test.cpp http/feed_test.cpp http/gate_test.cpp http/openapi_test.cpp http/push_stream_test.cpp http/provider_test.cpp http/read_models_test.cpp http/request_parser_test.cpp http/request_seal_test.cpp http/serving_board_test.cpp http/spending_test.cpp http/tokens_test.cpp http/user_token_test.cpp http/web_socket_test.cpp
     LINKS sluice_http)
   sluice_test(gate_tests LABEL http SOURCES gate/head_rules_test.cpp gate/line_rules_test.cpp LINKS sluice_gate)
   sluice_test(link_tests LABEL cluster SOURCES cluster/links_test.cpp LINKS sluice_link)

@@ -413,7 +413,10 @@ bool bridge::find_event(const call_ptr& c) {
 }
 
 bool bridge::is_starting(const call_ptr& c) {
-  if (c->plan || services_.node.not_ready().empty())
+  if (c->plan)
+    return false;
+  bool was_loading = c->event && (c->event->is_loading() || c->event->plan());
+  if (!was_loading && services_.node.not_ready().empty())
     return false;
   fail(c, errc::node_not_ready, "the node is starting");
   return true;

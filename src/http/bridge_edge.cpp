@@ -101,7 +101,7 @@ std::optional<response> bridge::refused_at_edge(const call_ptr& c, domain::limit
   if (limits.empty())
     return std::nullopt;
   auto told = call_limits_->count(limits, who, takes);
-  bool is_usual = limits.size() == 1 && limits.front() == steady_polls;
+  bool is_usual = is_only_built_in(limits);
   if ((takes || told.beyond != nullptr) && !is_usual)
     c->limit_fields = std::move(told.fields);
   if (told.beyond == nullptr) {

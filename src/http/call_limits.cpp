@@ -186,7 +186,7 @@ call_limits::verdict call_limits::count(std::span<const domain::call_limit> limi
     for (auto& state : states)
       state.told.left += state.told.fits ? 1 : 0;
   }
-  if (limits.size() != 1 || limits.front() != steady_polls) // which answers do not tell
+  if (!is_only_built_in(limits))
     v.fields = fields_for(states);
   return v;
 }

@@ -62,18 +62,34 @@ std::shared_ptr<const plan_view> event_view::plan() const {
   return plan_;
 }
 
+bool event_view::is_loading() const {
+  std::lock_guard lock{lock_};
+  return loading_ != nullptr;
+}
+
+void event_view::show_if_loaded() {
+  if (!loading_ || !board_.known() || blocks_.size() < loading_->placed().blocks.size())
+    return;
+  for (const auto& block : loading_->placed().blocks)
+    if (const auto& b = blocks_[block.number.value - 1]; b.version == 0 || b.seats.size() < block.seats.size())
+      return;
+  plan_ = std::exchange(loading_, nullptr);
+}
+
 void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
   auto made = std::make_shared<const plan_view>(std::move(placed));
   auto weights = domain::lane_weights(made->definition());
   std::lock_guard lock{lock_};
   board_.set_lane_weights(std::move(weights));
-  plan_ = std::move(made);
+  (plan_ ? plan_ : loading_) = std::move(made);
+  show_if_loaded();
 }
 
 void event_view::end() {
   {
     std::lock_guard lock{lock_};
     plan_.reset();
+    loading_.reset();
   }
   board_changes_.fetch_add(1, std::memory_order_release);
   stock_changes_.fetch_add(1, std::memory_order_release);
@@ -116,6 +132,7 @@ void event_view::apply(log_index version, const domain::board_update& u) {
     if (watches)
       signs_.born(board_.figures().last_ticket, now);
     watches_presence_.store(watches, std::memory_order_relaxed);
+    show_if_loaded();
   }
   board_changes_.fetch_add(1, std::memory_order_release);
 }
@@ -137,6 +154,7 @@ void event_view::apply(log_index version, const domain::block_update& u) {
         block.seats.resize(seat + 1);
       block.seats[seat] = status;
     }
+    show_if_loaded();
   }
   stock_changes_.fetch_add(1, std::memory_order_release);
 }

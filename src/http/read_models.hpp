@@ -29,6 +29,11 @@ namespace sluice::http {
 inline constexpr domain::call_limit steady_polls{
     domain::limited_call::poll, domain::limit_scope::identity, 50, 1, domain::limit_method::bucket, false};
 
+/// Answers do not tell of that limit while it is the only one.
+inline bool is_only_built_in(std::span<const domain::call_limit> limits) {
+  return limits.size() == 1 && limits.front() == steady_polls;
+}
+
 /// An event's definition and placement, indexed by the ids that requests use. Immutable.
 class plan_view {
 public:
@@ -81,7 +86,11 @@ public:
 
   event_number number() const { return number_; }
 
-  std::shared_ptr<const plan_view> plan() const; // null: not defined yet, or removed
+  /// Null: not defined yet, still loading, or removed.
+  std::shared_ptr<const plan_view> plan() const;
+  /// The first plan is here, but not yet the board and every block. They arrive one by one, and a part of the stock would
+  /// read as sold out.
+  bool is_loading() const;
 
   /// Returns `look(board)`, run under the lock; keep it short.
   template <class Look>
@@ -126,9 +135,13 @@ public:
   void apply(const domain::tickets_drawn& u);
 
 private:
+  /// With `lock_` held.
+  void show_if_loaded();
+
   event_number number_;
   mutable std::mutex lock_;
   std::shared_ptr<const plan_view> plan_;
+  std::shared_ptr<const plan_view> loading_; // at most one of the two is set
   serving_board board_;
   std::vector<block_view> blocks_;
   life_signs signs_;

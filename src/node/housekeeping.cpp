@@ -45,11 +45,9 @@ void housekeeping::archive_closed() {
   for (const auto& event : parts_.models->all()) {
     auto number = event->number();
     auto plan = event->plan();
-    auto phase =
-        event->with_board([](const auto& b) { return b.known() ? std::optional{b.figures().phase} : std::nullopt; });
-    if (!plan || !phase)
+    if (!plan)
       continue;
-    if (phase != domain::event_phase::closed)
+    if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed)
       on_sale_.insert(number);
     else if (on_sale_.erase(number) > 0 && parts_.leads(number) &&
              awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false))
@@ -59,6 +57,8 @@ void housekeeping::archive_closed() {
 
 void housekeeping::note_deleted() {
   auto catalogue = parts_.models->catalogue();
+  if (std::exchange(noted_, catalogue) == catalogue)
+    return;
   auto known = std::exchange(deleted_, {});
   for (const auto& former : catalogue->former_events) {
     deleted_.insert(former.number);

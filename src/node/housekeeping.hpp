@@ -42,6 +42,7 @@ private:
   // On `worker_` only:
   std::set<event_number> on_sale_;
   std::set<event_number> deleted_;
+  std::shared_ptr<const domain::catalogue_update> noted_; // the one that `deleted_` was taken from
   std::map<partition_id, log_index> expired_to_;
   clock::time_point expires_next_{};
   actors::worker worker_{"housekeeping", 10};

@@ -284,7 +284,7 @@ std::vector<std::string> node::events_not_loaded() const {
     if (!entry.defined || still.contains(routes_->partition_of(entry.number).value))
       continue;
     auto view = models_.find(entry.number);
-    if (!view || !view->plan() || !view->with_board([](const http::serving_board& b) { return b.known(); }))
+    if (!view || !view->plan())
       reasons.push_back("event " + entry.slug + " is not loaded yet");
   }
   return reasons;

@@ -1,6 +1,7 @@
 """The data folder: who may read and use it, what happens when it is full, damaged, or the node is told to stop."""
 import contextlib
 import http.client
+import json
 import os
 import pathlib
 import resource
@@ -29,6 +30,25 @@ class PersistenceCase(Case):
         for word in words:
             self.assertIn(word, said)
         return said
+
+
+class Starting(PersistenceCase):
+    def test_no_part_of_the_stock_is_shown_as_all_of_it(self):
+        node = self.fresh().start()
+        blocks = [{"id": f"B{n}", "category": "seat", "rows": 5, "seatsPerRow": 20} for n in range(300)]
+        node.put_event(definition("arena", sections=[{"id": "s", "name": "Section", "blocks": blocks}]))
+
+        def first_status():
+            with contextlib.suppress(ConnectionError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port, timeout=30)) as line:
+                line.request("GET", "/api/v1/events/arena/status")
+                answer = line.getresponse()
+                self.assertIn(answer.status, (200, 503))
+                return answer.status == 200 and json.load(answer)
+
+        for _ in range(3):
+            node.stop()
+            node.start(wait=False)
+            self.assertEqual(wait_for(first_status, 60, "the event's status", 0.001)["availability"]["available"], 30_000)
 
 
 class Security(PersistenceCase):
