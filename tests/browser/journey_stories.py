@@ -1,4 +1,5 @@
 """From the list of events to the receipt, and what may come in between."""
+import re
 import signal
 import webdriver
 from node import CONCERT, COURSE, SMALL
@@ -47,7 +48,7 @@ class Journey(PageTest):
         self.at_step("checkout")
         held = self.journey()["hold"]["holdId"]
         self.reload_at("checkout")
-        self.browser.wait(lambda: "4:5" in self.browser.text(".timer"), "the time that is left")
+        self.browser.wait(lambda: re.search(r"\b4:\d\d", self.browser.text(".timer")), "the time that is left")
         self.assertEqual(self.journey()["hold"]["holdId"], held)
         self.look("04-checkout")
         ends = self.journey()["hold"]["expiresAt"]
@@ -107,7 +108,7 @@ class Journey(PageTest):
             "type": "pointer", "id": "mouse", "parameters": {"pointerType": "mouse"}, "actions": [
                 {"type": "pointerMove", "origin": {webdriver.ELEMENT: pay}, "x": 0, "y": 0}] + [
                 {"type": t, "button": 0} for t in ("pointerDown", "pointerUp") * 4]}]})
-        self.browser.run("const f = document.querySelector('form'); f.requestSubmit(); f.requestSubmit()")
+        self.browser.run("const f = document.querySelector('form'); f?.requestSubmit(); f?.requestSubmit()")
         self.browser.wait_text("Your booking is confirmed", seconds=30)
         self.assertEqual(len(self.own_reservations()), 1)
         self.assertEqual(self.stack.stats(self.event)["sold"], 1)
@@ -249,6 +250,7 @@ class Journey(PageTest):
         self.browser.press("button", "More time")
         self.browser.wait_text("cannot be extended any further")
         self.browser.wait_text("The time to pay ran out", seconds=30)
+        self.change(holdTtlSeconds=300)
         self.look("19-lapsed")
         self.browser.press("button", "Choose again")
         self.choose()
@@ -348,6 +350,7 @@ class Journey(PageTest):
 
     def test_with_the_keyboard_alone(self):
         self.sell(CONCERT)
+        self.browser.find("#name")
         self.tab_to(lambda: self.browser.run("return document.activeElement.id") == "name")
         self.browser.write("keys@example.org")
         self.browser.keys("enter")

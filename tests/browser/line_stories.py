@@ -41,7 +41,7 @@ class Line(PageTest):
             self.let_in(others[3 - place])
             if place == 2:
                 self.look("12-line")
-        self.assertIn("number", self.browser.run("return document.getElementById('say').textContent"))
+        self.browser.wait(lambda: "number" in self.browser.run("return document.getElementById('say').textContent"), "the announcement")
         self.stack.complete(self.event, others[-1])
         self.at_step("seats")
         self.no_complaints()
@@ -241,7 +241,7 @@ class Line(PageTest):
         self.browser.press("button", "Leave the line")
         self.browser.press("button", "Yes, leave")
         self.at_step("events")
-        self.assertEqual(self.stack.stats(self.event)["waitingUsers"], 1)
+        self.browser.wait(lambda: self.stack.stats(self.event)["waitingUsers"] == 1, "the place to be given up")
 
     def test_somebody_else_is_faster(self):
         self.sell(CONCERT)

@@ -16,7 +16,7 @@ class Order(PageTest):
         self.join()
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
         self.browser.wait(lambda: self.browser.text(".brand") == "Lake Theatre", "the organiser's name")
-        self.assertTrue(self.browser.run("return document.querySelector('.brand img').naturalWidth > 0"), "the logo is shown")
+        self.browser.wait(lambda: self.browser.run("return document.querySelector('.brand img')?.naturalWidth > 0"), "the logo")
         self.look("41-organiser")
         self.browser.dark(True)
         self.look("42-organiser-dark")
@@ -25,6 +25,7 @@ class Order(PageTest):
 
         def holds():
             self.browser.press("button", "Check this receipt")
+            self.browser.wait(lambda: any(said in self.browser.text() for said in ("It holds", "this place yet")), "a verdict")
             return "It holds: you were number 2 of 2 to join" in self.browser.text()
         self.browser.wait(holds, "the receipt holds", 30)
         self.look("43-order")

@@ -9,6 +9,8 @@ import urllib.error
 import urllib.request
 
 ELEMENT = "element-6066-11e4-a52e-4f735466cecf"
+# Errors of a page that is drawing itself anew.
+PASSING = ("stale element", "not interactable", "click intercepted", "does not belong to the document")
 KEYS = {"tab": "\ue004", "enter": "\ue007", "space": " ", "left": "\ue012", "up": "\ue013", "right": "\ue014",
         "down": "\ue015", "home": "\ue011", "end": "\ue010", "shift": "\ue008"}
 
@@ -189,7 +191,7 @@ class Browser:
             try:
                 found = look()
             except DriverError as error:
-                if "stale" not in str(error):
+                if time.monotonic() > until or not any(words in str(error) for words in PASSING):
                     raise
                 found = None
             if found:

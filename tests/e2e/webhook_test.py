@@ -1,6 +1,7 @@
 """Webhooks against the reference library of Standard Webhooks, and notices against a mail server."""
 import http.server
 import os
+import re
 import ssl
 import subprocess
 import threading
@@ -103,7 +104,8 @@ class Webhooks(Case):
                          [("ann@shop.example", f["notice"]["subject"], f["notice"]["text"]) for f in posted])
         for part in (name, "1열 7번", "row 1, seat 7", "50.00 EUR", booking):
             self.assertIn(part, self.sink.mail[2].get_content())
-        self.assertRegex(str([(x["state"], x["reason"]) for x in letters(self.node, consumer="mail")]), "DEAD.*no such user.*DEAD.*ASCII.*RETRYING.*no relay")
+        refusals = "DEAD.*no such user.*DEAD.*ASCII.*RETRYING.*no relay"
+        wait_for(lambda: re.search(refusals, str([(x["state"], x["reason"]) for x in letters(self.node, consumer="mail")])), 30, refusals, 0.1)
         self.assertIn("STARTTLS", self.first_reason("login"))
         self.assertFalse([line for line in self.sink.heard if line.startswith(b"AUTH")])
 
