@@ -140,11 +140,15 @@ bool takes_money(const domain::event_definition& d) {
   return std::any_of(d.categories.begin(), d.categories.end(), [](const auto& c) { return c.price > 0; });
 }
 
+bool has_payments(const http::event_view& event, const http::plan_view& plan) {
+  return takes_money(plan.definition()) || event.with_board([](const auto& b) { return b.figures().revenue > 0; });
+}
+
 comparison compare_sale(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
                         provider_books& provider) {
   // The provider first: whatever it lists was in the log before, and whatever was settled before it was asked is in its list.
   auto asked_at = http::wall_now();
-  auto listed = takes_money(plan.definition()) ? provider.list(sale_name(event, plan)) : provider_list{};
+  auto listed = has_payments(event, plan) ? provider.list(sale_name(event, plan)) : provider_list{};
   auto board = event.with_board([](const http::serving_board& b) { return std::pair{b.version(), b.figures()}; });
   comparison made;
   made.provider = listed.is;

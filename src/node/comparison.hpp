@@ -42,5 +42,7 @@ comparison compare_sale(const event_feed& feed, const http::event_view& event, c
 
 /// Whether anything of the event costs money.
 bool takes_money(const domain::event_definition& d);
+/// Also if it did under an earlier definition.
+bool has_payments(const http::event_view& event, const http::plan_view& plan);
 
 } // namespace sluice::node

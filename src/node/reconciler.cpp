@@ -178,7 +178,7 @@ void reconciler::check_due(bool closed) {
 
 void reconciler::check_restored(const http::event_view& event, clock::time_point until) {
   auto plan = event.plan();
-  if (!plan || !takes_money(plan->definition()) || figures_of(event).phase == domain::event_phase::closed)
+  if (!plan || !has_payments(event, *plan) || figures_of(event).phase == domain::event_phase::closed)
     return;
   auto made = check(event.number());
   auto is_away = [&] { return !made || made->provider == provider_list::outcome::away; };
