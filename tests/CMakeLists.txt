@@ -64,7 +64,7 @@ if(NOT SLUICE_PURE_ONLY)
   sluice_test(storage_tests LABEL storage
     SOURCES storage/install_test.cpp storage/rocks_store_test.cpp storage/snapshot_measure.cpp storage/snapshot_test.cpp
     LINKS sluice_storage sluice_codec RocksDB::rocksdb-shared)
-  sluice_test(node_tests LABEL node SOURCES node/chair_index_test.cpp node/config_file_test.cpp node/history_test.cpp node/memory_pressure_test.cpp node/private_files_test.cpp node/questions_test.cpp node/sealer_test.cpp node/steering_test.cpp node/watching_test.cpp LINKS sluice_node)
+  sluice_test(node_tests LABEL node SOURCES node/chair_index_test.cpp node/config_file_test.cpp node/history_test.cpp node/memory_pressure_test.cpp node/private_files_test.cpp node/provider_books_test.cpp node/questions_test.cpp node/sealer_test.cpp node/steering_test.cpp node/watching_test.cpp LINKS sluice_node)
   sluice_test(bench_tests LABEL tools SOURCES tools/bench_test.cpp LINKS sluice_bench)
   sluice_test(ctl_tests LABEL tools
     SOURCES tools/cluster_certs_test.cpp tools/cluster_text_test.cpp tools/ctl_test.cpp tools/plan_test.cpp
