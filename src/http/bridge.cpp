@@ -407,18 +407,15 @@ bool bridge::find_event(const call_ptr& c) {
     look_at_some(c);
     return true;
   }
-  if (!is_starting(c))
+  if (!is_loading(c, services_.models.exists(slug)))
     fail(c, errc::event_unknown, "there is no such event");
   return false;
 }
 
-bool bridge::is_starting(const call_ptr& c) {
-  if (c->plan)
+bool bridge::is_loading(const call_ptr& c, bool exists) {
+  if (!exists && services_.node.not_ready().empty())
     return false;
-  bool was_loading = c->event && (c->event->is_loading() || c->event->plan());
-  if (!was_loading && services_.node.not_ready().empty())
-    return false;
-  fail(c, errc::node_not_ready, "the node is starting");
+  fail(c, errc::node_not_ready, exists ? "this node waits for the event's leader to send it" : "the node is starting");
   return true;
 }
 

@@ -230,8 +230,9 @@ public:
   void fail_with_token(const call_ptr& c, const domain::refusal& why) const;
   /// Fills c->event and c->plan from the first path parameter. False: the call was answered.
   bool find_event(const call_ptr& c);
-  /// Answers 503 instead of 404 for an unknown event while the node is not ready. True: the call was answered.
-  bool is_starting(const call_ptr& c);
+  /// For a call without a plan: answers 503 if its event `exists`, or may exist: a node that is not ready cannot tell.
+  /// True: the call was answered.
+  bool is_loading(const call_ptr& c, bool exists);
   // bridge_edge.cpp
 
   /// After `find_event`. `identity` must outlive it. `what`: the kind of call that is judged.

@@ -62,11 +62,6 @@ std::shared_ptr<const plan_view> event_view::plan() const {
   return plan_;
 }
 
-bool event_view::is_loading() const {
-  std::lock_guard lock{lock_};
-  return loading_ != nullptr;
-}
-
 void event_view::show_if_loaded() {
   if (!loading_ || !board_.known() || blocks_.size() < loading_->placed().blocks.size())
     return;
@@ -170,6 +165,8 @@ void read_models::take(partition_id, const std::vector<partition::publication_ou
                    [&](const domain::event_placed& u) { view_of(u.event->number)->set_plan(u.event); },
                    [&](const domain::event_removed& u) {
                      std::unique_lock lock{lock_};
+                     if (!is_rehearsal(u.event))
+                       removed_.insert(u.event);
                      if (auto gone = events_.extract(u.event))
                        gone.mapped()->end();
                    },
@@ -184,11 +181,15 @@ void read_models::take(partition_id, const std::vector<partition::publication_ou
                      if (before->bans != u.bans)
                        bans_ = std::make_shared<const ban_list>(u.bans);
                      slugs_.clear();
+                     defined_.clear();
                      std::set<event_number> listed;
                      for (const auto& entry : u.events) {
                        slugs_.emplace(entry.slug, entry.number);
                        listed.insert(entry.number);
+                       if (entry.defined)
+                         defined_.insert(entry.number);
                      }
+                     std::erase_if(removed_, [&](event_number e) { return !listed.contains(e); });
                      // A leader publishes `event_removed` once, and it may be lost: also end unlisted events.
                      for (const auto& entry : before->events)
                        if (!listed.contains(entry.number))
@@ -216,6 +217,27 @@ std::shared_ptr<event_view> read_models::find(event_number number) const {
   std::shared_lock lock{lock_};
   auto view = events_.find(number);
   return view == events_.end() ? nullptr : view->second;
+}
+
+bool read_models::exists(event_number number) const {
+  std::shared_lock lock{lock_};
+  return defined_.contains(number) && !removed_.contains(number);
+}
+
+bool read_models::exists(std::string_view slug) const {
+  std::shared_lock lock{lock_};
+  auto known = slugs_.find(slug);
+  auto number = known == slugs_.end() ? event_number{} : known->second;
+  lock.unlock();
+  return exists(number);
+}
+
+std::vector<domain::catalogue_entry> read_models::not_loaded() const {
+  std::vector<domain::catalogue_entry> missing;
+  for (auto shared = catalogue(); const auto& entry : shared->events)
+    if (auto event = find(entry.number); (!event || !event->plan()) && exists(entry.number))
+      missing.push_back(entry);
+  return missing;
 }
 
 std::vector<std::shared_ptr<event_view>> read_models::all(bool rehearsals) const {

@@ -15,6 +15,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <shared_mutex>
 #include <span>
 #include <string>
@@ -86,11 +87,9 @@ public:
 
   event_number number() const { return number_; }
 
-  /// Null: not defined yet, still loading, or removed.
+  /// Null: not defined yet, or removed. Also until the board and every block have arrived: they come one by one, and a part
+  /// of the stock would read as sold out.
   std::shared_ptr<const plan_view> plan() const;
-  /// The first plan is here, but not yet the board and every block. They arrive one by one, and a part of the stock would
-  /// read as sold out.
-  bool is_loading() const;
 
   /// Returns `look(board)`, run under the lock; keep it short.
   template <class Look>
@@ -168,6 +167,11 @@ public:
   /// Null if the event is unknown. One that is found may have no plan yet.
   std::shared_ptr<event_view> find(std::string_view slug) const;
   std::shared_ptr<event_view> find(event_number number) const;
+  /// Whether the event was defined and not deleted, even if this node has nothing of it yet.
+  bool exists(event_number number) const;
+  bool exists(std::string_view slug) const;
+  /// Events that exist, but have no plan here: they are on their way, or their partition has no leader.
+  std::vector<domain::catalogue_entry> not_loaded() const;
   /// The events, or else their hidden copies.
   std::vector<std::shared_ptr<event_view>> all(bool rehearsals = false) const;
 
@@ -187,6 +191,8 @@ private:
   mutable std::shared_mutex lock_;
   std::map<event_number, std::shared_ptr<event_view>> events_;
   std::map<std::string, event_number, std::less<>> slugs_;
+  std::set<event_number> defined_; // as the catalogue has it
+  std::set<event_number> removed_; // which the catalogue learns later than the event's partition
   std::shared_ptr<const domain::catalogue_update> catalogue_ = std::make_shared<domain::catalogue_update>();
   std::shared_ptr<const domain::ranking_update> ranking_ = std::make_shared<domain::ranking_update>();
   std::shared_ptr<const ban_list> bans_ = std::make_shared<ban_list>();

@@ -87,10 +87,13 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
     return std::nullopt;
   for (auto& doubt : domain::doubts_about(command.definition, wall_now()))
     doubts.push_back(std::move(doubt));
-  if (auto event = b.services().models.find(slug))
-    if (auto plan = event->plan())
-      for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, wall_now()))
-        doubts.push_back(std::move(doubt));
+  auto event = b.services().models.find(slug);
+  auto plan = event ? event->plan() : nullptr;
+  if (!plan && b.services().models.exists(slug) && b.is_loading(c, true))
+    return std::nullopt; // nothing could be said of what the file changes
+  if (plan)
+    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, wall_now()))
+      doubts.push_back(std::move(doubt));
   return declared_event{std::move(command.definition), std::move(doubts)};
 }
 

@@ -21,7 +21,7 @@ std::optional<reservation_id> reservation_of(bridge& b, const call_ptr& c) {
   auto id = reservation_id_from(c->parameters.front());
   c->event = id ? b.services().models.find(id->event()) : nullptr;
   c->plan = c->event ? c->event->plan() : nullptr;
-  if (id && b.is_starting(c))
+  if (id && !c->plan && b.is_loading(c, b.services().models.exists(id->event())))
     return std::nullopt;
   if (!c->plan || c->who.event != id->event()) {
     b.fail(c, errc::reservation_unknown, "there is no such reservation");
@@ -185,7 +185,7 @@ void list_reservations(bridge& b, const call_ptr& c) {
     return;
   c->event = b.services().models.find(c->who.event);
   c->plan = c->event ? c->event->plan() : nullptr;
-  if (b.is_starting(c))
+  if (!c->plan && b.is_loading(c, b.services().models.exists(c->who.event)))
     return;
   if (!c->plan)
     return b.fail(c, errc::event_unknown, "there is no such event");

@@ -37,21 +37,20 @@ void write_rank(codec::json_writer& w, const domain::ranking_entry& entry, std::
   w.begin_object().field("concertDate", entry.date).field("soldOutCount", entry.sold).field("rank", rank).end_object();
 }
 
-/// Answers 503 if the node has just started and its read models are empty, instead of an empty answer. True: the call
+/// Answers 503 instead of an incomplete list while the node starts, or has no event at all of those that exist. True: the call
 /// was answered.
-bool knows_nothing_yet(bridge& b, const call_ptr& c) {
-  auto shared = b.services().models.catalogue();
-  auto named = std::any_of(shared->events.begin(), shared->events.end(), [](const auto& e) { return e.defined; });
-  auto all = b.services().models.all();
-  auto heard = std::any_of(all.begin(), all.end(), [](const auto& e) { return e->plan() != nullptr; });
-  if (shared->founded && (heard || !named))
+bool knows_too_little(bridge& b, const call_ptr& c) {
+  const auto& models = b.services().models;
+  auto shared = models.catalogue();
+  auto missing = models.not_loaded().size();
+  if (shared->founded && (missing == 0 || (missing < shared->events.size() && b.services().node.not_ready().empty())))
     return false;
   b.fail(c, errc::node_not_ready, "the node is starting");
   return true;
 }
 
 void list_events(bridge& b, const call_ptr& c) {
-  if (knows_nothing_yet(b, c))
+  if (knows_too_little(b, c))
     return;
   std::string text;
   codec::json_writer w{text};
@@ -59,7 +58,14 @@ void list_events(bridge& b, const call_ptr& c) {
   for (const auto& event : b.services().models.all())
     if (auto plan = event->plan())
       write_event(w, *event, *plan, false);
-  w.end_array().end_object();
+  w.end_array();
+  if (auto missing = b.services().models.not_loaded(); !missing.empty()) {
+    w.key("unavailable").begin_array();
+    for (const auto& entry : missing)
+      w.string(entry.slug);
+    w.end_array();
+  }
+  w.end_object();
   answer_shared(b, c, std::move(text));
 }
 
@@ -130,7 +136,7 @@ void ranking(bridge& b, const call_ptr& c) {
     if (parsed.ec != std::errc{} || parsed.ptr != end || limit < 1 || limit > 100)
       return b.fail(c, errc::bad_value, "limit must be between 1 and 100");
   }
-  if (knows_nothing_yet(b, c))
+  if (knows_too_little(b, c))
     return;
   if (c->req.parameter("by") == "speed")
     return answer_shared(b, c, fastest_json(b.services().models, limit));
@@ -148,7 +154,7 @@ void date_ranking(bridge& b, const call_ptr& c) {
   const auto& date = c->parameters.front();
   if (!is_date(date))
     return b.fail(c, errc::bad_id, "a date is written YYYY-MM-DD");
-  if (knows_nothing_yet(b, c))
+  if (knows_too_little(b, c))
     return;
   auto shared = b.services().models.ranking();
   for (std::size_t i = 0; i < shared->dates.size(); ++i) {

@@ -46,6 +46,9 @@ void history_watch::record() {
       wishes[event->number()] = {parts_.routes->partition_of(event->number()), length_of(plan->definition().history)};
     else if (plan)
       recorder_.forget(event->number());
+  for (const auto& [event, all] : recorder_.stretches())
+    if (parts_.models->exists(event)) // one that is not loaded keeps its last setting
+      wishes.try_emplace(event, history::recorder::wish{parts_.routes->partition_of(event), all.back().kept});
   auto catalogue = parts_.models->catalogue();
   for (const auto& former : catalogue->former_events) {
     wishes.erase(former.number);

@@ -279,14 +279,9 @@ std::vector<std::string> node::partitions_not_ready() const {
 std::vector<std::string> node::events_not_loaded() const {
   std::vector<std::string> reasons;
   auto still = cluster_->leaderless();
-  auto shared = models_.catalogue();
-  for (const auto& entry : shared->events) {
-    if (!entry.defined || still.contains(routes_->partition_of(entry.number).value))
-      continue;
-    auto view = models_.find(entry.number);
-    if (!view || !view->plan())
+  for (const auto& entry : models_.not_loaded())
+    if (!still.contains(routes_->partition_of(entry.number).value))
       reasons.push_back("event " + entry.slug + " is not loaded yet");
-  }
   return reasons;
 }
 

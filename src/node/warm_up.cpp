@@ -15,9 +15,9 @@ constexpr std::string_view is_warm = "warm";
 std::string what_is_cold(const http::read_models& models, const question::warm& q) {
   auto event = models.find(q.event);
   auto plan = event ? event->plan() : nullptr;
-  if (event && event->is_loading())
-    return "lacks the board of the line or a part of the stock";
-  if (!plan || plan->placed().revision < q.revision)
+  if (!plan)
+    return "lacks the definition, the board of the line or a part of the stock";
+  if (plan->placed().revision < q.revision)
     return "lacks the present definition with its prices and limits";
   for (const auto& block : plan->placed().blocks) {
     bool is_whole = block.retired;

@@ -117,6 +117,28 @@ class Removing(ClusterCase):
         self.assertEqual(set(leaders()), {keeper.id})
 
 
+class PartlyAway(ClusterCase):
+    def test_an_event_without_a_leader_is_not_called_unknown(self):
+        cluster = self.cluster
+        events = [f"show-{n}" for n in range(PARTITIONS)]
+        for event in events:
+            cluster.put_event(definition(event))
+        cluster.replicate(1)
+        cluster.await_replicated(1)
+        first = cluster.leader(0)
+        away = next(e for e in events if cluster.leader_of_event(e) is not first)
+        gone = cluster.leader_of_event(away)
+        gone.kill()
+        first.stop()
+        first.start()
+        self.assertEqual(first.client().get(f"/api/v1/events/{away}/status").status, 503)
+        self.assertEqual(first.client().get("/api/v1/events/nothing/status").status, 404)
+        self.assertRegex(first.ctl("event", "list").stdout, away + " +UNAVAILABLE")
+        self.assertEqual(first.ctl("--timeout", "2", "verify").returncode, 4)
+        gone.start()
+        wait_for(lambda: first.client().get(f"/api/v1/events/{away}/status").status == 200, 30, "the event is back", 0.1)
+
+
 class Moving(ClusterCase):
     """What was moved away is not kept: not in memory, not on the disk; and it may come back."""
 

@@ -1,6 +1,8 @@
 // What a node shows of an event whose publications arrive one by one.
 #include "http/read_models.hpp"
 
+#include "actors/entity_shell.hpp"
+
 #include <catch2/catch.hpp>
 
 #include <algorithm>
@@ -46,15 +48,11 @@ TEST_CASE("read models: an event is shown when its plan, board and blocks have a
   std::array order{0, 1, 2, 3, 4};
   do {
     http::event_view event{{1}};
-    bool has_plan = false;
     for (auto part : order) {
       REQUIRE_FALSE(event.plan());
-      REQUIRE(event.is_loading() == has_plan);
       parts[part](event);
-      has_plan = has_plan || part == 0;
     }
     REQUIRE(event.plan());
-    REQUIRE_FALSE(event.is_loading());
   } while (std::next_permutation(order.begin(), order.end()));
 }
 
@@ -63,7 +61,7 @@ TEST_CASE("read models: an event that lacks a part of a block") {
   event.set_plan(hall_of(1));
   event.apply(7, domain::board_update{});
   event.apply(7, first_seats(1));
-  REQUIRE(event.is_loading());
+  REQUIRE_FALSE(event.plan());
   SECTION("stays on show once it was whole, also when its file adds a block") {
     event.apply(8, first_seats(2));
     event.set_plan(hall_of(2));
@@ -74,6 +72,25 @@ TEST_CASE("read models: an event that lacks a part of a block") {
     event.end();
     event.apply(8, first_seats(2));
     CHECK_FALSE(event.plan());
-    CHECK_FALSE(event.is_loading());
   }
+}
+
+TEST_CASE("read models: an event exists from its definition to its removal, whatever this node has of it") {
+  http::read_models models;
+  auto publish = [&](domain::publication p) { models.take({}, {{7, actors::box(std::move(p))}}); };
+  domain::catalogue_update catalogue;
+  auto& entry = catalogue.events.emplace_back();
+  entry.slug = "show";
+  entry.number = {1};
+  publish(catalogue);
+  CHECK_FALSE(models.exists("show"));
+  entry.defined = true;
+  publish(catalogue);
+  CHECK(models.exists("show"));
+  CHECK_FALSE(models.exists("other"));
+  CHECK(models.not_loaded().size() == 1);
+  publish(domain::event_removed{{1}});
+  publish(catalogue); // it has not heard of that yet
+  CHECK_FALSE(models.exists("show"));
+  CHECK(models.not_loaded().empty());
 }

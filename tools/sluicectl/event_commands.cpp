@@ -252,6 +252,8 @@ void list_events(const settings& s) {
   for (const auto& e : list_in(all.body, "events"))
     t.add({text_in(e, "id"), text_in(e, "phase"), local_time(text_in(e, "startsAt"), text_in(e, "timeZone")),
            figure_in(e, "capacity"), text_in(e, "name")});
+  for (const auto& id : list_in(all.body, "unavailable"))
+    t.add({printable(id.text), "UNAVAILABLE", "-", "-", "-"});
   if (t.size() == 0)
     return put_line("no events; make one with: sluicectl event apply -f event.yaml");
   t.print();

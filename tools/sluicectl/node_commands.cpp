@@ -157,8 +157,12 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
   if (!seal.empty() && events.size() != 1)
     throw failure{exit_code::usage, "--seal belongs to one event: name that event"};
   admin_api api{s};
-  if (events.empty())
-    events = event_ids_in(api.get("/api/v1/events").body);
+  if (events.empty()) {
+    auto all = api.get("/api/v1/events");
+    events = event_ids_in(all.body);
+    for (const auto& id : list_in(all.body, "unavailable"))
+      events.push_back(id.text);
+  }
   if (events.empty() && !s.json)
     put_line("no events, nothing to verify");
   std::vector<std::string> wrong;
