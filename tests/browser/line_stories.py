@@ -162,6 +162,19 @@ class Line(PageTest):
         finally:
             self.browser.no_longer_before(handle)
 
+    def test_the_list_of_events_shows_a_turn(self):
+        self.browser.size(390, 844, mobile=True)
+        inside, = self.crowd(0)
+        self.join()
+        self.place(1)
+        self.browser.open(self.stack.url + "/")
+        self.browser.wait_text("Back to your place in line")
+        self.stack.complete(self.event, inside)
+        self.browser.wait_text("It is your turn", ".go-on")
+        self.look("17-turn-in-the-list")
+        self.browser.click(".go-on a")
+        self.at_step("seats")
+
     def test_a_turn_waits_with_a_countdown(self):
         self.sell(SMALL)
         handle = self.browser.before_each_page(

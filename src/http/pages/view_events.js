@@ -50,13 +50,7 @@ function card(event) {
       el('p', { class: 'muted', text: [event.venue, `${date(event)}, ${clock(event)}`].filter(Boolean).join(' · ') }),
       el('div', { class: 'figures' }, chip, price, left),
       event.capacity ? bar : null,
-      goOn[step]
-        ? el(
-            'p',
-            { class: 'go-on' },
-            el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: `${goOn[step]} →` }),
-          )
-        : null,
+      onward ? el('p', { class: 'go-on' }, onward) : null,
     ),
   );
   return {
@@ -184,5 +178,6 @@ export async function mount(root, { signal, title, placeInList }) {
   do showMore();
   while (cards.length < Math.min(place?.rows ?? 0, events.length));
   place?.restore();
-  every(5_000, () => document.visibilityState === 'visible' && cards.slice(0, 12).forEach(refresh), signal);
+  const isFollowed = ([event], row) => row < 12 || store.stepOf(event.id) === 'line';
+  every(5_000, () => document.visibilityState === 'visible' && cards.filter(isFollowed).forEach(refresh), signal);
 }
