@@ -154,9 +154,8 @@ void provider_front::call(actors::provider_request request, std::function<void(d
   auto event = request.parts.empty() ? nullptr : models_.find(request.reservation.event());
   if (auto plan = event ? event->plan() : nullptr)
     request.metadata = payment_metadata(sale_name(*event, *plan), *plan, request.parts);
-  else if (!request.parts.empty() && !request.inquire)
-    return done(
-        {429, {}, {}, milliseconds{200}}); // the event is loading; a restore finds a payment only by its metadata
+  else if (!request.parts.empty() && !request.inquire) // a restore finds a payment only by its metadata
+    return done({429, {}, {}, milliseconds{200}});
   provider_.call(std::move(request), std::move(done));
 }
 
