@@ -110,6 +110,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     if (l.definition) {
       if (std::exchange(l.timed_at, at.index) != at.index)
         time_raffle(at, l);
+      if (defined->warm_up == domain::warm_up_policy::require && is_selling(event, l, at.wall) != l.was_selling)
+        l.may_be_cold = l.was_selling = true;
       l.replaced.push_back(*l.definition);
       auto opens = defined->sale_opens_at;
       if (opens != l.definition->sale_opens_at && opens && at.wall < *opens)
@@ -165,10 +167,10 @@ bool line_checker::is_cold(const line& l) {
   return l.definition->warm_up == domain::warm_up_policy::require && !l.is_warm && !l.was_selling && !l.flags.opened;
 }
 
-void line_checker::note_selling(event_number event, line& l, wall_time now) const {
+bool line_checker::is_selling(event_number event, const line& l, wall_time now) const {
   using enum domain::event_phase;
   auto p = phase(event, l, now);
-  l.was_selling = p != scheduled && p != prequeue && p != closed;
+  return p != scheduled && p != prequeue && p != closed;
 }
 
 /// What was done by hand counts no more.
@@ -502,7 +504,7 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   auto& l = found->second;
   time_raffle(at, l); // the entry may have opened the sale
   check_progress(at, event, l);
-  note_selling(event, l, at.wall);
+  l.was_selling = is_selling(event, l, at.wall);
   l.awaited_draw = l.raffle == decltype(l.raffle)::awaits_draw;
   l.flags_before = l.flags;
   l.opens_before = l.definition->sale_opens_at;
@@ -525,7 +527,7 @@ void line_checker::check_progress(const entry_stamp& at, event_number event, lin
                 "nobody was let through for " + std::to_string((at.log - *first).count()) +
                     " ms, though there is room");
   bool can_pass = l.waiting > l.away && l.active < a.max_active_users && may_pass(l, at.wall) && !l.removed &&
-                  !sold_out(event) && !a.admit_by_stock;
+                  !sold_out(event) && !a.admit_by_stock && !l.may_be_cold;
   if (!can_pass)
     l.could_pass_since.reset();
   else if (!l.could_pass_since)
@@ -586,6 +588,8 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
     return;
   auto& l = found->second;
   time_raffle(at, l);
+  if (std::exchange(l.may_be_cold, false) && board.phase == domain::event_phase::scheduled)
+    l.was_selling = false;
   // Before the sale opens both look the same.
   bool tells = board.phase != domain::event_phase::scheduled && board.phase != domain::event_phase::prequeue;
   if (l.is_unclear) {
@@ -597,7 +601,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   if (auto counted = phase(board.event, l, at.wall); board.phase != counted)
     fail(at, board.event,
          "the board says " + std::string{word_of(board.phase)} + ", it is " + std::string{word_of(counted)});
-  note_selling(board.event, l, at.wall);
+  l.was_selling = is_selling(board.event, l, at.wall);
   auto differs = [&](const char* what, std::uint64_t told, std::uint64_t counted) {
     if (told != counted)
       fail(at, board.event,

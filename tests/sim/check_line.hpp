@@ -109,6 +109,9 @@ private:
     phase_flags flags, flags_before;
     // Whether the schedule counts again depends on the entry's feature level, which facts do not tell: the next board does.
     bool is_unclear = false;
+    /// The sale opened or ended in the entry of a new definition. One that asks the blocks first takes effect after that, any
+    /// other before; facts do not tell which it was, the next board does.
+    bool may_be_cold = false;
     bool is_warm = false;                                 // by the last warm-up of its definition
     bool was_selling = false;                             // after the last entry
     std::optional<wall_time> opens_before, closes_before; // as of the last entry
@@ -175,7 +178,7 @@ private:
   void check_progress(const entry_stamp& at, event_number event, line& l);
   bool may_pass(const line& l, wall_time now) const;
   static bool is_cold(const line& l);
-  void note_selling(event_number event, line& l, wall_time now) const;
+  bool is_selling(event_number event, const line& l, wall_time now) const;
   domain::event_phase phase(event_number event, const line& l, wall_time now) const;
   void fail(const entry_stamp& at, event_number event, const std::string& what);
 
