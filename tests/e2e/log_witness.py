@@ -33,13 +33,19 @@ class Recorder(threading.Thread):
                     continue
 
     def finish(self):
-        """Up to what is applied anywhere by now: nodes tell of it a moment later."""
+        """Up to the end of the longest log. The nodes' status lags behind the answers that clients have got."""
         self.over.set()
         self.join(30)
         last = max(r["index"] for p in self.cluster.describe()["partitions"] if p["id"] == self.partition for r in p["replicas"])
         for node in self.cluster.nodes:
+            while page := self.page(node.client(node.key), last):
+                last = page[-1]["index"]
+        for node in self.cluster.nodes:
             wait_for(lambda: self.copy(node) or max(self.entries[node.number], default=0) >= last, 30,
                      f"{node.title} tells of entry {last}", 0.2)
+
+    def page(self, http, after):
+        return http.get(f"/admin/v1/inspect/log?partition={self.partition}&limit=200&after={after}").json["entries"]
 
     def copy(self, node):
         http = node.client(node.key, timeout=3)
@@ -50,8 +56,7 @@ class Recorder(threading.Thread):
         known = self.entries[node.number]
         after = max(known, default=0)
         while after < applied:
-            page = http.get(f"/admin/v1/inspect/log?partition={self.partition}&limit=200&after={after}").json["entries"]
-            page = [e for e in page if e["index"] <= applied]
+            page = [e for e in self.page(http, after) if e["index"] <= applied]
             if not page:
                 return
             for e in page:
