@@ -3,17 +3,14 @@ import json
 import os
 import pathlib
 import secrets
-import socket
 import subprocess
+import sys
 import time
 import urllib.error
 import urllib.request
 
-
-def free_port():
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return s.getsockname()[1]
+sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
+from programs import free_port  # noqa: E402
 
 
 def http(method, url, body=None, token=None, **fields):

@@ -15,12 +15,28 @@ from web import Client, EventStream
 
 REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
 PROGRAMS = pathlib.Path(os.environ.get("SLUICE_BIN") or REPOSITORY / "build" / "bin").resolve()
+PORTS = range(10_000, 32_000)  # below those the kernel gives to outgoing connections
+
+
+def reserve(port):
+    """False if a running test, this one included, has reserved it. The kernel drops the abstract socket when the test ends."""
+    with socket.socket(socket.AF_UNIX) as mark:
+        try:
+            mark.bind(f"\0sluice-test-port-{port}")
+        except OSError as e:
+            if e.errno != errno.EADDRINUSE:
+                raise
+            return False
+        mark.detach()
+        return True
 
 
 def free_port(host="127.0.0.1"):
-    """A port nobody listens on, below those the kernel gives to outgoing connections: it stays free over a restart."""
+    """A port nobody listens on and no other test is given: it stays free before its program starts, and over a restart."""
     while True:
-        port = random.randrange(10_000, 32_000)
+        port = random.choice(PORTS)
+        if not reserve(port):
+            continue
         with socket.socket() as s:
             try:
                 s.bind((host, port))
