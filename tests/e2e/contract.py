@@ -3,7 +3,7 @@ import contextlib
 import re
 import time
 
-from harness import Case, Customer
+from harness import APPROVED, Case, Customer
 
 TIME = re.compile(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
 ID = re.compile(r"^[A-Za-z0-9._~-]{1,64}$")
@@ -127,6 +127,16 @@ class ContractCase(Case):
         began = time.monotonic()
         yield
         self.assertLess(time.monotonic() - began, seconds)
+
+    @contextlib.contextmanager
+    def paying(self, customer, hold):
+        """Begins a payment and gives the answer. The provider is frozen, so the payment stays PAYING until the block ends."""
+        token = self.provider.client().post("/v1/tokens", {"card": APPROVED}).json["token"]
+        self.provider.pause()
+        try:
+            yield customer.try_pay(hold, {"method": "card", "token": token})
+        finally:
+            self.provider.resume()
 
     def customer(self, event, user=None):
         return Customer(self.node, event, user)

@@ -160,16 +160,16 @@ class Payments(ContractCase):
     def test_payment_is_202_with_location_and_ends_confirmed(self):
         c = self.customer("show").enter()
         hold = c.hold("A-1-1")
-        self.provider.control(delayMs=800)
+        self.provider.control(delayMs=300)  # so that the long poll has to wait
         self.addCleanup(self.provider.behave)
-        answer = c.try_pay(hold)
-        self.assertEqual(answer.status, 202, answer)
-        self.assert_shape(answer.json, contract.PAYING)
-        path = answer.headers["Location"]
-        self.assertEqual(path, "/api/v1/reservations/" + answer.json["reservationId"])
-        seats = {s["id"]: s["status"] for s in c.http.get(c.base + "/blocks/A").json["seats"]}
-        self.assertEqual(seats["A-1-1"], "HELD")  # pinned counts as held
-        self.assert_problem(c.http.delete(f"{c.base}/holds/{hold}", c.admission), 409, "PAYMENT_RUNNING")
+        with self.paying(c, hold) as answer:
+            self.assertEqual(answer.status, 202, answer)
+            self.assert_shape(answer.json, contract.PAYING)
+            path = answer.headers["Location"]
+            self.assertEqual(path, "/api/v1/reservations/" + answer.json["reservationId"])
+            seats = {s["id"]: s["status"] for s in c.http.get(c.base + "/blocks/A").json["seats"]}
+            self.assertEqual(seats["A-1-1"], "HELD")  # pinned counts as held
+            self.assert_problem(c.http.delete(f"{c.base}/holds/{hold}", c.admission), 409, "PAYMENT_RUNNING")
         with self.assert_prompt():
             told = c.http.get(path + "?waitMs=20000", c.admission)
         self.assertEqual((told.status, told.json["state"]), (200, "CONFIRMED"), told)

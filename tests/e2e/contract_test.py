@@ -5,8 +5,10 @@ import secrets
 import shutil
 import subprocess
 import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import contract
+from cluster import partition_of
 from contract import ContractCase
 from harness import Customer, definition, main, wait_for
 
@@ -166,7 +168,7 @@ class Line(ContractCase):
             self.assert_problem(c.http.post(c.base + "/queue", {"userId": c.user}, **prefer), 409, "EVENT_CLOSED")
 
     def test_prefer_wait_answers_with_the_turn(self):
-        self.node.put_event(definition("slow", admission={"maxActiveUsers": 1}))
+        home = partition_of(self.node.put_event(definition("slow", admission={"maxActiveUsers": 1}))["number"])
         inside = self.customer("slow").enter()
         c, d = self.customer("slow"), self.customer("slow")
         answer = c.http.post(c.base + "/queue", {"userId": c.user}, Prefer="wait=1")
@@ -176,11 +178,13 @@ class Line(ContractCase):
         d.join()
         for waiting, path, body, shape in ((c, "/queue", {"userId": c.user}, contract.JOINED),
                                            (d, "/queue/admission", {}, contract.CLAIMED)):
-            done = threading.Timer(0.5, lambda: inside.http.post(inside.base + "/queue/complete", {}, inside.token))
-            done.start()
-            with self.assert_prompt():
-                answer = waiting.http.post(waiting.base + path, body, waiting.token, Prefer="wait=20")
-            done.join()
+            before = self.node.stats("slow")["version"]
+            with ThreadPoolExecutor(1) as pool:
+                asked = pool.submit(waiting.http.post, waiting.base + path, body, waiting.token, Prefer="wait=20")
+                wait_for(lambda: waiting.user in str(self.node.log_entries(home, after=before)), 10, "the request waits")
+                with self.assert_prompt():
+                    inside.http.post(inside.base + "/queue/complete", {}, inside.token)
+                    answer = asked.result()
             self.assertEqual(answer.status, 200, answer)
             self.assertTrue(answer.headers["Preference-Applied"].startswith("wait"))
             self.assert_shape(answer.json, shape)

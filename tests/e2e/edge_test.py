@@ -366,8 +366,11 @@ class Together(ClusterCase):
                 count += told.status in (200, 202)
             return count
         first, second, _ = self.cluster.nodes
+        wait_for(lambda: all(n["reachable"] for n in first.describe()["nodes"]), 20, "counts can reach every node")
         self.assertEqual(fit(first), 40)
-        time.sleep(1)  # nodes tell each other four times a second
+        # A join without a user meets the limit, but spends none of it.
+        probe = lambda: second.client().post("/api/v1/events/both/queue", {}, X_Forwarded_For="203.0.113.7").status
+        wait_for(lambda: probe() == 429, 5, "the second node has the first one's count", 0.25)
         self.assertLessEqual(fit(second), 1)
         names = [n["node"] for n in first.admin("GET", "/edge")["nodes"]]
         self.assertEqual(len(names), 3)

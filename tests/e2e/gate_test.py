@@ -338,7 +338,8 @@ class Gate(Case):
         head, body, signature = customer.admission.split(".")
         other = Customer(self.node, "elsewhere")
         self.node.put_event({"id": "elsewhere", "name": "Elsewhere", "startsAt": "2031-05-01T20:00", "gate": "fixed"})
-        wrong = [customer.token, "", "a.b.c", f"{head}.{body}.{signature[:-4]}AAAA", f"{head}.{body[:-4]}AAAA.{signature}", other.enter().admission]
+        forged = ("B" if signature[0] == "A" else "A") + signature[1:]
+        wrong = [customer.token, "", "a.b.c", f"{head}.{body}.{forged}", f"{head}.{body[:-4]}AAAA.{signature}", other.enter().admission]
         self.assertEqual([status(token) for token in wrong], [401] * len(wrong))
         before = self.node.client().get("/.well-known/jwks.json").json["keys"]
         told = self.node.ctl("--json", "cluster", "renew-keys")

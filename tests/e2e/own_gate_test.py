@@ -57,7 +57,7 @@ class Shop(http.server.BaseHTTPRequestHandler):
                 self.server.heard.acquire(timeout=30)  # the next piece follows only once this one has arrived
             return self.wfile.write(b"0\r\n\r\n")
         if self.path == "/slow":
-            time.sleep(5)
+            time.sleep(30)
         if self.path == "/pieces":  # HEAD, too, says that they would come
             self.send_response(200)
             self.send_header("Transfer-Encoding", "chunked")
@@ -355,7 +355,7 @@ class Away(OwnGateCase):
         self.assertEqual(order().status, 201)  # it never came to the site, so the key is free
         began = time.monotonic()
         self.assertEqual(visitor.open("/slow").status, 503)
-        self.assertLess(time.monotonic() - began, 4.5)
+        self.assertLess(time.monotonic() - began, 6)  # one time-out of 3 s, and no second try
 
     def assert_problem_here(self, told, code):
         self.assertEqual((told.status, told.headers["Content-Type"], told.json["code"]), (503, "application/problem+json", code))

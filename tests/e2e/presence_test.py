@@ -42,7 +42,7 @@ class Presence(ClusterCase):
             """Meanwhile the others speak: one polls, one has a stream, one sends heartbeats."""
             self.look(second)
             self.assertEqual(last.http.post(last.base + "/queue/heartbeat", {}, last.token).status, 204)
-            return leader.stats("away")["awayUsers"] > 0
+            return silent.node.stats("away")["awayUsers"] > 0  # its board may lag behind the leader's
         wait_for(is_missed, 20, "the silent one is missed", 0.4)
         self.assertEqual(leader.stats("away")["awayUsers"], 1)
         places.append(self.look(last)["position"])

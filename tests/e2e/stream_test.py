@@ -87,12 +87,11 @@ class Streams(ContractCase):
 
     def test_a_reservation(self):
         c = self.customer("show").enter()
-        self.provider.control(delayMs=300)
-        self.addCleanup(self.provider.behave)
-        reservation = c.pay(c.hold("A-2-1"))
-        stream = self.open(f"/api/v1/reservations/{reservation}/stream", c.token)
-        first = stream.next()
-        self.assertEqual(first["event"], "booking")
+        with self.paying(c, c.hold("A-2-1")) as answer:
+            reservation = answer.json["reservationId"]
+            stream = self.open(f"/api/v1/reservations/{reservation}/stream", c.token)
+            first = stream.next()
+        self.assertEqual((first["event"], first["data"]["state"]), ("booking", "PAYING"))
         self.assert_shape(first["data"], contract.RESERVATION)
         stream.until(lambda e: e["data"]["state"] == "CONFIRMED")
         c.http.delete(f"/api/v1/reservations/{reservation}", c.token)
