@@ -165,9 +165,9 @@ class Life(ClusterCase):
 
     SIZE = 1
 
-    def advice(self):
+    def advice(self, by=1):
         """(action, node) of what is not about this machine."""
-        done = self.cluster[1].ctl("--json", "cluster", "advise")
+        done = self.cluster[by].ctl("--json", "cluster", "advise")
         self.assertEqual(done.returncode, 0, done)
         return self.about_the_cluster(json.loads(done.stdout))
 
@@ -183,11 +183,13 @@ class Life(ClusterCase):
         self.cluster.replicate(3)
         self.cluster.await_replicated(3)
         wait_for(lambda: self.advice() == [], 10, lambda: f"there is nothing more to do; {self.advice()}", 0.2)
-        self.assertIn("all is well", self.cluster[1].ctl("cluster", "status").stdout)
+        status = lambda: self.cluster[1].ctl("cluster", "status").stdout
+        wait_for(lambda: "all is well" in status(), 10, status, 0.2)
 
         victim = self.cluster[3]
         victim.kill()
-        wait_for(lambda: self.advice() == [("replace", victim.title)], 10, lambda: f"it is missed; {self.advice()}", 0.2)
+        for by in (1, 2):
+            wait_for(lambda: self.advice(by) == [("replace", victim.title)], 10, lambda: f"n{by} misses it; {self.advice(by)}", 0.2)
         got = self.folder / "got.json"
         done = self.cluster[2].ctl("cluster", "advise", "--hook", f"cat > {got}")
         self.assertEqual(done.returncode, 0, done)

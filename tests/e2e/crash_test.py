@@ -24,6 +24,7 @@ class Crash(HistoryChecks, Case):
                                       keepActiveAfterBooking=True, admission={"maxActiveUsers": 6}))
         cls.history = History()
         cls.kills = {"at random": 0, "while starting": 0, "while writing a checkpoint": 0}
+        cls.start_takes, cls.stop_takes = 0.08, 0.03  # seconds; halved where this machine turns out faster
         cls.run_under_fire()
 
     # ---- the run ----
@@ -39,6 +40,8 @@ class Crash(HistoryChecks, Case):
         try:
             for n in range(KILLS):
                 cls.node.wait_ready()
+                if n == KILLS - 3:  # a slow machine may not have logged enough for one yet
+                    wait_for(lambda: cls.has_checkpoint() or stop.is_set(), 90, "a checkpoint", 0.2)
                 time.sleep(dice.uniform(0.1, 1.5))  # time must pass: the moment of each kill is drawn
                 if stop.is_set():
                     break
@@ -57,20 +60,28 @@ class Crash(HistoryChecks, Case):
             raise AssertionError("\n".join(failures))
 
     @classmethod
+    def has_checkpoint(cls):
+        return any(p.get("checkpointIndex") for p in cls.node.admin("GET", "/cluster")["partitions"])
+
+    @classmethod
     def kill_once(cls, n, dice):
         node, kind = cls.node, "at random"
         if n % 3 == 1:
             node.kill()
             node.start(wait=False)
-            time.sleep(dice.uniform(0, 0.08))  # a start takes a tenth of a second: half of these hit it
+            time.sleep(dice.uniform(0, cls.start_takes))
             kind = "while starting" if not node.is_ready() else kind
+            if not cls.kills["while starting"] and kind == "at random":
+                cls.start_takes /= 2
         elif n % 3 == 2:
             # A node told to stop writes a checkpoint of everything first.
             node.process.terminate()
-            time.sleep(dice.uniform(0, 0.03))
+            time.sleep(dice.uniform(0, cls.stop_takes))
             kind = "while writing a checkpoint"
         if node.running:
             cls.kills[kind] += 1
+        else:
+            cls.stop_takes /= 2
         node.kill()
 
     # ---- what must hold ----
@@ -84,8 +95,7 @@ class Crash(HistoryChecks, Case):
         print(f"\n{len(h.operations)} operations, {retried} retried, {h.unknown} tries unknown; {counts}; {self.kills}")
         self.assertTrue(all(n >= 10 for n in counts.values()), counts)
         self.assertGreaterEqual(retried, 30)
-        checkpoints = [p["checkpointIndex"] for p in self.node.admin("GET", "/cluster")["partitions"]]
-        self.assertTrue(any(checkpoints), "no checkpoint was ever written")
+        self.assertTrue(self.has_checkpoint(), "no checkpoint was ever written")
 
 
 if __name__ == "__main__":

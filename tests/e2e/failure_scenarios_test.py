@@ -8,7 +8,7 @@ import threading
 
 from cluster import ClusterCase, partition_of
 from harness import PROGRAMS, Case, Client, Customer, definition, main, wait_for
-from readers import SECRET, Member, Receiver, ask, facts, letters, metrics, warnings
+from readers import SECRET, Member, Receiver, act_when_led, ask, facts, letters, metrics, warnings
 
 
 def status_of(node, event, seat):
@@ -29,7 +29,7 @@ class Leader(ClusterCase):
             leader.kill()
         again = wait_for(lambda: (a := ann.try_hold(json.loads(body), "once")).status != 503 and a, 30, "an answer")
         self.assertEqual([f["data"]["holdId"] for f in facts(other, type="hold.made")], [again.json["holdId"]])
-        warm = wait_for(lambda: (told := other.act("show", "warm-up"))["ok"] and told, 30, "a node that leads nothing blocks no warm-up")
+        warm = wait_for(lambda: (told := act_when_led(other, "show", "warm-up"))["ok"] and told, 30, "a node that leads nothing blocks no warm-up")
         self.assertIn((f"node {leader.title}", "WARNING"), [(c["check"], c["result"]) for c in warm["checks"]])
 
 

@@ -4,7 +4,7 @@ import json
 
 from cluster import PARTITIONS, ClusterCase
 from harness import Case, Customer, definition, main, wait_for
-from readers import Member, Receiver, ask, facts, ids, letters, lines, metrics, warnings
+from readers import Member, Receiver, act_when_led, ask, facts, ids, letters, lines, metrics, warnings
 
 
 class OneNode(Case):
@@ -150,10 +150,15 @@ class Failovers(ClusterCase):
             got.extend(lines(answer))
             offset = answer.headers["Feed-Offset"]
 
+        def moved(node, partition):
+            """Leaders are balanced at any time, and a move is refused while one hands over."""
+            done = node.ctl("cluster", "move", "tour", str(partition))
+            self.assertTrue(done.returncode == 0 or "try again" in done.stderr, done.stderr)
+            return done.returncode == 0
+
         for n, step in ((1, 1), (2, 0), (3, 2)):
             join_and_read_less(cluster[n])
-            moved = cluster[n].ctl("cluster", "move", "tour", str((cluster.homes["tour"] + step) % PARTITIONS))
-            self.assertEqual(moved.returncode, 0, moved.stderr)
+            wait_for(lambda: moved(cluster[n], (cluster.homes["tour"] + step) % PARTITIONS), 20, "the event moves", 0.2)
             cluster[n].kill()
             join_and_read_less(cluster.any())
             cluster[n].start()
@@ -164,7 +169,7 @@ class Failovers(ClusterCase):
         self.assertEqual(ids(facts(cluster[2], type="ticket.joined", limit=5)), ids(got))
         wait_for(lambda: list(dict.fromkeys(ids(receiver.taken("joins")))) == ids(got), 40, "the webhook has them in order", 0.2)
         for node in cluster.nodes:
-            self.assertTrue(node.act("tour", "reconcile")["ok"])
+            self.assertTrue(act_when_led(node, "tour", "reconcile")["ok"])
 
 
 if __name__ == "__main__":

@@ -104,14 +104,16 @@ class Outcomes(PaymentCase):
         self.assertTrue(WINDOW - 0.01 <= took < WINDOW + 2, told)  # the window is in log time, which is rounded apart from these
 
     def test_nothing_to_pay_needs_no_provider(self):
-        self.node.put_event(definition("free", price=0))
-        before = self.provider.totals()
-        c = Customer(self.node, "free").enter()
+        provider = self.make_provider("free").start()  # the shared one gets the voids of other tests at any time
+        node = self.make_node(name="free", provider=provider).start()
+        node.put_event(definition("free", price=0))
+        before = provider.totals()
+        c = Customer(node, "free").enter()
         answer = c.try_pay(c.hold("A-1-1"), {"method": "free"}, wait=5)
         self.assertEqual((answer.status, answer.json["state"]), (201, "CONFIRMED"))
         cancelled = c.http.delete("/api/v1/reservations/" + answer.json["reservationId"], c.token)
         self.assertEqual((cancelled.status, cancelled.json["state"]), (202, "CANCELLED"))
-        self.assertEqual(self.provider.totals(), before)
+        self.assertEqual(provider.totals(), before)
 
     def test_two_cancels_refund_once(self):
         c = self.customer()
@@ -127,10 +129,11 @@ class Outcomes(PaymentCase):
     def test_two_payments_of_one_hold(self):
         c = self.customer()
         hold = c.hold("A-4-1")
-        self.provider.control(delayMs=300)
+        self.provider.control(mode="down")  # the first cannot end before the second begins
         first, second = c.try_pay(hold), c.try_pay(hold)
         self.assertEqual(first.status, 202)
         self.assert_problem(second, 409, "PAYMENT_RUNNING")
+        self.provider.behave()
         self.assert_consistent(c, first.json["reservationId"], "A-4-1", "CONFIRMED")
 
     def test_a_hold_does_not_lapse_while_it_is_paid(self):
@@ -182,13 +185,12 @@ class Outages(PaymentCase):
             with self.subTest(dies_at=dies_at):
                 hold = c.hold(f"A-3-{n}")
                 if dies_at == "CAPTURED":
-                    self.provider.control(delayMs=1000)
+                    reservation = c.pay(hold, STUCK)
+                    wait_for(lambda: self.book(reservation)["state"] == "AUTHORISED", 10)
+                    self.provider.control(die="after-effect", cards={STUCK: "approve"})
                 else:
                     self.provider.control(die="after-effect")
-                reservation = c.pay(hold, card)
-                if dies_at == "CAPTURED":
-                    wait_for(lambda: self.book(reservation)["state"] == "AUTHORISED", 10)
-                    self.provider.control(die="after-effect", delayMs=0)
+                    reservation = c.pay(hold, card)
                 wait_for(lambda: not self.provider.running, 20, "the provider died")
                 self.provider.start()
                 self.assert_consistent(c, reservation, f"A-3-{n}", "CONFIRMED")

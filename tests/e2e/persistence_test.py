@@ -66,13 +66,15 @@ class Security(PersistenceCase):
         told = subprocess.run([PROGRAMS / "sluiced", "--help"], capture_output=True, text=True).stdout
         self.assertIn("127.0.0.1:8080", told)
         node = self.fresh().start()
-        inodes = {os.readlink(f)[8:-1] for f in pathlib.Path(f"/proc/{node.process.pid}/fd").iterdir()
-                  if os.path.islink(f) and os.readlink(f).startswith("socket:[")}
+        opened = set()
+        for f in pathlib.Path(f"/proc/{node.process.pid}/fd").iterdir():
+            with contextlib.suppress(FileNotFoundError):  # closed meanwhile
+                opened.add(os.readlink(f))
         listening = set()
         for table in ("tcp", "tcp6"):
             for line in pathlib.Path(f"/proc/{node.process.pid}/net/{table}").read_text().splitlines()[1:]:
                 fields = line.split()
-                if fields[3] == "0A" and fields[9] in inodes:
+                if fields[3] == "0A" and f"socket:[{fields[9]}]" in opened:
                     listening.add(fields[1].split(":")[0])
         self.assertEqual(listening, {"0100007F"})  # 127.0.0.1 and nothing else
 

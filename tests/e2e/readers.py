@@ -18,6 +18,14 @@ def ask(node, path="/api/v1/feed", **query):
     return node.client(node.key).get(path + "?" + urllib.parse.urlencode(query))
 
 
+def act_when_led(node, event, action):
+    """The report of a check that the event's leader makes. While the leader changes, the answer is 503."""
+    path = f"/admin/v1/events/{event}/actions/{action}"
+    answer = wait_for(lambda: (a := node.client(node.key).post(path, {})).status != 503 and a, 20, f"an answer to {action}", 0.2)
+    assert answer.status == 200, answer
+    return answer.json
+
+
 def lines(answer):
     assert answer.status == 200, answer
     return [json.loads(line) for line in answer.body.splitlines()]

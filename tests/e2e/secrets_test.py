@@ -186,6 +186,7 @@ class TakenAway(ClusterCase):
         wait_for(refused, 5, "it refuses admin calls")
         self.assertFalse(node.is_ready())
         self.assertIn("removed from its cluster", str(node.not_ready()))
+        wait_for(lambda: "cluster.removed" in node.log_text(), 10, "it has stored its removal")
         node.kill()
         node.start(wait=False)  # without anybody who would tell it
         wait_for(lambda: self.answers(refused), 20, "it still does after a restart")
