@@ -135,6 +135,7 @@ class OwnGate(PageTest):
             self.browser.open(f"{self.url}/line/?to={to}#/event/shop")
             self.browser.wait_text("Join the line")
             self.assertEqual(self.browser.run("return import('./pages/way_back.js').then((m) => m.wayBack('shop'))"), "/")
+        self.wait_phase()
         self.browser.press("button", "Join the line")
         self.browser.wait_text("Lamps", "h1")
         self.assertEqual(self.browser.run("return location.href"), self.url + "/")

@@ -68,6 +68,7 @@ class Journey(PageTest):
         self.assertEqual(number, mine[0]["reservationId"])
 
         self.browser.press("a", "All events")
+        self.browser.find(".event")  # the list pushes the bookings down
         self.browser.press(".own a", CONCERT["name"])
         self.browser.wait_text("Your booking is confirmed")
         self.no_complaints()
@@ -77,16 +78,16 @@ class Journey(PageTest):
             with self.subTest(identity=identity):
                 self.sell({**SMALL, "id": identity}, identity=identity)
                 self.stack.enter(self.event, "first")
-                self.join("Ada")
+                self.join("Augustina")
                 self.at_step("line")
-                self.browser.wait_text("In line as Ada")
+                self.browser.wait_text("In line as Augustina")
                 self.look(f"20-named-{identity}")
                 first = self.journey()
                 logs = [self.stack.admin("GET", f"/inspect/log?limit=200&partition={n}") for n in range(4)]
-                self.assertNotIn("Ada", str(logs))
+                self.assertNotIn("Augustina", str(logs))  # a short name occurs in Base64 by chance
                 self.browser.run("localStorage.clear()")  # another browser, the same name
                 self.browser.reload()
-                self.join("Ada")
+                self.join("Augustina")
                 self.at_step("line")
                 self.assertNotEqual(self.journey()["ticket"], first["ticket"])
                 self.tearDown()
@@ -118,6 +119,7 @@ class Journey(PageTest):
         # The request reaches the node, its answer never reaches the page, and the page is loaded anew.
         self.sell(CONCERT)
         self.join()
+        self.at_step("seats")
         lose = self.browser.before_each_page("""
             const real = window.fetch;
             window.fetch = (path, o) => {
@@ -148,10 +150,10 @@ class Journey(PageTest):
         self.sell(CONCERT)
         self.join()
         self.choose("B-5-5", block="Block B")
-        self.pay(SLOW)
-        self.browser.wait_text("Your payment is under way")
         self.stack.provider.send_signal(signal.SIGSTOP)  # the payment must outlast the reload
         try:
+            self.pay()
+            self.browser.wait_text("Your payment is under way")
             self.browser.reload()
             self.browser.wait_text("Your payment is under way")
             self.look("06-paying")
@@ -234,6 +236,7 @@ class Journey(PageTest):
         self.browser.wait_text("That is all one person may book.")
         self.browser.run("localStorage.removeItem('sluice.bookings')")  # of another device this one knows nothing
         self.browser.reload()
+        self.wait_phase()
         self.browser.press("button", "Join the line")
         self.at_step("seats")
         self.browser.press("button.step", "+")
@@ -262,6 +265,7 @@ class Journey(PageTest):
     def test_standing_places(self):
         self.sell(CONCERT)
         self.join()
+        self.wait_seat_map("seats")
         for _ in range(7):  # one more than allowed
             self.browser.press("button.step", "+")
         self.assertEqual(self.browser.text(".total .amount"), "€210.00")
@@ -297,6 +301,7 @@ class Journey(PageTest):
     def test_what_was_chosen_before_comes_back_when_one_asks_for_it(self):
         self.sell(CONCERT)
         self.join()
+        self.wait_seat_map("seats")
         self.browser.click('[data-seat="A-1-1"]')
         self.browser.press("button.step", "+")
         self.browser.wait_text("What you had chosen before was removed.")
@@ -322,9 +327,10 @@ class Journey(PageTest):
         self.browser.wait_text("Your booking is confirmed")
         number = self.browser.text(".reservation-number code")
         self.browser.press("a", "All events")
-        self.browser.find(".own a")
+        self.browser.find(".event")  # the list pushes the bookings down, and so does the banner
         self.browser.offline(True)
         try:
+            self.browser.wait_text("You are offline", "#banner")
             self.browser.press(".own a", CONCERT["name"])
             self.browser.wait_text("Your booking is confirmed")
             self.assertEqual(self.browser.text(".reservation-number code"), number)
@@ -373,6 +379,7 @@ class Journey(PageTest):
         self.tab_to(lambda: "Hold these" in self.focused()["text"])
         self.browser.keys("enter")
         self.at_step("checkout")
+        self.browser.find("#card")
         self.tab_to(lambda: self.browser.run("return document.activeElement.id") == "card")
         self.browser.write(GOOD)
         self.browser.keys("enter")

@@ -157,6 +157,7 @@ class Line(PageTest):
             self.look("16-missed")
             self.browser.press("button", "Join again")
             self.browser.run("window.seen = true")
+            self.wait_phase()
             self.browser.press("button", "Join the line")
             self.at_step("seats")
         finally:
@@ -217,6 +218,7 @@ class Line(PageTest):
 
         def join_again():
             self.browser.press("button", "다시 줄 서기")
+            self.wait_phase()
             self.browser.press(".view-join button", "줄 서기")
         handle = self.browser.before_each_page("""localStorage.setItem('sluice.language', '"ko"');
             Object.defineProperty(document, 'visibilityState', { get: () => window.unseen ? 'hidden' : 'visible' });""")
@@ -225,6 +227,7 @@ class Line(PageTest):
         self.sell(SMALL, name="현악 사중주", venue="옛 도서관", categories=[{"id": "all", "name": "전석", "price": 2500}], identity="anonymous",
                   sale={"opensAt": from_now(300).isoformat()}, preQueueSeconds=600)
         first = self.stack.join(self.event, None)["token"]
+        self.wait_phase()
         self.browser.press("button", "줄 서기")
         self.place(2)
         shows("before-the-sale", "판매 시작까지")

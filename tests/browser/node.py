@@ -12,6 +12,8 @@ import urllib.request
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
 from programs import free_port  # noqa: E402
 
+NEXT_YEAR = time.gmtime().tm_year + 1  # a node refuses a new event that began more than a month ago
+
 
 def http(method, url, body=None, token=None, **fields):
     """(status, body). Errors are answers, too."""
@@ -90,7 +92,7 @@ class Stack:
 
     def put_event(self, **event):
         definition = {"venue": "Harbour Hall", "currency": "EUR", "timeZone": "Europe/Berlin",
-                      "startsAt": "2027-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300,
+                      "startsAt": f"{NEXT_YEAR}-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300,
                       "admission": {"usersPerMinute": 60000, "maxActiveUsers": 1000}, **event}
         self.admin("PUT", f"/events/{definition['id']}", definition)
 
@@ -166,12 +168,12 @@ CONCERT = dict(
     areas=[{"id": "pit", "name": "Standing in front of the stage", "capacity": 400, "category": "standing"}])
 
 COURSE = dict(
-    id="course", name="Sailing for beginners", venue="Lake club", startsAt="2027-04-03T09:00", limitPerUser=1,
+    id="course", name="Sailing for beginners", venue="Lake club", startsAt=f"{NEXT_YEAR}-04-03T09:00", limitPerUser=1,
     categories=[{"id": "free", "name": "Place in the course", "price": 0}],
     areas=[{"id": "places", "name": "Course places", "capacity": 24, "category": "free"}])
 
 SMALL = dict(  # one person at a time: everybody else waits
-    id="quartet", name="String quartet by candlelight", venue="Old library", startsAt="2027-05-21T20:00",
+    id="quartet", name="String quartet by candlelight", venue="Old library", startsAt=f"{NEXT_YEAR}-05-21T20:00",
     categories=[{"id": "all", "name": "All seats", "price": 2500}],
     sections=[{"id": "room", "name": "Room", "blocks": [{"id": "room", "name": "The room", "category": "all",
                                                         "rows": 5, "seatsPerRow": 8}]}],

@@ -15,7 +15,7 @@ import urllib.request
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from node import CONCERT, COURSE, Stack, http, programs_folder  # noqa: E402
+from node import CONCERT, COURSE, NEXT_YEAR, Stack, http, programs_folder  # noqa: E402
 
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "number": (int, float), "boolean": bool}
 
@@ -264,7 +264,7 @@ class Walk(Running):
         self.ask("GET", one, 200, token=token)
         self.ask("GET", "/api/v1/concerts/ranking", 200)
         until = time.monotonic() + 10  # the ranking hears of a sale a moment later
-        date = "/api/v1/concerts/2027-06-12/ranking"
+        date = f"/api/v1/concerts/{NEXT_YEAR}-06-12/ranking"
         while http("GET", self.stack.url + date)[0] == 404 and time.monotonic() < until:
             time.sleep(0.05)
         self.ask("GET", date, 200)

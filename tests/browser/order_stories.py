@@ -57,10 +57,12 @@ class Order(PageTest):
 
     def test_the_language_is_chosen_by_hand(self):
         self.sell(SMALL)
+        self.wait_phase()
         self.browser.press("button", "한국어")
         self.browser.wait_text("줄 서기")
         self.browser.reload()
         self.browser.wait_text("줄 서기")
+        self.wait_phase()
         self.look("45-korean-by-hand")
         self.browser.press("button", "English")
         self.browser.wait_text("Get in line")

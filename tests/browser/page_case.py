@@ -118,7 +118,18 @@ class PageTest(unittest.TestCase):
     def at_step(self, step):
         self.browser.find(f".view-{step}")
 
+    # A view grows as its answers arrive, and a click misses a control that moves at that moment.
+
+    def wait_phase(self):
+        """The phase of the sale appears above the form to join."""
+        self.browser.find(".view-join .state:not(:empty)")
+
+    def wait_seat_map(self, step):
+        """The map appears above the standing places and, on a phone, above the form to pay. It gets its size a frame later."""
+        self.browser.find(f".view-{step} .seat-map[width]")
+
     def join(self, name="ada@example.org"):
+        self.wait_phase()
         self.browser.type("#name", name)
         self.browser.press("button", "Join the line")
 
@@ -127,6 +138,7 @@ class PageTest(unittest.TestCase):
         self.at_step(step)
 
     def choose(self, *seats, block=None):
+        self.wait_seat_map("seats")
         if block:
             self.browser.press("button.tile", block)
         for seat in seats:
