@@ -3,11 +3,10 @@ good any more, and a damaged backup is refused before anything is used of it."""
 import json
 import shutil
 import subprocess
-import time
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import ClusterCase
-from cluster_load_test import SHOW, Guest, Load, Stroller
+from cluster_load_test import SHOW, Guest, Load, Stroller, sold_in
 from harness import Customer, PROGRAMS, Node, definition, main, wait_for
 from shopper import History
 
@@ -162,32 +161,38 @@ class Loaded(ClusterCase):
         with load:
             wait_for(lambda: len(cls.sold_now()) > 5, 30, "some is sold")
             cls.back_up()
-            cls.cluster.make_lead(cls.cluster[2], cls.cluster.homes["show"])
-            with ThreadPoolExecutor() as pool:
-                blow = pool.submit(cls.kill_in_the_middle, cls.cluster[2])
-                cls.back_up()
-                done = time.monotonic()
-                cls.killed_before_the_end = done - blow.result()
+            wait_for(lambda: cls.back_up_and_kill(cls.cluster[2]), 60, "a leader dies in the middle of a backup")
             cls.cluster.await_replicated()
+            load.await_history(lambda h: len(sold_in(h)) > len(cls.backups[0][1]), "more is sold")
             cls.back_up()
         load.check()
 
     @classmethod
-    def kill_in_the_middle(cls, node):
-        """When its partition begins to be copied. Says when that was."""
-        folder, id = cls.cluster[1].data / "backups", node.id
-        wait_for(lambda: any(folder.glob(f"*.partial/p-{cls.cluster.homes['show']}.parts")), 30, "it is being copied", 0.001)
-        node.kill()
-        killed = time.monotonic()
-        home = cls.cluster.homes["show"]
-        wait_for(lambda: cls.cluster.leader_id(home) not in (0, id), 20, "another one leads")
-        node.start()
-        return killed
+    def back_up_and_kill(cls, leader):
+        """Kills it once its partition begins to be copied. False if the backup, which then has milliseconds to go, ended first."""
+        maker, home, id = cls.cluster[1], cls.cluster.homes["show"], leader.id
+        is_copying = lambda: any((partial / f"p-{home}.parts").exists() for partial in maker.data.glob("backups/*.partial"))
+        cls.cluster.make_lead(leader, home)
+        with ThreadPoolExecutor() as pool:
+            backup = pool.submit(cls.back_up)
+            wait_for(lambda: is_copying() or backup.done(), 30, "it is being copied", 0.0002)
+            maker.pause()  # so that the backup cannot end between the look and the kill
+            if in_time := is_copying():
+                leader.process.kill()
+            maker.resume()
+            if in_time:
+                leader.process.wait()
+                wait_for(lambda: cls.cluster.leader_id(home) not in (0, id), 20, "another one leads")
+                leader.start()
+            backup.result()
+        if not in_time:
+            cls.backups.pop()
+        return in_time
 
     @classmethod
     def sold_now(cls):
         with cls.history.lock:
-            return [h for h in cls.history.holds.values() if h.get("free_from") == float("inf")]
+            return sold_in(cls.history)
 
     @classmethod
     def back_up(cls):
@@ -200,7 +205,6 @@ class Loaded(ClusterCase):
 
     def test_each_is_whole(self):
         self.assertEqual(len(self.backups), 3)
-        self.assertGreater(self.killed_before_the_end, 0)
         self.assertGreater(len(self.backups[2][1]), len(self.backups[0][1]))
         for n, (folder, sold, last) in enumerate(self.backups):
             with self.subTest(n):
@@ -221,9 +225,7 @@ class Together(ClusterCase):
 
     def test_they_do_not_disturb_each_other(self):
         self.cluster.put_event(definition("show", admission={"maxActiveUsers": 1}))
-        crowd = self.cluster[1].bench("join", "-s", 5, "--warm-up", 0, "-c", 256)
-        told, complaint = crowd.communicate()
-        self.assertEqual(crowd.returncode, 0, told[-500:] + complaint)
+        self.cluster[1].fill_line("show", people=60_000, connections=256)  # about six bytes each in a backup
         makers = [self.cluster[1], self.cluster[3]]
         with ThreadPoolExecutor(len(makers)) as pool:
             for _ in range(4):

@@ -22,7 +22,23 @@ def partition_of(number):
     return x % SLOTS % PARTITIONS
 
 
-class Member(Node):
+class Peer(Node):
+    """A node among others. They balance their leaders by themselves, from ten seconds after each election on."""
+
+    def admin(self, method, path, body=None, expect=(200, 201, 204)):
+        """Repeats a read that only a leader answers, such as verify or audit, if it meets a hand-over."""
+        if method != "GET" or 503 in expect:
+            return super().admin(method, path, body, expect)
+
+        def answered():
+            answer = self.client(self.key).get("/admin/v1" + path)
+            return not (answer.status == 503 and b"partition does not answer; try again" in answer.body) and answer
+        answer = wait_for(answered, 3, f"a leader answers GET {path}")
+        assert answer.status in expect, f"GET {path}: {answer}"
+        return answer.json if answer.body else None
+
+
+class Member(Peer):
     """One node of a cluster, on an address of its own."""
 
     def __init__(self, cluster, number, host, *options):
@@ -75,6 +91,24 @@ class Member(Node):
 
     def describe(self):
         return self.admin("GET", "/cluster")
+
+    def fill_line(self, event, people, connections):
+        """At least so many join, however fast the machine is."""
+        def is_long():
+            crowd = self.bench("join", "--event", event, "-s", 4, "--warm-up", 0, "-c", connections)
+            told, complaint = crowd.communicate()
+            assert crowd.returncode == 0, told[-500:] + complaint
+            return self.stats(event)["lastTicket"] >= people
+        wait_for(is_long, 120, f"{people} have joined {event}")
+
+    def log_end(self, partition):
+        """The last index in its store. The entries it shows as the latest may be a tenth of a second old."""
+        end = max((e["index"] for e in self.log_entries(partition)), default=0)
+        while True:
+            more = self.log_entries(partition, limit=200, after=end)
+            end = more[-1]["index"] if more else end
+            if len(more) < 200:
+                return end
 
     @property
     def id(self):

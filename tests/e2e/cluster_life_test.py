@@ -29,6 +29,7 @@ class Growing(HistoryChecks, ClusterCase):
         with Load([cls.node], cls.history, [Shopper] * 4) as load:
             load.await_answers(100)
             cls.steps = list(cls.grow())
+            load.await_variety()
         load.check()
 
     @classmethod
@@ -225,8 +226,13 @@ class Leaders(ClusterCase):
 
     def test_who_is_told_to_stop_leads_nothing_more(self):
         for node in self.cluster.nodes:
+            # It leads everything first: a partition that the others balance between them shows no leader for a moment.
+            for partition in range(PARTITIONS):
+                self.cluster.act("transfer", partition=partition, to=node.title)
+            witness = self.cluster.any(but=node)
+            wait_for(lambda: {p["leader"] for p in witness.describe()["partitions"]} == {node.id}, 10, f"{node.title} leads all")
             self.assertEqual(node.stop(), 0)
-            told = self.cluster.any().describe()["partitions"]
+            told = witness.describe()["partitions"]
             self.assertTrue(all(p["leader"] for p in told), told)
             node.start()
             self.cluster.await_replicated()

@@ -17,6 +17,11 @@ SHOW = definition("show", rows=40, seats=50, area=5000, price=1000, limitPerUser
                   admission={"maxActiveUsers": 6})
 
 
+def sold_in(history):
+    """The holds that were paid for and kept."""
+    return [h for h in history.holds.values() if h.get("free_from") == float("inf")]
+
+
 class Balancer(threading.Thread):
     """What stands in front of nodes: looks which of them are ready."""
 
@@ -82,6 +87,21 @@ class Load:
         enough = len(told) + count
         wait_for(lambda: len(told) >= enough or self.stop.is_set(), seconds, lambda: f"{count} more answers, {enough - len(told)} are missing")
 
+    def await_history(self, condition, what):
+        """Until `condition(history)` holds, or a customer failed."""
+        def holds():
+            with self.history.lock:
+                return condition(self.history)
+        wait_for(lambda: self.stop.is_set() or holds(), 60, what, 0.1)
+
+    def await_variety(self, *names):
+        """Until the history has every outcome that HistoryChecks needs, and ten of each named operation."""
+        def is_varied(history):
+            seats = [seat for hold in history.holds.values() for seat in hold["seats"]]
+            return (sold_in(history) and history.of("cancel") and any(o["answer"]["state"] == "FAILED" for o in history.of("settle")) and
+                    len(set(seats)) < len(seats) and all(len(history.of(name)) >= 10 for name in names))
+        self.await_history(is_varied, f"a sale, a refund, a failed payment, a seat held twice, and ten each of {names}")
+
     def check(self):
         told = [repr(c.failure) for c in self.customers if c.failure] + [f"{c.name} hangs" for c in self.customers if c.is_alive()]
         if told:
@@ -92,6 +112,7 @@ class UnderLoad(HistoryChecks, ClusterCase):
     """One long run; afterwards each test looks at one side of it."""
 
     OPTIONS = ("--checkpoint-log-mib", "1", "--active-sessions-max", "20")
+    OPERATIONS = ("join", "claim", "hold", "extend", "release", "pay", "cancel", "leave")
 
     @classmethod
     def setUpClass(cls):
@@ -104,6 +125,7 @@ class UnderLoad(HistoryChecks, ClusterCase):
         with load:
             load.await_answers(200)
             cls.everything_happens(load.stop)
+            load.await_variety(*cls.OPERATIONS)
         load.check()
         cls.node = cls.cluster[1]
 
@@ -221,7 +243,7 @@ class UnderLoad(HistoryChecks, ClusterCase):
 
     def test_the_run_was_worth_something(self):
         h = self.history
-        counts = {name: len(h.of(name)) for name in ("join", "claim", "hold", "extend", "release", "pay", "cancel", "leave")}
+        counts = {name: len(h.of(name)) for name in self.OPERATIONS}
         print(f"\n{len(h.operations)} operations, {h.unknown} tries unknown; {counts}")
         for what, victim, began, ended in self.phases:
             spans = [o["told"] - o["tried"] for o in h.operations

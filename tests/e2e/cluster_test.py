@@ -284,9 +284,8 @@ class Pauses(ClusterCase):
         sleeper = self.cluster[3]
         sleeper.stop()
         wait_for(self.cluster[1].is_ready, 10, "every partition has a leader, also after what the test before did")
-        load = self.cluster[1].bench("join", "-s", 4, "--warm-up", 0, "-c", 32)
-        _, complaint = load.communicate()
-        self.assertEqual(load.returncode, 0, complaint)
+        self.cluster.put_event(definition("crowded", admission={"maxActiveUsers": 1}))
+        self.cluster[1].fill_line("crowded", people=5_000, connections=32)
         sleeper.start()
         self.cluster.await_replicated()
         self.cluster.await_equal_states()

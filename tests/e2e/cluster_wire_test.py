@@ -31,6 +31,7 @@ class BadBytes(ClusterCase):
 
     def tearDown(self):
         """The cluster is as it was: nobody died, nobody differs, and it sells."""
+        self.cluster[1].resume()
         for node in self.cluster.nodes:
             self.assertTrue(node.running, node.log_text()[-600:])
         BadBytes.seat += 1
@@ -51,7 +52,9 @@ class BadBytes(ClusterCase):
         return wire.hello(**told)
 
     def impostor(self, to):
-        """A line to `to` that is taken for node 1's."""
+        """A line to `to` that is taken for node 1's. Node 1 is frozen until the test ends, or it would dial again within a tenth
+        of a second and close this line."""
+        self.cluster[1].pause()
         s = self.dial(to)
         s.sendall(wire.frame(self.greeting(to)))
         welcome = dict(wire.fields(wire.read_frame(s)))
@@ -150,12 +153,8 @@ class BadBytes(ClusterCase):
                   wire.text(12, wire.number(1, 1 << 60) + wire.text(2, "?"))]
         s = self.impostor(victim)
         for item in items:
-            data = wire.envelope(item)
-            try:
-                s.sendall(wire.frame(data))
-                s.sendall(wire.frame(self.dice.randbytes(self.dice.randrange(1, 128))))  # no envelope at all
-            except OSError:
-                s = self.impostor(victim)  # node 1 itself dialled again and took its place
+            s.sendall(wire.frame(wire.envelope(item)))
+            s.sendall(wire.frame(self.dice.randbytes(self.dice.randrange(1, 128))))  # no envelope at all
         wait_for(lambda: nonsense() >= counted + len(items), 10, lambda: f"it is looked at; {nonsense() - counted} were dropped")
         wait_for(victim.is_ready, 10, "it goes on")
         after = {p["id"]: p["term"] for p in victim.describe()["partitions"]}
@@ -177,7 +176,7 @@ class BadBytes(ClusterCase):
         nonsense = lambda: victim.metric("sluice_peer_nonsense_total")
 
         def say(item):
-            s = self.impostor(victim)  # until node 1 dials again and takes its place
+            s = self.impostor(victim)
             s.sendall(wire.frame(wire.envelope(item)))
             wire.read_frame(s)
             return nonsense()

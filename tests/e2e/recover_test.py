@@ -72,6 +72,9 @@ class PartitionsLost(ClusterCase):
         cls.move(cls.came, min(cls.kept))
         cls.move(cls.went, min(cls.lost))
         wait_for(lambda: all(cls.survivor.stats(e)["confirmed"] == 1 for e in (cls.stays, cls.came)), 10, "the survivor has the sales")
+        for p in held[cls.survivor]:  # its figures come from the leaders, which commit without it
+            end = max(node.log_end(p) for node in cluster.nodes if p in held[node])
+            wait_for(lambda: cls.survivor.log_end(p) >= end, 10, f"the survivor has the log of partition {p}")
         cls.id = cluster.describe()["clusterId"]
         for node in cluster.nodes:
             node.kill()

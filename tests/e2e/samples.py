@@ -2,12 +2,13 @@
 import re
 import subprocess
 
-from programs import PROGRAMS, REPOSITORY, Node, free_port, wait_for
+from cluster import Peer
+from programs import PROGRAMS, REPOSITORY, free_port, wait_for
 
 SAMPLES = REPOSITORY / "cluster" / "samples"
 
 
-class SampleNode(Node):
+class SampleNode(Peer):
     """A node that knows only its configuration file."""
 
     def __init__(self, sample, number, title=None, text=None):

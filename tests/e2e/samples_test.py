@@ -93,8 +93,9 @@ class Story(Case):
                     if node.number == 2:
                         sample[1].edit("#join", "join")
                 continue
-            if what == "cluster status":
-                self.await_all_well()
+            if words == ["cluster", "status"]:
+                self.await_all_well()  # runs it; a second run might meet a leader that hands over
+                continue
             self.ctl(*words)
             if what == "cluster certs":
                 sample[1].start()

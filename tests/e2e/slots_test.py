@@ -7,7 +7,7 @@ import time
 
 from backup_test import restored
 from cluster import PARTITIONS, ClusterCase
-from cluster_load_test import SHOW, Guest, Load, Stroller
+from cluster_load_test import SHOW, Guest, Load, Stroller, sold_in
 from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from shopper import History
@@ -27,7 +27,7 @@ class MoveCase(ClusterCase):
             self.assertEqual(Customer(node, event, asks.user).join()["ticketNumber"], place, node.title)
         joins = lambda p: [c for e in self.cluster.leader(p).log_entries(p, after=ends[p]) for c in e.get("commands", [])
                            if c["command"].get("join", {}).get("user") == asks.user]
-        self.assertGreaterEqual(len(joins(partition)), len(self.cluster.nodes), f"partition {partition} was not asked each time")
+        wait_for(lambda: len(joins(partition)) >= len(self.cluster.nodes), 5, f"partition {partition} was asked each time")
         for other in range(PARTITIONS):
             self.assertTrue(other == partition or not joins(other), f"partition {other} was asked")
 
@@ -40,8 +40,8 @@ class MoveCase(ClusterCase):
 
     @classmethod
     def last_index(cls, partition):
-        """As its leader has it: others hear of an entry after it was answered."""
-        return max((e["index"] for e in cls.cluster.leader(partition).log_entries(partition, limit=1)), default=0)
+        """Of the longest log: some replicas hear of an entry after it was answered."""
+        return max(node.log_end(partition) for node in cls.cluster.nodes)
 
     def other(self, *partitions):
         return next(p for p in range(PARTITIONS) if p not in partitions)
@@ -66,8 +66,10 @@ class Moves(MoveCase):
         first = holder.try_hold(again, key)
         self.assertEqual(first.status, 201, first)
         before = self.cluster[1].verify(self.event)
-        self.move(self.event, self.other(self.home, 0), asks=waiter)
-        entries = self.cluster[1].log_entries(self.cluster.homes[self.event])
+        away = self.other(self.home, 0)
+        end = self.last_index(away)
+        self.move(self.event, away, asks=waiter)
+        entries = self.cluster.leader(away).log_entries(away, after=end)
         steps = [c["command"]["step"] for e in entries for c in e.get("commands", []) if c["to"] == "slots"]
         self.assertIn("arrives", steps)
         self.assertEqual(steps[-1], "part", steps)
@@ -156,7 +158,9 @@ class Moves(MoveCase):
     def test_operators_see_where_it_is(self):
         away = self.other(self.home)
         self.move(self.event, away)
-        leader = self.cluster.leader(away).title
+        successor = self.cluster.any(but=self.cluster.leader(away))
+        self.cluster.make_lead(successor, away)  # balancing leaves a new leader alone for ten seconds
+        leader = successor.title
         for node in self.cluster.nodes:  # also those that believe it to be where it was
             looked = node.ctl("inspect", "entity", "event", self.event)
             self.assertEqual(looked.returncode, 0, looked)
@@ -199,7 +203,12 @@ class UnderLoad(HistoryChecks, MoveCase):
                 place = cls.cluster.any().admin("GET", "/events/show/place")
                 end = cls.last_index(place["partition"])
                 load.await_answers(100)
-                cls.moves.append((cls.cluster.homes["show"], place, orders, took, cls.joined_since(end, place["partition"])))
+                # A hundred answers may all be looks at the line.
+                joined = wait_for(lambda: cls.joined_since(end, place["partition"]) or load.stop.is_set(), 30,
+                                  f"somebody joins in partition {place['partition']} after move {step}")
+                cls.moves.append((cls.cluster.homes["show"], place, orders, took, joined))
+            load.await_variety()
+            load.await_history(lambda h: sum(len(s["seats"]) + s["places"] for s in sold_in(h)) > 20, "more than twenty are sold")
         load.check()
         cls.cluster.await_replicated()
         cls.cluster.any().act("show", "drain")
@@ -219,7 +228,7 @@ class UnderLoad(HistoryChecks, MoveCase):
 
     @classmethod
     def joined_since(cls, end, partition):
-        entries = cls.cluster.any().log_entries(partition, after=end)
+        entries = [e for e in cls.cluster.any().log_entries(partition) if e["index"] > end]
         return {c["command"]["join"]["user"] for e in entries for c in e.get("commands", []) if "join" in c["command"]}
 
     def test_every_move_succeeded(self):

@@ -15,6 +15,8 @@ class Untrue(ClusterCase):
     def setUp(self):
         self.cluster.put_event(definition("show", admission={"maxActiveUsers": 1}))
         self.home = self.cluster.homes["show"]
+        # Replicas compare every 256 entries. A spoiled one must not be found out before its test is ready for that.
+        self.join_until(self.cluster.any(), lambda: self.index() % 256 < 100, "the next comparison is far")
 
     def spoil(self, node, *texts):
         """While it is stopped, which leaves a checkpoint."""
@@ -35,7 +37,7 @@ class Untrue(ClusterCase):
                     break  # each of these takes seconds: see first whether it has come true
 
     def index(self):
-        return next(p["index"] for p in self.cluster.describe()["partitions"] if p["id"] == self.home)
+        return max(node.log_end(self.home) for node in self.cluster.nodes)
 
     def found_out(self, victim):
         witness = self.cluster.any(but=victim)
@@ -94,8 +96,6 @@ class Untrue(ClusterCase):
         victim, other, away = self.cluster.nodes
         self.spoil(victim)
         self.cluster.await_replicated()
-        # Far from the next comparison, so that the third is away when it comes.
-        self.join_until(other, lambda: self.index() % 256 in range(100), "the next comparison is far")
         self.assertEqual(away.stop(), 0)
         halted = lambda node: f"partition.halted node={node.id} partition={self.home} " in node.log_text()
         self.join_until(victim, lambda: halted(victim) and halted(other), "both stand still", 60)

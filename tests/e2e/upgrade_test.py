@@ -42,6 +42,7 @@ class Upgrade(HistoryChecks, ClusterCase):
             wait_for(lambda: cls.levels_now()[1] == [NEWEST] * 3, 10, lambda: f"everybody runs the new one; {cls.levels_now()}")
             cls.levels.append(cls.levels_now())
             load.await_answers(100)
+            load.await_variety("join", "claim", "hold", "pay")
         load.check()
         cls.cluster.any().act("show", "drain")
         cls.node = cls.cluster[1]
