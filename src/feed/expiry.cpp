@@ -9,7 +9,7 @@ namespace sluice::feed {
 expired find_expired(storage::log_store& store, partition_id partition, log_index after, wall_time before,
                      const std::function<bool(event_number)>& is_gone) {
   constexpr std::size_t bytes_max = 16 * 1024 * 1024;
-  expired found{{}, {}, after};
+  expired found{{}, {}, 0, after};
   std::size_t bytes = 0;
   std::optional<std::int64_t> run_at; // the time of the record before, if that was emptied
   proto::FeedRecord record;
@@ -26,6 +26,7 @@ expired find_expired(storage::log_store& store, partition_id partition, log_inde
         found.dropped.push_back(found.emptied.back().index);
         found.emptied.pop_back();
       }
+      found.cleared += record.items().empty() ? 0U : 1U;
       record.clear_items();
       found.emptied.push_back({index, record.SerializeAsString()});
     }

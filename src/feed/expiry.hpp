@@ -11,6 +11,7 @@ namespace sluice::feed {
 struct expired {
   std::vector<storage::feed_write> emptied;
   std::vector<log_index> dropped; // ascending
+  std::size_t cleared = 0;        // how many of both still had facts
   log_index last = 0;             // that was looked at
 };
 

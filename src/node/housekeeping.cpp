@@ -89,7 +89,7 @@ void housekeeping::expire_facts() {
         break;
       parts_.store->put_feed(p, found.emptied);
       parts_.store->drop_feed(p, found.dropped);
-      records += found.dropped.size();
+      records += found.cleared;
     }
   if (records > 0)
     spdlog::info("feed.expired records={}: facts of deleted events, older than --feed-retention", records);

@@ -31,12 +31,13 @@ struct disk {
     store.append_feed({1}, ++last, record.SerializeAsString());
   }
 
-  /// Of event 2, which is deleted.
-  void expire(std::int64_t before) {
+  /// Of event 2, which is deleted. Returns how many records lost their facts.
+  std::size_t expire(std::int64_t before) {
     auto found =
         feed::find_expired(store, {1}, 0, wall_time_from_ms(before), [](event_number e) { return e.value == 2; });
     store.put_feed({1}, found.emptied);
     store.drop_feed({1}, found.dropped);
+    return found.cleared;
   }
 
   /// The records that a reader gets, those without facts in brackets.
@@ -97,12 +98,12 @@ TEST_CASE_METHOD(disk, "history: only old facts of deleted events expire, and no
   add(40, {2, 1});
   for (auto at : {50, 60, 70})
     add(at, {2});
-  expire(70);
+  CHECK(expire(70) == 6);
   CHECK(read() == "(3)(4)56(8)9");
   CHECK(read({2, 0, wall_time_from_ms(20)}) == "(3)(4)56(8)9");
   CHECK(read({3, 0, wall_time_from_ms(30)}) == "(4)56(8)9");
   CHECK(read({7, 0, wall_time_from_ms(50)}) == "(8)9");
-  expire(71);
+  CHECK(expire(71) == 1);
   CHECK(read() == "(3)(4)56(9)");
 }
 
