@@ -41,6 +41,9 @@ void node::take_over_secrets() {
   if (!shared->founded || shared->epoch < identity_.founding_epoch || shared->wrapped_keys == taken_keys_ ||
       awaits_comparison())
     return;
+  // The node becomes ready only after cluster::tick has stored the founding; else a restart would take the folder for a new one.
+  if (identity_.cluster != shared->cluster_id || identity_.epoch != shared->epoch)
+    return;
   taken_keys_ = shared->wrapped_keys;
   auto opened = http::unseal(identity_.seal_key, shared->wrapped_keys);
   auto ring = opened ? http::key_ring::parse(*opened) : std::nullopt;
