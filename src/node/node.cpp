@@ -22,12 +22,19 @@ namespace {
 constexpr std::chrono::milliseconds slow_sync{200}; // a log sync that takes this long is logged
 constexpr std::size_t provider_connections_max = 1'024;
 
+/// Deadlines are told in wall time through the difference of the two clocks, so a reading that was interrupted is repeated.
 partition::reading read_clocks() {
-  using std::chrono::duration_cast;
-  auto steady = std::chrono::steady_clock::now().time_since_epoch();
-  auto wall = std::chrono::system_clock::now();
-  return {host_time{duration_cast<std::chrono::microseconds>(steady)},
-          std::chrono::time_point_cast<milliseconds>(wall)};
+  using std::chrono::microseconds;
+  using std::chrono::steady_clock;
+  constexpr microseconds apart_max{200};
+  constexpr int tries_max = 3;
+  for (int tries = 1;; ++tries) {
+    auto steady = steady_clock::now();
+    auto wall = std::chrono::system_clock::now();
+    if (steady_clock::now() - steady <= apart_max || tries == tries_max)
+      return {host_time{std::chrono::duration_cast<microseconds>(steady.time_since_epoch())},
+              std::chrono::time_point_cast<milliseconds>(wall)};
+  }
 }
 
 /// Passes charges from the partitions to the payment desk's actor.
