@@ -430,7 +430,7 @@ private:
       r.fail("rows", "is required", errc::missing_field);
     } else if (rows->is == kind::integer) {
       // The short form: so many rows of so many seats.
-      if (per_row == 0)
+      if (const auto* given = d.find("seatsPerRow"); given == nullptr || given->is == kind::null)
         r.fail("seatsPerRow", "is required when rows is a number", errc::missing_field);
       auto most = static_cast<std::int64_t>(domain::block_seats_max);
       if (rows->integer < 1 || rows->integer > most)

@@ -70,6 +70,15 @@ TEST_CASE("event_file: one mistake gives one message, with the key that was mean
         "/categories/0/Price is not known here; did you mean price?\n");
   CHECK(told(R"({"id": "x", "name": "X", "colour": 1, "categories": [{"id": "a", "price": 1}], )" + rest) ==
         "/colour is not known here\n");
+  for (const std::string per_row :
+       {R"(, "seatsPerRow": 0)", R"(, "seatsPerRow": "many")", R"(, "seatsPerRow": null)", ""}) {
+    std::string text = R"({"id": "x", "name": "X", "categories": [{"id": "a", "price": 1}], )"
+                       R"("sections": [{"id": "s", "blocks": [{"id": "A", "category": "a", "rows": 2)";
+    auto all = told(text.append(per_row).append("}]}], ").append(rest));
+    CAPTURE(all);
+    CHECK(all.starts_with("/sections/0/blocks/0/seatsPerRow "));
+    CHECK(all.find('\n') == all.size() - 1);
+  }
 }
 
 TEST_CASE("event_file: prices may be money, but a program's 49.9 is refused", "[codec][event_file]") {
