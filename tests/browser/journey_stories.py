@@ -262,6 +262,27 @@ class Journey(PageTest):
         self.at_step("seats")
         self.browser.wait(lambda: self.stack.stats(self.event)["held"] == 0, "the seat to be free")
 
+    def test_the_block_chosen_last_is_shown_whatever_answer_comes_last(self):
+        self.sell(CONCERT)
+        self.addCleanup(self.browser.no_longer_before, self.browser.before_each_page("""
+            const real = window.fetch;
+            window.held = {};
+            window.fetch = async (path, o) => {
+              const answer = await real(path, o);
+              const name = /\\/(reservations|L|B)$/.exec(path)?.[1];
+              if (name && !held[name]) await new Promise((go) => (held[name] = go));
+              return answer;
+            };"""))
+        self.browser.reload()
+        self.join()
+        for name, tile in (("L", "Balcony left"), ("B", "Block B")):
+            self.browser.press("button.tile", tile)
+            self.browser.wait(lambda: self.browser.run(f"return 'reservations' in held && '{name}' in held"), "answers to be held")
+        self.browser.run("held.reservations()")
+        self.browser.wait_text("Block B", ".panel-head")
+        self.browser.run("held.L(); return new Promise((done) => setTimeout(done, 300))")
+        self.assertIn("Block B", self.browser.text(".panel-head"))
+
     def test_standing_places(self):
         self.sell(CONCERT)
         self.join()

@@ -101,7 +101,7 @@ export async function mount(root, context) {
     blocks.mark(blockId);
     panel.setAttribute('aria-busy', 'true');
     const block = await stock.open(blockId);
-    if (signal.aborted) return;
+    if (signal.aborted || stock.block !== blockId) return; // another block was chosen meanwhile
     open = block;
     store.update(id, { block: blockId });
     map = new SeatMap(block, { categories: event.categories, look, describe, toggle, inspect });
@@ -250,7 +250,7 @@ export async function mount(root, context) {
     event.blocks.find((b) => b.id === store.journey(id).block) ??
     event.blocks.find((b) => stock.places.get(b.id)?.available) ??
     event.blocks[0];
-  if (first) await openBlock(first.id, false);
+  if (first) await openBlock(stock.block ?? first.id, false);
   if (store.journey(id).holding) {
     // The page was left while this very order was on its way: it is sent again, as the same order.
     choice.restore(store.journey(id).holding.body);
