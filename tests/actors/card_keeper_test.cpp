@@ -121,7 +121,10 @@ TEST_CASE("card keeper: without tokens the node that has the number charges it, 
   SECTION("another node's") {
     CHECK(pair::authorise(p.second, name).payment == payment_state::authorised);
     REQUIRE(p.said.size() == 1);
-    CHECK(p.said[0].find("4242") == std::string::npos);
+    auto question = p.said[0];
+    question.erase(question.find(name), name.size()); // random digits, which may be any four
+    CHECK(name.find(card) == std::string::npos);
+    CHECK(question.find("4242") == std::string::npos);
   }
   CHECK(p.bank.calls.back().card == card);
   CHECK(p.bank.calls.back().amount == 500);

@@ -27,18 +27,18 @@ constexpr std::uint64_t number_there = 5, number_here = 2;
 /// What one node says to the other, kept until the test delivers or loses it.
 class outbox {
 public:
+  /// Runs on the transfer's threads, so it asserts nothing: Catch is not thread-safe.
   void put(const std::string& bytes) {
-    proto::PeerItem item;
-    REQUIRE(item.ParseFromString(bytes));
     std::lock_guard lock{lock_};
-    items_.push_back(std::move(item));
+    items_.push_back(bytes);
     came_.notify_all();
   }
 
   proto::PeerItem take() {
     std::unique_lock lock{lock_};
     REQUIRE(came_.wait_for(lock, 10s, [this] { return !items_.empty(); }));
-    auto item = std::move(items_.front());
+    proto::PeerItem item;
+    REQUIRE(item.ParseFromString(items_.front()));
     items_.pop_front();
     return item;
   }
@@ -51,7 +51,7 @@ public:
 private:
   std::mutex lock_;
   std::condition_variable came_;
-  std::deque<proto::PeerItem> items_;
+  std::deque<std::string> items_;
 };
 
 struct node_under_test {

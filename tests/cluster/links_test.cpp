@@ -209,13 +209,15 @@ TEST_CASE("links: a node that is unknown, of another cluster, epoch or disk is n
 }
 
 TEST_CASE("links: a lost process is noticed at once, and its successor is found again", "[cluster][links]") {
-  end_point a{1};
+  settings s;
+  s.silent_max = 1min;
+  end_point a{1, s};
   auto b = std::make_unique<end_point>(2);
   introduce(a, *b);
   REQUIRE(a.until([&] { return a.opens == 1; }));
   b.reset();
-  REQUIRE(a.until([&] { return a.losses > 0; }, 900ms)); // not by silence
-  for (int i = 0; i < 900 && a.lines->is_open({2}); ++i) // told when either line is lost; this is about our own
+  REQUIRE(a.until([&] { return a.losses > 0; }, 4s));      // not by silence: an incoming line bears 5 s of it
+  for (int i = 0; i < 4'000 && a.lines->is_open({2}); ++i) // told when either line is lost; this is about our own
     std::this_thread::sleep_for(1ms);
   CHECK_FALSE(a.lines->is_open({2}));
   CHECK_FALSE(a.lines->send({2}, item("nobody hears this")));
@@ -264,7 +266,7 @@ TEST_CASE("links: an end that takes nothing costs bounded memory, and is given u
   std::string welcome = let_in.SerializeAsString();
   frozen.read(greeting_max,
               [&](const error_code&, const std::string&) { frozen.write(welcome, [](const error_code&) {}); });
-  context.run_for(200ms);
+  context.run_for(5s); // returns once the welcome is written
   REQUIRE(a.until([&] { return a.opens == 1; }));
   std::string large = item(std::string(100'000, 'x'));
   int taken = 0;

@@ -69,7 +69,7 @@ TEST_CASE("stream: a client that takes a little now and then is not", "[http][st
   c.client.non_blocking(true);
   std::string some(64 * 1024, '\0');
   std::size_t taken = 0;
-  for (int turn = 0; turn < 2'000 && taken < 4 * 1024 * 1024; ++turn) {
+  while (taken < 4 * 1024 * 1024 && std::chrono::steady_clock::now() < began + 20s) {
     boost::system::error_code ec;
     taken += c.client.read_some(asio::buffer(some), ec);
     c.context.run_one_for(1ms);

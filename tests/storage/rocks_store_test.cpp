@@ -218,11 +218,14 @@ TEST_CASE("storage: the longest sync is told for a minute, however often it is r
 TEST_CASE("storage: the log writer gathers what comes during a sync, and completes in order", "[storage]") {
   shaky_store s;
   std::promise<void> all;
+  std::promise<void> submitted;
+  auto is_submitted = submitted.get_future();
   std::vector<std::uint64_t> order;
   constexpr std::uint64_t count = 2'000;
   auto before = s.fs->log_syncs();
   {
     log_writer writer{*s.store, [&](const std::vector<durable>& done) {
+                        is_submitted.wait(); // a fast disk could otherwise keep up, write by write
                         // No success before its sync.
                         CHECK(s.fs->log_syncs() > before);
                         for (const auto& d : done)
@@ -232,6 +235,7 @@ TEST_CASE("storage: the log writer gathers what comes during a sync, and complet
                       }};
     for (std::uint64_t i = 1; i <= count; ++i)
       writer.submit(append({static_cast<std::uint32_t>(i % 4)}, {entry(1 + (i - 1) / 4, "x")}), i);
+    submitted.set_value();
     all.get_future().wait();
   }
   CHECK(std::is_sorted(order.begin(), order.end()));

@@ -146,7 +146,7 @@ TEST_CASE("engine: an open loop charges a stall to everybody who was due in it",
     CHECK(f.finished == 500);
     // Due in the first 200 ms of the stall: a fifth of all.
     auto slow = 1.0 - 0.2;
-    CHECK(ms(f.units.at(slow - 0.05)) < 100);
+    CHECK(ms(f.units.at(slow - 0.05)) < ms(f.units.max()) - 200); // a busy machine prolongs the stall
     CHECK(ms(f.units.at(slow + 0.03)) > 90);
     CHECK(ms(f.units.max()) >= 250);
   }

@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-#include <chrono>
+#include <ctime>
 #include <set>
 
 using namespace sluice;
@@ -219,12 +219,12 @@ TEST_CASE("plan: a large zone is cut into blocks of bearable size", "[tools][pla
 
 TEST_CASE("plan: 20 000 seats take less than two seconds, to the text of the event file", "[tools][plan]") {
   auto text = plan_of(20'000, 40);
-  auto from = std::chrono::steady_clock::now();
+  auto from = std::clock(); // processor time: other tests share the machine
   auto made = import_plan(parse_text("plan.json", text), options());
   auto yaml = write_yaml(made.definition);
-  auto took = std::chrono::steady_clock::now() - from;
+  auto took = std::clock() - from;
   REQUIRE(made.errors.empty());
-  CHECK(took < std::chrono::seconds{2});
+  CHECK(took < 2 * CLOCKS_PER_SEC);
   codec::document d;
   REQUIRE(!parse_yaml(yaml, d));
   std::vector<codec::document_error> errors;

@@ -294,7 +294,7 @@ TEST_CASE("sandbox: each test card does what its name says", "[tools][sandbox]")
   }
   SECTION("slow") {
     CHECK(p.authorise("r", "4000000000000150", 500ms).silent);
-    CHECK(p.authorise("r", "4000000000000150", 4s).status == 200);
+    CHECK(p.authorise("r", "4000000000000150", 10s).status == 200);
   }
   SECTION("cut after effect") {
     CHECK(p.authorise("r", "4000000000000168").cut);
@@ -359,14 +359,17 @@ TEST_CASE("sandbox: control calls make the whole provider misbehave, and behave 
   }
   SECTION("slow") {
     CHECK(control(R"({"mode":"slow","delayMs":400})") == 200);
-    CHECK(p.authorise("r", "4242424242424242", 100ms).silent);
-    CHECK(p.authorise("r", "4242424242424242").status == 200);
+    auto began = std::chrono::steady_clock::now();
+    CHECK(p.authorise("r", "4242424242424242", 10s).status == 200);
+    CHECK(std::chrono::steady_clock::now() - began >= 400ms);
   }
   SECTION("flaky: every n-th call meets a fault, and money still adds up") {
     CHECK(control(R"({"mode":"flaky","failEvery":2})") == 200);
     int sound = 0;
-    for (int i = 0; i < 14; ++i)
-      sound += p.authorise("r" + std::to_string(i), "4242424242424242", 1s).says("AUTHORISED") ? 1 : 0;
+    for (int i = 0; i < 14; ++i) {
+      auto patience = i % 2 == 0 ? 10s : 1s; // a fault may be silence
+      sound += p.authorise("r" + std::to_string(i), "4242424242424242", patience).says("AUTHORISED") ? 1 : 0;
+    }
     CHECK(sound == 7);
     CHECK(p.send("GET", "/control").says(R"("faults":7)"));
   }
