@@ -6,6 +6,7 @@
 #include "domain/feature_level.hpp"
 
 #include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -188,7 +189,25 @@ void bridge::handle(request& r, exchange reply) {
     return;
   if (c->req.has_content_encoding)
     return fail(c, errc::unsupported_media_type, "request bodies must not be compressed");
+  if (found->role && found->method == method::get) {
+    c->read_by = found;
+    c->began = std::chrono::steady_clock::now();
+  }
   found->handle(*this, c);
+}
+
+bool bridge::repeats(const call_ptr& c) {
+  constexpr milliseconds pause_min{20};
+  constexpr milliseconds patience{1'500};
+  auto waited = std::chrono::steady_clock::now() - c->began;
+  if (c->read_by == nullptr || waited > patience || !services_.node.standing_still().empty())
+    return false;
+  auto later = std::make_shared<asio::steady_timer>(context(), pause_min + waited / 2);
+  later->async_wait([this, c, later](const auto& stopped) {
+    if (!stopped)
+      c->read_by->handle(*this, c);
+  });
+  return true;
 }
 
 namespace {
@@ -287,7 +306,7 @@ result<domain::key_entry> bridge::key_of(const request& r, domain::key_role need
     return key;
   }
   if (!shared->founded)
-    return error{errc::node_not_ready, "the node is starting"};
+    return error{errc::node_not_ready, why_not_ready()};
   return error{errc::unauthenticated, "the key is not known"};
 }
 
@@ -308,7 +327,7 @@ bool bridge::shows_key(const call_ptr& c, domain::key_role needed) const {
 
 token_office* bridge::tokens(const call_ptr& c) {
   if (!office_)
-    fail(c, errc::node_not_ready, "the node is starting");
+    fail(c, errc::node_not_ready, why_not_ready());
   return office_.get();
 }
 
@@ -412,10 +431,15 @@ bool bridge::find_event(const call_ptr& c) {
   return false;
 }
 
+std::string bridge::why_not_ready() const {
+  auto reasons = services_.node.not_ready();
+  return reasons.empty() ? "this node is still loading from the leaders" : "this node is not ready: " + reasons.front();
+}
+
 bool bridge::is_loading(const call_ptr& c, bool exists) {
   if (!exists && services_.node.not_ready().empty())
     return false;
-  fail(c, errc::node_not_ready, exists ? "this node waits for the event's leader to send it" : "the node is starting");
+  fail(c, errc::node_not_ready, exists ? "this node waits for the event's leader to send it" : why_not_ready());
   return true;
 }
 

@@ -33,6 +33,7 @@
 namespace sluice::http {
 
 class bridge;
+struct route;
 class feed_port;
 class push_hub;
 
@@ -165,6 +166,8 @@ struct call {
   std::optional<domain::limited_call> counted; // for the event's limits
   std::string counted_as;                      // the identity
   std::uint64_t counted_by = 0;                // call_limits::verdict::counted
+  const route* read_by = nullptr;              // set on a GET that needs a key, for bridge::repeats
+  std::chrono::steady_clock::time_point began; // likewise
 };
 
 using call_ptr = std::shared_ptr<call>;
@@ -233,6 +236,11 @@ public:
   /// For a call without a plan: answers 503 if its event `exists`, or may exist: a node that is not ready cannot tell.
   /// True: the call was answered.
   bool is_loading(const call_ptr& c, bool exists);
+  /// The detail of a NODE_NOT_READY: the first of the reasons that /readyz lists.
+  std::string why_not_ready() const;
+  /// For a call that found no leader: handles an operator's read again a little later, so that it outlasts a hand-over.
+  /// False: the caller must answer it.
+  bool repeats(const call_ptr& c);
   // bridge_edge.cpp
 
   /// After `find_event`. `identity` must outlive it. `what`: the kind of call that is judged.

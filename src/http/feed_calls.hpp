@@ -13,8 +13,12 @@ namespace sluice::http::routes {
 template <class T>
 std::function<void(result<T>)> or_fail(bridge& b, const call_ptr& c, std::function<void(T&)> go_on) {
   return [&b, c, go_on = std::move(go_on)](result<T> r) {
-    asio::post(b.context(),
-               [&b, c, go_on, r = std::move(r)]() mutable { r ? go_on(*r) : b.fail(c, r.why().code, r.why().detail); });
+    asio::post(b.context(), [&b, c, go_on, r = std::move(r)]() mutable {
+      if (r)
+        go_on(*r);
+      else if (r.why().code != errc::node_not_ready || !b.repeats(c))
+        b.fail(c, r.why().code, r.why().detail);
+    });
   };
 }
 

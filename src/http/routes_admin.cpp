@@ -23,9 +23,10 @@ std::function<void(std::string)> answer_from_elsewhere(bridge& b, const call_ptr
                                                        std::string detail = "it is not active on this node") {
   return [&b, c, why, detail = std::move(detail)](std::string text) {
     asio::post(b.context(), [&b, c, why, detail, text = std::move(text)]() mutable {
-      if (text.empty())
-        return b.fail(c, why, detail);
-      b.answer_json(c, 200, std::move(text));
+      if (!text.empty())
+        b.answer_json(c, 200, std::move(text));
+      else if (why != errc::node_not_ready || !b.repeats(c))
+        b.fail(c, why, detail);
     });
   };
 }

@@ -241,6 +241,8 @@ void event_place(bridge& b, const call_ptr& c) {
   using place = node_services::event_place;
   b.services().node.place(c->event->number(), [&b, c](std::optional<place> found) {
     asio::post(b.context(), [&b, c, found = std::move(found)] {
+      if (!found && b.repeats(c))
+        return;
       if (!found)
         return b.fail(c, errc::not_leader, "the leader of the event's partition does not answer; try again");
       std::string text;
@@ -261,7 +263,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
   auto before = b.services().models.catalogue()->wrapped_keys;
   auto renewed = b.services().node.renew_keys ? b.services().node.renew_keys(before) : std::string{};
   if (renewed.empty())
-    return b.fail(c, errc::node_not_ready, "the node is starting");
+    return b.fail(c, errc::node_not_ready, b.why_not_ready());
   b.partitions().propose(entity_ref::of_catalogue(), domain::renew_keys{renewed, before, c->key_name, new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }

@@ -65,8 +65,9 @@ void answer_stream(bridge& b, const call_ptr& c, feed_request request) {
 
 bool was_ever_an_event(bridge& b, const std::string& id) {
   auto shared = b.services().models.catalogue();
-  return b.services().models.entry(id) || std::any_of(shared->former_events.begin(), shared->former_events.end(),
-                                                      [&](const auto& e) { return e.slug == id; });
+  auto is_named = [&](const auto& e) { return e.slug == id; };
+  return std::any_of(shared->events.begin(), shared->events.end(), is_named) ||
+         std::any_of(shared->former_events.begin(), shared->former_events.end(), is_named);
 }
 
 void read_feed(bridge& b, const call_ptr& c) {

@@ -97,7 +97,7 @@ void docs(bridge& b, const call_ptr& c) {
 void jwks(bridge& b, const call_ptr& c) {
   auto secrets = b.services().secrets();
   if (!secrets)
-    return b.fail(c, errc::node_not_ready, "the node is starting");
+    return b.fail(c, errc::node_not_ready, b.why_not_ready());
   response r;
   r.body = secrets->keys->jwks();
   r.cacheable = true;

@@ -45,7 +45,7 @@ bool knows_too_little(bridge& b, const call_ptr& c) {
   auto missing = models.not_loaded().size();
   if (shared->founded && (missing == 0 || (missing < shared->events.size() && b.services().node.not_ready().empty())))
     return false;
-  b.fail(c, errc::node_not_ready, "the node is starting");
+  b.fail(c, errc::node_not_ready, b.why_not_ready());
   return true;
 }
 
@@ -54,12 +54,15 @@ void list_events(bridge& b, const call_ptr& c) {
     return;
   std::string text;
   codec::json_writer w{text};
+  auto missing = b.services().models.not_loaded(); // first: an event that loads meanwhile must be in one of the lists
   w.begin_object().key("events").begin_array();
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->plan())
+    if (auto plan = event->plan()) {
       write_event(w, *event, *plan, false);
+      std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
+    }
   w.end_array();
-  if (auto missing = b.services().models.not_loaded(); !missing.empty()) {
+  if (!missing.empty()) {
     w.key("unavailable").begin_array();
     for (const auto& entry : missing)
       w.string(entry.slug);

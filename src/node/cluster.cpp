@@ -396,14 +396,17 @@ std::vector<node_id> cluster::may_lead(const domain::catalogue_update& catalogue
 void cluster::tick(const std::vector<partition::status>& seen, const proto::NodeStatus& status) {
   catalogue_->tick();
   desk_->tick();
+  bool has_taken_over = false; // until the others hear of it, their status shows the partition without a leader
   {
     std::lock_guard lock{lock_};
+    for (int p = 0; p < std::min(own_.replicas_size(), status.replicas_size()); ++p)
+      has_taken_over = has_taken_over || (status.replicas(p).leading() && !own_.replicas(p).leading());
     own_ = status;
   }
   settle_waits();
   note_removal();
   auto now = clock::now();
-  if (gate_->is_somebody_new.exchange(false) || now - status_told_ >= status_every) {
+  if (gate_->is_somebody_new.exchange(false) || has_taken_over || now - status_told_ >= status_every) {
     status_told_ = now;
     desk_->tell_status(status);
   }

@@ -22,23 +22,7 @@ def partition_of(number):
     return x % SLOTS % PARTITIONS
 
 
-class Peer(Node):
-    """A node among others. They balance their leaders by themselves, from ten seconds after each election on."""
-
-    def admin(self, method, path, body=None, expect=(200, 201, 204)):
-        """Repeats a read that only a leader answers, such as verify or audit, if it meets a hand-over."""
-        if method != "GET" or 503 in expect:
-            return super().admin(method, path, body, expect)
-
-        def answered():
-            answer = self.client(self.key).get("/admin/v1" + path)
-            return not (answer.status == 503 and b"partition does not answer; try again" in answer.body) and answer
-        answer = wait_for(answered, 3, f"a leader answers GET {path}")
-        assert answer.status in expect, f"GET {path}: {answer}"
-        return answer.json if answer.body else None
-
-
-class Member(Peer):
+class Member(Node):
     """One node of a cluster, on an address of its own."""
 
     def __init__(self, cluster, number, host, *options):

@@ -3,6 +3,7 @@ told so."""
 import shutil
 import subprocess
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from cluster import PARTITIONS, ClusterCase
 from cluster_load_test import Load
@@ -213,6 +214,15 @@ class Leaders(ClusterCase):
             c.hold(f"A-{n // 5 + 1}-{n % 5 + 1}")
             slowest = max(slowest, time.monotonic() - began)
         self.assertLess(slowest, 2)
+
+    def test_what_only_a_leader_answers_outlasts_hand_overs(self):
+        def read(node, what):
+            while not moves.done():
+                node.admin("GET", f"/events/show/{what}")
+        with ThreadPoolExecutor(6) as pool:
+            moves = pool.submit(lambda: [self.cluster.make_lead(node, self.cluster.homes["show"]) for node in self.cluster.nodes * 3])
+            list(pool.map(read, self.cluster.nodes * 2, ("verify", "audit", "fairness", "reservations", "place")))
+            moves.result()
 
     def test_leaders_spread(self):
         first = self.cluster[1]
@@ -507,6 +517,8 @@ class Tool(ClusterCase):
     def make_cluster(cls, *_):
         return None
 
+    BESIDE = (-1000, 10)  # the ports of its peers and of its provider
+
     def run_tool(self, *arguments, expect=0):
         done = subprocess.run([str(REPOSITORY / "tools/cluster"), *map(str, arguments)], capture_output=True, text=True,
                               timeout=150, env={"SLUICE_BIN": str(PROGRAMS), "SLUICE_CLUSTER": str(self.folder / "current"),
@@ -515,7 +527,7 @@ class Tool(ClusterCase):
         return done.stdout + done.stderr
 
     def test_a_cluster_from_beginning_to_end(self):
-        port = free_port()
+        port = free_port(beside=self.BESIDE)
         self.run_tool("status", expect=1)
         told = self.run_tool("up", 3, "--tls", "--port", port, "--data", self.folder / "d", "--partitions", 4)
         self.addCleanup(self.run_tool, "down")
@@ -542,7 +554,7 @@ class Tool(ClusterCase):
         wait_for(lambda: "all is well" in self.run_tool("status"), 30, "all is well", 0.5)
 
     def test_of_five_two_may_be_gone(self):
-        port, data = free_port(), self.folder / "five"
+        port, data = free_port(beside=self.BESIDE), self.folder / "five"
         self.run_tool("up", 5, "--tls", "--port", port, "--data", data, "--partitions", 4)
         self.addCleanup(self.run_tool, "down")
         for k in (1, 4):

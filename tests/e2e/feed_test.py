@@ -150,15 +150,9 @@ class Failovers(ClusterCase):
             got.extend(lines(answer))
             offset = answer.headers["Feed-Offset"]
 
-        def moved(node, partition):
-            """Leaders are balanced at any time, and a move is refused while one hands over."""
-            done = node.ctl("cluster", "move", "tour", str(partition))
-            self.assertTrue(done.returncode == 0 or "try again" in done.stderr, done.stderr)
-            return done.returncode == 0
-
         for n, step in ((1, 1), (2, 0), (3, 2)):
             join_and_read_less(cluster[n])
-            wait_for(lambda: moved(cluster[n], (cluster.homes["tour"] + step) % PARTITIONS), 20, "the event moves", 0.2)
+            cluster[n].move("tour", (cluster.homes["tour"] + step) % PARTITIONS)
             cluster[n].kill()
             join_and_read_less(cluster.any())
             cluster[n].start()

@@ -75,6 +75,7 @@ class OneNode(Case):
         node = self.make_node("--feed-retention", "1s", name="brief").start()
         for event in ("kept", "first"):
             node.put_event(definition(event))
+            time.sleep(0.01)  # a consumer keeps all facts of the millisecond it stands in
             Customer(node, event).enter()
         node.admin("POST", "/consumers", {"name": "slow", "from": "now"})
         node.put_event(definition("second"))
@@ -104,7 +105,7 @@ class ThreeNodes(ClusterCase):
             Customer(cluster[n], "tour", f"u{n}").enter().hold(f"A-1-{n}")
             moments.append(photograph(cluster[n], number, f"u{n}"))
             self.assertEqual(len(ask(cluster[n], "/admin/v1/events/tour/reservations").json["reservations"]), n)
-            self.assertEqual(cluster[n].ctl("cluster", "move", "tour", str((cluster.homes["tour"] + n % 2) % PARTITIONS)).returncode, 0)
+            cluster[n].move("tour", (cluster.homes["tour"] + n % 2) % PARTITIONS)
             await_history(cluster.nodes, n + 1)
         cluster[1].act("tour", "close")
         wait_for(lambda: any("event.archived event=tour" in node.log_text() for node in cluster.nodes), 30, "it is archived", 0.1)

@@ -31,11 +31,12 @@ def reserve(port):
         return True
 
 
-def free_port(host="127.0.0.1"):
-    """A port nobody listens on and no other test is given: it stays free before its program starts, and over a restart."""
+def free_port(host="127.0.0.1", beside=()):
+    """A port nobody listens on and no other test is given: it stays free before its program starts, and over a restart.
+    The ports at the distances `beside` are reserved with it."""
     while True:
         port = random.choice(PORTS)
-        if not reserve(port):
+        if not all(reserve(port + distance) for distance in (0, *beside)):
             continue
         with socket.socket() as s:
             try:
@@ -249,6 +250,14 @@ class Node(Program):
 
     def set_admission(self, event, **settings):
         return self.admin("PATCH", f"/events/{event}/admission", settings)
+
+    def move(self, event, partition):
+        """Leaders are balanced at any time, and a move is refused while one hands over."""
+        def moved():
+            done = self.ctl("cluster", "move", event, str(partition), "--wait", "30")
+            assert done.returncode == 0 or "try again" in done.stderr, done
+            return done.returncode == 0 and done
+        return wait_for(moved, 20, f"{event} moves to partition {partition}", 0.2)
 
     def stats(self, event):
         return self.admin("GET", f"/events/{event}/stats")

@@ -102,7 +102,7 @@ class Readme(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-readme-"))
-        cls.port = free_port()
+        cls.port = free_port(beside=[10])
         cls.data = cls.folder / "data"
         cls.log = cls.folder / "run.log"
         with open(cls.log, "wb") as log:
@@ -140,7 +140,7 @@ class Readme(unittest.TestCase):
             self.assertTrue(found, f"{page} has no commands")
             blocks += found
         mark = "--- end of block"
-        ports = free_port(), free_port()
+        ports = free_port(beside=[10]), free_port(beside=[10])
         script = "failed=0; trap 'failed=$?' ERR; trap 'kill $(jobs -p)' EXIT\n" + "".join(
             f"{here(b.text, self.port, self.data, *ports)}\necho; echo '{mark}' $failed; failed=0\n" for b in blocks)
         environment = {**os.environ, "SLUICE_URL": f"http://127.0.0.1:{self.port}",
@@ -166,7 +166,7 @@ class Readme(unittest.TestCase):
             self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
             return done.stderr
         self.assertIn("something listens", refused("--port", str(self.port), "--data", str(self.folder / "other")))
-        self.assertIn("another node uses the data folder", refused("--port", str(free_port()), "--data", str(self.data)))
+        self.assertIn("another node uses the data folder", refused("--port", str(free_port(beside=[10])), "--data", str(self.data)))
 
     def test_3_a_signal_stops_all_of_it(self):
         children = subprocess.run(["ps", "-o", "pid=,comm=", "--ppid", str(self.running.pid)], capture_output=True, text=True).stdout

@@ -24,6 +24,7 @@ class MajorityLost(ClusterCase):
         for number in (1, 2):
             self.cluster[number].kill()
         wait_for(lambda: survivor.client().get("/readyz").status == 503, 60, "alone, it is not ready", 0.2)
+        self.assertIn("has no leader", self.assert_problem(survivor.client().get("/api/v1/events/other"), 503, "NODE_NOT_READY")["detail"])
         survivor.kill()
 
         told = recover(survivor, id)
@@ -69,8 +70,8 @@ class PartitionsLost(ClusterCase):
         cls.came, cls.went = cls.event_in(cls.lost), cls.event_in(cls.kept)
         for event in (cls.stays, cls.gone, cls.came, cls.went):
             Customer(cls.survivor, event).enter().buy("A-1-1")
-        cls.move(cls.came, min(cls.kept))
-        cls.move(cls.went, min(cls.lost))
+        cls.survivor.move(cls.came, min(cls.kept))
+        cls.survivor.move(cls.went, min(cls.lost))
         wait_for(lambda: all(cls.survivor.stats(e)["confirmed"] == 1 for e in (cls.stays, cls.came)), 10, "the survivor has the sales")
         for p in held[cls.survivor]:  # its figures come from the leaders, which commit without it
             end = max(node.log_end(p) for node in cluster.nodes if p in held[node])
@@ -91,11 +92,6 @@ class PartitionsLost(ClusterCase):
             cls.cluster.put_event(definition(event, rows=2, seats=10))
             if cls.cluster.homes[event] in partitions:
                 return event
-
-    @classmethod
-    def move(cls, event, partition):
-        done = cls.survivor.ctl("cluster", "move", event, str(partition), "--wait", "30")
-        assert done.returncode == 0, done.stderr
 
     def listed(self):
         """Names by event."""

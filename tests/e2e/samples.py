@@ -2,13 +2,12 @@
 import re
 import subprocess
 
-from cluster import Peer
-from programs import PROGRAMS, REPOSITORY, free_port, wait_for
+from programs import PROGRAMS, REPOSITORY, Node, free_port, wait_for
 
 SAMPLES = REPOSITORY / "cluster" / "samples"
 
 
-class SampleNode(Peer):
+class SampleNode(Node):
     """A node that knows only its configuration file."""
 
     def __init__(self, sample, number, title=None, text=None):

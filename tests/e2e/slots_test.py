@@ -32,8 +32,7 @@ class MoveCase(ClusterCase):
             self.assertTrue(other == partition or not joins(other), f"partition {other} was asked")
 
     def order_move(self, node, event, partition):
-        done = node.ctl("cluster", "move", event, str(partition), "--wait", "30")
-        self.assertEqual(done.returncode, 0, done.stderr + done.stdout)
+        done = node.move(event, partition)
         self.assertIn(f"is in partition {partition}", done.stdout)
         place = node.admin("GET", f"/events/{event}/place")
         self.assertEqual((place["partition"], "movingTo" in place), (partition, False), place)
