@@ -8,7 +8,7 @@ sluice_room(sluice_codec
 # Documents people and clients write: JSON, event files, times. Boost.JSON and Abseil stay behind these.
 if(NOT SLUICE_PURE_ONLY)
   sluice_room(sluice_documents
-    SOURCES document.cpp event_file.cpp json_parse.cpp made_id.cpp seat_numbers.cpp times.cpp
+    SOURCES document.cpp event_file.cpp event_file_writer.cpp json_parse.cpp made_id.cpp seat_numbers.cpp times.cpp
     LINKS sluice_core sluice_domain
     PRIVATE_LINKS Boost::json absl::time)
 endif()

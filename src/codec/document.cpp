@@ -71,7 +71,7 @@ const document* object_reader::take(std::string_view name, document::kind kind, 
   const auto* d = take(name);
   if (d == nullptr || d->is == document::kind::null) {
     if (required)
-      errors_.push_back({errc::missing_field, pointer_to(name), "is required", object_.line});
+      fail(name, "is required", errc::missing_field);
     return nullptr;
   }
   if (d->is != kind) {
@@ -95,8 +95,14 @@ std::optional<std::int64_t> object_reader::integer(std::string_view name, std::i
 }
 
 void object_reader::fail(std::string_view name, std::string detail, errc code) {
+  auto pointer = pointer_to(name);
+  // One mistake, one message: a value that was refused, itself or with its object, is not missing as well.
+  auto own = errors_.begin() + static_cast<std::ptrdiff_t>(std::min(before_, errors_.size()));
+  if (code == errc::missing_field &&
+      std::any_of(own, errors_.end(), [&](const auto& e) { return e.pointer == pointer || e.pointer == pointer_; }))
+    return;
   const auto* d = object_.find(name);
-  errors_.push_back({code, pointer_to(name), std::move(detail), d ? d->line : object_.line});
+  errors_.push_back({code, std::move(pointer), std::move(detail), d ? d->line : object_.line});
 }
 
 std::string object_reader::pointer_to(std::string_view name) const {

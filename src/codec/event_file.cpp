@@ -54,18 +54,6 @@ std::optional<std::uint32_t> read_setting(object_reader& r, const domain::settin
   return value;
 }
 
-template <class Owner>
-void write_settings(json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
-  for (const auto& row : table) {
-    if (row.is_flag())
-      w.field(row.name, row.get(o) != 0);
-    else if (row.words.empty())
-      w.field(row.name, row.get(o));
-    else
-      w.field(row.name, row.text_in(o));
-  }
-}
-
 /// A public key as it was meant: YAML folds its lines where it is not written after a `|`, and some paste the middle alone.
 std::string tidy_pem(std::string_view text) {
   constexpr std::string_view head = "-----BEGIN PUBLIC KEY-----";
@@ -137,7 +125,8 @@ public:
     if (!meant.empty() && !is_other_code)
       d_.currency = meant;
     r.read("timeZone", d_.time_zone);
-    has_zone_ = file.find("timeZone") != nullptr;
+    const auto* written_zone = file.find("timeZone");
+    has_zone_ = written_zone != nullptr && written_zone->is != kind::null;
     is_gate_ = file.find("gate") != nullptr; // nothing need be sold
     auto zone = time_zone_named(d_.time_zone);
     if (zone.empty())
@@ -162,7 +151,9 @@ public:
 private:
   std::optional<wall_time> time(object_reader& r, std::string_view name, bool required) {
     std::string text;
-    r.read(name, text, required);
+    r.read(name, text);
+    if (text.empty() && required)
+      r.fail(name, "is required", errc::missing_field);
     if (text.empty())
       return std::nullopt;
     auto at = read_time(text, d_.time_zone);
@@ -211,7 +202,7 @@ private:
     for (const auto& row : domain::limit_table) {
       if (auto value = read_setting(r, row))
         row.set(limit, *value);
-      else if (row.name == "most" && d.is == kind::object && d.find(row.name) == nullptr)
+      else if (row.name == "most")
         r.fail(row.name, "is required", errc::missing_field);
     }
     r.finish();
@@ -230,6 +221,8 @@ private:
   /// One code, or several pasted as one text.
   void add_codes(object_reader& r, const document& d, std::vector<std::string>& codes) {
     auto text = d.is == kind::integer ? std::to_string(d.integer) : d.text;
+    if (d.is == kind::object)
+      r.fail("codes", "must be texts: put a code with a colon in quotes");
     if (d.is == kind::boolean)
       r.fail("codes",
              "have a " + std::string{d.boolean ? "true" : "false"} + ": put a code that is such a word in quotes");
@@ -293,7 +286,7 @@ private:
   void read_price(object_reader& r, std::int64_t& price) {
     const auto* d = r.take("price");
     std::optional<std::int64_t> amount;
-    if (d == nullptr || d->is == kind::null)
+    if (d == nullptr || d->is == kind::null || (d->is == kind::string && d->text.empty()))
       return r.fail("price", "is required", errc::missing_field);
     bool is_digits =
         d->is == kind::string && d->text.size() < 16 && d->text.find_first_not_of("0123456789") == std::string::npos;
@@ -376,7 +369,8 @@ private:
     }
     auto known = category_of_.find(id);
     if (known == category_of_.end()) {
-      no_category(r, id);
+      if (id != inherited) // else it was reported where it is written
+        no_category(r, id);
       return 0;
     }
     return known->second;
@@ -430,7 +424,7 @@ private:
       r.fail("rows", "is required", errc::missing_field);
     } else if (rows->is == kind::integer) {
       // The short form: so many rows of so many seats.
-      if (const auto* given = d.find("seatsPerRow"); given == nullptr || given->is == kind::null)
+      if (per_row == 0)
         r.fail("seatsPerRow", "is required when rows is a number", errc::missing_field);
       auto most = static_cast<std::int64_t>(domain::block_seats_max);
       if (rows->integer < 1 || rows->integer > most)
@@ -535,6 +529,8 @@ private:
     } else if (auto count = count_in(*seats)) {
       row = numbered_row(block, row.id, 1, *count, category_index(r, inner));
     } else if (auto numbers = numbers_in(*seats)) {
+      if (seats->is == kind::integer)
+        doubt(r.pointer_to("seats"), "cannot be a number of seats, so it is taken as one seat with that number");
       add(*numbers);
     } else {
       r.fail("seats", forms);
@@ -569,7 +565,8 @@ private:
     auto first = from != nullptr ? point_in(*from) : std::nullopt;
     auto last = to != nullptr ? point_in(*to) : std::nullopt;
     if (!first || !last)
-      return r.fail(first ? "to" : "from", wants);
+      return r.fail(first ? "to" : "from", wants,
+                    (first ? to : from) == nullptr ? errc::missing_field : errc::bad_value);
     row.at = domain::straight_row(row.seats.size(), *first, *last);
   }
 
@@ -695,105 +692,6 @@ domain::admission_patch read_admission_patch(const document& body, std::vector<d
     patch.values[row] = read_setting(r, domain::admission_table[row]);
   r.finish();
   return patch;
-}
-
-std::string write_event_file(const event_definition& d) {
-  std::string text;
-  json_writer w{text};
-  auto category = [&](std::uint32_t i) { return std::string_view{d.categories.at(i).id}; };
-  w.begin_object();
-  w.field("id", d.id).field("name", d.name).field("venue", d.venue);
-  w.field("startsAt", to_text(d.starts_at)).field("timeZone", d.time_zone);
-  if (d.sale_opens_at || d.sale_closes_at) {
-    w.key("sale").begin_object();
-    if (d.sale_opens_at)
-      w.field("opensAt", to_text(*d.sale_opens_at));
-    if (d.sale_closes_at)
-      w.field("closesAt", to_text(*d.sale_closes_at));
-    w.end_object();
-  }
-  w.field("currency", d.currency);
-  w.key("categories").begin_array();
-  for (const auto& c : d.categories)
-    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price).end_object();
-  w.end_array().key("sections").begin_array();
-  for (const auto& section : d.sections) {
-    w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
-    for (const auto& block : section.blocks) {
-      w.begin_object().field("id", block.id).field("name", block.name).key("rows").begin_array();
-      for (const auto& row : block.rows) {
-        w.begin_object().field("id", row.id).key("seats").begin_array();
-        for (const auto& seat : row.seats)
-          w.begin_object()
-              .field("id", seat.id)
-              .field("number", seat.number)
-              .field("category", category(seat.category))
-              .end_object();
-        w.end_array();
-        if (!row.at.empty()) {
-          w.key("at").begin_array();
-          for (std::size_t i = 0; i + 1 < row.at.size(); i += 2)
-            w.begin_array().integer(row.at[i]).integer(row.at[i + 1]).end_array();
-          w.end_array();
-        }
-        w.end_object();
-      }
-      w.end_array().end_object();
-    }
-    w.end_array().end_object();
-  }
-  w.end_array().key("areas").begin_array();
-  for (const auto& area : d.areas)
-    w.begin_object()
-        .field("id", area.id)
-        .field("name", area.name)
-        .field("category", category(area.category))
-        .field("capacity", area.capacity)
-        .end_object();
-  w.end_array();
-  w.key("admission").begin_object();
-  write_settings<domain::admission_settings>(w, d.admission, domain::admission_table);
-  w.end_object();
-  write_settings<event_definition>(w, d, domain::event_table);
-  if (!d.identity_key.empty())
-    w.field("identityKey", d.identity_key);
-  if (!d.raffle_value.empty())
-    w.field("raffleValue", d.raffle_value);
-  if (!d.origins.empty()) {
-    w.key("origins").begin_array();
-    for (const auto& origin : d.origins)
-      w.string(origin);
-    w.end_array();
-  }
-  if (!d.limits.empty()) {
-    w.key("limits").begin_array();
-    for (const auto& limit : d.limits) {
-      w.begin_object();
-      write_settings<domain::call_limit>(w, limit, domain::limit_table);
-      w.end_object();
-    }
-    w.end_array();
-  }
-  if (!d.lanes.empty()) {
-    w.key("lanes").begin_array();
-    for (const auto& lane : d.lanes) {
-      w.begin_object().field("id", lane.id).field("name", lane.name).field("weight", lane.weight);
-      w.key("codes").begin_array();
-      for (const auto& code : lane.codes)
-        w.string(code);
-      w.end_array().end_object();
-    }
-    w.end_array();
-  }
-  if (const auto& o = d.organiser; o != domain::organiser_look{}) {
-    w.key("organiser").begin_object();
-    for (auto [name, value] : {std::pair{"name", &o.name}, {"logo", &o.logo}, {"colour", &o.colour}})
-      if (!value->empty())
-        w.field(name, *value);
-    w.end_object();
-  }
-  w.end_object();
-  return text;
 }
 
 } // namespace sluice::codec

@@ -245,12 +245,57 @@ TEST_CASE("ctl: what is no text is refused before it is read", "[tools][ctl]") {
   CHECK_THROWS_AS(read_text(folder.path().string()), failure);
 }
 
+TEST_CASE("ctl: a spoilt line of an event file gives one message, at that line", "[tools][ctl]") {
+  std::vector<std::string> lines{"id: x",
+                                 "name: X",
+                                 "startsAt: 2030-01-01T20:00",
+                                 "sale:",
+                                 "  opensAt: 2029-01-01T20:00",
+                                 "categories:",
+                                 "- id: a",
+                                 "  price: 100",
+                                 "sections:",
+                                 "- id: s",
+                                 "  blocks:",
+                                 "  - id: A",
+                                 "    category: a",
+                                 "    rows:",
+                                 "    - {id: 1, seats: [{number: 1}]}",
+                                 "lanes:",
+                                 "- {id: press, codes: [SPRING-27]}",
+                                 "limits:",
+                                 "- call: join",
+                                 "  most: 9",
+                                 "venue: Hall"};
+  auto [line, spoilt] =
+      GENERATE(Catch::Generators::table<int, std::string>({{2, "name:"},
+                                                           {3, "startsAt: ''"},
+                                                           {4, "ssale:"},
+                                                           {8, "  price:"},
+                                                           {8, "  price: ''"},
+                                                           {12, "  - id: [a, b]"},
+                                                           {13, "    category: b"},
+                                                           {15, "    - first"},
+                                                           {15, "    - {id: 1, seats: 2, ffrom: [0, 0], to: [9, 0]}"},
+                                                           {17, "- {id: press, codes: [SPRING: 27]}"},
+                                                           {20, "  most:"}}));
+  CAPTURE(spoilt);
+  lines[static_cast<std::size_t>(line - 1)] = spoilt;
+  std::string text;
+  for (const auto& one : lines)
+    text.append(one).append("\n");
+  std::vector<codec::document_error> errors;
+  codec::read_event_file(yaml(text), errors);
+  REQUIRE(errors.size() == 1);
+  CHECK(errors[0].line == line);
+}
+
 TEST_CASE("ctl: mistakes a node finds in a file get the file's lines", "[tools][ctl]") {
   test::temp_folder folder;
   auto file = read_events({write(folder, "e.yaml", sound)}).front();
   auto told = located(file, {{{}, 0, "/categories/1/price", "is too low"}, {{}, 0, "/sections/0/blocks/9", "is odd"}});
   CHECK(told[0].line == 7);
-  CHECK(told[1].line == 11); // the nearest there is
+  CHECK(told[1].line == 10); // the nearest there is: the key "blocks"
   CHECK(told[0].file == file.path);
 }
 

@@ -358,6 +358,8 @@ seat_list read_seat_list(std::string_view text) {
   // A merged cell is saved once, with blanks below: what is blank is as in the row above.
   std::map<column, std::string> above;
   std::map<std::string, int> seen;
+  std::map<std::string, int> priced_in;                   // the first line of each category
+  std::set<std::pair<std::string, std::string>> reported; // category and price
   std::map<std::string, std::string> spelled; // "parkett" is "Parkett": as two blocks, a seat of both would sell twice
   auto wide = rows[header].cells.size();
   for (std::size_t i = header + 1; i < rows.size(); ++i) {
@@ -410,9 +412,10 @@ seat_list read_seat_list(std::string_view text) {
         auto one = domain::amount_from(a, "EUR");
         return a == b || (one && one == domain::amount_from(b, "EUR"));
       };
-      if (!is_new && !same(known->second, price))
-        fail(row.line,
-             "gives '" + category + "' another price than the rows before: " + price + " after " + known->second);
+      priced_in.emplace(category, row.line);
+      if (!is_new && !same(known->second, price) && reported.emplace(category, price).second)
+        fail(row.line, "gives '" + category + "' another price than line " + std::to_string(priced_in[category]) +
+                           ": " + price + " after " + known->second);
     }
     auto name = zone.empty() ? std::string{"Seats"} : spelled.try_emplace(letters_of(zone), zone).first->second;
     auto number = whole(cell(column::row));

@@ -206,7 +206,11 @@ private:
     if (!open_.back().keys.insert(text).second)
       stop(mark, "the key '" + text.substr(0, 64) + "' appears twice");
     open_.back().key = text;
+    key_line_ = mark.line + 1;
   }
+
+  /// The line of the next value: that of its key, if it has one. The parser places an empty or nested value a line later.
+  int line_of(const YAML::Mark& mark) const { return !open_.empty() && open_.back().key ? key_line_ : mark.line + 1; }
 
   /// Creates the next value in its parent. The reference stays valid until the value is complete: siblings come later.
   document& place(const YAML::Mark& mark) {
@@ -224,7 +228,7 @@ private:
 
   void add(const YAML::Mark& mark, YAML::anchor_t anchor, document d) {
     count(mark, 1);
-    d.line = mark.line + 1;
+    d.line = line_of(mark);
     auto& at = place(mark);
     at = std::move(d);
     if (anchor != YAML::NullAnchor)
@@ -238,9 +242,10 @@ private:
       stop(mark, "this is nested too deeply");
     auto before = values_;
     count(mark, 1);
+    auto line = line_of(mark);
     auto& at = place(mark);
     at.is = what;
-    at.line = mark.line + 1;
+    at.line = line;
     open_.push_back({&at, anchor, before, {}, {}});
   }
 
@@ -258,6 +263,7 @@ private:
   std::vector<open_value> open_;
   std::map<YAML::anchor_t, anchored_value> anchored_;
   std::size_t values_ = 0;
+  int key_line_ = 0;
 };
 
 int line_at(std::string_view text, std::size_t offset) {

@@ -1,0 +1,126 @@
+// Writes an event's definition as the JSON that read_event_file reads.
+#include "codec/event_file.hpp"
+#include "codec/times.hpp"
+
+#include <span>
+
+namespace sluice::codec {
+
+namespace {
+
+using domain::event_definition;
+
+template <class Owner>
+void write_settings(json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
+  for (const auto& row : table) {
+    if (row.is_flag())
+      w.field(row.name, row.get(o) != 0);
+    else if (row.words.empty())
+      w.field(row.name, row.get(o));
+    else
+      w.field(row.name, row.text_in(o));
+  }
+}
+
+} // namespace
+
+std::string write_event_file(const event_definition& d) {
+  std::string text;
+  json_writer w{text};
+  auto category = [&](std::uint32_t i) { return std::string_view{d.categories.at(i).id}; };
+  w.begin_object();
+  w.field("id", d.id).field("name", d.name).field("venue", d.venue);
+  w.field("startsAt", to_text(d.starts_at)).field("timeZone", d.time_zone);
+  if (d.sale_opens_at || d.sale_closes_at) {
+    w.key("sale").begin_object();
+    if (d.sale_opens_at)
+      w.field("opensAt", to_text(*d.sale_opens_at));
+    if (d.sale_closes_at)
+      w.field("closesAt", to_text(*d.sale_closes_at));
+    w.end_object();
+  }
+  w.field("currency", d.currency);
+  w.key("categories").begin_array();
+  for (const auto& c : d.categories)
+    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price).end_object();
+  w.end_array().key("sections").begin_array();
+  for (const auto& section : d.sections) {
+    w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
+    for (const auto& block : section.blocks) {
+      w.begin_object().field("id", block.id).field("name", block.name).key("rows").begin_array();
+      for (const auto& row : block.rows) {
+        w.begin_object().field("id", row.id).key("seats").begin_array();
+        for (const auto& seat : row.seats)
+          w.begin_object()
+              .field("id", seat.id)
+              .field("number", seat.number)
+              .field("category", category(seat.category))
+              .end_object();
+        w.end_array();
+        if (!row.at.empty()) {
+          w.key("at").begin_array();
+          for (std::size_t i = 0; i + 1 < row.at.size(); i += 2)
+            w.begin_array().integer(row.at[i]).integer(row.at[i + 1]).end_array();
+          w.end_array();
+        }
+        w.end_object();
+      }
+      w.end_array().end_object();
+    }
+    w.end_array().end_object();
+  }
+  w.end_array().key("areas").begin_array();
+  for (const auto& area : d.areas)
+    w.begin_object()
+        .field("id", area.id)
+        .field("name", area.name)
+        .field("category", category(area.category))
+        .field("capacity", area.capacity)
+        .end_object();
+  w.end_array();
+  w.key("admission").begin_object();
+  write_settings<domain::admission_settings>(w, d.admission, domain::admission_table);
+  w.end_object();
+  write_settings<event_definition>(w, d, domain::event_table);
+  if (!d.identity_key.empty())
+    w.field("identityKey", d.identity_key);
+  if (!d.raffle_value.empty())
+    w.field("raffleValue", d.raffle_value);
+  if (!d.origins.empty()) {
+    w.key("origins").begin_array();
+    for (const auto& origin : d.origins)
+      w.string(origin);
+    w.end_array();
+  }
+  if (!d.limits.empty()) {
+    w.key("limits").begin_array();
+    for (const auto& limit : d.limits) {
+      w.begin_object();
+      write_settings<domain::call_limit>(w, limit, domain::limit_table);
+      w.end_object();
+    }
+    w.end_array();
+  }
+  if (!d.lanes.empty()) {
+    w.key("lanes").begin_array();
+    for (const auto& lane : d.lanes) {
+      w.begin_object().field("id", lane.id).field("name", lane.name).field("weight", lane.weight);
+      w.key("codes").begin_array();
+      for (const auto& code : lane.codes)
+        w.string(code);
+      w.end_array().end_object();
+    }
+    w.end_array();
+  }
+  if (const auto& o = d.organiser; o != domain::organiser_look{}) {
+    w.key("organiser").begin_object();
+    for (auto [name, value] : {std::pair{"name", &o.name}, {"logo", &o.logo}, {"colour", &o.colour}})
+      if (!value->empty())
+        w.field(name, *value);
+    w.end_object();
+  }
+  w.end_object();
+  return text;
+}
+
+} // namespace sluice::codec
