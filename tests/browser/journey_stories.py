@@ -278,10 +278,26 @@ class Journey(PageTest):
         for name, tile in (("L", "Balcony left"), ("B", "Block B")):
             self.browser.press("button.tile", tile)
             self.browser.wait(lambda: self.browser.run(f"return 'reservations' in held && '{name}' in held"), "answers to be held")
-        self.browser.run("held.reservations()")
+        self.browser.run("held.reservations(); held.B()")
         self.browser.wait_text("Block B", ".panel-head")
         self.browser.run("held.L(); return new Promise((done) => setTimeout(done, 300))")
         self.assertIn("Block B", self.browser.text(".panel-head"))
+
+    def test_a_block_that_does_not_load_is_said_and_can_be_tried_again(self):
+        self.sell(CONCERT)
+        self.join()
+        self.wait_seat_map("seats")
+        self.browser.run("""
+            const real = window.fetch;
+            const failures = [500, 502];
+            window.fetch = async (path, o) =>
+              path.endsWith('/L') && failures.length ? new Response('', { status: failures.shift() }) : real(path, o);""")
+        self.browser.press("button.tile", "Balcony left")
+        self.browser.wait_text("Something went wrong", ".block-panel")
+        self.assertEqual(self.browser.all(".seat-map"), [])
+        self.look("03-block-failed")
+        self.browser.press("button", "Try again")  # the page itself repeats after the proxy's 502
+        self.browser.find('[data-seat="L-1-1"]')
 
     def test_standing_places(self):
         self.sell(CONCERT)

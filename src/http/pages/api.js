@@ -14,7 +14,7 @@ export class Problem extends Error {
 
   /// Nothing was decided: the same request may succeed later.
   get passing() {
-    return this.status === 0 || this.status === 503 || this.status === 429 || this.status === 408;
+    return [0, 408, 429, 502, 503, 504].includes(this.status); // 502 and 504 come from a proxy in front
   }
 }
 

@@ -33,7 +33,7 @@ const known = {
   OVERLOADED: [t`The site is very busy right now.`, t`Try again in a few seconds.`],
   TIMED_OUT: [t`The answer took too long.`, t`Try again: nothing is booked twice.`],
   SHUTTING_DOWN: [t`The server is restarting.`, t`Try again in a few seconds.`],
-  NODE_NOT_READY: [t`The server is starting.`, t`Try again in a few seconds.`],
+  NODE_NOT_READY: [t`The server is not ready yet.`, t`Try again in a few seconds.`],
   TOO_MANY_CONNECTIONS: [t`The site is very busy right now.`, t`Try again in a few seconds.`],
   STORAGE_FAILED: [t`The server cannot save anything at the moment.`, t`Try again later.`],
   REQUEST_TIMEOUT: [t`The request took too long to arrive.`, t`Try again.`],

@@ -97,13 +97,23 @@ export async function mount(root, context) {
       : t`Choose a seat.`;
   }
 
+  /// Replaces the map, so that nobody takes the previous block's seats for this one's.
+  function showFailed(blockId, problem) {
+    const failed = problemBox();
+    const again = button(t`Try again`, () => openBlock(blockId));
+    panel.replaceChildren(failed.node);
+    failed.show(problem, again);
+  }
+
   async function openBlock(blockId, speak = true) {
     blocks.mark(blockId);
     panel.setAttribute('aria-busy', 'true');
-    const block = await stock.open(blockId);
-    if (signal.aborted || stock.block !== blockId) return; // another block was chosen meanwhile
-    open = block;
     store.update(id, { block: blockId });
+    const [{ value: block, reason }] = await Promise.allSettled([stock.open(blockId)]);
+    if (signal.aborted || stock.block !== blockId) return; // another block was chosen meanwhile
+    panel.setAttribute('aria-busy', 'false');
+    if (reason) return showFailed(blockId, reason);
+    open = block;
     map = new SeatMap(block, { categories: event.categories, look, describe, toggle, inspect });
     const most = Math.min(event.limitPerUser || 8, 8);
     const many = el(
@@ -129,7 +139,6 @@ export async function mount(root, context) {
       inspector,
       legend(event, new Set(block.seats.map((s) => s.category)), own.size > 0),
     );
-    panel.setAttribute('aria-busy', 'false');
     if (speak) say(t`${block.name}, ${block.available} seats free`);
   }
 
@@ -250,7 +259,8 @@ export async function mount(root, context) {
     event.blocks.find((b) => b.id === store.journey(id).block) ??
     event.blocks.find((b) => stock.places.get(b.id)?.available) ??
     event.blocks[0];
-  if (first) await openBlock(stock.block ?? first.id, false);
+  if (first && !stock.block) await openBlock(first.id, false);
+  else map?.paintAll(); // a block was chosen before the own seats were known
   if (store.journey(id).holding) {
     // The page was left while this very order was on its way: it is sent again, as the same order.
     choice.restore(store.journey(id).holding.body);
