@@ -189,18 +189,18 @@ void bridge::handle(request& r, exchange reply) {
     return;
   if (c->req.has_content_encoding)
     return fail(c, errc::unsupported_media_type, "request bodies must not be compressed");
-  if (found->role && found->method == method::get) {
+  if (found->role && found->method == method::get)
     c->read_by = found;
-    c->began = std::chrono::steady_clock::now();
-  }
   found->handle(*this, c);
 }
 
 bool bridge::repeats(const call_ptr& c) {
   constexpr milliseconds pause_min{20};
-  constexpr milliseconds patience{1'500};
-  auto waited = std::chrono::steady_clock::now() - c->began;
-  if (c->read_by == nullptr || waited > patience || !services_.node.standing_still().empty())
+  constexpr milliseconds patience{1'200}; // the last try then falls within the 2 s that a stopping node waits
+  auto now = std::chrono::steady_clock::now();
+  c->failed_at = c->failed_at.value_or(now);
+  auto waited = now - *c->failed_at;
+  if (c->read_by == nullptr || waited > patience || (c->event && services_.node.stands_still(c->event->number())))
     return false;
   auto later = std::make_shared<asio::steady_timer>(context(), pause_min + waited / 2);
   later->async_wait([this, c, later](const auto& stopped) {

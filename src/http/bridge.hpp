@@ -163,11 +163,11 @@ struct call {
   domain::key_role role{};
   std::string fingerprinted; // body and path, whose fingerprint goes with the Idempotency-Key
   std::string limit_fields;  // header lines for whatever the answer is: what is left of the limits, say
-  std::optional<domain::limited_call> counted; // for the event's limits
-  std::string counted_as;                      // the identity
-  std::uint64_t counted_by = 0;                // call_limits::verdict::counted
-  const route* read_by = nullptr;              // set on a GET that needs a key, for bridge::repeats
-  std::chrono::steady_clock::time_point began; // likewise
+  std::optional<domain::limited_call> counted;                    // for the event's limits
+  std::string counted_as;                                         // the identity
+  std::uint64_t counted_by = 0;                                   // call_limits::verdict::counted
+  const route* read_by = nullptr;                                 // set on a GET that needs a key, for bridge::repeats
+  std::optional<std::chrono::steady_clock::time_point> failed_at; // when such a call first found no leader
 };
 
 using call_ptr = std::shared_ptr<call>;

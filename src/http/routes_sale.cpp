@@ -71,6 +71,7 @@ void replay(bridge& b, const call_ptr& c) {
 }
 
 void certificate(bridge& b, const call_ptr& c) {
+  c->read_by = nullptr; // each try compares the whole sale with the provider's ledger: too costly to repeat
   if (auto r = request_for(b, c, sale_task::certificate))
     pass_to_leader(b, c, *r);
 }

@@ -395,7 +395,6 @@ std::vector<node_id> cluster::may_lead(const domain::catalogue_update& catalogue
 
 void cluster::tick(const std::vector<partition::status>& seen, const proto::NodeStatus& status) {
   catalogue_->tick();
-  desk_->tick();
   bool has_taken_over = false; // until the others hear of it, their status shows the partition without a leader
   {
     std::lock_guard lock{lock_};

@@ -34,6 +34,7 @@ void cluster::await(std::function<bool()> is_over, std::chrono::milliseconds pat
 }
 
 void cluster::settle_waits() {
+  desk_->tick(); // ends the questions that no peer answered, also while the node stops
   std::vector<wait> all, open;
   std::vector<std::pair<std::function<void(bool)>, bool>> over;
   {

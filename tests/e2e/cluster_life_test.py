@@ -201,6 +201,14 @@ class Leaders(ClusterCase):
         super().setUpClass()
         cls.cluster.put_event(definition("show", rows=20, keepActiveAfterBooking=True, limitPerUser=100))
 
+    def make_lead_all(self, node, witness):
+        """Balancing may take a partition away meanwhile."""
+        def leads_all():
+            for partition in range(PARTITIONS):
+                self.cluster.make_lead(node, partition)
+            return {p["leader"] for p in witness.describe()["partitions"]} == {node.id}
+        wait_for(leads_all, 30, f"{node.title} leads all")
+
     def test_a_transfer_goes_where_it_is_told(self):
         c = Customer(self.cluster[1], "show").enter()
         slowest = 0
@@ -224,11 +232,17 @@ class Leaders(ClusterCase):
             list(pool.map(read, self.cluster.nodes * 2, ("verify", "audit", "fairness", "reservations", "place")))
             moves.result()
 
+    def test_what_a_frozen_leader_was_asked_goes_to_its_successor(self):
+        sleeper = self.cluster[3]
+        self.cluster.make_lead(sleeper, self.cluster.homes["show"])
+        self.addCleanup(self.cluster.await_replicated)
+        self.addCleanup(sleeper.resume)
+        sleeper.pause()
+        self.assertTrue(self.cluster[1].verify("show")["ok"])
+
     def test_leaders_spread(self):
         first = self.cluster[1]
-        for partition in range(PARTITIONS):
-            self.cluster.act("transfer", partition=partition, to=first.title)
-        wait_for(lambda: {self.cluster.leader_id(p) for p in range(PARTITIONS)} == {first.id}, 10, "one leads all")
+        self.make_lead_all(first, first)
         done = first.ctl("cluster", "rebalance")
         self.assertEqual(done.returncode, 0, done)
         leads = lambda: sorted(n.get("leads", 0) for n in first.describe()["nodes"])
@@ -237,10 +251,8 @@ class Leaders(ClusterCase):
     def test_who_is_told_to_stop_leads_nothing_more(self):
         for node in self.cluster.nodes:
             # It leads everything first: a partition that the others balance between them shows no leader for a moment.
-            for partition in range(PARTITIONS):
-                self.cluster.act("transfer", partition=partition, to=node.title)
             witness = self.cluster.any(but=node)
-            wait_for(lambda: {p["leader"] for p in witness.describe()["partitions"]} == {node.id}, 10, f"{node.title} leads all")
+            self.make_lead_all(node, witness)
             self.assertEqual(node.stop(), 0)
             told = witness.describe()["partitions"]
             self.assertTrue(all(p["leader"] for p in told), told)

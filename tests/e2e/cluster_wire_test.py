@@ -34,6 +34,7 @@ class BadBytes(ClusterCase):
         self.cluster[1].resume()
         for node in self.cluster.nodes:
             self.assertTrue(node.running, node.log_text()[-600:])
+        self.cluster.await_replicated()
         BadBytes.seat += 1
         c = Customer(self.cluster.nodes[self.seat % 3], "show").enter()
         c.hold(f"A-{self.seat}-1")
@@ -119,7 +120,7 @@ class BadBytes(ClusterCase):
                 s.sendall(wire.frame(ping))
                 self.assertEqual(wire.read_frame(s), b"")
                 s.sendall(data)
-                self.assert_closed(s)
+                self.assert_closed(s, 4)  # after 5 s, silence alone closes it
         for data in (wire.frame(ping)[:-1], wire.frame(ping)[:5], struct.pack(">IQ", 1024 * 1024, 0) + b"x" * 1000):
             with self.subTest(truncated=data[:20]):
                 s = self.impostor(victim)

@@ -217,9 +217,10 @@ class UnderLoad(HistoryChecks, MoveCase):
     def go(cls, event, partition):
         """How often it had to be ordered: with a leader gone, more than once."""
         def is_there():
-            cls.orders += 1
             node = wait_for(lambda: next((n for n in cls.cluster.nodes if n.running and n.is_ready()), None), 20, "a node is ready")
-            return node.ctl("cluster", "move", event, str(partition), "--wait", "20").returncode == 0
+            done = node.ctl("cluster", "move", event, str(partition), "--wait", "20")
+            cls.orders += "try again" not in done.stderr  # a leader that hands over takes no order
+            return done.returncode == 0
         cls.orders = 0
         wait_for(is_there, 60, f"{event} gets to partition {partition}", 0.2)
         cls.cluster.homes[event] = partition

@@ -56,7 +56,9 @@ std::string retry_hint(const codec::document& problem) {
   const auto* ms = problem.find("retryAfterMs");
   if (ms == nullptr || ms->integer <= 0)
     return {};
-  return "; try again in " + std::to_string((ms->integer + 999) / 1000) + " s";
+  const auto* detail = problem.find("detail");
+  return (detail != nullptr && detail->text.ends_with("try again") ? " in " : "; try again in ") +
+         std::to_string((ms->integer + 999) / 1000) + " s";
 }
 
 std::string text_of(const codec::document& d, std::string_view name) {
