@@ -101,6 +101,8 @@ template <auto Member>
 constexpr auto number(std::uint32_t number, std::string_view name, std::uint32_t least, std::uint32_t most,
                       std::string_view help) {
   using owner = typename detail::member_of<decltype(Member)>::owner;
+  static_assert(std::is_same_v<typename detail::member_of<decltype(Member)>::value, std::uint32_t>,
+                "list_settings would truncate the value that it reads");
   return setting<owner>{number, name, least, most, {}, help, detail::get<Member>, detail::set<Member>};
 }
 
