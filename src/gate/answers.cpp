@@ -59,6 +59,11 @@ constexpr words all_words[] = {
     {web::status::service_unavailable, "EVENT_UNKNOWN",
      "This part of the site is not open yet. This page tries again by itself.",
      "아직 이용할 수 없는 페이지입니다. 이 화면이 자동으로 다시 시도합니다.", true},
+    {web::status::bad_request, "BAD_REQUEST",
+     "This address is ambiguous: servers read it in different ways. Write its path without \".\" and \"..\" segments, "
+     "backslashes, doubled slashes and unnecessary escapes.",
+     "서버마다 다르게 해석할 수 있는 주소입니다. 경로에서 \".\", \"..\", 역슬래시, 연속된 슬래시, 불필요한 이스케이프를 빼고 다시 시도해 주세요.",
+     false},
 };
 
 constexpr unsigned retry_seconds = 5;

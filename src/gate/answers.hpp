@@ -22,6 +22,7 @@ enum class trouble : std::uint8_t {
   wrong_request,
   not_here, // for operators alone
   no_line,  // its event is missing
+  ambiguous_path,
 };
 
 web::response<web::string_body> answer_for(trouble t, const web::request_header<web::fields>& h);

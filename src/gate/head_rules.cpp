@@ -1,6 +1,7 @@
 #include "gate/head_rules.hpp"
 
 #include "core/web_address.hpp"
+#include "gate/request_path.hpp"
 #include "http/crypto.hpp"
 
 #include <algorithm>
@@ -25,6 +26,17 @@ bool is_end_clear(const web::fields& h) {
   auto lines = h.count(web::field::transfer_encoding);
   return lines == 0 || (lines == 1 && beast::iequals(h[web::field::transfer_encoding], "chunked") &&
                         h.count(web::field::content_length) == 0);
+}
+
+bool to_origin_form(head& h) {
+  auto target = parse_target(text_of(h.target()));
+  if (!target || (target->origin_form == "*" && h.method() != web::verb::options))
+    return false;
+  if (!target->authority.empty()) {
+    h.set(web::field::host, target->authority);
+    h.target(target->origin_form);
+  }
+  return true;
 }
 
 void drop_hop_fields(web::fields& h) {

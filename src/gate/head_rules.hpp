@@ -25,6 +25,10 @@ std::string joined(const web::fields& h, beast::string_view name, std::string_vi
 /// Whether everybody who reads the message sees its end at the same place.
 bool is_end_clear(const web::fields& h);
 
+/// Rewrites a target in absolute form to origin form and Host (RFC 9112, 3.2.2), so that the site does not parse it
+/// differently. False: the target has no form that the gate forwards.
+bool to_origin_form(head& h);
+
 /// Takes out what concerns one connection alone (RFC 9110, 7.6.1).
 void drop_hop_fields(web::fields& h);
 

@@ -1,70 +1,42 @@
 #include "gate/line_rules.hpp"
 
 #include "core/text_id.hpp"
+#include "gate/request_path.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::gate {
 
 namespace {
-
-std::string without_escapes(std::string_view text) {
-  auto digit = [](char c) {
-    return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
-  };
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    bool is_escape = text[i] == '%' && i + 2 < text.size() && digit(text[i + 1]) >= 0 && digit(text[i + 2]) >= 0;
-    plain += is_escape ? static_cast<char>(digit(text[i + 1]) * 16 + digit(text[i + 2])) : text[i];
-    i += is_escape ? 2 : 0;
-  }
-  return plain;
-}
-
-std::string in_small_letters(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return text;
-}
 
 std::string_view trimmed(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
   return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
-} // namespace
-
-std::string plain_path(std::string_view target, spelling s) {
-  if (auto scheme = target.find("://"); !target.starts_with('/') && scheme != std::string_view::npos)
-    target.remove_prefix(std::min(target.find('/', scheme + 3), target.size()));
-  auto text = std::string{target.substr(0, target.find_first_of("?#"))};
-  if (s != spelling::split_first)
-    text = without_escapes(text);
-  std::vector<std::string> parts;
-  for (std::size_t from = 0; from < text.size();) {
-    auto to = std::min(text.find_first_of("/\\", from), text.size());
-    auto part = text.substr(from, to - from);
-    part = part.substr(0, part.find(';'));
-    from = to + 1;
-    if (part == ".." && !parts.empty())
-      parts.pop_back();
-    else if (!part.empty() && part != "." && part != "..")
-      parts.push_back(std::move(part));
+/// The rule with the longest path that covers `path`; null: none does.
+const line_rule* longest_match(const std::vector<line_rule>& rules, std::string_view path, bool ignores_case) {
+  auto spelled = [ignores_case](std::string_view text) {
+    return ignores_case ? ascii_lower_case(text) : std::string{text};
+  };
+  auto wanted = spelled(path);
+  for (const auto& rule : rules) {
+    auto prefix = spelled(rule.path);
+    if (prefix.ends_with('/'))
+      prefix.pop_back();
+    if (wanted.starts_with(prefix) && (wanted.size() == prefix.size() || wanted[prefix.size()] == '/'))
+      return &rule;
   }
-  std::string plain;
-  for (const auto& part : parts)
-    (plain += '/') += s == spelling::split_first ? without_escapes(part) : part;
-  if (s != spelling::as_written)
-    plain = in_small_letters(std::move(plain));
-  return plain.empty() ? "/" : plain;
+  return nullptr;
 }
 
-bool line_rule::covers(std::string_view plain, bool ignores_case) const {
-  auto mine = ignores_case ? in_small_letters(path) : path;
-  if (mine.ends_with('/'))
-    mine.pop_back();
-  return plain.starts_with(mine) && (plain.size() == mine.size() || plain[mine.size()] == '/');
+/// A rule with a queue outranks one without; then the longer path wins.
+std::pair<bool, std::size_t> rank_of(const line_rule& rule) {
+  return {!rule.event.empty(), rule.path.size()};
 }
+
+} // namespace
 
 std::optional<std::vector<line_rule>> read_rules(std::string_view text, const web_address& site, std::string& why) {
   std::vector<line_rule> rules;
@@ -96,24 +68,34 @@ std::optional<std::vector<line_rule>> read_rules(std::string_view text, const we
     rule.site = *other;
     rules.push_back(std::move(rule));
   }
+  for (auto& rule : rules)
+    rule.path = comparable_path(rule.path);
   std::stable_sort(rules.begin(), rules.end(),
                    [](const auto& a, const auto& b) { return a.path.size() > b.path.size(); });
   return rules;
 }
 
-const line_rule* rule_for(const std::vector<line_rule>& rules, std::string_view target) {
-  const line_rule* first = nullptr;
-  for (auto s : {spelling::as_written, spelling::any_case, spelling::split_first}) {
-    auto plain = plain_path(target, s);
-    auto found = std::find_if(rules.begin(), rules.end(),
-                              [&](const auto& rule) { return rule.covers(plain, s != spelling::as_written); });
-    if (found == rules.end())
-      continue;
-    if (!found->event.empty())
-      return &*found;
-    first = first == nullptr ? &*found : first;
-  }
-  return first;
+rule_match rule_for(const std::vector<line_rule>& rules, std::string_view origin_form) {
+  auto readings = path_readings(origin_form);
+  std::vector<std::pair<std::string_view, const line_rule*>> matches;
+  const line_rule* best = nullptr;
+  for (const auto& path : readings)
+    for (const bool ignores_case : {false, true})
+      if (const auto* rule = longest_match(rules, path, ignores_case)) {
+        matches.emplace_back(path, rule);
+        if (best == nullptr || rank_of(*rule) > rank_of(*best))
+          best = rule;
+      }
+  // Read literally, "/Tickets" and "/tickets;a=1" fall under "/". They are still spellings of "/tickets", and reach no
+  // other page of "/". Any other reading behind a second queue would let one event's visitors into another's pages.
+  auto leads_elsewhere = [best](const auto& match) {
+    const auto& [path, rule] = match;
+    return !rule->event.empty() && rule->event != best->event &&
+           !folded_path(path).starts_with(folded_path(best->path));
+  };
+  if (readings.empty() || std::any_of(matches.begin(), matches.end(), leads_elsewhere))
+    return {.rule = nullptr, .is_ambiguous = true};
+  return {.rule = best, .is_ambiguous = false};
 }
 
 } // namespace sluice::gate

@@ -3,6 +3,7 @@
 #include "gate/answers.hpp"
 #include "gate/head_rules.hpp"
 #include "gate/relay.hpp"
+#include "gate/request_path.hpp"
 #include "http/client_address.hpp"
 
 #include <boost/asio/ssl/stream_base.hpp>
@@ -49,7 +50,7 @@ bool has_refused(beast::tcp_stream& site) {
 
 /// Nodes show those to whoever is near them; the gate stands before everybody.
 bool is_for_operators(std::string_view target) {
-  auto plain = plain_path(target, spelling::any_case);
+  auto plain = folded_path(target.substr(0, target.find('?')));
   return plain.starts_with("/line/admin") || plain == "/line/metrics";
 }
 
@@ -133,7 +134,7 @@ private:
     if (failed == web::error::end_of_stream || failed == asio::error::connection_reset ||
         failed == beast::error::timeout || failed == asio::error::eof || failed == asio::error::operation_aborted)
       co_return false;
-    if (failed || !is_end_clear(in.get())) {
+    if (failed || !is_end_clear(in.get()) || !to_origin_form(in.get())) {
       is_unread_ = true;
       co_await write(answer_for(trouble::wrong_request, in.get()), in);
       co_return false;
@@ -167,7 +168,10 @@ private:
       e.patience = node_patience;
       co_return co_await forward(in, e);
     }
-    const auto* rule = rule_for(how_.rules, target);
+    auto match = rule_for(how_.rules, target);
+    if (match.is_ambiguous)
+      co_return co_await write(answer_for(trouble::ambiguous_path, h), in);
+    const auto* rule = match.rule;
     e.to = rule == nullptr ? &how_.site.at : &rule->site.at;
     e.site = &thread_.shared.sites.at(e.to->text());
     e.patience = how_.site_patience;

@@ -277,6 +277,14 @@ class Gate(Case):
                 left.append(int(re.search(r"r=(\d+)", told.headers["RateLimit"])[1]))
         self.assertEqual(left, list(range(999, 999 - len(left), -1)))
 
+    def test_dot_segments_are_rejected_and_ordinary_paths_arrive_unchanged(self):
+        self.node.set_admission("shop", mode="off")
+        for visitor in self.each():
+            for path in ("/a\\b/../tickets/", "/a/%2e%2E/tickets", "/a/..%2Ftickets", "/a/..;/tickets", "/a\\..\\tickets", "/a/..?b"):
+                self.assertEqual(visitor.open(path).status, 400, path)
+            for path in ("/a%20b/c..d/.e?f=/../g", "/group%2Fproject", "/a;jsessionid=1", "/%EC%98%88%EB%A7%A4"):
+                self.assertEqual(visitor.open(path).body.decode(), f"the shop: GET {path} ")
+
     def test_operators_have_their_own_way(self):
         for visitor in self.each():
             for path in ("/line/metrics", "/line/admin/v1/edge", "/line/admin/v1/keys"):

@@ -146,6 +146,16 @@ class Passing(OwnGateCase):
         head = self.site.seen[-1][2]
         self.assertEqual((head["X-Forwarded-For"], head["X-Forwarded-Proto"]), ("127.0.0.1", "http"))
 
+    def test_the_site_gets_the_path_that_was_checked(self):
+        visitor = self.inside()
+        self.assertEqual(visitor.open("http://shop.example?a=/b").status, 200)
+        _, path, fields, _ = self.site.seen[-1]
+        self.assertEqual((path, fields["Host"]), ("/?a=/b", "shop.example"))
+        before = len(self.site.seen)
+        for target in ("tickets", "/a#/../b", "*", "/a/%252e%252e/b", "/a%00"):
+            self.assertEqual(visitor.open(target).status, 400, target)
+        self.assertEqual(len(self.site.seen), before)
+
     def test_pieces_and_a_body_that_is_asked_for(self):
         cookie = "; ".join(f"{k}={v}" for k, v in self.inside().cookies.items())
         with socket.create_connection(("127.0.0.1", self.gate.port), 10) as s:

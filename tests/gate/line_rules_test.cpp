@@ -1,5 +1,6 @@
 #include "gate/breaker.hpp"
 #include "gate/line_rules.hpp"
+#include "gate/request_path.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -17,8 +18,10 @@ std::vector<gate::line_rule> rules_in(std::string_view text) {
 }
 
 std::string line_for(const std::vector<gate::line_rule>& rules, std::string_view target) {
-  const auto* rule = gate::rule_for(rules, target);
-  return rule == nullptr ? "none" : rule->event;
+  auto match = gate::rule_for(rules, target);
+  if (match.is_ambiguous)
+    return "rejected";
+  return match.rule == nullptr ? "none" : match.rule->event;
 }
 
 } // namespace
@@ -31,17 +34,99 @@ TEST_CASE("line rules: the longest path counts", "[gate]") {
   CHECK(line_for(rules, "/tickets/7?a=b") == "concert");
   CHECK(line_for(rules, "/tickets-old") == "shop");
   CHECK(line_for(rules, "/static/site.css").empty());
-  CHECK(gate::rule_for(rules, "/courses/1")->site.at.port == 4000);
+  CHECK(gate::rule_for(rules, "/courses/1").rule->site.at.port == 4000);
   CHECK(line_for(rules_in("/tickets=concert"), "/about") == "none");
 }
 
 TEST_CASE("line rules: no spelling leads around a line", "[gate]") {
   auto rules = rules_in("/tickets=concert, /static=");
-  for (const auto* target : {"//tickets", "/./tickets", "/x/../tickets", "/static/../tickets", "/%74ickets",
-                             "/tickets;a=1", "/static/%2e%2e/tickets", "/static/..%2ftickets", "\\tickets",
-                             "/static\\..\\tickets", "http://shop.example/tickets", "/tickets#x", "/../../tickets",
-                             "/Tickets/7", "/tickets/7%2f..%2f..%2fstatic", "/static/..%5CTICKETS"})
+  for (const auto* target :
+       {"//tickets",    "/%74ickets",           "/%2574ickets",        "/%u0074ickets",    "/tickets;a=1",
+        "/;a/tickets",  "/;a%2fstatic/tickets", "/;a\\static/tickets", "/\\tickets",       "/tickets\\7",
+        "/tickets%2F7", "/%2ftickets",          "/Tickets/7",          "/tickets./7",      "/tickets%20/7",
+        "/tick%09ets",  "/tickets%3Fa",         "/tickets%23a",        "//static/tickets", "/\\static/tickets"}) {
+    INFO(target);
     CHECK(line_for(rules, target) == "concert");
+  }
+}
+
+TEST_CASE("line rules: dot segments and NUL are rejected in every spelling", "[gate]") {
+  auto rules = rules_in("/tickets=concert, /static=");
+  for (const auto* target : {"/a\\b/../tickets/",
+                             "/./tickets",
+                             "/x/../tickets",
+                             "/static/../tickets",
+                             "/static/%2e%2e/tickets",
+                             "/static/.%2E/tickets",
+                             "/static/..%2ftickets",
+                             "/static\\..\\tickets",
+                             "/../../tickets",
+                             "/tickets/..",
+                             "/tickets/7%2f..%2f..%2fstatic",
+                             "/static/..%5CTICKETS",
+                             "/static/..;/tickets",
+                             "/static/%252e%252e/tickets",
+                             "/static/%25%32%65%25%32%65/tickets",
+                             "/static/..%20/tickets",
+                             "/static/.%09./tickets",
+                             "/a//../tickets",
+                             "/tickets%00.css",
+                             "/tickets%2500"}) {
+    INFO(target);
+    CHECK(line_for(rules, target) == "rejected");
+  }
+}
+
+TEST_CASE("line rules: a visit to one event opens no page of another", "[gate]") {
+  auto rules = rules_in("/=shop, /tickets=concert, /courses=course");
+  for (const auto* target : {"/Tickets/7", "/tickets;jsessionid=1", "/%74ickets", "/tickets%2f7"}) {
+    INFO(target);
+    CHECK(line_for(rules, target) == "concert");
+  }
+  for (const auto* target : {"//tickets/courses", "//tickets/basket", "/;%2ftickets/courses"}) {
+    INFO(target);
+    CHECK(line_for(rules, target) == "rejected");
+  }
+}
+
+TEST_CASE("line rules: ordinary addresses keep their rule", "[gate]") {
+  auto rules = rules_in("/=shop, /static=, /사진=, /caf%C3%A9=cafe");
+  for (const auto* target :
+       {"/static/", "/static/a%20b.css", "/static/app.min.js?v=../../1\\%00", "/static/.hidden", "/static/a..b/...",
+        "/static//a", "/static/group%2Fproject", "/static/100%", "/static/100%25", "/static/a;v=1", "/static/%C0%CC",
+        "/static/https%3A%2F%2Fa.example%2Fb%2520c.png%3Fw%3D1", "/%EC%82%AC%EC%A7%84/1", "/%ec%82%ac%ec%a7%84"}) {
+    INFO(target);
+    CHECK(line_for(rules, target).empty());
+  }
+  CHECK(line_for(rules, "/caf%c3%a9/menu") == "cafe");
+  CHECK(line_for(rules, "/.well-known/security.txt") == "shop");
+  CHECK(line_for(rules, "*") == "shop");
+}
+
+TEST_CASE("line rules: the work for one path is bounded", "[gate]") {
+  auto rules = rules_in("/static=");
+  std::string nested = "/static/%";
+  for (int i = 0; i < 1'000; ++i)
+    nested += "25";
+  CHECK(line_for(rules, nested) == "rejected");
+  CHECK(line_for(rules, "/static/" + std::string(30'000, 'a')).empty());
+}
+
+TEST_CASE("request target: the absolute form is split, and other forms are rejected", "[gate]") {
+  auto parts = [](std::string_view target) {
+    auto parsed = gate::parse_target(target);
+    return parsed ? parsed->authority + " " + parsed->origin_form : "rejected";
+  };
+  CHECK(parts("/a?b=http://c/") == " /a?b=http://c/");
+  CHECK(parts("*") == " *");
+  CHECK(parts("http://shop.example/tickets") == "shop.example /tickets");
+  CHECK(parts("HTTPS://[::1]:8443") == "[::1]:8443 /");
+  CHECK(parts("http://shop.example?a=/static/") == "shop.example /?a=/static/");
+  for (const auto* target : {"", "tickets", "\\tickets", "http", "http:/tickets", "http:///tickets", "ftp://a/tickets",
+                             "http://a\\tickets/static", "http://a@b/", "tickets?://a/static", "/tickets#x"}) {
+    INFO(target);
+    CHECK(parts(target) == "rejected");
+  }
 }
 
 TEST_CASE("line rules: other letters lead to no line that is not asked for", "[gate]") {
