@@ -150,7 +150,9 @@ config read_command_line(int argc, char** argv) {
   app.set_version_flag("--version", SLUICE_VERSION);
   app.set_help_all_flag("--help-all", "help of everything there is");
   app.set_config("--config", "", "read options from this file (TOML)");
-  app.config_formatter(std::make_shared<config_file>(app));
+  auto file = std::make_shared<config_file>(app);
+  file->divert("restore", c.restore_in_file);
+  app.config_formatter(file);
   app.add_option("--data", c.data, "folder for the node's data")->capture_default_str();
   app.add_option("--listen", c.listen, "address and port for HTTP")->capture_default_str();
   auto* certificate = app.add_option("--tls-cert", c.tls_certificate,
@@ -214,7 +216,12 @@ config read_command_line(int argc, char** argv) {
                  "id as a confirmation. Data that only the lost nodes had is gone");
   app.add_option("--backups", c.backup_folder,
                  "folder for backups made by this node; default: backups/ in the data folder");
-  app.add_option("--restore", c.restore, "start a new cluster from this backup, in an empty data folder");
+  auto* restore = app.add_option("--restore", c.restore,
+                                 "start a new cluster from this backup, in an empty data folder; command line only");
+  app.add_flag("--exit-after-restore", c.exit_after_restore,
+               "only fill the data folder from the backup, then exit; the next ordinary start runs the new cluster")
+      ->needs(restore)
+      ->configurable(false);
   app.add_option("--cluster-ca", c.cluster_tls.ca,
                  "certificate of the cluster's own CA (PEM); with it, nodes talk over TLS");
   app.add_option("--cluster-cert", c.cluster_tls.certificate, "certificate this node shows to other nodes (PEM)");

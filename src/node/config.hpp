@@ -31,6 +31,8 @@ struct config {
   std::string recover_unsafe;       // the cluster's id, as a confirmation; empty: no recovery
   std::string backup_folder;        // empty: backups/ in the data folder
   std::string restore;              // a backup to found a cluster from; needs an empty data folder
+  std::string restore_in_file;      // `restore` of the configuration file, which never restores
+  bool exit_after_restore = false;
   link::tls_files cluster_tls;
   bool insecure_peers = false; // allows other machines to connect as nodes without TLS
 

@@ -89,6 +89,10 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
     auto value = value_in(with_plain_quotes(trimmed(line.substr(equals + 1), blanks)));
     if (!value || value->empty())
       fail("'" + name + (value ? "' has no value" : "' has a quote that does not end, or text behind it"));
+    if (auto diverted = diverted_.find(name); diverted != diverted_.end()) {
+      *diverted->second = *value;
+      continue;
+    }
     auto& item = items.emplace_back();
     item.name = name;
     item.inputs = {*value};

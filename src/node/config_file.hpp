@@ -5,6 +5,7 @@
 #include <CLI/Config.hpp>
 
 #include <istream>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -16,12 +17,17 @@ class config_file final : public CLI::ConfigTOML {
 public:
   explicit config_file(const CLI::App& app) : app_{app} {}
 
+  /// Stores the file's value for this option in `to` and leaves the option unset, so that the caller can tell the file from
+  /// the command line.
+  void divert(const std::string& name, std::string& to) { diverted_[name] = &to; }
+
   std::vector<CLI::ConfigItem> from_config(std::istream& input) const override;
 
 private:
   std::string nearest(const std::string& unknown) const;
 
   const CLI::App& app_;
+  std::map<std::string, std::string*> diverted_;
 };
 
 } // namespace sluice::node

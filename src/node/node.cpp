@@ -4,6 +4,7 @@
 #include "codec/message.hpp"
 #include "node/backup.hpp"
 #include "node/private_files.hpp"
+#include "node/restore_decision.hpp"
 #include "storage/rejoin.hpp"
 
 #include <spdlog/spdlog.h>
@@ -136,13 +137,14 @@ void node::open_store() {
   store_ = std::make_unique<storage::rocks_store>(s);
   if (store_->has_lost_records())
     know_who_we_are();
-  if (!config_.restore.empty() && !store_->get_fact("node"))
-    restore();
+  restore();
   if (store_->get_fact("restoring") && !store_->get_fact("node"))
     throw start_failure{"a restore into " + config_.data.string() +
                         " was interrupted: run it again with --restore, or start with an empty folder"};
   std::error_code ignored;
   std::filesystem::remove(config_.data / restore_begun, ignored);
+  if (config_.exit_after_restore)
+    throw finished{"restored: start the node as usual, then run `sluicectl reconcile` for each event"};
   if (!config_.recover_unsafe.empty())
     recover_unsafe(*store_, config_.recover_unsafe); // always throws, so the node does not go on to serve
   cluster_ = std::make_unique<cluster>(config_, *store_);
@@ -181,7 +183,21 @@ void node::know_who_we_are() {
   store_->put_fact("starts", std::to_string(std::stoull(*store_->get_fact("starts")) + starts_lost_at_most));
 }
 
+/// Restores a backup if this start is meant to.
 void node::restore() {
+  using action = restore_decision::action;
+  auto decision = decide_restore({.on_command_line = !config_.restore.empty(),
+                                  .in_file = !config_.restore_in_file.empty(),
+                                  .exits_after = config_.exit_after_restore,
+                                  .joins = !config_.join.empty(),
+                                  .has_data = store_->get_fact("node").has_value()});
+  if (decision.what == action::refuse)
+    throw start_failure{decision.message};
+  if (decision.what == action::ignore)
+    spdlog::warn("node.restore-ignored from={}: {}",
+                 config_.restore.empty() ? config_.restore_in_file : config_.restore, decision.message);
+  if (decision.what != action::restore)
+    return;
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
   std::ofstream{config_.data / restore_begun} << config_.restore << '\n';
   try {

@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from cluster import ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller, sold_in
 from harness import Customer, PROGRAMS, Node, definition, main, wait_for
+from programs import free_port
 from shopper import History
 
 
@@ -89,6 +90,47 @@ class Backup(ClusterCase):
         verdict = again[2].verify("show")
         self.assertEqual((verdict["ok"], verdict["confirmed"]), (True, len(self.sold) + 1), verdict)
         again.await_equal_states()
+
+    def configured(self, name, **settings):
+        """A node with these settings in its configuration file; not started."""
+        node = self.make_node(name=name, provider=self.provider)
+        file = node.data.with_name("sluiced.toml")
+        file.write_text("".join(f'{key} = "{value}"\n' for key, value in {"name": name, **settings}.items()))
+        node.options = ("--config", file)
+        self.addCleanup(node.kill)
+        return node
+
+    def run_to_exit(self, node, *more):
+        """The exit code, and what this run logged."""
+        before, options = len(node.log_text()), node.options
+        node.options = (*options, *more)
+        node.start(wait=False)
+        node.options = options
+        return node.process.wait(60), node.log_text()[before:]
+
+    def test_restore_left_in_the_file_never_founds_a_cluster(self):
+        node = self.configured("leftover", restore=self.backup)
+        self.assertEqual(self.run_to_exit(node, "--restore", self.backup, "--exit-after-restore")[0], 0)
+        node.start()
+        self.assertIn("node.restore-ignored", node.log_text())
+        self.assertEqual(node.verify("show")["confirmed"], len(self.sold))
+        node.kill()
+        shutil.rmtree(node.data)
+        code, said = self.run_to_exit(node)
+        self.assertEqual(code, 1, said)
+        self.assertIn("--exit-after-restore", said)
+        self.assertFalse(node.key_file.exists())
+        self.assertEqual(self.run_to_exit(node, "--restore", self.backup, "--exit-after-restore")[0], 0, "the advice works")
+
+    def test_join_and_restore_together(self):
+        node = self.configured("both", restore=self.backup, join=f"127.0.0.1:{free_port()}")
+        for more, expected in (((), "cannot join"), (("--restore", self.backup), "remove --restore")):
+            code, said = self.run_to_exit(node, *more)
+            self.assertEqual(code, 1, said)
+            self.assertIn(expected, said)
+        once = ("--restore", self.backup, "--exit-after-restore")
+        self.assertEqual([self.run_to_exit(node, *once)[0] for _ in range(2)], [0, 1])
+        self.assertEqual(node.start().verify("show")["confirmed"], len(self.sold))
 
     def test_a_restore_cut_short_is_begun_again(self):
         """Killed at each of its syncs, one after the other, into the same folder."""

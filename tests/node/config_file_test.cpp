@@ -43,6 +43,14 @@ TEST_CASE("config_file: what editors add does no harm", "[node][config]") {
   CHECK(p.read("data\u00a0=\u00a0\u201emine\u201c\nmemory-limit-mib = 5\n") == "data=mine;memory-limit-mib=5;");
 }
 
+TEST_CASE("config_file: a diverted value does not set its option", "[node][config]") {
+  program p;
+  std::string diverted;
+  p.file.divert("data", diverted);
+  CHECK(p.read("data = \"mine\"\nmemory-limit-mib = 5\n") == "memory-limit-mib=5;");
+  CHECK(diverted == "mine");
+}
+
 TEST_CASE("config_file: an empty one is no configuration, one with comments alone is", "[node][config]") {
   program p;
   CHECK(p.read(" \r\n").find("is empty") != std::string::npos);
