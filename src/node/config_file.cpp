@@ -81,12 +81,17 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
       fail("'" + name + "' has no value; write: name = value");
     if (auto [before, is_new] = seen.emplace(name, number); !is_new)
       fail("'" + name + "' stands in line " + std::to_string(before->second) + " already");
-    if (app_.get_option_no_throw("--" + name) == nullptr) {
+    const auto* option = app_.get_option_no_throw("--" + name);
+    if (option == nullptr) {
       auto meant = nearest(name);
       fail("'" + name + "' is not known" +
            (meant.empty() ? "; see sluiced --help" : "; did you mean '" + meant + "'?"));
     }
-    auto value = value_in(with_plain_quotes(trimmed(line.substr(equals + 1), blanks)));
+    auto written = with_plain_quotes(trimmed(line.substr(equals + 1), blanks));
+    auto value = value_in(written);
+    bool is_quoted = written.starts_with('"') || written.starts_with('\'');
+    if (value && value->empty() && is_quoted && option->get_default_str().empty())
+      continue;
     if (!value || value->empty())
       fail("'" + name + (value ? "' has no value" : "' has a quote that does not end, or text behind it"));
     if (auto diverted = diverted_.find(name); diverted != diverted_.end()) {

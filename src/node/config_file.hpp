@@ -12,7 +12,8 @@
 namespace sluice::node {
 
 /// One "name = value" a line, as in TOML without sections. Reads byte-order marks, typographic quotes around a value and no-break
-/// spaces; refuses with its line what is no option, has no value, or stands twice.
+/// spaces; refuses with its line what is no option, has no value, or stands twice. An empty string ("") leaves an option without a
+/// default unset; for any other it is refused, because the default would apply unnoticed.
 class config_file final : public CLI::ConfigTOML {
 public:
   explicit config_file(const CLI::App& app) : app_{app} {}

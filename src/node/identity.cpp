@@ -107,9 +107,13 @@ void read_seal_key(const std::filesystem::path& data, identity& id) {
 
 void read_admin_key(const std::filesystem::path& data, identity& id) {
   auto file = data / "admin.key";
-  if (auto text = read_secret(file)) {
+  // Only the first founding needs the key. Later the file is there for sluicectl, and may belong to the operator.
+  bool is_needed = id.founder && !id.founded;
+  if (!is_needed && ::faccessat(AT_FDCWD, file.c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES) {
+    spdlog::info("node.admin-key-unreadable path={}: this node does not need it", file.string());
+  } else if (auto text = read_secret(file)) {
     id.admin_key = std::move(*text);
-  } else if (id.founder && !id.founded) {
+  } else if (is_needed) {
     id.admin_key = "slk_" + base32(http::random_bytes<25>());
     write_secret(file, id.admin_key);
   }

@@ -23,7 +23,7 @@ struct identity {
   std::string cluster;           // its id; empty until it is founded
   std::uint32_t epoch = 0;
   std::string seal_key;             // 32 bytes; encrypts the cluster's signing keys
-  std::string admin_key;            // content of admin.key; empty if the operator removed it or this node joined
+  std::string admin_key;            // content of admin.key; empty if there is none that this process may read
   std::uint32_t founding_epoch = 1; // of the founding this node proposes; higher after a restore or recovery
   std::vector<partition_id> lost;   // partitions that had no replica left at that founding
   std::uint32_t looked_through = 1; // the latest founding after which lost events were taken off the catalogue's list

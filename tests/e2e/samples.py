@@ -5,6 +5,7 @@ import subprocess
 from programs import PROGRAMS, REPOSITORY, Node, free_port, wait_for
 
 SAMPLES = REPOSITORY / "cluster" / "samples"
+RELEASED_SAMPLES = REPOSITORY / "tests" / "e2e" / "released_samples"
 
 
 class SampleNode(Node):
@@ -20,7 +21,7 @@ class SampleNode(Node):
         self.port = sample.http_port
         self.sample = sample
         self.config = folder / "sluiced.toml"
-        text = text or (SAMPLES / sample.name / f"{self.title}.toml").read_text()
+        text = text or (sample.root / sample.name / f"{self.title}.toml").read_text()
         self.config.write_text(sample.here(text, self))
 
     @property
@@ -42,13 +43,14 @@ class SampleNode(Node):
 class Sample:
     """The cluster `name`, on addresses of its own of this machine. Its certificates are to be made first."""
 
-    def __init__(self, folder, name, provider):
+    def __init__(self, folder, name, provider, root=SAMPLES):
+        self.root = root
         self.folder = folder
         self.name = name
         self.provider = provider
         self.certificates = folder / "tls"
         self.http_port, self.peer_port = free_port("127.0.2.1"), free_port("127.0.2.1")
-        numbers = sorted(int(f.stem[1:]) for f in (SAMPLES / name).glob("n*.toml"))
+        numbers = sorted(int(f.stem[1:]) for f in (root / name).glob("n*.toml"))
         self.nodes = [SampleNode(self, n) for n in numbers]
         self.bridges = []
 
@@ -76,6 +78,13 @@ class Sample:
     # ---- the steps of the samples' README, for tests that are about something else ----
 
     def start(self):
+        self.form()
+        self[1].admin("POST", "/cluster/actions/replication", {"factor": len(self.nodes)})
+        self.await_replicated(len(self.nodes))
+        return self
+
+    def form(self):
+        """Starts all nodes as one cluster, with one replica of each partition."""
         names = [n.title for n in self.nodes]
         subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "certs", "--out", str(self.certificates), *names], check=True,
                        capture_output=True)
@@ -83,14 +92,11 @@ class Sample:
         for node in self.nodes[1:]:
             self.token(self[1].admin("POST", "/cluster/actions/join", {})["token"], node.number)
             node.start()
-        self[1].admin("POST", "/cluster/actions/replication", {"factor": len(names)})
-        self.await_replicated(len(names))
-        return self
 
     def add_bridge(self):
         """The next of bridge.toml, running; also its certificate is made here."""
         count = len(self.bridges) + 1
-        text = (SAMPLES / "bridge.toml").read_text().replace("b1", f"b{count}").replace("10.0.0.17", f"10.0.0.1{6 + count}")
+        text = (self.root / "bridge.toml").read_text().replace("b1", f"b{count}").replace("10.0.0.17", f"10.0.0.1{6 + count}")
         subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "certs", "--out", str(self.certificates), f"b{count}"], check=True,
                        capture_output=True)
         made = SampleNode(self, 6 + count, f"b{count}", text)

@@ -1,11 +1,13 @@
 """The sample clusters: their files make clusters, and the commands of their README do what it says."""
+import os
 import re
+import shutil
 import subprocess
 import tomllib
 
 from harness import Case, Customer, definition, main, wait_for
 from programs import PROGRAMS
-from samples import SAMPLES, Sample
+from samples import RELEASED_SAMPLES, SAMPLES, Sample, SampleNode
 
 SIZES = {"three-nodes": 3, "five-nodes": 5}
 
@@ -43,6 +45,59 @@ class Files(Case):
         nodes = {tomllib.loads(f.read_text())["http-address"] for f in (SAMPLES / "three-nodes").glob("*.toml")}
         for upstream in re.findall(r"upstream \w+ \{(.*?)\}", proxy, re.S):
             self.assertEqual(set(re.findall(r"server (\S+)", upstream)), nodes)
+
+
+class Released(Case):
+    """Set-ups made from the samples and the README of a released version start with the current programs."""
+
+    # Root reads any file unless it drops its capabilities.
+    UNPRIVILEGED = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
+
+    def test_every_sample_starts(self):
+        provider = self.make_provider().start()
+        releases = sorted(f for f in RELEASED_SAMPLES.iterdir() if f.is_dir())
+        self.assertTrue(releases)
+        for root in releases:
+            started = set()
+            for name in sorted(f.name for f in root.iterdir() if f.is_dir()):
+                sample = Sample(self.make_folder(f"{root.name}-{name}"), name, provider, root)
+                self.programs.extend(sample.nodes)
+                sample.form()
+                files = {node: root / name / f"{node.title}.toml" for node in sample.nodes[1:]}
+                if not started:
+                    files[self.start_bridge(sample)] = root / "bridge.toml"
+                    self.start_packaged(sample, root / "sluiced.toml")
+                    started.add(root / "sluiced.toml")
+                for node, file in files.items():
+                    self.restart_as_released(node, file)
+                started |= {root / name / "n1.toml", *files.values()}
+                for node in (sample[1], *files):
+                    node.kill()
+            self.assertEqual(started, set(root.rglob("*.toml")))
+
+    def start_bridge(self, sample):
+        try:
+            return sample.add_bridge()
+        finally:
+            self.programs.extend(sample.bridges)
+
+    def start_packaged(self, sample, file):
+        """The package's own file: a single node."""
+        text = file.read_text().replace("127.0.0.1:8080", "0.0.0.0:8080").replace("127.0.0.1:8090", "10.0.0.20:8090")
+        node = SampleNode(sample, 9, "packaged", text)
+        self.programs.append(node)
+        node.start().kill()
+
+    def restart_as_released(self, node, file):
+        """With the sample's blank join token, and a copy of admin.key that the service cannot read."""
+        node.kill()
+        node.config.write_text(node.sample.here(file.read_text(), node))
+        self.assertEqual(tomllib.loads(node.config.read_text())["join-token"], "")
+        shutil.copy(node.key_file, node.data / "admin.key")
+        (node.data / "admin.key").chmod(0)
+        node.prefix = self.UNPRIVILEGED
+        node.start()
+        self.assertIn("node.admin-key-unreadable", node.log_text())
 
 
 class Story(Case):

@@ -11,11 +11,13 @@ namespace {
 struct program {
   CLI::App app;
   std::string data;
+  std::string token;
   unsigned limit = 0;
   config_file file{app};
 
   program() {
-    app.add_option("--data", data);
+    app.add_option("--data", data)->default_str("var");
+    app.add_option("--join-token", token);
     app.add_option("--memory-limit-mib", limit);
   }
 
@@ -49,6 +51,14 @@ TEST_CASE("config_file: a diverted value does not set its option", "[node][confi
   p.file.divert("data", diverted);
   CHECK(p.read("data = \"mine\"\nmemory-limit-mib = 5\n") == "memory-limit-mib=5;");
   CHECK(diverted == "mine");
+}
+
+TEST_CASE("config_file: an empty string leaves an option without a default unset", "[node][config]") {
+  program p;
+  CHECK(p.read("join-token = \"\"\ndata = 'x'\n") == "data=x;");
+  CHECK(p.read("join-token = '' # used up\n").empty());
+  CHECK_THAT(p.read("join-token =\n"), Catch::Contains("'join-token' has no value"));
+  CHECK_THAT(p.read("data = \"\"\n"), Catch::Contains("'data' has no value"));
 }
 
 TEST_CASE("config_file: an empty one is no configuration, one with comments alone is", "[node][config]") {
