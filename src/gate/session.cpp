@@ -2,8 +2,8 @@
 
 #include "gate/answers.hpp"
 #include "gate/head_rules.hpp"
+#include "gate/public_routes.hpp"
 #include "gate/relay.hpp"
-#include "gate/request_path.hpp"
 #include "http/client_address.hpp"
 
 #include <boost/asio/ssl/stream_base.hpp>
@@ -46,12 +46,6 @@ bool has_refused(beast::tcp_stream& site) {
   std::array<char, 10> begin{}; // "HTTP/1.1 4"
   auto got = recv(site.socket().native_handle(), begin.data(), begin.size(), MSG_PEEK | MSG_DONTWAIT);
   return got == static_cast<ssize_t>(begin.size()) && (begin.back() == '4' || begin.back() == '5');
-}
-
-/// Nodes show those to whoever is near them; the gate stands before everybody.
-bool is_for_operators(std::string_view target) {
-  auto plain = folded_path(target.substr(0, target.find('?')));
-  return plain.starts_with("/line/admin") || plain == "/line/metrics";
 }
 
 /// Who sends a request, by the token or cookie it shows; else `otherwise`.
@@ -162,7 +156,7 @@ private:
     forwarded_for_ = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     errand e;
     if (target.starts_with(line_path)) {
-      if (is_for_operators(target))
+      if (!is_public_route(target.substr(line_path.size() - 1)))
         co_return co_await write(answer_for(trouble::not_here, h), in);
       h.target(target.substr(line_path.size() - 1));
       e.patience = node_patience;

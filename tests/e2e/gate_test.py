@@ -291,6 +291,20 @@ class Gate(Case):
                 self.assertEqual(visitor.http.get(path, self.node.key).status, 404, path)
             self.assertEqual(visitor.http.get("/line/readyz").status, 200)  # what the page looks at
 
+    def test_a_route_passes_unless_it_is_for_operators(self):
+        """Every route of openapi.json, which a unit test keeps equal to the route table. Only a node echoes X-Request-ID."""
+        described = self.node.client().get("/openapi.json").json["paths"]
+        routes = [(method.upper(), path, operation.get("security") == [{"adminKey": []}] or path == "/metrics")
+                  for path, item in described.items() for method, operation in item.items()
+                  if method in ("get", "put", "post", "patch", "delete")]
+        self.assertIn(("GET", "/api/v1/feed", True), routes)
+        for visitor in self.each():
+            for method, path, is_for_operators in routes:
+                told = visitor.http.request(method, "/line" + re.sub(r"{\w+}", "none", path), headers={"X-Request-ID": "probe"})
+                self.assertEqual(told.headers.get("X-Request-ID") == "probe", not is_for_operators, f"{method} {path}")
+                if is_for_operators:
+                    self.assertEqual(told.status, 404, f"{method} {path}")
+
     def test_after_the_rush_everybody_passes(self):
         self.node.set_admission("shop", mode="off")
         for visitor in self.each():
