@@ -141,6 +141,7 @@ public:
       d_.sale_closes_at = time(s, "closesAt", false);
       s.finish();
     }
+    read_cancel_policy(r);
     read_categories(r);
     read_places(r);
     read_settings(r);
@@ -163,12 +164,32 @@ private:
                        "a time such as 2026-12-24T19:30:00+01:00, or 2026-12-24T19:30 in the event's time zone");
       return std::nullopt;
     }
-    if (at->is_skipped)
-      doubt(r.pointer_to(name),
-            "is a time that the clocks skip that night: " + local_text(at->at, d_.time_zone) + " is taken instead");
-    else if (at->is_local && !has_zone_)
-      doubt(r.pointer_to(name), "is taken as UTC, since the file has no timeZone");
+    warn_about_time(r.pointer_to(name), *at);
     return at->at;
+  }
+
+  void warn_about_time(std::string pointer, const written_time& t) {
+    if (t.is_skipped)
+      doubt(std::move(pointer),
+            "is a time that the clocks skip that night: " + local_text(t.at, d_.time_zone) + " is taken instead");
+    else if (t.is_local && !has_zone_)
+      doubt(std::move(pointer), "is taken as UTC, since the file has no timeZone");
+  }
+
+  void read_cancel_policy(object_reader& r) {
+    constexpr std::string_view name = "cancelUntil";
+    const auto* value = r.take(name);
+    if (value == nullptr || value->is == kind::null)
+      return;
+    if (auto policy = domain::relative_cancel_policy(value->text)) {
+      d_.cancel_until = *policy;
+    } else if (auto written = read_time(value->text, d_.time_zone)) {
+      warn_about_time(r.pointer_to(name), *written);
+      d_.cancel_until.at = written->at;
+    } else {
+      r.fail(name, "must be a time such as 2026-12-24T19:30, a duration before the start such as 48h (whole numbers "
+                   "of d, h, m or s), startsAt, or never if buyers cannot cancel");
+    }
   }
 
   /// Names and ids that are numbers need no quotes: `id: 7` is "7".

@@ -39,6 +39,8 @@ std::string write_event_file(const event_definition& d) {
       w.field("closesAt", to_text(*d.sale_closes_at));
     w.end_object();
   }
+  if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
+    w.field("cancelUntil", policy.at ? to_text(*policy.at) : domain::relative_text(policy));
   w.field("currency", d.currency);
   w.key("categories").begin_array();
   for (const auto& c : d.categories)

@@ -22,6 +22,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::area_unknown, "AREA_UNKNOWN"},
     {errc::too_many_seats, "TOO_MANY_SEATS"},
     {errc::sale_stopped, "SALE_STOPPED"},
+    {errc::cancellation_closed, "CANCELLATION_CLOSED"},
     {errc::not_admitted, "NOT_ADMITTED"},
     {errc::ticket_unknown, "TICKET_UNKNOWN"},
     {errc::ticket_expired, "TICKET_EXPIRED"},

@@ -23,7 +23,8 @@ enum class errc : std::uint8_t {
   seat_unknown = 19,
   area_unknown = 20,
   too_many_seats = 21,
-  sale_stopped = 22, // in this block, while its counts are in doubt
+  sale_stopped = 22,        // in this block, while its counts are in doubt
+  cancellation_closed = 23, // the event's `cancelUntil` has passed, or is `never`
 
   // 30..: the line decides
   not_admitted = 30,

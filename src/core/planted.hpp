@@ -51,6 +51,7 @@ enum class planted : std::uint8_t {
   no_void,             // a payment given up is not voided
   confirms_unpaid,     // confirmed as soon as authorised
   keeps_sold,          // a cancelled reservation still counts as sold
+  cancels_late,        // a buyer can cancel after the event's deadline
   removes_in_payment,  // an event can be removed while money moves
   status_decides,      // a 409 counts as refused, whatever the payment's state
   believes_proxies,    // a 404 counts as "nothing there", whoever says it
@@ -128,7 +129,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(charges_old_currency), SLUICE_PLANTED(grants_old_limit),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),
-    SLUICE_PLANTED(confirms_unpaid), SLUICE_PLANTED(keeps_sold), SLUICE_PLANTED(removes_in_payment),
+    SLUICE_PLANTED(confirms_unpaid), SLUICE_PLANTED(keeps_sold), SLUICE_PLANTED(cancels_late), SLUICE_PLANTED(removes_in_payment),
     SLUICE_PLANTED(status_decides), SLUICE_PLANTED(believes_proxies), SLUICE_PLANTED(forgets_given_up),
     SLUICE_PLANTED(decline_lets_go), SLUICE_PLANTED(refuses_in_progress),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),

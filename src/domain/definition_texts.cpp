@@ -3,6 +3,8 @@
 #include "domain/event_definition.hpp"
 #include "domain/money.hpp"
 
+#include <utility>
+
 namespace sluice::domain {
 
 namespace {
@@ -34,6 +36,20 @@ void look_at(const block_definition& block, const std::string& here, text_checke
       if (control_in(block.rows[r].seats[s].number)) // spares 200 000 pointers
         c.look(at(row + "/seats", s) + "/number", block.rows[r].seats[s].number);
   }
+}
+
+/// Why a `cancelUntil` that the file sets is probably not meant; empty if it looks right.
+std::string doubt_about_cancel_deadline(const event_definition& d, wall_time now) {
+  auto deadline = d.cancel_deadline();
+  if (d.cancel_until.is_default() || !deadline)
+    return {};
+  if (*deadline > d.starts_at)
+    return "is after startsAt: buyers can cancel for a full refund after the event has started";
+  if (*deadline <= now)
+    return "has passed: buyers cannot cancel. Write never if that is intended";
+  if (d.sale_opens_at && *deadline <= *d.sale_opens_at)
+    return "is not later than sale.opensAt: buyers cannot cancel. Write never if that is intended";
+  return {};
 }
 
 } // namespace
@@ -95,6 +111,8 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back({"/raffleValue", "does nothing without raffle: true"});
   if (d.sale_closes_at && *d.sale_closes_at <= now)
     doubts.push_back({"/sale/closesAt", "is in the past: nothing is sold"});
+  if (auto doubt = doubt_about_cancel_deadline(d, now); !doubt.empty())
+    doubts.push_back({"/cancelUntil", std::move(doubt)});
   for (std::size_t i = 0; i < d.categories.size() && doubts.size() < errors_max; ++i) {
     auto price = d.categories[i].price;
     auto units = units_of(d.currency);
@@ -118,6 +136,9 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
   if (after.history < before.history)
     doubts.push_back({"/history", "was `" + std::string{history_words[static_cast<std::size_t>(before.history)]} +
                                       "`: what the nodes have kept beyond the new setting is deleted for good"});
+  if (after.cancel_until.at && after.cancel_until == before.cancel_until && after.starts_at != before.starts_at)
+    doubts.push_back({"/cancelUntil", "is a fixed time and does not move with startsAt. Change it too, or write a "
+                                      "duration such as 48h"});
   auto line_opens = before.sale_opens_at.value_or(wall_time{}) - std::chrono::seconds{before.pre_queue_seconds};
   if (now < line_opens)
     return doubts;
@@ -129,6 +150,9 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
          "is later than places in the line last: whoever waits now loses theirs before the sale opens. Make "
          "admission.waitingTtlSeconds " +
              std::to_string((*after.sale_opens_at - now) / std::chrono::seconds{1} + 3'600) + " or more"});
+  // An empty deadline (never) compares as earlier than any time.
+  if (after.cancel_until != before.cancel_until && after.cancel_deadline() < before.cancel_deadline())
+    doubts.push_back({"/cancelUntil", "is stricter than before and also applies to existing reservations"});
   if (after.raffle && !before.raffle)
     doubts.push_back({"/raffle", "also counts for those who wait already: their places are drawn with the others'"});
   return doubts;

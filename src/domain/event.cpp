@@ -335,6 +335,11 @@ void event::on(const moment&, const charges_changed& t, effects&) {
       static_cast<std::uint32_t>(std::max<std::int64_t>(std::int64_t{head_.payments_stuck} + t.stuck, 0));
 }
 
+void event::on(const moment&, const ask_cancel_deadline& t, effects& out) {
+  out.push_back(
+      tell{entity_ref::of_session(number_, t.user), cancel_deadline_is{t.reservation, definition().cancel_deadline()}});
+}
+
 void event::on(const moment&, const count_received& t, effects&) {
   head_.count_received = std::max(head_.count_received, t.sequence);
 }

@@ -120,6 +120,7 @@ private:
   void on(const moment& at, const visit_done& t, effects& out);
   void on(const moment& at, const sale_settled& t, effects& out);
   void on(const moment& at, const charges_changed& t, effects& out);
+  void on(const moment& at, const ask_cancel_deadline& t, effects& out);
   void on(const moment& at, const count_received& t, effects& out);
   void on(const moment& at, const note_mismatches& c, effects& out);
   void on(const moment& at, const settle_mismatch& c, effects& out);

@@ -308,6 +308,13 @@ void check_limits(const std::vector<call_limit>& limits, checker& c) {
   }
 }
 
+void check_cancel_policy(const cancel_policy& p, checker& c) {
+  if ((p.at && (p.never || p.seconds_before > 0)) || (p.never && p.seconds_before > 0))
+    c.fail("/cancelUntil", "must be only one of a time, a duration and never");
+  if (p.seconds_before > cancel_policy::seconds_before_max)
+    c.fail("/cancelUntil", "must be at most 366 days before the start; write never if buyers must not cancel at all");
+}
+
 void check_organiser(const organiser_look& o, checker& c) {
   c.text("/organiser/name", o.name, 200);
   bool is_colour = o.colour.size() == 7 && o.colour[0] == '#' &&
@@ -346,6 +353,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed) {
   check_lanes(d.lanes, c);
   check_origins(d.origins, c);
   check_limits(d.limits, c);
+  check_cancel_policy(d.cancel_until, c);
   if (d.currency.size() != 3 ||
       !std::all_of(d.currency.begin(), d.currency.end(), [](char x) { return x >= 'A' && x <= 'Z'; }))
     c.fail("/currency", "must be an ISO 4217 code such as EUR");
@@ -410,6 +418,10 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/sale/opensAt", to_ms(*d.sale_opens_at));
   if (d.sale_closes_at)
     put("/sale/closesAt", to_ms(*d.sale_closes_at));
+  if (d.cancel_until.at)
+    put("/cancelUntil", to_ms(*d.cancel_until.at));
+  else
+    put("/cancelUntil", relative_text(d.cancel_until));
   put("/currency", d.currency);
   for (const auto& row : event_table)
     put("/" + std::string{row.name}, row.text_in(d));

@@ -5,6 +5,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/call_limit.hpp"
+#include "domain/cancel_policy.hpp"
 #include "domain/settings.hpp"
 
 #include <array>
@@ -56,41 +57,46 @@ struct admission_settings {
 
 /// Rows are only ever added, at the end.
 inline constexpr setting<admission_settings> admission_table[] = {
-    number<&admission_settings::users_per_minute>(1, "usersPerMinute", 1, 6'000'000, "people let in a minute, at most"),
+    number<&admission_settings::users_per_minute>(1, "usersPerMinute", 1, 6'000'000,
+                                                  "maximum number of users admitted per minute"),
     number<&admission_settings::max_active_users>(2, "maxActiveUsers", 1, 1'000'000,
-                                                  "people inside at a time, at most"),
-    number<&admission_settings::active_ttl_seconds>(3, "activeTtlSeconds", 5, 86'400, "how long a visit lasts"),
-    number<&admission_settings::claim_window_seconds>(4, "claimWindowSeconds", 1, 86'400,
-                                                      "how long a turn waits to be taken"),
+                                                  "maximum number of users who are admitted at the same time"),
+    number<&admission_settings::active_ttl_seconds>(3, "activeTtlSeconds", 5, 86'400, "how long a user's visit lasts"),
+    number<&admission_settings::claim_window_seconds>(
+        4, "claimWindowSeconds", 1, 86'400, "how long an admitted user has to claim the turn before it expires"),
     number<&admission_settings::waiting_ttl_seconds>(5, "waitingTtlSeconds", 10, 604'800,
-                                                     "how long a place in the line lasts"),
-    number<&admission_settings::batch_ms>(6, "batchMs", 10, 10'000, "time between two batches of people let in"),
+                                                     "how long a user can wait in the queue before the entry expires"),
+    number<&admission_settings::batch_ms>(6, "batchMs", 10, 10'000, "interval between two admission batches"),
     number<&admission_settings::max_waiting_users>(7, "maxWaitingUsers", 0, 1'000'000'000,
-                                                   "people in the line, at most; 0: no limit"),
+                                                   "maximum length of the queue; 0 means no limit"),
     number<&admission_settings::away_after_seconds>(
         8, "awayAfterSeconds", 0, 3'600,
-        "who is silent for so long is away: the line goes past, and lets them in first once they are back; 0: never")
+        "time without a poll or heartbeat after which a waiting user counts as away; the queue skips such "
+        "users and admits them first when they return; 0 disables this")
         .since(4),
-    number<&admission_settings::away_ttl_seconds>(9, "awayTtlSeconds", 0, 604'800,
-                                                  "how long the place of somebody away is kept; 0: half an hour")
+    number<&admission_settings::away_ttl_seconds>(
+        9, "awayTtlSeconds", 0, 604'800, "how long the queue entry of a user who is away is kept; 0 means 30 minutes")
         .since(4),
     flag<&admission_settings::admit_by_stock>(10, "admitByStock",
-                                              "whether only as many are let in as there are seats for")
+                                              "whether to admit only as many users as the remaining seats can serve")
         .since(4),
     choice<&admission_settings::mode>(
         11, "mode", mode_words,
-        "who has to queue: `auto` those who come while others wait, `always` everybody, `off` nobody; `reject` takes nobody new")
+        "who must queue: with `auto`, users who arrive while others wait or a limit is reached; with "
+        "`always`, everyone; with `off`, nobody; `reject` refuses new users")
         .since(4),
     number<&admission_settings::queue_above_per_minute>(
         12, "queueAbovePerMinute", 0, 6'000'000,
-        "everybody queues while more than so many join a minute; 0: no such limit")
+        "join rate per minute above which every user must queue; 0 disables this")
         .since(4),
-    flag<&admission_settings::adaptive>(13, "adaptive",
-                                        "whether fewer are let in while payments or machines cannot keep up")
+    flag<&admission_settings::adaptive>(
+        13, "adaptive",
+        "whether to lower the admission rate automatically while the payment provider, the nodes or the shop "
+        "are overloaded")
         .since(4),
     number<&admission_settings::slowest_per_minute>(
         14, "slowestPerMinute", 0, 6'000'000,
-        "with `adaptive`, people let in a minute, at least; 0: a tenth of usersPerMinute")
+        "lowest admission rate per minute that `adaptive` can set; 0 means a tenth of `usersPerMinute`")
         .since(4),
 };
 
@@ -331,6 +337,10 @@ struct event_definition {
   std::vector<lane_definition> lanes; // 1, 2, …
   std::vector<std::string> origins;   // "https://shop.example": whose pages may call the HTTP API for this event
   std::vector<call_limit> limits;     // of one call and scope there is one
+  cancel_policy cancel_until;
+
+  /// The first moment at which a buyer can no longer cancel a reservation. Empty: buyers can never cancel.
+  std::optional<wall_time> cancel_deadline() const { return cancel_until.deadline(starts_at); }
 
   /// Whether the order of the line is open to be checked.
   bool shows_order() const { return receipts || raffle; }
@@ -352,52 +362,70 @@ struct event_definition {
 
 /// Rows are only ever added, at the end.
 inline constexpr setting<event_definition> event_table[] = {
-    number<&event_definition::hold_ttl_seconds>(14, "holdTtlSeconds", 5, 86'400, "how long seats are held"),
-    number<&event_definition::hold_extensions_max>(15, "holdExtensionsMax", 0, 10, "each adds one `holdTtlSeconds`"),
-    number<&event_definition::limit_per_user>(16, "limitPerUser", 1, 10'000,
-                                              "seats and places of one person, held or booked"),
-    number<&event_definition::payment_window_seconds>(17, "paymentWindowSeconds", 10, 3'600,
-                                                      "from paying to the last try"),
-    flag<&event_definition::keep_active_after_booking>(18, "keepActiveAfterBooking",
-                                                       "whether a visit goes on after a booking"),
-    choice<&event_definition::identity>(19, "identity", identity_words, "who may join").since(4, 2),
+    number<&event_definition::hold_ttl_seconds>(14, "holdTtlSeconds", 5, 86'400,
+                                                "how long seats are held for a buyer before the hold expires"),
+    number<&event_definition::hold_extensions_max>(
+        15, "holdExtensionsMax", 0, 10,
+        "how many times a buyer can extend a hold; each extension adds `holdTtlSeconds`"),
+    number<&event_definition::limit_per_user>(
+        16, "limitPerUser", 1, 10'000,
+        "maximum number of seats and places that one user can have, held and booked together"),
+    number<&event_definition::payment_window_seconds>(
+        17, "paymentWindowSeconds", 10, 3'600,
+        "how long a payment may take; after that it fails if it is not yet authorised, or is marked STUCK if "
+        "its capture is unconfirmed"),
+    flag<&event_definition::keep_active_after_booking>(
+        18, "keepActiveAfterBooking",
+        "whether a user's visit continues after a booking, so that the user can book again without queueing"),
+    choice<&event_definition::identity>(
+        19, "identity", identity_words,
+        "how users are identified: `trusted` accepts any `userId`, `anonymous` generates one, `keyed` accepts "
+        "a `userId` only from callers with a key, `signed` takes it from a token that your site signs")
+        .since(4, 2),
     number<&event_definition::pre_queue_seconds>(
-        20, "preQueueSeconds", 0, 604'800, "how long before the sale opens people can join the line; 0: not before")
+        20, "preQueueSeconds", 0, 604'800,
+        "how long before the sale opens users can join the queue; 0 means not before it opens")
         .since(4),
-    flag<&event_definition::receipts>(21, "receipts",
-                                      "whether people get receipts, with which anybody can check the order of the line")
+    flag<&event_definition::receipts>(
+        21, "receipts", "whether users get signed receipts with which anyone can verify the order of the queue")
         .since(4),
     flag<&event_definition::raffle>(
         22, "raffle",
-        "whether those who join before the sale opens are let in by lot, and not in the order in which they came")
+        "whether users who join before the sale opens are admitted in random order instead of arrival order")
         .since(4),
     number<&event_definition::party_size>(
         23, "partySize", 0, 20,
-        "people who can come as one party, with one place in the line and all their limits; 0: no parties")
+        "maximum size of a party, which shares one queue entry and the sum of its members' limits; 0 disables "
+        "parties")
         .since(4),
-    choice<&event_definition::gate>(24, "gate", gate_words,
-                                    "whether the line stands in front of another site: visits there end after "
-                                    "`activeTtlSeconds`, with `renewed` not before the site was unused for so long")
+    choice<&event_definition::gate>(
+        24, "gate", gate_words,
+        "whether the queue protects another site: with `fixed`, a visit ends after `activeTtlSeconds`; with "
+        "`renewed`, it ends after that long without a request to the site")
         .since(4),
     choice<&event_definition::gate_when_down>(
         25, "gateWhenDown", gate_failure_words,
-        "whether the gate lets everybody pass while the node that keeps the line is away")
+        "what the gate does while the event's queue is unavailable: `closed` admits no new users, `open` "
+        "admits all requests (fail-open)")
         .since(4),
     choice<&event_definition::challenge>(
         26, "challenge", challenge_words,
-        "who has to show that they are no robot: `at-join` everybody, `on-score` whoever behaves like one")
+        "who must solve a bot challenge: with `at-join`, every user; with `on-score`, users who behave like "
+        "bots; `dry-run` only counts those users")
         .since(4),
     choice<&event_definition::notices>(
         27, "notices", notice_words,
-        "the languages of the notices that tell customers of their turn and their bookings, by webhook or mail")
+        "languages of the notifications, sent by webhook or e-mail, that tell buyers about their turn and "
+        "their bookings")
         .since(4),
     choice<&event_definition::warm_up>(
         28, "warmUp", warm_up_words,
-        "with `require`, the sale opens only after stock, nodes and the payment provider were found ready")
+        "effect of the readiness check of stock, nodes and payment provider before the sale: `warn` only "
+        "reports a failure, `require` keeps the sale closed until the check passes")
         .since(4),
     choice<&event_definition::history>(
         29, "history", history_words,
-        "how far back `sluicectl replay --state` can show the whole state of the event, a block or a session")
+        "how far back `sluicectl replay --state` can show the full state of the event, a block or a session")
         .since(4),
 };
 
@@ -408,6 +436,7 @@ void event_definition::fields(auto& m, auto& f) {
   f(60, m.identity_key)(61, m.raffle_value);
   f(62, m.organiser.name)(63, m.organiser.logo)(64, m.organiser.colour)(65, m.lanes);
   f(66, m.origins)(67, m.limits);
+  f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never);
 }
 
 /// By lane, that of everybody without a code first.

@@ -37,7 +37,8 @@ struct define_event {
 
   std::uint32_t level() const {
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
-    return std::max({is_new ? 4u : 1u, level_of<event_definition>(definition, event_table),
+    return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+                     level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
   }
 };
@@ -289,11 +290,17 @@ struct charges_changed {
   std::int32_t stuck = 0; // likewise, of reservations that are STUCK
 };
 
+/// Tell of a session: a buyer wants to cancel. Only the event has the current deadline; it replies with `cancel_deadline_is`.
+struct ask_cancel_deadline {
+  std::string user;
+  reservation_id reservation;
+};
+
 using event_message =
     std::variant<pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave,
                  claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
                  count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
-                 note_mismatches, settle_mismatch, note_warm_up>;
+                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline>;
 
 /// The user's own ticket.
 struct ask_ticket {

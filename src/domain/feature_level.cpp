@@ -3,7 +3,7 @@
 namespace sluice::domain {
 
 std::uint32_t feature_level() {
-  return 4;
+  return 5;
 }
 
 } // namespace sluice::domain

@@ -209,6 +209,7 @@ private:
   void on(const moment& at, const part_pinned& t, effects& out);
   void on(const moment& at, const charge_settled& c, effects& out);
   void on(const moment& at, const cancel_reservation& c, effects& out);
+  void on(const moment& at, const cancel_deadline_is& t, effects& out);
   void on(const moment& at, const retry_charge& c, effects& out);
 
   // holds (session_hold.cpp)
@@ -239,6 +240,8 @@ private:
   void note_silence(const moment& at, const reservation_id& id, reservation& r, bool is_silent, effects& out);
   void confirm(const moment& at, const reservation_id& id, reservation& r, effects& out);
   void fail(const moment& at, const reservation_id& id, reservation& r, std::string reason, effects& out);
+  /// Returns the seats of a confirmed reservation and starts its refund.
+  void cancel(const moment& at, const reservation_id& id, reservation& r, effects& out);
   /// The failed payment's seats stay the customer's until the hold's own end. False: there is no such time left.
   bool keep_hold(const moment& at, reservation& r, effects& out);
   static void count_decline(reservation& r);

@@ -176,13 +176,22 @@ struct pay_hold {
   }
 };
 
-/// Command of the owner of the reservation.
+/// Command of the owner of the reservation, or of an operator.
 struct cancel_reservation {
   reservation_id reservation;
+  /// Exempt from the event's cancellation deadline. It needs no feature level: below level 5 every cancellation is exempt, so
+  /// a program that skips the field decides the same.
+  bool by_operator = false;
 
   static constexpr std::uint32_t wire_number = 24;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation); }
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.by_operator); }
+};
+
+/// Tell of the event, in reply to `ask_cancel_deadline`.
+struct cancel_deadline_is {
+  reservation_id reservation;
+  std::optional<wall_time> deadline; // empty: buyers can never cancel
 };
 
 enum class charge_step : std::uint8_t { authorise = 1, capture = 2, cancel = 3, refund = 4 };
@@ -235,9 +244,9 @@ struct retry_charge {
   static std::uint32_t level() { return 4; }
 };
 
-using session_message =
-    std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held, part_refused,
-                 part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge>;
+using session_message = std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
+                                     part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation,
+                                     charge_settled, retry_charge, cancel_deadline_is>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

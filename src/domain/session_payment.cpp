@@ -4,6 +4,7 @@
 
 #include "core/assert.hpp"
 #include "core/planted.hpp"
+#include "domain/cancel_policy.hpp"
 #include "domain/charge_course.hpp"
 
 #include <algorithm>
@@ -285,17 +286,11 @@ void session::on(const moment& at, const cancel_reservation& c, effects& out) {
   auto& r = found->second;
   switch (r.state) {
   case reservation_state::confirmed:
-    return_parts(r, out);
-    if (!is_planted(planted::keeps_sold))
-      out.push_back(tell{entity_ref::of_event(event_), sale_settled{-std::int64_t{r.count()}, -r.amount}});
-    if (r.amount == 0) {
-      move_to(at, c.reservation, r, reservation_state::cancelled, out);
-    } else {
-      r.pay.give_up = at.now.log + std::chrono::minutes{5};
-      move_to(at, c.reservation, r, reservation_state::refund_pending, out);
-      ask_provider(at, c.reservation, r, charge_step::refund, out);
-      count_charge(1, out);
+    if (at.now.level >= cancel_deadline_level && !c.by_operator) {
+      out.push_back(tell{entity_ref::of_event(event_), ask_cancel_deadline{user_, c.reservation}});
+      return; // answered when the event has replied, in this entry
     }
+    cancel(at, c.reservation, r, out);
     break;
   case reservation_state::stuck:
     if (r.pay.step == charge_step::refund)
@@ -314,6 +309,23 @@ void session::on(const moment& at, const cancel_reservation& c, effects& out) {
     break; // cancelled before: the same answer again
   }
   out.push_back(answer{describe(c.reservation, r)});
+}
+
+void session::on(const moment& at, const cancel_deadline_is& t, effects& out) {
+  auto found = state_.reservations.find(t.reservation);
+  SLUICE_ASSERT(found != state_.reservations.end(), "a reservation vanished while it was being cancelled");
+  auto& r = found->second;
+  if (r.state == reservation_state::confirmed) { // otherwise another command of this entry has cancelled it
+    bool is_in_time = t.deadline && (at.now.wall < *t.deadline || is_planted(planted::cancels_late));
+    if (!is_in_time) {
+      const char* why = t.deadline ? "the cancellation deadline (cancelUntil) has passed; contact the organiser"
+                                   : "this event does not allow buyers to cancel; contact the organiser";
+      out.push_back(answer{refusal{errc::cancellation_closed, why, {}}});
+      return;
+    }
+    cancel(at, t.reservation, r, out);
+  }
+  out.push_back(answer{describe(t.reservation, r)});
 }
 
 void session::on(const moment& at, const retry_charge& c, effects& out) {
@@ -390,6 +402,18 @@ void session::fail(const moment& at, const reservation_id& id, reservation& r, s
   r.reason = std::move(reason);
   move_to(at, id, r, reservation_state::failed, out);
   end_visit_if_done(out);
+}
+
+void session::cancel(const moment& at, const reservation_id& id, reservation& r, effects& out) {
+  return_parts(r, out);
+  if (!is_planted(planted::keeps_sold))
+    out.push_back(tell{entity_ref::of_event(event_), sale_settled{-std::int64_t{r.count()}, -r.amount}});
+  if (r.amount == 0)
+    return move_to(at, id, r, reservation_state::cancelled, out);
+  r.pay.give_up = at.now.log + minutes{5};
+  move_to(at, id, r, reservation_state::refund_pending, out);
+  ask_provider(at, id, r, charge_step::refund, out);
+  count_charge(1, out);
 }
 
 void session::count_decline(reservation& r) {

@@ -106,6 +106,7 @@ unsigned status_of(errc e) {
   case errc::seat_not_available:
   case errc::payment_running:
   case errc::not_cancellable:
+  case errc::cancellation_closed:
   case errc::extension_limit:
   case errc::event_not_open:
   case errc::event_closed:

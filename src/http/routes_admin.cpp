@@ -83,6 +83,9 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
     doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
                                    "activate-feature 4)"});
   }
+  if (b.services().models.catalogue()->feature_level < domain::cancel_deadline_level && definition.sells())
+    doubts.push_back({"/cancelUntil", "is not enforced below feature level 5: buyers can cancel for a full refund even "
+                                      "after the event (sluicectl cluster activate-feature 5)"});
   domain::define_event command{std::move(definition), 0, c->key_name};
   if (!b.is_active(c, command.level()))
     return std::nullopt;

@@ -29,6 +29,11 @@ void count(domain::stock_counts& counts, domain::seat_status status) {
   }
 }
 
+void write_cancel_deadline(codec::json_writer& w, const domain::event_definition& d) {
+  auto deadline = d.cancel_deadline();
+  w.field("cancelUntil", deadline ? codec::to_text(*deadline) : "never");
+}
+
 } // namespace
 
 domain::stock_counts stock_of(const event_view& event, const plan_view& plan) {
@@ -286,6 +291,7 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   if (d.sale_closes_at)
     w.field("closesAt", codec::to_text(*d.sale_closes_at));
   w.end_object();
+  write_cancel_deadline(w, d);
   w.field("holdTtlSeconds", d.hold_ttl_seconds).field("limitPerUser", d.limit_per_user);
   w.field("identity", domain::word_of(d.identity));
   if (d.shows_order())
@@ -373,6 +379,8 @@ void write_reservation(codec::json_writer& w, const plan_view& plan, const domai
     w.field("reason", r.reason);
   if (r.silent_since)
     w.field("providerSilentSince", codec::to_text(*r.silent_since));
+  if (r.state == domain::reservation_state::confirmed)
+    write_cancel_deadline(w, plan.definition());
   write_parts(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency);
   w.field("createdAt", codec::to_text(r.created)).field("updatedAt", codec::to_text(r.changed)).end_object();

@@ -233,7 +233,8 @@ std::optional<error> reconciler::settle(const http::sale_request& asked, const m
   if (failed || !repairs || m.mend != mismatch::repair::cancel)
     return failed;
   return error_in(
-      parts_.commands->send(entity_ref::of_session(asked.event, m.user), domain::cancel_reservation{*m.reservation}));
+      parts_.commands->send(entity_ref::of_session(asked.event, m.user),
+                            domain::cancel_reservation{.reservation = *m.reservation, .by_operator = true}));
 }
 
 result<std::string> reconciler::reconcile(const http::sale_request& asked) {

@@ -3,7 +3,7 @@ import re
 import signal
 import webdriver
 from node import CONCERT, COURSE, SMALL
-from page_case import GOOD, POOR, SLOW, PageTest
+from page_case import GOOD, POOR, SLOW, PageTest, from_now
 
 
 class Journey(PageTest):
@@ -390,6 +390,26 @@ class Journey(PageTest):
         self.assertEqual(self.stack.stats(self.event)["confirmed"], 0)
         self.browser.press("a", "All events")
         self.browser.wait_text("Cancelled", ".own")
+
+    def test_no_cancelling_after_the_deadline(self):
+        self.sell(CONCERT)
+        self.join()
+        self.choose("L-1-1", block="Balcony left")
+        self.browser.wait_text("You can cancel until", ".cancel-terms")  # before paying, too
+        self.pay()
+        self.browser.wait_text("Your booking is confirmed")
+        self.browser.wait_text("You can cancel until", ".cancel-terms")
+        self.change(cancelUntil="never")  # the open page does not know yet
+        self.browser.press("button", "Cancel this booking")
+        self.browser.press("button", "Yes, cancel and refund")
+        self.browser.wait_text("This booking can no longer be cancelled")
+        self.browser.wait_text("Bookings for this event cannot be cancelled", ".cancel-terms")
+        self.assertNotIn("Cancel this booking", self.browser.text())
+        self.change(cancelUntil=from_now(-60).isoformat())
+        self.browser.reload()
+        self.browser.wait_text("The cancellation deadline has passed", ".cancel-terms")
+        self.assertNotIn("Cancel this booking", self.browser.text())
+        self.assertEqual(self.stack.stats(self.event)["confirmed"], 1)
 
     def test_with_the_keyboard_alone(self):
         self.sell(CONCERT)

@@ -116,3 +116,32 @@ TEST_CASE("event_file: names with controls are refused of people, and read of a 
   CHECK(read_event_file(file, errors, file_of::node).name == "De\x1bmo");
   CHECK(errors.empty());
 }
+
+TEST_CASE("event_file: cancelUntil is a time, a duration or never", "[codec][event_file]") {
+  std::vector<document_error> errors;
+  auto with = [&](const std::string& value) {
+    return read(replaced(small, R"("name": "Demo")", R"("name": "Demo", "cancelUntil": )" + value), errors);
+  };
+  auto deadline = [&](const std::string& value) {
+    auto d = with(value);
+    CHECK(read(write_event_file(d), errors) == d);
+    CHECK(errors.empty());
+    auto at = d.cancel_deadline();
+    return at ? to_text(*at) : "never";
+  };
+  CHECK(deadline("null") == "2026-12-24T10:30:00.000Z");
+  CHECK(deadline(R"("startsAt")") == "2026-12-24T10:30:00.000Z");
+  CHECK(deadline(R"("36h")") == "2026-12-22T22:30:00.000Z");
+  CHECK(deadline(R"("2026-12-20T12:00")") == "2026-12-20T03:00:00.000Z"); // in the event's time zone
+  CHECK(deadline(R"("2026-12-20T12:00:00Z")") == "2026-12-20T12:00:00.000Z");
+  CHECK(deadline(R"("never")") == "never");
+  CHECK(write_event_file(with(R"("startsAt")")).find("cancelUntil") == std::string::npos); // for an older sluicectl
+  for (const char* wrong : {"48", "1.5", "false", "[]", "{}", R"("")", R"("soon")", R"("-2h")", R"("367d")"}) {
+    CAPTURE(wrong);
+    errors.clear();
+    with(wrong);
+    REQUIRE(errors.size() == 1);
+    CHECK(errors.front().pointer == "/cancelUntil");
+    CHECK(errors.front().detail.find("never") != std::string::npos);
+  }
+}

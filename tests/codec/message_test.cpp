@@ -67,6 +67,9 @@ TEST_CASE("codec: a command says from which feature level on it may be logged", 
   definition.definition.identity = identity_mode::trusted;
   definition.force = true;
   CHECK(level_of(definition) == 4);
+  definition.definition.cancel_until.never = true;
+  CHECK(level_of(definition) == 5);
+  CHECK(level_of(cancel_reservation{{}, true}) == 1); // older programs skip the field and decide the same
 }
 
 TEST_CASE("codec: torn bytes are refused, or say something else", "[codec]") {

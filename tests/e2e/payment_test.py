@@ -126,6 +126,35 @@ class Outcomes(PaymentCase):
         self.assert_consistent(c, reservation, "A-3-1", "REFUNDED")
         self.assertEqual(self.book(reservation)["refunded"], PRICE)
 
+    def test_the_current_cancellation_deadline_decides(self):
+        def publish(deadline, **settings):
+            self.node.put_event(definition("terms", price=PRICE, **settings))
+            wait_for(lambda: self.node.client().get("/api/v1/events/terms").json.get("cancelUntil") == deadline, 10,
+                     f"the event shows the deadline {deadline}")
+
+        def hours_ahead(hours):
+            at = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=hours)
+            return at.strftime("%Y-%m-%dT%H:%M:%S.000Z")
+
+        tomorrow, past = hours_ahead(24), hours_ahead(-1)
+        publish(tomorrow, startsAt=tomorrow)
+        c = self.customer("terms")
+        reservation = c.pay(c.hold("A-1-1"))
+        self.assertEqual(c.await_state(reservation, "CONFIRMED")["cancelUntil"], tomorrow)
+        path = f"/api/v1/reservations/{reservation}"
+        yesterday = (datetime.datetime.fromisoformat(tomorrow[:19]) - datetime.timedelta(hours=48)).isoformat() + ".000Z"
+        for deadline, settings in ((past, {"startsAt": past}), ("never", {"startsAt": tomorrow, "cancelUntil": "never"}),
+                                   (yesterday, {"startsAt": tomorrow, "cancelUntil": "48h"})):
+            with self.subTest(settings):
+                publish(deadline, **settings)
+                self.assert_problem(c.http.delete(path, c.token), 409, "CANCELLATION_CLOSED")
+                self.assertEqual(self.assert_consistent(c, reservation, "A-1-1", "CONFIRMED")["cancelUntil"], deadline)
+        publish(tomorrow, startsAt=past, cancelUntil=tomorrow)
+        self.assertEqual(c.http.delete(path, c.token).status, 202)
+        publish("never", cancelUntil="never")
+        self.assertEqual(c.http.delete(path, c.token).status, 202)  # a repeat of an accepted cancellation
+        self.assertNotIn("cancelUntil", self.assert_consistent(c, reservation, "A-1-1", "REFUNDED"))
+
     def test_two_payments_of_one_hold(self):
         c = self.customer()
         hold = c.hold("A-4-1")

@@ -4,13 +4,13 @@ import time
 
 from cluster import ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller
-from harness import Customer, main, wait_for
+from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from programs import PROGRAMS
 from shopper import History
 
 OLD = PROGRAMS / "level-1"
-NEWEST = 4  # see src/domain/feature_level.hpp
+NEWEST = 5  # see src/domain/feature_level.hpp
 
 
 class Upgrade(HistoryChecks, ClusterCase):
@@ -36,6 +36,10 @@ class Upgrade(HistoryChecks, ClusterCase):
             cls.after = time.monotonic()
             cls.tell("activate too much", "activate-feature", NEWEST + 1)
             cls.tell("move before level 3", "move", "show", 1)
+            node = cls.cluster.any()
+            cls.told["default deadline"] = node.admin("POST", "/events/terms/plan", definition("terms"))
+            cls.told["own deadline"] = node.client(node.key).post("/admin/v1/events/terms/plan",
+                                                                  definition("terms", cancelUntil="48h"))
             cls.tell("activate", "activate-feature", NEWEST)
             wait_for(lambda: all(n.describe()["featureLevel"] == NEWEST for n in cls.cluster.nodes), 10, "everybody knows")
             # What a node said of itself before it was restarted is shown until it speaks again.
@@ -101,6 +105,12 @@ class Upgrade(HistoryChecks, ClusterCase):
         self.assertIn("VERSION_TOO_OLD", self.told["activate too much"][1])
         self.assertIn("activate-feature 3", self.told["move before level 3"][1])
         self.assertEqual(self.told["activate"][0], 0, self.told["activate"])
+
+    def test_the_cancellation_deadline_waits_for_its_level(self):
+        self.assertIn("activate-feature 5", str(self.told["default deadline"]["warnings"]))
+        self.assert_problem(self.told["own deadline"], 409, "ACTION_NOT_ALLOWED")
+        self.assertIn("activate-feature 5", self.told["own deadline"].json["detail"])
+        self.assertNotIn("activate-feature", str(self.cluster.any().put_event(definition("terms", cancelUntil="48h"))))
 
     def test_from_then_on_it_works_everywhere(self):
         for node in self.cluster.nodes:

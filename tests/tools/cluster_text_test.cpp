@@ -206,6 +206,19 @@ TEST_CASE("cluster status: a node without memory is told, and what to do", "[too
   CHECK(told[0].find("--memory-limit-mib") != std::string::npos);
 }
 
+TEST_CASE("cluster status: below feature level 5 it says that the cancellation deadline is not enforced",
+          "[tools][cluster]") {
+  auto text = with(healthy(), R"("epoch":2)", R"("epoch":2,"featureLevel":4)");
+  for (const char* name : {"a", "b", "c"})
+    text = with(text, R"("name":")" + std::string{name} + R"(","role")",
+                R"("featureLevel":5,"name":")" + std::string{name} + R"(","role")");
+  auto notes = cluster_notes(json(text));
+  REQUIRE(notes.size() == 2);
+  CHECK(notes[0].find("activate-feature 5") != std::string::npos);
+  CHECK(notes[1].find("buyers can cancel") != std::string::npos);
+  CHECK(cluster_notes(json(with(text, R"("featureLevel":4)", R"("featureLevel":5)"))).empty());
+}
+
 TEST_CASE("cluster status: what all nodes understand and nobody began to use is told", "[tools][cluster]") {
   auto text = with(healthy(), R"("epoch":2)", R"("epoch":2,"featureLevel":2)");
   for (const char* name : {"a", "b", "c"})

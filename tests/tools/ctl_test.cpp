@@ -180,6 +180,8 @@ TEST_CASE("ctl: what is written as YAML reads back equal", "[tools][ctl]") {
   d.sale_opens_at = d.starts_at - std::chrono::hours{100};
   d.identity = domain::identity_mode::anonymous;
   d.keep_active_after_booking = true;
+  d.cancel_until = GENERATE_REF(domain::cancel_policy{}, domain::cancel_policy{.at = d.starts_at},
+                                domain::cancel_policy{.seconds_before = 5'400}, domain::cancel_policy{.never = true});
   auto again = read_events({write(folder, "again.yaml", write_yaml(d, "# a heading\n"))}).front().definition;
   CHECK(again == d);
 }

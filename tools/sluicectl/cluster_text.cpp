@@ -1,5 +1,6 @@
 #include "cluster_text.hpp"
 
+#include "domain/cancel_policy.hpp"
 #include "fields.hpp"
 #include "output.hpp"
 
@@ -330,6 +331,9 @@ std::vector<std::string> cluster_notes(const document& cluster) {
     told.push_back("all nodes support feature level " + std::to_string(level) +
                    ": use it with: sluicectl cluster activate-feature " + std::to_string(level) +
                    "; older versions cannot join after that");
+  if (level_of_all(nodes) >= domain::cancel_deadline_level &&
+      number_in(cluster, "featureLevel") < domain::cancel_deadline_level)
+    told.emplace_back("until feature level 5 is active, buyers can cancel for a full refund even after the event");
   std::map<std::string, std::vector<std::string>> learners;
   std::map<std::string, std::vector<std::string>> rejoining;
   for (const auto& p : list_in(cluster, "partitions"))

@@ -57,6 +57,8 @@ std::string summary_of(const domain::event_definition& d) {
   line("on sale from " +
        (d.sale_opens_at ? codec::local_text(*d.sale_opens_at, d.time_zone) : std::string{"the start"}) + " until " +
        (d.sale_closes_at ? codec::local_text(*d.sale_closes_at, d.time_zone) : std::string{"it is closed"}));
+  if (auto deadline = d.cancel_deadline(); d.sells())
+    line(deadline ? "buyers can cancel until " + codec::local_text(*deadline, d.time_zone) : "buyers cannot cancel");
   for (const auto& what : line_of(d))
     line(what);
   std::vector<std::uint64_t> places(d.categories.size());

@@ -92,6 +92,8 @@ public:
       if (d_.sale_closes_at)
         line(1, "closesAt: " + when(*d_.sale_closes_at));
     }
+    if (const auto& policy = d_.cancel_until; !policy.is_default())
+      line(0, "cancelUntil: " + (policy.at ? when(*policy.at) : domain::relative_text(policy)));
     line(0, "currency: " + scalar(d_.currency));
     if (!d_.categories.empty())
       line(0, "categories:");

@@ -88,6 +88,29 @@ export const opening = (event) => eventMoment(event, event.saleWindow.opensAt);
 export const lineOpening = (event) => eventMoment(event, event.saleWindow.lineOpensAt);
 export const timeOfDay = (time) => parts(time, undefined, { timeStyle: 'short' });
 
+/**
+ * Whether a buyer can cancel.
+ * @param {string | undefined} cancelUntil A time or 'never'. Undefined if the node did not say; the node then decides.
+ * @param {number} now In milliseconds, by the node's clock.
+ * @returns {boolean}
+ */
+export const canCancel = (cancelUntil, now) => !cancelUntil || (cancelUntil !== 'never' && now < Date.parse(cancelUntil));
+
+/**
+ * The cancellation terms as a sentence; empty if they are unknown.
+ * @param {{timeZone: string}} event
+ * @param {string | undefined} cancelUntil
+ * @param {number} now
+ * @returns {string}
+ */
+export function cancelTerms(event, cancelUntil, now) {
+  if (!cancelUntil) return '';
+  if (cancelUntil === 'never') return t`Bookings for this event cannot be cancelled.`;
+  return canCancel(cancelUntil, now)
+    ? t`You can cancel until ${eventMoment(event, cancelUntil)}.`
+    : t`The cancellation deadline has passed.`;
+}
+
 /// 299 000 → "4:59".
 export function countdown(ms) {
   const s = Math.max(0, Math.ceil(ms / 1000));

@@ -11,6 +11,7 @@ const known = {
   PAYMENT_RUNNING: [t`This payment is already under way.`, t`Wait a moment; you will not be charged twice.`],
   RESERVATION_UNKNOWN: [t`This booking cannot be found.`, t`Go back to the events.`],
   NOT_CANCELLABLE: [t`This booking cannot be cancelled now.`, t`Look again in a moment.`],
+  CANCELLATION_CLOSED: [t`This booking can no longer be cancelled.`, t`Ask the organiser.`],
   EXTENSION_LIMIT: [t`The time for these seats cannot be extended any further.`, t`Pay before the time runs out.`],
   METHOD_NOT_ACCEPTED: [t`This way of paying cannot be used for this amount.`, t`Reload the page and try again.`],
   SEAT_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],

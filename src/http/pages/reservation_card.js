@@ -1,7 +1,7 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from './api.js';
 import { el, every, say, setText, sleep } from './dom.js';
-import { money, t, timeOfDay } from './format.js';
+import { canCancel, cancelTerms, money, t, timeOfDay } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
 import { explain, explainDecline } from './problems.js';
 import { seatPictures } from './seat_legend.js';
@@ -84,6 +84,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
       r.reservationId.match(/.{1,4}/g).map((four) => el('span', { text: four })),
     ),
   );
+  const terms = el('p', { class: 'muted small cancel-terms' });
   const buttons = el('div', { class: 'actions' });
   const left = timer(t`Held for you for`, signal, () => {
     kept = null;
@@ -99,6 +100,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     left.node,
     wait,
     number,
+    terms,
     box.node,
     buttons,
   );
@@ -113,6 +115,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
   const since = Date.now();
   const isSlow = () => r.state === 'PAYING' && Date.now() - since > slowAfter;
   let shown = '';
+  let offersCancel = false;
   let kept = null;
   let ended = null;
   let away = null;
@@ -130,14 +133,18 @@ export async function showReservation(root, { id, token, signal, title, actions,
     setText(heading, headings[r.state] ?? r.state);
     setText(text, words(r, { kept, ended, away, slow: isSlow() }));
     left.node.hidden = !kept;
-    if (shown === r.state) return;
+    setText(terms, cancelTerms(event, r.cancelUntil, api.now()));
+    terms.hidden = !r.cancelUntil;
+    const cancellable = r.state === 'CONFIRMED' && canCancel(r.cancelUntil, api.now());
+    if (shown === r.state && offersCancel === cancellable) return;
     shown = r.state;
+    offersCancel = cancellable;
     state.dataset.state = r.state;
     wait.hidden = r.state !== 'PAYING' && r.state !== 'REFUND_PENDING';
     number.hidden = r.state === 'FAILED' || r.state === 'PAYING'; // nothing to show at a door yet
     order.querySelector('h2').textContent = r.state === 'CONFIRMED' ? t`What you booked` : t`Your order`;
     title(headings[r.state] ?? t`Booking`);
-    buttons.replaceChildren(...actions(r, kept), ...(r.state === 'CONFIRMED' ? [cancelButton()] : []));
+    buttons.replaceChildren(...actions(r, kept), ...(cancellable ? [cancelButton()] : []));
     say(`${heading.textContent}. ${text.textContent}`, r.state !== 'PAYING');
     onState?.(r, event);
   }
@@ -154,6 +161,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
           listen();
         } catch (problem) {
           if (!signal.aborted) box.show(problem);
+          // The organiser may have changed the deadline since the page was loaded.
+          if (problem.code === 'CANCELLATION_CLOSED') await api.reservation(id, token, { signal }).then(show, () => {});
         }
       },
     });
@@ -182,6 +191,6 @@ export async function showReservation(root, { id, token, signal, title, actions,
 
   show(r);
   if (!settled.includes(r.state)) listen();
-  every(2_000, () => r.state === 'PAYING' && draw(), signal);
+  every(2_000, () => (r.state === 'PAYING' || offersCancel) && draw(), signal);
   every(5_000, async () => r.state === 'PAYING' && isSlow() && (away = await api.providerAwaySince({ signal })), signal);
 }

@@ -1,7 +1,7 @@
 // Held places: pay for them, keep them a little longer, or give them back.
 import * as api from './api.js';
 import { busy, button, el, every, isBusy, say } from './dom.js';
-import { money, t, timeOfDay } from './format.js';
+import { cancelTerms, money, t, timeOfDay } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
 import { endsVisit, isGone } from './problems.js';
 import { seatPictures } from './seat_legend.js';
@@ -97,6 +97,7 @@ export async function mount(root, context) {
     { class: 'card' },
     el('h2', { text: t`Your order` }),
     orderTable(held, event),
+    el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
     left.node,
     actions,
   );
