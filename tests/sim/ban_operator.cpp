@@ -10,7 +10,7 @@ constexpr std::size_t at_a_time = 3;
 
 /// One run in eight: the others, and with them the seeds that are kept, go as they went before there was such an operator.
 bool is_here(const scene& run) {
-  return run.options.seed % 8 == 5 && run.settings.newest_level_from == 0;
+  return run.options.seed % 8 == 5 && run.settings.level_4_from == 0;
 }
 
 } // namespace

@@ -131,6 +131,24 @@ void answer_checker::on(const domain::cancel_reservation& m, const domain::reser
     fail("a cancellation was answered with " + std::string{domain::word_of(r.state)});
 }
 
+void answer_checker::on(const domain::cancel_reservation& m, const domain::refusal& r) {
+  if (r.why != errc::cancellation_closed)
+    return;
+  ++run_.counts[deed::cancel_refused];
+  if (m.by_operator)
+    return fail("an operator's cancellation was refused because of the deadline");
+  if (!is_current_)
+    return;
+  if (!money_.may_decide_cancellation(at_, to_->event, false))
+    return fail("a cancellation was refused, although the event's cancelUntil allows it");
+  // Within one entry, a later command may cancel it: an operator's, or one that meets a new definition.
+  bool may_be_cancelled =
+      asked_.cancelled_by_operator(m.reservation) || money_.may_decide_cancellation(at_, to_->event, true);
+  const auto* b = money_.find(m.reservation);
+  if (b == nullptr || (b->state != domain::reservation_state::confirmed && !may_be_cancelled))
+    fail("the deadline was held against a reservation that is not confirmed");
+}
+
 void answer_checker::on(const domain::ask_ticket& m, const domain::ticket_reply& r) {
   if (!is_current_)
     return;

@@ -41,6 +41,7 @@ private:
   void on(const domain::extend_hold& m, const domain::refusal& r);
   void on(const domain::pay_hold& m, const domain::reservation_reply& r);
   void on(const domain::cancel_reservation& m, const domain::reservation_reply& r);
+  void on(const domain::cancel_reservation& m, const domain::refusal& r);
   void on(const domain::ask_ticket& m, const domain::ticket_reply& r);
   void on(const domain::ask_hold& m, const domain::hold_reply& r);
   void on(const domain::ask_hold& m, const domain::refusal& r);

@@ -175,7 +175,7 @@ bool line_checker::is_selling(event_number event, const line& l, wall_time now) 
 
 /// What was done by hand counts no more.
 void line_checker::back_to_schedule(line& l) {
-  if (run_.settings.newest_level_from > 0)
+  if (run_.settings.level_4_from > 0)
     l.is_unclear = true;
   else
     l.flags = {};

@@ -3,6 +3,9 @@
 #include "core/text_id.hpp"
 #include "domain/session.hpp"
 
+#include <algorithm>
+#include <utility>
+
 namespace sluice::simulation {
 
 using domain::reservation_state;
@@ -17,6 +20,13 @@ bool owns(reservation_state s) {
 bool is_final(reservation_state s) {
   return s == reservation_state::confirmed || s == reservation_state::failed || s == reservation_state::cancelled ||
          s == reservation_state::refunded;
+}
+
+bool buyer_may_cancel(const domain::event_definition& d, wall_time now) {
+  const auto& policy = d.cancel_until;
+  if (policy.at)
+    return now < *policy.at;
+  return !policy.never && now + std::chrono::seconds{policy.seconds_before} < d.starts_at;
 }
 
 } // namespace
@@ -92,6 +102,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
     money -= f.amount;
     if (!asked_.cancelled(f.reservation, f.user))
       return fail(at, f.reservation, "it was cancelled, but nobody asked for that");
+    if (!asked_.cancelled_by_operator(f.reservation))
+      cancelled_by_buyers_[event].push_back(f.reservation);
   }
   switch (f.state) {
   case reservation_state::paying:
@@ -124,7 +136,15 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
   }
 }
 
-void money_checker::end_entry(const entry_stamp& at, event_number) {
+bool money_checker::may_decide_cancellation(const entry_stamp& at, event_number event, bool allowed) const {
+  auto all = lines_.in_force(event, at.index);
+  return std::any_of(all.begin(), all.end(), [&](const auto* d) { return buyer_may_cancel(*d, at.wall) == allowed; });
+}
+
+void money_checker::end_entry(const entry_stamp& at, event_number event) {
+  for (const auto& id : std::exchange(cancelled_by_buyers_[event], {}))
+    if (!may_decide_cancellation(at, event, true))
+      return fail(at, id, "its buyer cancelled it, although the event's cancelUntil forbids that");
   for (const auto& id : touched_) {
     const auto& b = bookings_.at(id);
     auto stage = stock_.stage_of(b.hold);

@@ -10,6 +10,7 @@
 
 #include <map>
 #include <set>
+#include <vector>
 
 namespace sluice::simulation {
 
@@ -24,6 +25,10 @@ public:
 
   /// What the owner was told a hold costs.
   void priced(const hold_id& hold, std::int64_t amount) { prices_[hold] = amount; }
+
+  /// Whether any definition that was in force during this entry allows (`allowed`), or forbids, a buyer's cancellation. Runs
+  /// move the deadline into reach only at feature level 5, so the level of the entry does not matter.
+  bool may_decide_cancellation(const entry_stamp& at, event_number event, bool allowed) const;
 
   /// The provider is about to take money.
   void before_capture(const reservation_id& id);
@@ -73,6 +78,7 @@ private:
   std::map<hold_id, std::int64_t> prices_;
   std::map<event_number, std::pair<std::int64_t, std::int64_t>> sales_; // seats, money
   std::set<reservation_id> touched_;
+  std::map<event_number, std::vector<reservation_id>> cancelled_by_buyers_; // in this entry
 };
 
 } // namespace sluice::simulation

@@ -223,7 +223,7 @@ void stock_checker::check_sale(const entry_stamp& at, event_number event) {
 bool stock_checker::must_keep(const entry_stamp& at, const hold_id& hold) const {
   const auto* asked = asked_.hold(hold);
   auto promise = promises_.find(hold);
-  bool is_old = run_.settings.newest_level_from > 0; // it may have been pinned when failed payments lost their seats
+  bool is_old = run_.settings.level_4_from > 0; // it may have been pinned when failed payments lost their seats
   if (is_old || promise == promises_.end() || !knows_deadline(hold) || promise->second <= at.log)
     return false;
   auto ticket = lines_.ticket_of(asked->event, asked->user);

@@ -24,7 +24,7 @@ void definition_book::draw_admission(admission_settings& a) {
 }
 
 void definition_book::draw_manners(admission_settings& a) {
-  if (run_.settings.newest_level_from > 0)
+  if (run_.settings.level_4_from > 0)
     return; // older levels have none of it
   a.away_after_seconds = edits_.below(3) == 0 ? 0 : 10;
   a.away_ttl_seconds = static_cast<std::uint32_t>(edits_.between(2, 12));
@@ -36,6 +36,31 @@ void definition_book::draw_manners(admission_settings& a) {
                        : admission_mode::automatic;
   a.adaptive = edits_.coin();
   a.queue_above_per_minute = edits_.below(4) == 0 ? static_cast<std::uint32_t>(edits_.between(6, 100)) : 0;
+}
+
+void definition_book::draw_cancel_deadline() {
+  if (run_.level() < cancel_deadline_level || deadlines_.below(4) != 0)
+    return;
+  constexpr std::chrono::seconds month{30 * 86'400};
+  auto soon = run_.wall() + milliseconds{deadlines_.between(-2'000, 20'000)};
+  now_.starts_at = soon + month;
+  now_.cancel_until = {};
+  switch (deadlines_.below(8)) {
+  case 0:
+    now_.cancel_until.never = true;
+    return;
+  case 1:
+    now_.cancel_until.at = soon;
+    return;
+  case 2:
+    now_.cancel_until.seconds_before = static_cast<std::uint32_t>(month.count());
+    return;
+  case 3:
+    now_.starts_at = soon;
+    return;
+  default:
+    return; // postponed: buyers can cancel again
+  }
 }
 
 seat_definition definition_book::new_seat() {
@@ -88,14 +113,14 @@ event_definition definition_book::first() {
     d.sale_opens_at = run_.wall() + milliseconds{dice.between(100, 8'000)};
   if (dice.below(4) == 0)
     d.sale_closes_at = run_.wall() + milliseconds{dice.between(10'000, 40'000)};
-  if (d.sale_opens_at && edits_.coin() && run_.settings.newest_level_from == 0)
+  if (d.sale_opens_at && edits_.coin() && run_.settings.level_4_from == 0)
     d.pre_queue_seconds = static_cast<std::uint32_t>(edits_.between(1, 5));
   d.raffle = d.pre_queue_seconds > 0 && edits_.coin();
-  if (run_.settings.newest_level_from == 0 && edits_.coin())
+  if (run_.settings.level_4_from == 0 && edits_.coin())
     d.party_size = static_cast<std::uint32_t>(edits_.between(2, 3));
-  if (run_.settings.newest_level_from == 0)
+  if (run_.settings.level_4_from == 0)
     d.gate = static_cast<gate_mode>(edits_.below(3));
-  if (run_.settings.newest_level_from == 0 && edits_.below(3) == 0)
+  if (run_.settings.level_4_from == 0 && edits_.below(3) == 0)
     for (std::int64_t i = 0, count = edits_.between(1, 2); i < count; ++i)
       d.lanes.push_back({"lane" + std::to_string(i),
                          {},
@@ -103,6 +128,7 @@ event_definition definition_book::first() {
                          {"CODE" + std::to_string(i)}});
   bool is_gated = run_.settings.is_audited && !d.sale_opens_at && !d.sale_closes_at;
   d.warm_up = is_gated ? warm_up_policy::require : warm_up_policy::warn;
+  draw_cancel_deadline();
   return d;
 }
 
@@ -121,6 +147,7 @@ event_definition definition_book::next() {
     }
   while (edits_.coin())
     edit();
+  draw_cancel_deadline();
   if (now_.sale_opens_at || now_.sale_closes_at)
     now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
@@ -267,7 +294,7 @@ admission_patch definition_book::patch() {
   if (run_.dice.below(3) == 0)
     p.set<&admission_settings::waiting_ttl_seconds>(a.waiting_ttl_seconds =
                                                         static_cast<std::uint32_t>(run_.dice.between(10, 30)));
-  if (run_.settings.newest_level_from == 0 && edits_.below(3) == 0) {
+  if (run_.settings.level_4_from == 0 && edits_.below(3) == 0) {
     draw_manners(a);
     p.set<&admission_settings::mode>(static_cast<std::uint32_t>(a.mode));
     p.set<&admission_settings::away_after_seconds>(a.away_after_seconds);

@@ -15,7 +15,8 @@ namespace sluice::simulation {
 class definition_book {
 public:
   definition_book(scene& run, std::string slug)
-      : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))} {}
+      : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))},
+        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)} {}
 
   domain::event_definition first();
   /// One or a few changes: seats, areas, prices, rates, times, limits.
@@ -43,13 +44,16 @@ private:
   void draw_admission(domain::admission_settings& a);
   /// What came later than the rest: who is away, stock, modes.
   void draw_manners(domain::admission_settings& a);
+  /// Sometimes sets `cancelUntil` or moves the start, so that the deadline falls within the run.
+  void draw_cancel_deadline();
   std::uint32_t fresh_rate(std::int64_t low, std::int64_t high);
   domain::block_definition new_block();
   domain::seat_definition new_seat();
 
   scene& run_;
   std::string slug_;
-  chance edits_; // dice of their own: what seeds did before edits were made, most of them still do
+  chance edits_;     // dice of their own: what seeds did before edits were made, most of them still do
+  chance deadlines_; // a separate stream, so that the other draws of a seed do not depend on it
   domain::event_definition now_;
   std::optional<domain::event_definition> accepted_;
   std::uint32_t seats_made_ = 0;

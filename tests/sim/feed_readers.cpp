@@ -8,7 +8,7 @@ namespace {
 
 /// One run in eight, as for ban_operator.
 bool has_readers(const scene& run) {
-  return (run.options.seed % 16 == 6 || run.options.seed % 16 == 11) && run.settings.newest_level_from == 0 &&
+  return (run.options.seed % 16 == 6 || run.options.seed % 16 == 11) && run.settings.level_4_from == 0 &&
          !run.options.speed;
 }
 

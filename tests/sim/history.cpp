@@ -65,6 +65,8 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
                  },
                  [&](const domain::cancel_reservation& c) {
                    cancels_.insert({c.reservation, to.user});
+                   if (c.by_operator)
+                     operator_cancels_.insert(c.reservation);
                  },
                  [&](const domain::control_event& c) {
                    controls_.insert({event, word_of(c.action)});

@@ -71,6 +71,8 @@ public:
 
   bool cancelled(const reservation_id& id, const std::string& user) const { return cancels_.contains({id, user}); }
 
+  bool cancelled_by_operator(const reservation_id& id) const { return operator_cancels_.contains(id); }
+
   bool controlled(event_number event, const std::string& what) const { return controls_.contains({event, what}); }
 
   /// Every rate an operator sets for an event is set once, so that it names the settings it came with. Null: nobody did.
@@ -93,6 +95,7 @@ private:
   std::set<std::pair<hold_id, std::string>> releases_;
   std::map<hold_id, std::set<std::string>> extensions_;
   std::set<std::pair<reservation_id, std::string>> cancels_;
+  std::set<reservation_id> operator_cancels_;
   std::set<std::pair<event_number, std::string>> controls_;
   std::map<std::pair<event_number, std::uint32_t>, domain::event_definition> definitions_;
   std::map<std::pair<event_number, std::uint32_t>, domain::admission_patch> patches_;

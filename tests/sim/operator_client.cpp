@@ -134,7 +134,7 @@ void operator_client::act(std::size_t which) {
   else if (choice < 90)
     control(which, event_action::close);
   else if (choice < 91)
-    run_.settings.newest_level_from > 0 ? control(which, event_action::say) : steer(which);
+    run_.settings.level_4_from > 0 ? control(which, event_action::say) : steer(which);
   else if (choice < 93)
     control(which, event_action::drain);
   else

@@ -160,10 +160,13 @@ plan plan::of(const run_options& options) {
   p.digest_every = std::uint64_t{1} << dice.below(4);
   p.replay = dice.below(4) == 0;
   if (chance late{mix(options.seed) ^ 0x1E7E1}; late.below(5) == 0)
-    p.newest_level_from = late.between(0, p.storm);
-  if (p.newest_level_from > 0)
+    p.level_4_from = late.between(0, p.storm);
+  p.level_5_from = p.level_4_from;
+  if (chance late{mix(options.seed) ^ 0x1E7E15}; late.below(5) == 0)
+    p.level_5_from = late.between(p.level_4_from, p.storm);
+  if (p.level_4_from > 0)
     p.late_authorisation = p.slow_capture = 0; // older levels do not look after what they gave up, nor wait so long
-  p.is_audited = options.seed % 16 == 11 && p.newest_level_from == 0; // half of the runs with feed_readers
+  p.is_audited = options.seed % 16 == 11 && p.level_4_from == 0; // half of the runs with feed_readers
   auto size = dice.below(20);
   p.nodes = size < 4 ? 1 : size < 16 ? 3 : 5;
   p.replicas = p.nodes < 5 || dice.below(4) == 0 ? p.nodes : 3;

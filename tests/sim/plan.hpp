@@ -22,6 +22,7 @@ struct run_options {
   std::uint32_t events_max = ~0u;
   std::uint32_t partitions_max = ~0u;
   std::uint32_t nodes_max = ~0u;
+  std::uint32_t level_max = ~0u; // feature level, at least 4; a released level keeps a seed's run as it was
   micros storm_max = 3'600 * second;
 
   std::uint32_t crowd = 0; // commands of a crowd, a second of virtual time; 0: as the seed says
@@ -89,8 +90,9 @@ struct plan {
   std::int64_t drift_permille = 0; // how much faster or slower a node's clock may run
   bool one_stays_dead = false;     // after the storm, while there is a majority without it
 
-  micros newest_level_from = 0; // until then the cluster's feature level is the one before
-  bool is_audited = false;      // warm-ups, mismatches, lost sales and a webhook
+  micros level_4_from = 0; // until then the cluster's feature level is 3
+  micros level_5_from = 0; // not before level_4_from
+  bool is_audited = false; // warm-ups, mismatches, lost sales and a webhook
 
   std::uint64_t digest_every = 1; // indexes
   bool replay = false;            // the whole log once more at the end

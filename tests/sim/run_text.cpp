@@ -41,6 +41,8 @@ bool set_option(run_options& options, std::string_view name, std::string_view va
     return read_number(value, options.partitions_max) && options.partitions_max > 0;
   if (name == "nodes")
     return read_number(value, options.nodes_max) && options.nodes_max > 0;
+  if (name == "level")
+    return read_number(value, options.level_max) && options.level_max >= 4;
   if (name == "crowd")
     return read_number(value, options.crowd);
   if (name == "spike")
@@ -73,6 +75,7 @@ std::string command_line(const run_options& options, planted bug) {
   limit("events", options.events_max, usual.events_max);
   limit("partitions", options.partitions_max, usual.partitions_max);
   limit("nodes", options.nodes_max, usual.nodes_max);
+  limit("level", options.level_max, usual.level_max);
   limit("crowd", options.crowd, usual.crowd);
   limit("storm", options.storm_max / ms, usual.storm_max / ms);
   if (bug != planted::none)

@@ -7,7 +7,9 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/feature_level.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <map>
 #include <optional>
@@ -44,6 +46,13 @@ public:
   wall_time wall(node_id node) const {
     auto known = node_offsets_ms.find(node);
     return wall() + milliseconds{known == node_offsets_ms.end() ? 0 : known->second};
+  }
+
+  /// The feature level that is active in the cluster.
+  std::uint32_t level() const {
+    auto now = time.now();
+    auto active = now < settings.level_4_from ? 3 : now < settings.level_5_from ? 4 : domain::feature_level();
+    return std::min(active, options.level_max);
   }
 
   /// The first violation stands and ends the run.

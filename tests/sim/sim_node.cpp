@@ -7,7 +7,6 @@
 #include "cluster/wire.hpp"
 #include "codec/message.hpp"
 #include "codec/reply.hpp"
-#include "domain/feature_level.hpp"
 #include "storage/rejoin.hpp"
 
 #include <algorithm>
@@ -22,8 +21,7 @@ sim_node::sim_node(scene& run, checkers& all, sim_provider& provider, sim_cluste
 
 partition::reading sim_node::reading() const {
   auto shown = host_offset_ + run_.time.now() * host_rate_ / 1'000;
-  auto level = domain::feature_level() - (run_.time.now() < run_.settings.newest_level_from ? 1 : 0);
-  return {host_time{std::chrono::microseconds{shown}}, run_.wall(id_), level};
+  return {host_time{std::chrono::microseconds{shown}}, run_.wall(id_), run_.level()};
 }
 
 micros sim_node::until(host_time at) const {

@@ -165,6 +165,8 @@ enum class deed : std::uint8_t {
   // edited event files
   guarded, // refused, since a seat would have been taken from its owner
   forced,  // applied, and such seats stayed
+  // the cancellation deadline
+  cancel_refused,
   count_,
 };
 
@@ -176,7 +178,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
     "cancelled",  "refunded",       "stuck",         "kept",          "another_card",    "replayed",     "asked",
     "refused",    "checkpoints",    "restarts",      "passivated",    "replays_checked", "led",          "forwarded",
     "resent",     "fetched",        "readmitted",    "compared",      "found_untrue",    "late_answers", "slots_opened",
-    "called_off", "vacated",        "guarded",       "forced"};
+    "called_off", "vacated",        "guarded",       "forced",        "cancel_refused"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};

@@ -2,6 +2,7 @@
 
 #include "core/hash.hpp"
 #include "core/slot.hpp"
+#include "core/text_id.hpp"
 
 #include <algorithm>
 
@@ -63,7 +64,7 @@ void user_client::in_line() {
 
 void user_client::inside() {
   constexpr std::uint64_t pages = 4;
-  if (run_.settings.newest_level_from == 0 && mix(run_.options.seed ^ hash_of(name_) ^ ++looks_) % pages == 0)
+  if (run_.settings.level_4_from == 0 && mix(run_.options.seed ^ hash_of(name_) ^ ++looks_) % pages == 0)
     return use_site();
   auto choice = run_.dice.below(100);
   if (choice < 40 || holds_.empty()) {
@@ -114,7 +115,7 @@ void user_client::join() {
   std::vector<std::string> party;
   auto whim =
       mix(run_.options.seed ^ hash_of(name_) ^ ++joins_); // no dice of the run: most seeds do what they did before
-  if (run_.settings.newest_level_from == 0 && whim % 12 == 0)
+  if (run_.settings.level_4_from == 0 && whim % 12 == 0)
     party.push_back("user" + std::to_string(1 + whim / 12 % run_.settings.users));
   const auto* placed = checkers_.placed(event_);
   std::string code;
@@ -355,8 +356,14 @@ void user_client::pay(const hold_id& chosen) {
 
 void user_client::cancel() {
   auto r = run_.dice.one_of(reservations_);
+  // An operator cancels one reservation in eight, as reconciliation does; the id decides, so that no random draw is needed.
+  bool by_operator = run_.level() >= domain::cancel_deadline_level && hash_of(to_text(r.id)) % 8 == 0;
   call(
-      entity_ref::of_session(r.event, name_), [r] { return domain::cancel_reservation{r.id}; }, [](const outcome&) {});
+      entity_ref::of_session(r.event, name_),
+      [r, by_operator] {
+        return domain::cancel_reservation{r.id, by_operator};
+      },
+      [](const outcome&) {});
 }
 
 // ---- questions and mischief ----------------------------------------------------------------------------------------

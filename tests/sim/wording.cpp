@@ -137,7 +137,9 @@ std::string words_for(const test::any_message& m) {
           [](const domain::pay_hold& x) {
             return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key;
           },
-          [](const domain::cancel_reservation& x) { return "cancel " + brief(x.reservation); },
+          [](const domain::cancel_reservation& x) {
+            return "cancel " + brief(x.reservation) + (x.by_operator ? " by an operator" : "");
+          },
           [](const domain::charge_settled& x) {
             return "charge_settled " + brief(x.reservation) + " step " + number(static_cast<std::uint64_t>(x.step)) +
                    " attempt " + number(x.attempt) + " outcome " + number(static_cast<std::uint64_t>(x.outcome)) +

@@ -55,6 +55,7 @@ int usage() {
       "  --spike N               the same with N joins within ten seconds, at one event\n"
       "  --without A,B           fault classes left out\n"
       "  --crowd N               so many commands a second of a crowd at one event; else one seed in ten has one\n"
+      "  --level N               the highest feature level that the cluster activates (4 or more)\n"
       "  --users N, --events N, --partitions N, --nodes N, --storm MS  at most\n\nfault classes:");
   for (auto name : fault_names)
     std::printf("  %.*s", static_cast<int>(name.size()), name.data());
