@@ -152,6 +152,7 @@ comparison compare_sale(const event_feed& feed, const http::event_view& event, c
   auto board = event.with_board([](const http::serving_board& b) { return std::pair{b.version(), b.figures()}; });
   comparison made;
   made.provider = listed.is;
+  made.provider_failure = listed.failure;
   std::pair<std::int64_t, std::int64_t> sums; // as of the board
   made.recount = verify_event(feed, event, plan, {}, [&](const told_fact& f) {
     made.book.take(f.at, *f.what);

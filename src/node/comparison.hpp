@@ -26,6 +26,7 @@ struct mismatch {
 struct comparison {
   std::vector<mismatch> mismatches; // without those that an operator accepted
   provider_list::outcome provider{};
+  std::string provider_failure; // see provider_list::failure
   sale_book book;
   verified recount;
   log_index first = 0; // of the event's first fact

@@ -2,7 +2,9 @@
 
 #include "codec/document.hpp"
 #include "core/host_port.hpp"
+#include "core/slot.hpp"
 #include "core/text_id.hpp"
+#include "http/crypto.hpp"
 #include "http/provider_protocol.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -105,6 +107,11 @@ std::vector<domain::wanted_part> parts_in(std::string_view metadata, const http:
   return parts;
 }
 
+provider_list::outcome outcome_without_list(long status, bool is_first_page) {
+  bool is_definite = is_first_page && (status == 404 || status == 405 || status == 501);
+  return is_definite ? provider_list::outcome::not_offered : provider_list::outcome::away;
+}
+
 provider_books::provider_books(const std::string& host_and_port, const std::atomic<bool>& stopping)
     : url_{"http://" + host_and_port + "/v1/payments"}, out_{{host_port_from(host_and_port)->host}, stopping} {}
 
@@ -117,10 +124,12 @@ provider_list provider_books::list(const std::string& sale) {
     auto got = out_.get(fmt::format("{}?sale={}{}", url_, sale, after), books_patience);
     auto body = codec::parse_json(got.body, {.values_max = got.body.size()});
     const auto* payments = got.failure.empty() && body ? body->find("payments") : nullptr;
-    if (payments == nullptr) {
-      bool is_away = page > 0 || got.status == 0 || got.status == 429 || (got.status >= 500 && got.status != 501);
-      return {is_away ? outcome::away : outcome::not_offered};
-    }
+    using kind = codec::document::kind;
+    // Some encoders write an empty list as null.
+    if (payments == nullptr || (payments->is != kind::array && payments->is != kind::null))
+      return {outcome_without_list(got.status, page == 0),
+              {},
+              got.failure.empty() ? "answered without a list" : got.failure};
     take_payments(*payments, sale, found);
     const auto* next = body->find("next");
     auto cursor = next == nullptr                              ? ""
@@ -134,7 +143,7 @@ provider_list provider_books::list(const std::string& sale) {
     if (after == before)
       break;
   }
-  return {outcome::away};
+  return {outcome::away, {}, "its list does not end"};
 }
 
 std::optional<domain::payment_state> provider_books::state_of(const reservation_id& id) {
@@ -146,6 +155,10 @@ std::optional<domain::payment_state> provider_books::state_of(const reservation_
   response.status = static_cast<unsigned>(got.status);
   response.body = got.body;
   return http::read_provider_answer(asked, response, {}).payment;
+}
+
+bool provider_books::answers_inquiries(event_number event) {
+  return state_of(make_routed_id<reservation_id>(slot_of(event), event, http::random_bytes<14>())).has_value();
 }
 
 void provider_front::call(actors::provider_request request, std::function<void(domain::provider_answer)> done) {

@@ -29,7 +29,12 @@ struct provider_list {
 
   outcome is = outcome::not_asked;
   std::map<reservation_id, provider_payment> payments = {};
+  std::string failure = {}; // of `away`: what the provider answered, for the log
 };
+
+/// What it means that a page of the list was answered with this status (0: no answer) and no payments. Only a status that
+/// says "there is no such resource or operation", on the first page, means that the provider has no list.
+provider_list::outcome outcome_without_list(long status, bool is_first_page);
 
 /// Blocks. For one thread.
 class provider_books {
@@ -39,6 +44,8 @@ public:
   provider_list list(const std::string& sale);
   /// Empty: the provider did not say.
   std::optional<domain::payment_state> state_of(const reservation_id& id);
+  /// Whether the provider itself answers an inquiry about an unknown payment; a proxy in front of it cannot.
+  bool answers_inquiries(event_number event);
 
 private:
   std::string url_;

@@ -63,6 +63,7 @@ domain::mismatches all_in_doubt(const http::plan_view& plan) {
 }
 
 constexpr const char* unchecked = "unchecked";
+constexpr milliseconds restored_retry_delay{500};
 
 /// Lists what stands from an earlier comparison, so that an operator can accept it although the provider is gone.
 void add_unchecked(comparison& to, const http::event_view& event) {
@@ -176,33 +177,52 @@ void reconciler::check_due(bool closed) {
   rests_until_[closed] = clock::now() + (thread_cpu() - used) * rest_factor;
 }
 
-void reconciler::check_restored(const http::event_view& event, clock::time_point until) {
+bool reconciler::check_restored(const http::event_view& event, clock::time_point until) {
+  using outcome = provider_list::outcome;
   auto plan = event.plan();
   if (!plan || !has_payments(event, *plan) || figures_of(event).phase == domain::event_phase::closed)
-    return;
-  auto made = check(event.number());
-  auto is_away = [&] { return !made || made->provider == provider_list::outcome::away; };
-  while (is_away() && clock::now() < until && !stopping_) {
-    std::this_thread::sleep_for(milliseconds{500});
-    made = check(event.number());
+    return true;
+  const auto& id = plan->definition().id;
+  auto ask = [&]() -> std::pair<outcome, std::string> {
+    auto made = check(event.number());
+    if (!made)
+      return {outcome::away, made.why().detail};
+    // A proxy also answers 404 while the provider behind it is down.
+    if (made->provider == outcome::not_offered && !provider_.answers_inquiries(event.number()))
+      return {outcome::away, "it answers neither for its list nor for a single payment"};
+    return {made->provider, made->provider_failure};
+  };
+  auto answer = ask();
+  while (answer.first == outcome::away && clock::now() < until && !stopping_) {
+    std::this_thread::sleep_for(restored_retry_delay);
+    answer = ask();
   }
-  if (is_away() && !tell(event.number(), all_in_doubt(*plan)))
-    spdlog::error(
-        "sale.stopped event={0}: nothing is sold until the payment provider has told what was paid after the backup; "
-        "see `sluicectl reconcile {0}`",
-        plan->definition().id);
-  else if (!made || made->is_blind())
+  if (answer.first == outcome::not_offered)
     spdlog::warn(
         "sale.not-compared event={0}: the payment provider did not list its payments, so seats that were sold after the backup "
         "are on sale again; close the event until you have compared them",
-        plan->definition().id);
+        id);
+  if (answer.first != outcome::away)
+    return true;
+  if (auto failed = tell(event.number(), all_in_doubt(*plan))) {
+    spdlog::warn("sale.stop-failed event={}: {}; the node retries, and is not ready until then", id, failed->detail);
+    return false;
+  }
+  spdlog::error("sale.stopped event={0}: nothing is sold until the payment provider has listed what was paid after "
+                "the backup ({1}); see `sluicectl reconcile {0}`",
+                id, answer.second);
+  return true;
 }
 
 bool reconciler::has_compared_all() {
   auto compare_all = [this] {
     auto until = clock::now() + std::chrono::seconds{5}; // an operator must get at a node whose provider is gone
     for (const auto& event : parts_.models->all())
-      check_restored(*event, until);
+      while (!check_restored(*event, until) && parts_.models->find(event->number())) {
+        if (stopping_)
+          return;
+        std::this_thread::sleep_for(restored_retry_delay);
+      }
     has_compared_all_ = true;
   };
   if (!has_begun_all_.exchange(true))

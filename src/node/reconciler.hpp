@@ -49,7 +49,8 @@ private:
   result<comparison> check(event_number event);
   /// Closed events have a share of time of their own, so that old ones never delay a sale's turn.
   void check_due(bool closed);
-  void check_restored(const http::event_view& event, clock::time_point until);
+  /// False: the event must not sell, and could not be stopped.
+  bool check_restored(const http::event_view& event, clock::time_point until);
   std::optional<error> tell(event_number event, const domain::mismatches& found) const;
   result<std::string> reconcile(const http::sale_request& asked);
   std::optional<error> settle(const http::sale_request& asked, const mismatch& m, bool repairs);

@@ -1,6 +1,5 @@
 #include "node/warm_up.hpp"
 
-#include "core/slot.hpp"
 #include "http/routes.hpp"
 
 #include <spdlog/spdlog.h>
@@ -102,8 +101,7 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
       {"stock", board.found.stopped.empty() ? "" : "blocks are stopped by a mismatch"}};
   check_nodes(*plan, all);
   if (takes_money(d)) {
-    bool answers =
-        provider_.state_of(make_routed_id<reservation_id>(slot_of(event), event, http::random_bytes<14>())).has_value();
+    bool answers = provider_.answers_inquiries(event);
     all.push_back({"provider", answers ? "" : "the payment provider does not answer"});
   }
   std::string failure;

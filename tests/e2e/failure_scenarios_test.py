@@ -37,10 +37,15 @@ class Editor(http.server.ThreadingHTTPServer):
     """Stands before the provider, and changes what it says of some payments."""
 
     lags = False  # its list
+    refusals = {}  # by the start of a path: the status to answer with instead, without a body
 
     class Relay(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
             body = self.rfile.read(int(self.headers.get("Content-Length", 0))) or None
+            for path, status in self.server.refusals.items():
+                if self.path.startswith(path):
+                    self.send_response(status)
+                    return self.end_headers()
             answer = Client(self.server.provider.port).request(self.command, self.path, headers=dict(self.headers), raw=body)
             told = answer.json
             for payment in told.get("payments", [told]):
@@ -159,6 +164,29 @@ class Money(Case):
         self.provider.behave()
         wait_for(lambda: facts(node, type="check.mismatch")[-1]["data"]["stopped"] == ["A"], 60, "what is in no doubt sells again", 0.2)
         self.assert_problem(cy.try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+
+    def test_4_only_a_provider_without_a_list_lets_a_restored_sale_go_on(self):
+        old = self.start("listed")
+        old.put_event(definition("show"))
+        old.admin("POST", "/backups", {})
+        Customer(old, "show").enter().buy("A-1-2")
+        old.kill()
+        backup = next((old.data / "backups").iterdir())
+        nodes = {}
+        for name, refusals in {"bad-key": {"/v1/payments?": 401}, "proxy": {"/": 404}, "no-list": {"/v1/payments?": 404}}.items():
+            editor = Editor(self.provider)
+            editor.refusals = refusals
+            self.programs.append(editor)
+            nodes[name] = self.make_node("--restore", backup, name=name, provider=editor).start(wait=False)
+            self.addCleanup(nodes[name].kill)
+        for node in nodes.values():
+            node.wait_ready()
+        for name in ("bad-key", "proxy"):
+            self.assert_problem(Customer(nodes[name], "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+            self.assertEqual(self.kinds(nodes[name]), ["UNCHECKED"])
+        self.assertIn("answered 401", nodes["bad-key"].log_text())
+        self.assertIn("sale.not-compared", nodes["no-list"].log_text())
+        Customer(nodes["no-list"], "show").enter().hold("A-1-3")
 
     def test_5_planted_mismatches_are_found_in_the_log(self):
         node = self.start("spoiled", "--reconcile-every", "1s")

@@ -32,7 +32,7 @@ std::string provider_text(const codec::document& told) {
   auto word = text_in(told, "provider");
   return word == "COMPARED"  ? "compared with the payment provider's list"
          : word == "NO_LIST" ? "not compared with the payment provider, which offers no list of payments"
-         : word == "AWAY"    ? "not compared with the payment provider, which does not answer"
+         : word == "AWAY"    ? "not compared with the payment provider, which does not answer or refuses the request"
                              : "nothing costs money";
 }
 
