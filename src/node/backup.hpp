@@ -17,6 +17,11 @@ namespace sluice::node {
 /// Name of a marker file that exists in a data folder while a restore into it is incomplete; sluicectl looks for it.
 constexpr const char* restore_begun = "restoring";
 
+/// From this feature level on, payments carry the metadata by which the provider lists them.
+constexpr std::uint32_t listed_payments_level = 4;
+/// Name of the store's fact that the data was restored or recovered from a cluster below that level: "1".
+constexpr const char* unlisted_fact = "unlisted-payments";
+
 // A backup is a folder with one file p-<number>.parts per partition and manifest.json. A .parts file is a sequence of
 // SnapshotPart messages, each preceded by its length (4 bytes, big endian). The manifest lists each file's size,
 // SHA-256, log index and term; it is written last.

@@ -102,6 +102,11 @@ public:
     add(std::move(m));
   }
 
+  void add_unlisted() {
+    if (to_.book.has_unlisted)
+      add(unlisted_payments(plan_));
+  }
+
 private:
   void add(mismatch m) {
     if (!to_.book.accepted.contains(m.id))
@@ -144,6 +149,20 @@ bool has_payments(const http::event_view& event, const http::plan_view& plan) {
   return takes_money(plan.definition()) || event.with_board([](const auto& b) { return b.figures().revenue > 0; });
 }
 
+mismatch unlisted_payments(const http::plan_view& plan) {
+  mismatch m{"unlisted", "UNCHECKED",
+             std::string{unlisted_mark} +
+                 "the event was restored from a cluster below feature level 4, whose payments the provider's list "
+                 "cannot show, so seats may have been sold after the backup",
+             fmt::format("in the provider's own records, find the payments made since the backup. Refund them, or take "
+                         "their seats out of the event's file. Then resume the sale with `sluicectl reconcile {} "
+                         "--accept unlisted --reason TEXT`",
+                         plan.definition().id)};
+  for (const auto& block : plan.placed().blocks)
+    m.stops.push_back(block.number);
+  return m;
+}
+
 comparison compare_sale(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
                         provider_books& provider) {
   // The provider first: whatever it lists was in the log before, and whatever was settled before it was asked is in its list.
@@ -161,6 +180,7 @@ comparison compare_sale(const event_feed& feed, const http::event_view& event, c
       sums = {made.book.sold, made.book.revenue};
   });
   comparer c{event, plan, made};
+  c.add_unlisted();
   c.compare_stock();
   c.compare_sums(static_cast<std::int64_t>(board.second.sold) - sums.first, board.second.revenue - sums.second);
   if (listed.is != provider_list::outcome::listed)

@@ -37,6 +37,10 @@ struct comparison {
   }
 };
 
+/// The mismatch of an event that was restored from a cluster whose payments are in no list. It stops every block until an
+/// operator accepts it.
+mismatch unlisted_payments(const http::plan_view& plan);
+
 /// Blocks, and throws as `event_feed::each` does.
 comparison compare_sale(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
                         provider_books& provider);

@@ -3,6 +3,7 @@
 
 #include "codec/times.hpp"
 #include "core/assert.hpp"
+#include "node/backup.hpp"
 #include "node/health_call.hpp"
 #include "node/memory_pressure.hpp"
 
@@ -29,8 +30,9 @@ std::chrono::microseconds cpu_used() {
 /// A restored cluster gives no tokens, and so sells nothing, until it has asked the provider what was sold after its backup.
 bool node::awaits_comparison() {
   if (is_restored_ && !stopping_ && partitions_not_ready().empty() && events_not_loaded().empty() &&
-      reconciler_->has_compared_all()) {
+      reconciler_->has_compared_all(store_->get_fact(unlisted_fact) == "1")) {
     store_->put_fact(uncompared_fact, "");
+    store_->put_fact(unlisted_fact, "");
     is_restored_ = false;
   }
   return is_restored_;

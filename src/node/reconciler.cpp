@@ -74,9 +74,11 @@ void add_unchecked(comparison& to, const http::event_view& event) {
          "wait for the provider; or take the seats in doubt out of the event's file, and accept the mismatch"});
 }
 
-std::string_view provider_word(provider_list::outcome o) {
+std::string_view provider_word(const comparison& c) {
+  if (c.provider == provider_list::outcome::listed && c.book.has_unlisted)
+    return "PARTIAL";
   constexpr std::string_view words[] = {"COMPARED", "NO_LIST", "AWAY", "NOT_NEEDED"};
-  return words[static_cast<std::size_t>(o)];
+  return words[static_cast<std::size_t>(c.provider)];
 }
 
 void write_mismatches(codec::json_writer& w, const std::vector<mismatch>& all) {
@@ -177,10 +179,11 @@ void reconciler::check_due(bool closed) {
   rests_until_[closed] = clock::now() + (thread_cpu() - used) * rest_factor;
 }
 
-bool reconciler::check_restored(const http::event_view& event, clock::time_point until) {
+bool reconciler::check_restored(const http::event_view& event, bool has_unlisted, clock::time_point until) {
   using outcome = provider_list::outcome;
   auto plan = event.plan();
-  if (!plan || !has_payments(event, *plan) || figures_of(event).phase == domain::event_phase::closed)
+  // A closed event can wait for the periodic comparison, unless that cannot see what is missing.
+  if (!plan || !has_payments(event, *plan) || (figures_of(event).phase == domain::event_phase::closed && !has_unlisted))
     return true;
   const auto& id = plan->definition().id;
   auto ask = [&]() -> std::pair<outcome, std::string> {
@@ -202,23 +205,29 @@ bool reconciler::check_restored(const http::event_view& event, clock::time_point
         "sale.not-compared event={0}: the payment provider did not list its payments, so seats that were sold after the backup "
         "are on sale again; close the event until you have compared them",
         id);
-  if (answer.first != outcome::away)
+  if (answer.first == outcome::not_offered || (answer.first != outcome::away && !has_unlisted))
     return true;
-  if (auto failed = tell(event.number(), all_in_doubt(*plan))) {
+  auto doubt = all_in_doubt(*plan);
+  if (has_unlisted)
+    doubt.first = unlisted_payments(*plan).detail; // every later comparison finds it in the event's facts
+  if (auto failed = tell(event.number(), doubt)) {
     spdlog::warn("sale.stop-failed event={}: {}; the node retries, and is not ready until then", id, failed->detail);
     return false;
   }
-  spdlog::error("sale.stopped event={0}: nothing is sold until the payment provider has listed what was paid after "
-                "the backup ({1}); see `sluicectl reconcile {0}`",
-                id, answer.second);
+  if (has_unlisted)
+    spdlog::error("sale.stopped event={0}: {1}; see `sluicectl reconcile {0}`", id, doubt.first);
+  else
+    spdlog::error("sale.stopped event={0}: nothing is sold until the payment provider has listed what was paid after "
+                  "the backup ({1}); see `sluicectl reconcile {0}`",
+                  id, answer.second);
   return true;
 }
 
-bool reconciler::has_compared_all() {
-  auto compare_all = [this] {
+bool reconciler::has_compared_all(bool has_unlisted) {
+  auto compare_all = [this, has_unlisted] {
     auto until = clock::now() + std::chrono::seconds{5}; // an operator must get at a node whose provider is gone
     for (const auto& event : parts_.models->all())
-      while (!check_restored(*event, until) && parts_.models->find(event->number())) {
+      while (!check_restored(*event, has_unlisted, until) && parts_.models->find(event->number())) {
         if (stopping_)
           return;
         std::this_thread::sleep_for(restored_retry_delay);
@@ -298,7 +307,7 @@ result<std::string> reconciler::reconcile(const http::sale_request& asked) {
       .field("event", plan->definition().id)
       .field("ok", found.count == 0 && made->provider != provider_list::outcome::away);
   w.field("reservations", made->book.all().size())
-      .field("provider", provider_word(made->provider))
+      .field("provider", provider_word(*made))
       .field("settled", settled)
       .key("stopped")
       .begin_array();
@@ -346,7 +355,7 @@ result<std::string> reconciler::certify(event_number event) {
   w.field("refunded", refunded.first).field("oversold", made->recount.oversold).field("revenue", made->book.revenue);
   w.field("refundedAmount", refunded.second)
       .field("currency", plan->definition().currency)
-      .field("provider", provider_word(made->provider));
+      .field("provider", provider_word(*made));
   w.field("acceptedMismatches", made->book.accepted.size()).field("seal", to_text(made->recount.seal)).end_object();
   std::string text;
   codec::json_writer{text}

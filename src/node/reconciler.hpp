@@ -32,7 +32,8 @@ public:
   /// Once a second: compares what is due, and rests fifty times as long.
   void look();
   /// After a restore: compares every event once. True when that is done; the first call begins it.
-  bool has_compared_all();
+  /// `has_unlisted`: the old cluster made payments that the provider's list cannot show.
+  bool has_compared_all(bool has_unlisted);
   /// For the tasks `reconcile` and `certificate`.
   void answer(const http::sale_request& asked, const on_report& done);
 
@@ -50,7 +51,7 @@ private:
   /// Closed events have a share of time of their own, so that old ones never delay a sale's turn.
   void check_due(bool closed);
   /// False: the event must not sell, and could not be stopped.
-  bool check_restored(const http::event_view& event, clock::time_point until);
+  bool check_restored(const http::event_view& event, bool has_unlisted, clock::time_point until);
   std::optional<error> tell(event_number event, const domain::mismatches& found) const;
   result<std::string> reconcile(const http::sale_request& asked);
   std::optional<error> settle(const http::sale_request& asked, const mismatch& m, bool repairs);

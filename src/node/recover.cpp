@@ -118,6 +118,8 @@ void recover_unsafe(storage::log_store& store, const std::string& cluster) {
     lost = before + (lost.empty() ? "" : ", " + lost); // an earlier recovery that no founding followed
   store.put_fact(outdated_fact, "");                   // even an outdated copy is all there is
   store.put_fact("founder", "1");                      // lets partitions without a replica here start empty
+  if (std::stoul(store.get_fact("feature-level").value_or("1")) < listed_payments_level)
+    store.put_fact(unlisted_fact, "1");
   store.put_fact("founding-epoch", std::to_string(epoch));
   store.put_fact("lost", lost);
   store.put_fact("peers", "");

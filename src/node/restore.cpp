@@ -7,6 +7,7 @@
 #include "sluice/peer.pb.h"
 #include "storage/snapshot_sink.hpp"
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 #include <stdexcept>
@@ -159,6 +160,10 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
   store.flush();
   for (std::size_t p = 0; p < records.size(); ++p)
     put_in_force(store, m.partitions[p], records[p]);
+  // Founding raises the feature level, so this is the last moment at which the old one is known.
+  bool is_listed = std::any_of(records.begin(), records.end(),
+                               [](const auto& r) { return r.feature_level() >= listed_payments_level; });
+  store.put_fact(unlisted_fact, is_listed ? "" : "1");
   // Last: until the folder has an identity, an interrupted restore can start over.
   found_restored(store, name, static_cast<std::uint32_t>(m.partitions.size()), m.epoch + 1);
 }

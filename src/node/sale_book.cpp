@@ -8,8 +8,12 @@ void sale_book::take(wall_time at, const domain::fact& f) {
   if (const auto* step = std::get_if<domain::payment_stepped>(&f);
       step != nullptr && by_id_.contains(step->reservation))
     all_[by_id_[step->reservation]].step = *step;
-  if (const auto* check = std::get_if<domain::sale_checked>(&f); check != nullptr && check->what == "accepted")
-    accepted.insert(check->mismatch);
+  if (const auto* check = std::get_if<domain::sale_checked>(&f)) {
+    if (check->what == "accepted")
+      accepted.insert(check->mismatch);
+    if (check->what == "mismatch" && check->detail.starts_with(unlisted_mark))
+      has_unlisted = true;
+  }
   if (const auto* pin = std::get_if<domain::stock_moved>(&f);
       pin != nullptr && pin->move == domain::stock_move::pinned) {
     auto& part =

@@ -6,9 +6,14 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <vector>
 
 namespace sluice::node {
+
+/// Begins the detail of the "mismatch" fact by which an event remembers that it may have payments that no provider lists.
+/// Stored in logs: never change it.
+constexpr std::string_view unlisted_mark = "unlisted payments: ";
 
 struct booking {
   domain::reservation_moved last; // with its parts, also where the fact is from before feature level 4
@@ -34,6 +39,7 @@ public:
   std::int64_t sold = 0; // seats and places of confirmed reservations
   std::int64_t revenue = 0;
   std::set<std::string> accepted; // mismatches that an operator has dealt with
+  bool has_unlisted = false;      // see `unlisted_mark`
 
 private:
   void take(wall_time at, const domain::reservation_moved& m);

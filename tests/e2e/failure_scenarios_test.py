@@ -188,6 +188,31 @@ class Money(Case):
         self.assertIn("sale.not-compared", nodes["no-list"].log_text())
         Customer(nodes["no-list"], "show").enter().hold("A-1-3")
 
+    def test_4_payments_that_no_list_shows_stop_the_sale_until_an_operator_accepts(self):
+        old = self.make_node(name="level-1", provider=self.provider)
+        old.build = PROGRAMS / "level-1"
+        old.start().put_event(definition("show"))
+        old.admin("POST", "/backups", {})
+        Customer(old, "show").enter().buy("A-1-2")
+        cluster = old.admin("GET", "/cluster")["clusterId"]
+        old.stop()
+        restored = self.start("from-level-1", "--restore", next((old.data / "backups").iterdir()))
+        old.build = PROGRAMS
+        self.assertEqual(old.ctl("cluster", "recover", "--unsafe", "--data", str(old.data), cluster).returncode, 0)
+        self.assertEqual([m["id"] for m in old.start().act("show", "reconcile")["mismatches"]], ["unlisted"], "a recovery, too")
+        old.kill()
+        self.assert_problem(Customer(restored, "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+        restored.stop()
+        told = restored.start().ctl("reconcile", "show", "--repair")
+        self.assertEqual(told.returncode, 1, told)
+        self.assertIn("not compared", told.stdout)
+        self.assertIn("reconcile show --accept unlisted", told.stdout)
+        cy = Customer(restored, "show").enter()
+        self.assert_problem(cy.try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+        accepted = restored.act("show", "reconcile", {"accept": ["unlisted"], "reason": "refunded the one payment"})
+        self.assertEqual((accepted["ok"], accepted["stopped"], accepted["provider"]), (True, [], "PARTIAL"))
+        cy.buy("A-1-2")
+
     def test_5_planted_mismatches_are_found_in_the_log(self):
         node = self.start("spoiled", "--reconcile-every", "1s")
         number = node.put_event(definition("show", rows=7, seats=11, area=10, price=99))["number"]

@@ -30,7 +30,9 @@ void add_reservations(table& to, const codec::document& from) {
 
 std::string provider_text(const codec::document& told) {
   auto word = text_in(told, "provider");
-  return word == "COMPARED"  ? "compared with the payment provider's list"
+  return word == "COMPARED" ? "compared with the payment provider's list"
+         : word == "PARTIAL"
+             ? "payments from before the restore were not compared: the provider's list cannot show them"
          : word == "NO_LIST" ? "not compared with the payment provider, which offers no list of payments"
          : word == "AWAY"    ? "not compared with the payment provider, which does not answer or refuses the request"
                              : "nothing costs money";
