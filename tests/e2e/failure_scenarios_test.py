@@ -244,7 +244,7 @@ class Money(Case):
         refunded, voided = (Customer(node, "show").enter().buy(seat)["reservationId"] for seat in ("A-1-1", "A-1-2"))
         ann = Customer(node, "show").enter()
         kept = ann.await_state(ann.pay(ann.hold("A-1-3"), "4000000000009995"), "FAILED")["reservationId"]
-        node.put_event(definition("show", price=0))  # the rest is given away
+        node.put_event(definition("show", price=0, cancelUntil="never"))  # the rest is free; the deadline does not bind a repair
         editor.lags = True
         self.assertEqual(self.kinds(node), [])
         editor.lags = False
