@@ -192,6 +192,21 @@ class Shop(http.server.BaseHTTPRequestHandler):
 
 
 class Embedded(PageTest):
+    def test_a_stored_place_stays_with_its_user(self):
+        self.sell(SMALL)
+        self.stack.enter(self.event, "inside")
+        token = self.stack.join(self.event, "ann")["token"]
+        self.browser.run("""localStorage.setItem(`sluice-line.${location.host}.${arguments[0]}`, arguments[1]);
+            document.head.append(Object.assign(document.createElement('script'), { src: 'embed.js' }));""", self.event, token)
+        self.browser.wait(lambda: self.browser.run("return Boolean(customElements.get('sluice-line'))"), "the element")
+        for user, shown in (("bob", "Join the line"), ("ann", "You are number 1 in line")):
+            self.browser.run("""document.querySelector('sluice-line')?.remove();
+                const line = document.createElement('sluice-line');
+                line.setAttribute('event', arguments[0]);
+                line.setAttribute('user-token', `e30.${btoa(JSON.stringify({ sub: arguments[1] }))}.x`);
+                document.body.append(line);""", self.event, user)
+            self.browser.wait(lambda: shown in self.browser.run("return document.querySelector('sluice-line').shadowRoot.textContent"), shown)
+
     def test_a_line_inside_another_sites_page(self):
         server = http.server.ThreadingHTTPServer(("127.0.0.1", free_port()), Shop)
         self.addCleanup(server.server_close)

@@ -16,6 +16,7 @@ from appearance_stories import Appearance  # noqa: E402,F401
 from docs_stories import Docs  # noqa: E402,F401
 from edge_stories import Limit, Widget, Work  # noqa: E402,F401
 from gate_stories import Embedded, Gate, OwnGate  # noqa: E402,F401
+from identity_stories import Identity  # noqa: E402,F401
 from journey_stories import Journey  # noqa: E402,F401
 from line_stories import Line  # noqa: E402,F401
 from order_stories import Order  # noqa: E402,F401

@@ -30,6 +30,7 @@ const steps = [
 const main = document.getElementById('main');
 const stepList = document.getElementById('steps');
 let shown = '';
+let shownFor = ''; // whose data the view shows
 let leaving = new AbortController();
 
 const place = () => location.hash.split('/').map(decodeURIComponent);
@@ -108,7 +109,9 @@ function show() {
   if (next.address && next.address !== location.hash) history.replaceState(null, '', next.address);
   // Whoever waits in front of a site has nothing to look for in the list of events.
   document.querySelector('.brand').href = next.id && store.wayBack(next.id) ? addressOf(next.id, 'join') : '#/';
-  if (next.name === shown) return;
+  const owner = next.step ? (store.journey(next.id).token ?? '') : store.hiddenBookings().join();
+  if (next.name === shown && owner === shownFor) return;
+  shownFor = owner;
   const first = shown === '';
   shown = next.name;
   leaving.abort();
@@ -174,7 +177,7 @@ addEventListener('online', () => {
   say(t`You are online again`);
 });
 addEventListener('hashchange', show);
-store.onOtherTab((event) => place()[1] === 'event' && place()[2] === event && show());
+store.onOtherTab((event) => (place()[1] !== 'event' || place()[2] === event) && show());
 document.querySelector('.skip').addEventListener('click', (e) => {
   e.preventDefault();
   main.focus();

@@ -55,6 +55,19 @@
     .small { opacity: 0.75; font-size: 0.9em; }
     button { font: inherit; font-weight: 600; padding: 0.6em 1.4em; min-height: 44px; cursor: pointer; }`;
 
+  /**
+   * @param {string | null | undefined} token a JWT, which is not verified here
+   * @returns {string} its `sub`; empty if there is none
+   */
+  function subjectOf(token) {
+    try {
+      const bytes = atob((token ?? '').split('.')[1].replaceAll('-', '+').replaceAll('_', '/'));
+      return String(JSON.parse(new TextDecoder().decode(Uint8Array.from(bytes, (c) => c.charCodeAt(0)))).sub ?? '');
+    } catch {
+      return '';
+    }
+  }
+
   /// What survives a reload; where storage is refused, until the page is closed.
   const memory = new Map();
   const kept = {
@@ -93,7 +106,7 @@
       const { signal } = this.left;
       window.addEventListener('pagehide', () => this.source?.close(), { signal });
       window.addEventListener('pageshow', (e) => e.persisted && this.followed && !this.over && this.follow(this.followed), { signal });
-      const token = this.getAttribute('token') ?? kept.get(this.key);
+      const token = this.getAttribute('token') ?? (this.isSameUser() ? kept.get(this.key) : null);
       if (token) this.follow(token);
       else this.offer();
     }
@@ -166,11 +179,25 @@
       this.show(...(text ? [[text, '']] : []), button);
     }
 
+    /**
+     * Whether the stored place belongs to the user whom the site has signed in. Where no user is stored with it, its token tells.
+     * @returns {boolean}
+     */
+    isSameUser() {
+      const user = subjectOf(this.getAttribute('user-token'));
+      const stored = kept.get(`${this.key}.user`) ?? (user && subjectOf(kept.get(this.key)));
+      return stored === user;
+    }
+
     async join() {
-      // The same key gives the same place, should the answer be lost.
-      const key = kept.get(`${this.key}.key`) ?? newKey();
-      kept.set(`${this.key}.key`, key);
       const user = this.getAttribute('user-token');
+      // The same key gives the same place, should the answer be lost.
+      const key = (this.isSameUser() && kept.get(`${this.key}.key`)) || newKey();
+      if (!this.isSameUser()) {
+        kept.set(this.key, '');
+        kept.set(`${this.key}.user`, subjectOf(user));
+      }
+      kept.set(`${this.key}.key`, key);
       const { status, body } = await this.surely('POST', '', null, { 'Idempotency-Key': key, ...(user ? { 'X-User-Token': user } : {}) });
       if (status === 0) return;
       if (!body.token) return this.offer(this.t.shut);

@@ -1,6 +1,7 @@
 // One place in line, on more than one device: a link that carries the ticket. It stands behind the #, which no server sees.
 import { button, el, say } from './dom.js';
 import { t } from './format.js';
+import { adoptToken } from './identity.js';
 import * as store from './store.js';
 
 export function handOver(event) {
@@ -33,6 +34,6 @@ export function handOver(event) {
 /// Takes the place that such a link carries. The event's id, or nothing.
 export function takeOver([, kind, event, ticket, token]) {
   if (kind !== 'continue' || !event || !token) return null;
-  if (!store.journey(event).token) store.update(event, { token, ticket: Number(ticket) }); // a place of one's own stays
+  adoptToken(event, token, Number(ticket));
   return event;
 }

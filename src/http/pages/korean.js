@@ -301,6 +301,7 @@ export const korean = {
   'Your booking is cancelled': '예매가 취소되었습니다',
   'Your booking is confirmed': '예매가 완료되었습니다',
   'Your bookings are kept. To book more, join the line again.': '예매한 내역은 그대로 유지됩니다. 더 예매하려면 다시 줄을 서세요.',
+  'Return to the earlier visit in this browser: {0}': '이 브라우저의 이전 방문으로 돌아가기: {0}',
   'Your bookings in this browser': '이 브라우저에서 예매한 내역',
   'Your browser could not show that it is no robot.': '브라우저가 로봇이 아님을 확인하지 못했습니다.',
   'Your browser may not keep its cookies: allow them for this site, then go on.': '브라우저가 쿠키를 저장하지 않는 것 같습니다. 이 사이트의 쿠키를 허용한 뒤 계속하세요.',

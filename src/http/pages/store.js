@@ -75,17 +75,69 @@ export function isUnpaid(event) {
 export const user = () => read('user') ?? '';
 export const setUser = (name) => write('user', name);
 
-export const bookings = () => read('bookings') ?? [];
+/**
+ * What is stored about one person at one event, except their bookings.
+ * @typedef {{user?: string, journey?: object, key?: string, receipt?: string, name?: string}} Visit
+ */
+
+/**
+ * The visits that another person's link has displaced, latest first.
+ * @param {string} event
+ * @returns {Visit[]}
+ */
+export const otherVisits = (event) => read(`others.${event}`) ?? [];
+
+/**
+ * @param {string} event
+ * @param {Visit[]} visits
+ */
+export const setOtherVisits = (event, visits) => write(`others.${event}`, visits.slice(0, 20));
+
+/**
+ * @param {string} event
+ * @param {Visit} [next] without it, the browser knows nobody at this event
+ * @returns {Visit} the visit that was replaced
+ */
+export function replaceVisit(event, next = {}) {
+  const before = { journey: journey(event), key: read(`visitor.${event}`), receipt: receipt(event), name: user() };
+  write(`visitor.${event}`, next.key ?? null);
+  write(`receipt.${event}`, next.receipt ?? null);
+  write(`journey.${event}`, next.journey ?? null);
+  setUser(next.name ?? '');
+  return before;
+}
+
+const allBookings = () => read('bookings') ?? [];
+
+/// Without those of people whose visits were displaced.
+export const bookings = () => allBookings().filter((b) => !b.hidden);
+
+/** @returns {string[]} the ids of the other bookings */
+export const hiddenBookings = () => allBookings().flatMap((b) => (b.hidden ? [b.id] : []));
+
+/**
+ * Hides an event's bookings, except those that `isOwn` accepts.
+ * @param {string} event
+ * @param {(booking: {token: string}) => boolean} isOwn
+ */
+export function showBookings(event, isOwn) {
+  write(
+    'bookings',
+    allBookings().map((b) => (b.event?.id === event ? { ...b, hidden: !isOwn(b) } : b)),
+  );
+}
 
 export function keepBooking(booking) {
-  const others = bookings().filter((b) => b.id !== booking.id);
-  write('bookings', [booking, ...others].slice(0, 50));
+  const all = allBookings();
+  const hidden = all.find((b) => b.id === booking.id)?.hidden; // another tab may not have noticed a switch of user yet
+  const others = all.filter((b) => b.id !== booking.id);
+  write('bookings', [{ ...booking, hidden }, ...others].slice(0, 50));
 }
 
 export function forgetBooking(id) {
   write(
     'bookings',
-    bookings().filter((b) => b.id !== id),
+    allBookings().filter((b) => b.id !== id),
   );
 }
 
@@ -99,7 +151,7 @@ export const placesAt = (event) =>
 export function noteBooking(order) {
   write(
     'bookings',
-    bookings().map((b) => (b.id === order.reservationId ? { ...b, order, state: order.state } : b)),
+    allBookings().map((b) => (b.id === order.reservationId ? { ...b, order, state: order.state } : b)),
   );
   if (journey(order.event).reservation === order.reservationId) update(order.event, { outcome: order.state });
 }
@@ -113,9 +165,9 @@ export function newKey() {
   return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
 }
 
-/// Another tab moved on, in that event.
+/// Another tab moved on in that event, or switched to another user there.
 export function onOtherTab(call) {
   addEventListener('storage', (e) => {
-    if (e.key?.startsWith(prefix + 'journey.')) call(e.key.slice(`${prefix}journey.`.length));
+    for (const kind of [`${prefix}journey.`, `${prefix}others.`]) if (e.key?.startsWith(kind)) call(e.key.slice(kind.length));
   });
 }

@@ -1,7 +1,8 @@
 // The events, and where one stands in each.
 import * as api from './api.js';
-import { el, every, meter, say, setText, sleep } from './dom.js';
+import { button, el, every, meter, say, setText, sleep } from './dom.js';
 import { clock, count, date, day, moment, money, month, prices, t } from './format.js';
+import { displacedGuest, switchUser } from './identity.js';
 import { phase } from './problems.js';
 import * as store from './store.js';
 
@@ -140,6 +141,13 @@ export async function mount(root, { signal, title, placeInList }) {
     await sleep(5_000, signal);
     if (signal.aborted) return;
     if (document.visibilityState === 'visible') events = await api.events({ signal });
+  }
+  for (const { id, name } of events.filter((e) => displacedGuest(e.id))) {
+    const back = () => {
+      switchUser(id, displacedGuest(id));
+      location.hash = `#/event/${encodeURIComponent(id)}`;
+    };
+    root.append(el('p', {}, button(t`Return to the earlier visit in this browser: ${name}`, back, { class: 'quiet' })));
   }
   const now = new Date().toISOString();
   const isOver = (e) => e.startsAt < now;

@@ -1,0 +1,74 @@
+"""Two people share one browser: a link's token decides whose visit it shows."""
+from node import CONCERT, SMALL
+from page_case import PageTest
+
+
+class Identity(PageTest):
+    def link_of(self, user):
+        joined = self.stack.join(self.event, user)
+        return f"{self.stack.url}/#/continue/{self.event}/{joined['ticketNumber']}/{joined['token']}"
+
+    def book(self, seat):
+        self.at_step("seats")
+        self.choose(seat)
+        self.pay()
+        self.browser.wait_text("Your booking is confirmed")
+        return self.journey()
+
+    def assert_hidden(self, journey):
+        self.browser.open(f"{self.stack.url}/#/booking/{journey['reservation']}")
+        self.browser.find(".notice[role=alert]")
+        self.browser.open(self.stack.url + "/#/")
+        self.browser.find(".event")
+        self.assertNotIn(journey["reservation"], self.browser.run("return document.body.innerHTML"))
+        self.assertEqual([r["state"] for r in self.stack.reservations(journey["token"])], ["CONFIRMED"])
+
+    def test_a_link_wins_over_a_booking(self):
+        self.sell(CONCERT)
+        anns_link, bobs_link = self.link_of("ann"), self.link_of("bob")
+        self.browser.open(anns_link)
+        ann = self.book("A-2-9")
+        self.browser.open(bobs_link)
+        self.at_step("seats")
+        self.assertTrue(bobs_link.endswith(self.journey()["token"]))
+        self.assert_hidden(ann)
+        self.assertNotIn("earlier visit", self.browser.text("main"))  # only Ann's link leads to her booking
+        self.browser.open(bobs_link)
+        bob = self.book("A-2-10")
+        self.browser.open(anns_link)
+        self.browser.wait(lambda: ann["reservation"] in self.browser.text("main").replace("\n", ""), "Ann's booking")
+        self.assert_hidden(bob)
+
+    def test_a_guest_can_return(self):
+        self.sell(CONCERT)
+        self.join("Ann")
+        ann = self.book("A-2-9")
+        self.browser.open(self.link_of("bob"))
+        self.at_step("seats")
+        self.assertEqual(self.browser.run("return ['visitor', 'receipt'].map((k) => localStorage.getItem(`sluice.${k}.${arguments[0]}`))",
+                                          self.event), [None, None])  # Bob cannot join again as Ann
+        self.assert_hidden(ann)
+        self.browser.press("button", "Return to the earlier visit")
+        self.browser.wait_text("Your booking is confirmed")
+        self.assertEqual(self.journey()["reservation"], ann["reservation"])
+
+    def test_a_link_wins_over_a_place_in_line(self):
+        self.sell(SMALL)
+        self.stack.enter(self.event, "inside")
+        anns_link, bobs_link = self.link_of("ann"), self.link_of("bob")
+        for link, place in ((anns_link, "1"), (bobs_link, "2"), (anns_link, "1")):
+            self.browser.open(link)
+            self.browser.wait(lambda: self.browser.text(".place") == place, f"place {place}")
+
+    def test_own_and_damaged_links_lose_nothing(self):
+        self.sell(CONCERT)
+        link = self.link_of("ann")
+        self.browser.open(link)
+        self.choose("A-2-9")
+        held = self.journey()["hold"]["holdId"]
+        self.browser.open(f"{self.stack.url}/#/continue/{self.event}/1/damaged")
+        self.browser.wait_text("copy it there once more")
+        for _ in range(2):
+            self.browser.open(link)
+            self.browser.wait(lambda: self.browser.run("return location.hash").endswith("/checkout"), "the checkout")
+            self.assertEqual(self.journey()["hold"]["holdId"], held)
