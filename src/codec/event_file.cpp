@@ -88,8 +88,8 @@ std::string tidy_pem(std::string_view text) {
 /// Walks an event file. Ranges and uniqueness are checked by domain::check afterwards, on the finished definition.
 class event_reader {
 public:
-  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>* doubts)
-      : errors_{errors}, doubts_{doubts} {}
+  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>* doubts, file_of from)
+      : errors_{errors}, doubts_{doubts}, from_{from} {}
 
   event_definition read(const document& file) {
     object_reader r{file, "", errors_};
@@ -213,6 +213,12 @@ private:
       for (const auto& item : codes->items)
         add_codes(r, item, lane.codes);
     }
+    // Rejected even if codes were added: applying the file would drop the hidden ones.
+    bool are_hidden = false;
+    r.read("codesHidden", are_hidden);
+    if (are_hidden && from_ == file_of::people)
+      r.fail("codesHidden", "says that this file was read with a key of role viewer, and lacks the lane's access "
+                            "codes: read the event again with a key of role operator");
     r.finish();
     d_.lanes.push_back(std::move(lane));
   }
@@ -641,6 +647,7 @@ private:
 
   std::vector<document_error>& errors_;
   std::vector<domain::definition_error>* doubts_;
+  file_of from_;
   bool is_gate_ = false;
   bool has_zone_ = true;
   std::vector<std::pair<std::string, std::int64_t>> whole_prices_; // by pointer
@@ -691,11 +698,14 @@ std::string access_code(std::string_view typed) {
 
 event_definition read_event_file(const document& file, std::vector<document_error>& errors, file_of from,
                                  std::vector<domain::definition_error>* doubts) {
-  event_reader reader{errors, doubts};
+  event_reader reader{errors, doubts, from};
   auto definition = reader.read(file);
   if (!errors.empty())
     return definition;
   auto mistakes = domain::check(definition);
+  if (from == file_of::node) // it hides access codes from viewers
+    std::erase_if(mistakes,
+                  [](const auto& m) { return m.pointer.starts_with("/lanes/") && m.pointer.ends_with("/codes"); });
   if (from == file_of::people)
     for (auto& mistake : domain::check_texts(definition))
       mistakes.push_back(std::move(mistake));

@@ -24,7 +24,7 @@ void write_settings(json_writer& w, const Owner& o, std::span<const domain::sett
 
 } // namespace
 
-std::string write_event_file(const event_definition& d) {
+std::string write_event_file(const event_definition& d, access_codes codes) {
   std::string text;
   json_writer w{text};
   auto category = [&](std::uint32_t i) { return std::string_view{d.categories.at(i).id}; };
@@ -108,9 +108,13 @@ std::string write_event_file(const event_definition& d) {
     for (const auto& lane : d.lanes) {
       w.begin_object().field("id", lane.id).field("name", lane.name).field("weight", lane.weight);
       w.key("codes").begin_array();
-      for (const auto& code : lane.codes)
-        w.string(code);
-      w.end_array().end_object();
+      if (codes == access_codes::shown)
+        for (const auto& code : lane.codes)
+          w.string(code);
+      w.end_array();
+      if (codes == access_codes::hidden)
+        w.field("codesHidden", true);
+      w.end_object();
     }
     w.end_array();
   }

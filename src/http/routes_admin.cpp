@@ -7,6 +7,7 @@
 #include "http/dry_run.hpp"
 #include "http/routes.hpp"
 #include "http/user_token.hpp"
+#include "http/viewer_redaction.hpp"
 #include "http/views.hpp"
 
 #include <algorithm>
@@ -156,6 +157,11 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
                          });
 }
 
+/// Viewers see neither access codes nor customers.
+bool is_viewer(const call_ptr& c) {
+  return !domain::covers(c->role, domain::key_role::operator_);
+}
+
 bool is_forced(const call_ptr& c) {
   return c->req.parameter("force").value_or("") == "true";
 }
@@ -202,8 +208,9 @@ void put_event(bridge& b, const call_ptr& c) {
 }
 
 void get_event_file(bridge& b, const call_ptr& c) {
+  auto codes = is_viewer(c) ? codec::access_codes::hidden : codec::access_codes::shown;
   if (b.find_event(c))
-    b.answer_json(c, 200, codec::write_event_file(c->plan->definition()));
+    b.answer_json(c, 200, codec::write_event_file(c->plan->definition(), codes));
 }
 
 void delete_event(bridge& b, const call_ptr& c) {
@@ -237,7 +244,11 @@ void plan_event(bridge& b, const call_ptr& c) {
     if (joined && !domain::keeps_places_apart(plan->definition().identity, definition->identity))
       warnings.push_back({"/identity", "will be refused: people have joined"});
     constexpr std::size_t most = 500;
-    auto changes = domain::difference(plan->definition(), *definition);
+    auto changes = is_viewer(c) ? redacted_difference(plan->definition(), *definition)
+                                : domain::difference(plan->definition(), *definition);
+    if (is_viewer(c) && !plan->definition().lanes.empty())
+      warnings.push_back({"/lanes", "have access codes, of which only the number was compared: use a key of role "
+                                    "operator to compare the codes"});
     for (std::size_t i = 0; i < changes.size() && i < most; ++i) {
       w.begin_object().field("pointer", changes[i].pointer);
       if (!changes[i].before.empty())
@@ -376,8 +387,12 @@ void audit_event(bridge& b, const call_ptr& c) {
 
 void audit_cluster(bridge& b, const call_ptr& c) {
   std::optional<facts_seal> older;
-  if (read_seal(b, c, older))
-    b.services().node.audit(0, older, answer_from_leader(b, c)); // event 0: the catalogue's facts belong to no event
+  if (!read_seal(b, c, older))
+    return;
+  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](std::string text) {
+    send(redacts ? redacted_audit(text) : std::move(text));
+  };
+  b.services().node.audit(0, older, answer); // event 0: the catalogue's facts belong to no event
 }
 
 // ---- keys -----------------------------------------------------------------------------------------------------------
@@ -441,8 +456,7 @@ void show_cluster(bridge& b, const call_ptr& c) {
 }
 
 void inspect_entities(bridge& b, const call_ptr& c) {
-  bool with_users = domain::covers(c->role, domain::key_role::operator_);
-  b.services().node.list_entities(with_users, answer_from_elsewhere(b, c));
+  b.services().node.list_entities(!is_viewer(c), answer_from_elsewhere(b, c));
 }
 
 void inspect_entity(bridge& b, const call_ptr& c) {

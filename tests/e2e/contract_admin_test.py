@@ -160,6 +160,34 @@ class Operator(ContractCase):
         self.assertEqual({role for role, text in scraped.items() if money in text.replace("\\", "")}, {"viewer", "operator"})
         self.assertTrue(all("sluice_sold_total" in text for text in scraped.values()))
 
+    def test_no_route_shows_a_viewer_access_codes_or_clients(self):
+        node = self.node
+        file = definition("coded", lanes=[{"id": "club", "weight": 2, "codes": ["EARLYBIRD"]}])
+        node.put_event(file)
+        self.customer("coded", "buyer@example.org").enter().buy("A-1-1")
+        node.admin("POST", "/blocklist", {"client": "user:tout@example.org", "reason": "Mr Tout resells", "seconds": 600})
+        node.admin("DELETE", "/blocklist/user:tout@example.org")
+        viewer = node.client(node.admin("POST", "/keys", {"name": "sweeper", "role": "viewer"})["key"])
+        wait_for(lambda: viewer.get("/admin/v1/cluster").status == 200, 5, "the key is known")
+        paths = [path.replace("{event}", "coded") for path, item in viewer.get("/openapi.json").json["paths"].items()
+                 if "get" in item and {"adminKey": []} in item["get"].get("security", [])]
+        read = {path: str(told.body) for path in paths if (told := viewer.get(re.sub(r"{\w+}", "none", path))).status != 403}
+        self.assertIn("client unblocked", read["/admin/v1/cluster/audit"])
+        self.assertIn("club", read["/admin/v1/events/coded"])
+        for path, text in read.items():
+            self.assertNotRegex(text, "EARLYBIRD|@example.org|Tout", path)
+        self.assertIn("tout@example.org", str(node.admin("GET", "/cluster/audit")))
+
+        guess = {**file, "lanes": [{"id": "club", "weight": 2, "codes": ["GUESS"]}]}
+        planned = viewer.post("/admin/v1/events/coded/plan", guess).json
+        self.assertEqual(planned["changes"], [])
+        self.assertIn("/lanes", [w["pointer"] for w in planned["warnings"]])
+        self.assertEqual([c["pointer"] for c in node.admin("POST", "/events/coded/plan", guess)["changes"]], ["/lanes/club/codes"])
+
+        told = node.client(node.key).request("PUT", "/admin/v1/events/coded", viewer.get("/admin/v1/events/coded").json)
+        self.assertEqual((told.status, told.json["errors"][0]["pointer"]), (422, "/lanes/0/codesHidden"))
+        self.assertEqual(node.admin("GET", "/events/coded")["lanes"][0]["codes"], ["EARLYBIRD"])
+
     def test_stats_and_verify(self):
         self.node.put_event(definition("figures"))
         self.customer("figures").enter().buy("A-1-1")

@@ -287,6 +287,18 @@ class NodeCommands(CtlCase):
         self.ctl("key", "delete", "desk")
         self.assertIn("UNAUTHENTICATED", self.ctl(*viewer, "event", "stats", "guarded", key=False, code=1).stderr)
 
+    def test_a_viewer_sees_an_event_without_its_access_codes(self):
+        self.ctl("key", "create", "looker", "--role", "viewer", "-o", "looker.key")
+        self.node.put_event({"id": "coded", "name": "Coded", "startsAt": "2031-05-01T20:00", "gate": "renewed",
+                             "lanes": [{"id": "club", "weight": 2, "codes": ["EARLYBIRD"]}]})
+        viewer = ("--key-file", "looker.key")
+        shown = self.ctl(*viewer, "event", "show", "coded", key=False).stdout
+        self.assertIn("codes: [], codesHidden: true}", shown)
+        (self.files / "coded.yaml").write_text(shown)
+        self.assertIn("role operator", self.ctl("event", "apply", "coded.yaml", code=1).stderr)
+        self.assertIn("codes: [EARLYBIRD]", self.ctl("event", "show", "coded").stdout)
+        self.assertIn("key added", self.ctl(*viewer, "cluster", "audit", key=False).stdout)
+
     def test_the_key_from_the_environment_or_the_usual_place(self):
         self.apply("keyed")
         bare = {k: v for k, v in os.environ.items() if not k.startswith("SLUICE_")}

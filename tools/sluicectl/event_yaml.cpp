@@ -108,7 +108,8 @@ public:
       for (const auto& code : lane.codes)
         codes += (codes.empty() ? "" : ", ") + scalar(code);
       line(1, "- {id: " + scalar(lane.id) + name_beside(lane.id, lane.name) +
-                  ", weight: " + std::to_string(lane.weight) + ", codes: [" + codes + "]}");
+                  ", weight: " + std::to_string(lane.weight) + ", codes: [" + codes +
+                  (lane.codes.empty() ? "], codesHidden: true}" : "]}"));
     }
     line(0, "admission:");
     for (const auto& row : domain::admission_table)

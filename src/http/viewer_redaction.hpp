@@ -1,0 +1,20 @@
+// What a key of role viewer does not see: access codes, and anything that identifies a customer. Pure functions.
+#pragma once
+
+#include "domain/event_definition.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+/// The cluster's audit as JSON, without clients' user ids, addresses and devices. Records are stored as text and never
+/// rewritten, so they are redacted when they are read. Empty: `json` is not an audit.
+std::string redacted_audit(std::string_view json);
+
+/// Like domain::difference, but compares only how many access codes a lane has. A digest of the codes, or the answer
+/// whether they changed, would let a viewer test guesses.
+std::vector<domain::definition_change> redacted_difference(domain::event_definition from, domain::event_definition to);
+
+} // namespace sluice::http
