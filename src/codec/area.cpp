@@ -2,9 +2,8 @@
 
 #include "codec/json_of.hpp"
 #include "codec/pieces.hpp"
+#include "codec/written_area.hpp"
 #include "sluice/area.pb.h"
-
-#include <map>
 
 namespace sluice::codec {
 
@@ -15,28 +14,6 @@ constexpr std::uint32_t head_piece = 0;
 constexpr std::uint32_t holds_piece(std::uint32_t chunk) {
   return 1 + chunk;
 }
-
-/// Sorted, so that every replica writes the same bytes.
-using sorted_holds = std::map<hold_id, domain::area_hold>;
-
-struct written_holds {
-  sorted_holds holds;
-
-  static void fields(auto& m, auto& f) { f(1, m.holds); }
-};
-
-/// As AreaRecord has it. `holds` is read from the oldest checkpoints, and written for people; in today's they are in
-/// pieces of their own.
-template <class State>
-struct written_area {
-  State state;
-  sorted_holds holds;
-
-  static void fields(auto& m, auto& f) {
-    f(1, m.state.target)(2, m.state.held)(3, m.state.confirmed)(4, m.state.category)(5, m.state.price)(6, m.holds);
-    f(7, m.state.sale_open)(8, m.state.terms.currency)(9, m.state.terms.limit_per_user)(10, m.state.stopped);
-  }
-};
 
 record_piece head_piece_of(const domain::area& machine) {
   return piece_of(head_piece, wire::write(written_area<const domain::area_state&>{machine.state(), {}}));

@@ -29,6 +29,14 @@ struct feed_position {
 /// A partition that is missing is read from its beginning.
 using feed_offset = std::map<partition_id, feed_position>;
 
+/// An offset as a record of its own. `Offset` is a `feed_offset`, or a reference to one for writing.
+template <class Offset>
+struct written_offset {
+  Offset positions;
+
+  static void fields(auto& m, auto& f) { f(1, m.positions); }
+};
+
 inline feed_position position_in(const feed_offset& offset, partition_id partition) {
   auto known = offset.find(partition);
   return known == offset.end() ? feed_position{} : known->second;

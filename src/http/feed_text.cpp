@@ -13,13 +13,6 @@ namespace {
 constexpr int id_base = 36;
 constexpr std::size_t mark_size = 4;
 
-template <class Offset>
-struct written_offset {
-  Offset positions;
-
-  static void fields(auto& m, auto& f) { f(1, m.positions); }
-};
-
 std::string mark_of(std::string_view bytes) {
   std::string mark;
   for (auto hash = hash_of(bytes); mark.size() < mark_size; hash >>= 8)

@@ -22,7 +22,7 @@ public:
   /// Visits all from `first` on, or only those `among`, until `visit` returns false.
   void each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const;
 
-private:
+  /// How far the archive has read the facts. Stored as an ArchiveHead.
   struct head {
     std::uint64_t count = 0;
     log_index version = 0; // of the last fact, in the event's own count
@@ -34,6 +34,7 @@ private:
     static void fields(auto& m, auto& f) { f(1, m.count)(2, m.version)(3, m.partition)(4, m.since)(5, m.last); }
   };
 
+private:
   void take(const told_fact& f);
   void save();
   booking booking_at(std::uint64_t number) const;
