@@ -24,6 +24,7 @@
 #include "sluice/session.pb.h"
 #include "support/any_message.hpp"
 #include "support/damage.hpp"
+#include "support/scrambled.hpp"
 
 #include <boost/core/demangle.hpp>
 #include <boost/pfr.hpp>
@@ -32,6 +33,7 @@
 #include <fstream>
 #include <functional>
 #include <iostream>
+#include <random>
 #include <sstream>
 
 using namespace sluice;
@@ -211,6 +213,37 @@ TEST_CASE("codec: every field of the schema survives the way through the structs
   for (const auto& s : all_samples()) {
     INFO(s.kind << ' ' << s.what);
     CHECK(shown(ways().at(s.kind)(s.pieces)) == shown(s.pieces));
+  }
+}
+
+TEST_CASE("codec: the decoders read every valid encoding alike", "[codec]") {
+  const std::map<std::string, const google::protobuf::Descriptor*> types{
+      {"message", proto::Message::descriptor()},
+      {"reply", proto::Reply::descriptor()},
+      {"publication", proto::Publication::descriptor()},
+      {"fact", proto::Fact::descriptor()},
+      {"charge", proto::Charge::descriptor()},
+      {"seat_block", proto::SeatBlockRecord::descriptor()},
+      {"session", proto::SessionRecord::descriptor()},
+      {"catalogue", proto::CatalogueRecord::descriptor()},
+      {"consumers", proto::ConsumersRecord::descriptor()},
+      {"ranking", proto::RankingRecord::descriptor()},
+      {"area 0", proto::AreaRecord::descriptor()},
+      {"area", proto::AreaHolds::descriptor()},
+      {"event 0", proto::EventHead::descriptor()},
+      {"event 1", proto::PlacedEvent::descriptor()},
+      {"event 2", proto::TicketChunk::descriptor()},
+      {"event 3", proto::VisitChunk::descriptor()}};
+  std::mt19937_64 random{Catch::rngSeed()};
+  for (const auto& s : all_samples()) {
+    auto pieces = s.pieces;
+    for (auto& [number, bytes] : pieces) {
+      auto of_piece = types.find(s.kind + ' ' + std::to_string(number));
+      const auto* type = of_piece != types.end() ? of_piece->second : types.at(s.kind);
+      bytes = test::scrambler{random}.scrambled(*type, bytes);
+    }
+    INFO(s.kind << ' ' << s.what << ", seed " << Catch::rngSeed());
+    CHECK(shown(ways().at(s.kind)(pieces)) == shown(s.pieces));
   }
 }
 

@@ -1,0 +1,70 @@
+// The records of the log, of checkpoints and of replication against libprotobuf, on random content.
+#include "cluster/raft/types.hpp"
+#include "codec/reply.hpp"
+#include "codec/written_area.hpp"
+#include "codec/written_block_update.hpp"
+#include "codec/written_event.hpp"
+#include "codec/written_seat_block.hpp"
+#include "codec/written_seats.hpp"
+#include "domain/catalogue.hpp"
+#include "domain/consumers.hpp"
+#include "domain/ranking.hpp"
+#include "domain/session.hpp"
+#include "sluice/area.pb.h"
+#include "sluice/fact.pb.h"
+#include "sluice/message.pb.h"
+#include "sluice/publication.pb.h"
+#include "sluice/raft.pb.h"
+#include "sluice/seat_block.pb.h"
+#include "support/any_message.hpp"
+#include "support/protobuf_check.hpp"
+
+#include <boost/mp11.hpp>
+#include <catch2/catch.hpp>
+
+#include <type_traits>
+
+using namespace sluice;
+
+namespace {
+
+template <class Body>
+using has_wire_number = std::bool_constant<codec::is_message<Body>>;
+
+using numbered_message = boost::mp11::mp_copy_if<test::any_message, has_wire_number>;
+
+} // namespace
+
+TEST_CASE("codec: every record has a message, and agrees with libprotobuf in both directions", "[codec][protobuf]") {
+  test::protobuf_check check;
+  check.compare<numbered_message>(proto::Message{});
+  check.compare<domain::reply>(proto::Reply{});
+  check.compare<domain::publication>(proto::Publication{});
+  check.compare<domain::fact>(proto::Fact{});
+  check.compare<domain::charge>(proto::Charge{});
+  check.compare<raft::message>(proto::RaftMessage{});
+
+  check.compare<codec::written_head<domain::event_head, domain::waiting_room::counters>>(proto::EventHead{});
+  check.compare<domain::placed_event>(proto::PlacedEvent{});
+  check.compare<domain::ticket_chunk>(proto::TicketChunk{});
+  check.compare<codec::written_visits>(proto::VisitChunk{});
+  check.compare<codec::written_block>(proto::SeatBlockRecord{});
+  check.compare<codec::written_area<domain::area_state>>(proto::AreaRecord{});
+  check.compare<codec::written_holds>(proto::AreaHolds{});
+  check.compare<domain::session_state>(proto::SessionRecord{});
+  check.compare<domain::catalogue_state>(proto::CatalogueRecord{});
+  check.compare<domain::consumers_state>(proto::ConsumersRecord{});
+  check.compare<domain::ranking_state>(proto::RankingRecord{});
+
+  check.check_all_fields_reached();
+  check.check_all_records_reached(test::records_under(test::codec_record_folders()),
+                                  {
+                                      // Their fields are part of other records' lists, and are compared there.
+                                      "sluice::domain::payment",
+                                      "sluice::domain::raffle_state",
+                                      "sluice::domain::waiting_room::counters",
+                                      // Only written; tests/cluster/wire_test.cpp parses them as a PeerItem.
+                                      "sluice::wire::raft_item",
+                                      "sluice::wire::raft_item::addressed",
+                                  });
+}

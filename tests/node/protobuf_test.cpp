@@ -1,0 +1,57 @@
+// The records of a node's local store and of calls between nodes against libprotobuf, on random content.
+#include "core/feed_offset.hpp"
+#include "history/stretch.hpp"
+#include "node/archive.hpp"
+#include "node/questions.hpp"
+#include "sluice/local_store.pb.h"
+#include "sluice/node_calls.pb.h"
+#include "support/protobuf_check.hpp"
+
+#include <catch2/catch.hpp>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+using namespace sluice;
+
+namespace {
+
+bool is_checked_by_codec_tests(const test::declared_record& record) {
+  auto folders = test::codec_record_folders();
+  return std::any_of(folders.begin(), folders.end(),
+                     [&](const auto& folder) { return record.file.starts_with(folder); });
+}
+
+/// Questions and their answers are a line of text (core/words.hpp), and so have no message, unless they are `packed`.
+bool is_sent_as_words(const test::declared_record& record) {
+  if (record.name.find("::question::") == std::string::npos)
+    return false;
+  auto name = record.name.substr(record.name.rfind(':') + 1);
+  return name != "packed" && test::source_text(record.file).find("packed<" + name + '>') == std::string::npos;
+}
+
+} // namespace
+
+TEST_CASE("node: every record has a message, and agrees with libprotobuf in both directions", "[node][protobuf]") {
+  namespace question = node::question;
+  test::protobuf_check check;
+  check.compare<node::archive::head>(proto::ArchiveHead{});
+  check.compare<node::booking>(proto::ArchivedBooking{});
+  check.compare<history::stretch>(proto::HistorySegment{});
+  check.compare<written_offset<feed_offset>>(proto::FeedOffset{});
+  check.compare<decltype(question::feed_page::body)>(proto::FeedPageCall{});
+  check.compare<question::feed_page::answer>(proto::FeedPageAnswer{});
+  check.compare<question::consumer_warnings::answer>(proto::ConsumerWarningsAnswer{});
+  check.compare<decltype(question::sale::body)>(proto::SaleCall{});
+  check.compare<question::sale::answer>(proto::SaleAnswer{});
+
+  check.check_all_fields_reached();
+  auto declared = test::records_under({"src/", "actors/", "tools/"});
+  std::erase_if(declared, is_checked_by_codec_tests);
+  std::erase_if(declared, is_sent_as_words);
+  check.check_all_records_reached(declared, {
+                                                "sluice::wire::detail::map_entry", // how the reader takes any map
+                                                "sluice::feed::record_head",       // reads one field of a FeedRecord
+                                            });
+}
