@@ -9,6 +9,10 @@
 #include <memory>
 #include <string>
 
+namespace sluice::net {
+class async_http_client;
+}
+
 namespace sluice::http {
 
 /// Thread-safe. Ends with everything that waits when it is destroyed.
@@ -45,14 +49,12 @@ public:
   static std::optional<web_address> usual_address(std::string_view name);
 
 private:
-  struct machinery;
-
   void note(verdict v);
 
   settings settings_;
   std::atomic<unsigned> failures_{0}; // in a row
   std::atomic<std::int64_t> away_until_{0};
-  std::unique_ptr<machinery> machinery_;
+  std::unique_ptr<net::async_http_client> client_; // last: its thread uses the members above
 };
 
 } // namespace sluice::http

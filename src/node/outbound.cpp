@@ -1,13 +1,10 @@
 #include "node/outbound.hpp"
 
-#include "core/assert.hpp"
 #include "core/letters.hpp"
 #include "http/webhook.hpp"
-
-#include <curl/curl.h>
+#include "net/curl_handle.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <cstring>
 
 #include <netdb.h>
@@ -93,13 +90,6 @@ bool is_about_recipient(const std::string& refusal) {
   return refusal.starts_with("550") && !has("relay") && !has("sender") && !has("auth");
 }
 
-std::shared_ptr<curl_slist> list_of(const std::vector<std::string>& lines) {
-  curl_slist* list = nullptr;
-  for (const auto& line : lines)
-    list = curl_slist_append(list, line.c_str());
-  return {list, curl_slist_free_all};
-}
-
 } // namespace
 
 std::string complaint_about_receiver(const std::string& url, const std::vector<std::string>& allowed) {
@@ -116,24 +106,14 @@ std::string complaint_about_receiver(const std::string& url, const std::vector<s
 }
 
 outbound::outbound(std::vector<std::string> allowed, const std::atomic<bool>& stopping)
-    : allowed_{std::move(allowed)}, stopping_{stopping} {
-  static const auto started = curl_global_init(CURL_GLOBAL_DEFAULT);
-  handle_ = {curl_easy_init(), curl_easy_cleanup};
-  SLUICE_ASSERT(started == CURLE_OK && handle_, "libcurl does not start");
-}
+    : allowed_{std::move(allowed)}, stopping_{stopping}, handle_{net::new_curl_handle()} {}
 
 void outbound::prepare(const std::string& url, milliseconds patience) {
   auto* h = handle_.get();
   host_ = part_of(url, CURLUPART_HOST);
   curl_easy_reset(h);
-  curl_easy_setopt(h, CURLOPT_URL, url.c_str());
-  curl_easy_setopt(h, CURLOPT_PROTOCOLS_STR, "http,https,smtp,smtps");
-  curl_easy_setopt(h, CURLOPT_PROXY, "");
-  curl_easy_setopt(h, CURLOPT_NOSIGNAL, 1L);
-  curl_easy_setopt(h, CURLOPT_TIMEOUT_MS, static_cast<long>(patience.count()));
+  net::set_curl_defaults(h, url, "http,https,smtp,smtps", patience);
   curl_easy_setopt(h, CURLOPT_USERAGENT, "Sluice/" SLUICE_VERSION);
-  if (const char* authorities = std::getenv("SSL_CERT_FILE"); authorities != nullptr && *authorities != '\0')
-    curl_easy_setopt(h, CURLOPT_CAINFO, authorities);
 }
 
 outbound::outcome outbound::perform(bool keeps_body) {
@@ -172,7 +152,7 @@ outbound::outcome outbound::post(const std::string& url, const std::vector<std::
                                  const std::string& json) {
   auto all = fields;
   all.insert(all.end(), {"Content-Type: application/json", "Expect:"});
-  auto list = list_of(all);
+  auto list = net::curl_list_of(all);
   prepare(url, receiver_patience);
   curl_easy_setopt(handle_.get(), CURLOPT_HTTPHEADER, list.get());
   curl_easy_setopt(handle_.get(), CURLOPT_POSTFIELDS, json.c_str());
@@ -182,7 +162,7 @@ outbound::outcome outbound::post(const std::string& url, const std::vector<std::
 outbound::outcome outbound::mail(const std::string& url, const std::string& login, const std::string& from,
                                  const std::string& to, std::string_view text) {
   auto* h = handle_.get();
-  auto list = list_of({"<" + to + ">"});
+  auto list = net::curl_list_of({"<" + to + ">"});
   prepare(url, receiver_patience);
   if (!login.empty())
     curl_easy_setopt(h, CURLOPT_USERPWD, login.c_str());

@@ -1,19 +1,14 @@
-// A small synchronous HTTP/1.1 client: one connection, one request at a time, a timeout on every wait.
+// The HTTP connection to a node. Turns transport errors into failures that name the cause and the fix.
 #pragma once
 
 #include "failure.hpp"
-
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ssl/stream.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
-#include <boost/beast/http/verb.hpp>
+#include "net/http_client.hpp"
 
 #include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -42,7 +37,7 @@ struct tls_trust {
   std::string name;                // name the certificate must have; empty: the host of the address
 };
 
-using verb = boost::beast::http::verb;
+enum class verb : std::uint8_t { get, post, put, patch, delete_ };
 
 struct http_request {
   verb method = verb::get;
@@ -55,7 +50,7 @@ struct http_request {
 struct http_answer {
   unsigned status = 0;
   std::string body;
-  std::map<std::string, std::string> fields; // by their names in small letters
+  std::map<std::string, std::string> fields; // by lower-case name
 };
 
 class http_client {
@@ -69,25 +64,14 @@ public:
   http_answer send(const http_request& request, const std::function<void()>& waiting = {});
 
 private:
-  using clock = std::chrono::steady_clock;
+  [[noreturn]] void fail(const http_request& request, const net::http_response& response) const;
 
-  void connect(clock::time_point until);
-  void secure(clock::time_point until);
-  void disconnect();
-  /// Calls `what` with the stream in use: TLS or plain.
-  template <class What>
-  void over_stream(What what);
-  http_answer exchange(const http_request& request, clock::time_point until);
-  /// Runs the pending operation. If it is not done at `until`, closes the connection and returns false.
-  bool run(clock::time_point until);
+  /// The name that the node's certificate must have.
+  const std::string& server_name() const { return trust_.name.empty() ? address_.host : trust_.name; }
 
   node_address address_;
   tls_trust trust_;
-  boost::asio::io_context context_;
-  std::optional<boost::beast::tcp_stream> stream_;
-  std::optional<boost::asio::ssl::stream<boost::beast::tcp_stream&>> tls_; // over it
-  boost::beast::flat_buffer buffer_;
-  std::function<void()> waiting_;
+  net::http_client client_;
 };
 
 } // namespace sluice::ctl

@@ -1,0 +1,41 @@
+#include "net/curl_handle.hpp"
+
+#include "core/assert.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace sluice::net {
+
+void start_curl() {
+  static const auto started = curl_global_init(CURL_GLOBAL_DEFAULT);
+  SLUICE_ASSERT(started == CURLE_OK, "cannot initialise libcurl");
+}
+
+curl_handle new_curl_handle() {
+  start_curl();
+  curl_handle handle{curl_easy_init(), curl_easy_cleanup};
+  SLUICE_ASSERT(handle != nullptr, "cannot create a libcurl handle");
+  return handle;
+}
+
+curl_list curl_list_of(const std::vector<std::string>& lines) {
+  curl_slist* list = nullptr;
+  for (const auto& line : lines)
+    list = curl_slist_append(list, line.c_str());
+  return {list, curl_slist_free_all};
+}
+
+void set_curl_defaults(CURL* handle, const std::string& url, const char* protocols, std::chrono::milliseconds timeout) {
+  curl_easy_setopt(handle, CURLOPT_URL, url.c_str());
+  curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, protocols);
+  curl_easy_setopt(handle, CURLOPT_PROXY, "");
+  curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
+  curl_easy_setopt(handle, CURLOPT_TIMEOUT_MS, std::max<long>(1, timeout.count())); // 0 would mean no timeout
+  // Without this, a transfer that times out during a DNS lookup blocks until the lookup ends.
+  curl_easy_setopt(handle, CURLOPT_QUICK_EXIT, 1L);
+  if (const char* file = std::getenv("SSL_CERT_FILE"); file != nullptr && *file != '\0')
+    curl_easy_setopt(handle, CURLOPT_CAINFO, file);
+}
+
+} // namespace sluice::net

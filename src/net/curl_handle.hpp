@@ -1,0 +1,26 @@
+// libcurl set-up shared by the HTTP client and the webhook and mail sender. Include it from source files only.
+#pragma once
+
+#include <curl/curl.h>
+
+#include <chrono>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace sluice::net {
+
+using curl_handle = std::unique_ptr<CURL, decltype(&curl_easy_cleanup)>;
+using curl_list = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
+
+/// Initialises libcurl on the first call. Thread-safe.
+void start_curl();
+
+curl_handle new_curl_handle();
+curl_list curl_list_of(const std::vector<std::string>& lines);
+
+/// Sets the options that every transfer needs: only `protocols` ("http,https"), no proxy, no signals, and the CA file that
+/// SSL_CERT_FILE names.
+void set_curl_defaults(CURL* handle, const std::string& url, const char* protocols, std::chrono::milliseconds timeout);
+
+} // namespace sluice::net
