@@ -79,17 +79,9 @@ struct gate::machinery {
       bool is_spare = shared.connections >= shared.how.connections_max;
       if (is_spare && shared.spare >= spare_max)
         continue; // the socket closes
-      if (auto tls = std::atomic_load(&certificate))
-        asio::co_spawn(context, hold(tls, serve(mine, secure_client{std::move(socket), *tls}, is_spare)),
-                       asio::detached);
-      else
-        asio::co_spawn(context, serve(mine, plain_client{std::move(socket)}, is_spare), asio::detached);
+      auto client = std::make_unique<stream>(std::move(socket), std::atomic_load(&certificate));
+      asio::co_spawn(context, serve(mine, std::move(client), is_spare), asio::detached);
     }
-  }
-
-  static asio::awaitable<void> hold(std::shared_ptr<asio::ssl::context> tls, asio::awaitable<void> session) {
-    co_await std::move(session);
-    static_cast<void>(tls);
   }
 
   shared_gate shared;

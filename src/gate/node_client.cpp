@@ -1,35 +1,33 @@
 #include "gate/node_client.hpp"
 
-#include <boost/asio/use_awaitable.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
+#include "gate/message_io.hpp"
+
+#include <utility>
 
 namespace sluice::gate {
 
 asio::awaitable<node_client::answer> node_client::ask_one(const host_port& node, question& q,
                                                           std::chrono::milliseconds patience) {
-  beast::flat_buffer buffer;
-  answer a;
   auto w = wires_.idle(node);
-  bool is_used = w != nullptr;
-  for (;;) {
-    if (!w)
+  for (bool is_reused = w != nullptr;; is_reused = false) {
+    if (!is_reused)
       w = co_await wires_.connect(node);
     w->expires_after(patience);
-    try {
-      co_await web::async_write(*w, q, asio::use_awaitable);
-      co_await web::async_read(*w, buffer, a, asio::use_awaitable);
-      break;
-    } catch (const boost::system::system_error&) {
-      if (!std::exchange(is_used, false))
-        throw;
+    request_writer writer{*w, q.base()};
+    beast::flat_buffer buffer;
+    web::response_parser<web::string_body> parser;
+    error_code error = co_await writer.write_body(q.body(), true);
+    if (!error)
+      error = co_await read_message<false>(*w, buffer, parser, read_until::end);
+    if (error && is_reused) {
       w = nullptr; // the node had closed it
-      buffer.clear();
-      a = {};
+      continue;
     }
+    throw_on(error);
+    if (parser.get().keep_alive())
+      wires_.keep(node, std::move(w));
+    co_return parser.release();
   }
-  if (a.keep_alive())
-    wires_.keep(node, std::move(w));
-  co_return a;
 }
 
 asio::awaitable<std::optional<node_client::answer>> node_client::ask(question q, std::chrono::milliseconds patience) {

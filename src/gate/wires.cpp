@@ -1,8 +1,5 @@
 #include "gate/wires.hpp"
 
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/use_awaitable.hpp>
-
 #include <sys/socket.h>
 
 #include <cerrno>
@@ -16,7 +13,7 @@ constexpr std::chrono::seconds idle_time{30};
 constexpr std::chrono::seconds connect_patience{3};
 
 /// Nothing has come, not even the end.
-bool is_quiet(beast::tcp_stream& s) {
+bool is_quiet(stream& s) {
   char one = 0;
   auto got = recv(s.socket().native_handle(), &one, 1, MSG_PEEK | MSG_DONTWAIT);
   return got < 0 && errno == EAGAIN;
@@ -36,12 +33,8 @@ wire wires::idle(const host_port& to) {
 }
 
 asio::awaitable<wire> wires::connect(const host_port& to) {
-  asio::ip::tcp::resolver resolver{context_};
-  auto found = co_await resolver.async_resolve(to.host, std::to_string(to.port), asio::use_awaitable);
-  auto w = std::make_unique<beast::tcp_stream>(context_);
-  w->expires_after(connect_patience);
-  co_await w->async_connect(found, asio::use_awaitable);
-  w->socket().set_option(asio::ip::tcp::no_delay{true});
+  auto w = std::make_unique<stream>(asio::ip::tcp::socket{context_});
+  co_await w->connect(to.host, to.port, connect_patience);
   co_return w;
 }
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "core/host_port.hpp"
+#include "gate/stream.hpp"
 
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
 
 #include <chrono>
 #include <map>
@@ -15,10 +15,7 @@
 
 namespace sluice::gate {
 
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-
-using wire = std::unique_ptr<beast::tcp_stream>;
+using wire = std::unique_ptr<stream>;
 
 /// Of one thread.
 class wires {

@@ -1,0 +1,47 @@
+// The client's side of a session: reads requests and writes the gate's own responses.
+#pragma once
+
+#include "gate/gate_thread.hpp"
+#include "gate/relay.hpp"
+
+#include <optional>
+#include <string>
+
+namespace sluice::gate {
+
+/// For one thread. The coroutines throw boost::system::system_error when the client disconnects.
+class client_connection {
+public:
+  client_connection(const shared_gate& shared, stream& client, bool is_spare)
+      : shared_{shared}, stream_{client}, is_spare_{is_spare} {}
+
+  stream& io() { return stream_; }
+
+  beast::flat_buffer& buffer() { return buffer_; }
+
+  /// Reads the head of the next request. Returns false if the connection must end; a malformed request, or one over the
+  /// connection limit, has then been answered.
+  asio::awaitable<bool> read_head(request_parser& in);
+  /// Sends "100 Continue" if the client is waiting for it.
+  asio::awaitable<void> ask_for_body();
+  /// Empty: the body is too large to keep in memory.
+  asio::awaitable<std::optional<std::string>> read_body(request_parser& in);
+  /// Returns false if the connection must end.
+  asio::awaitable<bool> respond(said response, request_parser& in);
+  /// Call this before writing a response. Returns whether the connection can serve another request after it.
+  bool finish_request(const request_parser& in);
+  asio::awaitable<void> close();
+
+  /// Whether the client has closed its side, for example after waiting too long.
+  bool has_gone();
+
+private:
+  const shared_gate& shared_;
+  stream& stream_;
+  beast::flat_buffer buffer_;
+  bool is_spare_;
+  bool is_unread_ = false; // the last request was not read to its end
+  bool expects_continue_ = false;
+};
+
+} // namespace sluice::gate

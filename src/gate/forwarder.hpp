@@ -1,0 +1,35 @@
+// Forwards one request to a site or a node, and streams the response back to the client.
+#pragma once
+
+#include "gate/client_connection.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::gate {
+
+/// Where one request goes, and how far it has got.
+struct upstream_request {
+  const host_port* to = nullptr;
+  breaker* site = nullptr;        // null: it goes to a node
+  std::chrono::seconds timeout{}; // until the response begins
+  std::string forwarded_for;
+  bool is_from_trusted_proxy = false;
+  verdict pass;
+  std::optional<std::string> body; // if it has been read already
+  std::string key;                 // event and Idempotency-Key, if it must not be forwarded twice
+  std::vector<std::string> taken;  // that key under each name of its sender
+  bool was_sent = false;           // at least in part
+
+  /// A request that was never sent may be retried. Call this before answering the client.
+  void release_keys(gate_memory& memory);
+};
+
+/// Returns false if the client's connection must end. Throws boost::system::system_error if the client disconnects, or if
+/// the response breaks off.
+asio::awaitable<bool> forward_request(gate_thread& thread, client_connection& client, request_parser& in,
+                                      upstream_request& request);
+
+} // namespace sluice::gate
