@@ -63,6 +63,23 @@ TEST_CASE("seat_list: commas, semicolons, tabs, titles, empty rows and encodings
   CHECK(as_utf8("Parkett f\xFCr 5 \x80") == "Parkett für 5 €");
 }
 
+TEST_CASE("seat_list: conversion loses no letter and drops the byte-order mark", "[tools][seats]") {
+  CHECK(as_utf8_from("utf-16le", utf16("Block")) == "Block");
+  CHECK(as_utf8_from("utf-8", "\uFEFFBlock") == "Block");
+  CHECK(as_utf8_from("windows-1258", "Khu A") == "Khu A");
+  CHECK(as_utf8_from("utf-16le", utf16(std::string(10'000, 'a'))) == std::string(10'000, 'a'));
+  CHECK(as_utf8_from("utf-8", "f\xFCr").empty());
+  CHECK(as_utf8_from("no-such-encoding", "Block").empty());
+}
+
+TEST_CASE("seat_list: a detected encoding tolerates invalid input", "[tools][seats]") {
+  using namespace std::string_literals;
+  CHECK(as_utf8("x\x81 \x80") == "x\xC2\x81 €");
+  CHECK(as_utf8(utf16("ab") + "c") == "ab");
+  CHECK(as_utf8("\xFE\xFF\xD8\x3C\xDF\xAB"s) == "\U0001F3AB");
+  CHECK(as_utf8("\xFE\xFF\xD8\x3C\0x"s) == "\uFFFDx");
+}
+
 TEST_CASE("seat_list: merged cells, ranges and headings as people write them", "[tools][seats]") {
   CHECK(seats_in("Block;Reihe;Platz-Nr.;Kategorie\nA;1;1-2;Parkett\nB;;1;Loge\n") == expected);
   CHECK(seats_in("Block;Reihe;Platz;Kategorie\nA;1;1;Parkett\n;;2;\nB;;1;Loge\n") == expected);

@@ -1,6 +1,6 @@
 #include "http_client.hpp"
 
-#include "core/host_port.hpp"
+#include "core/web_address.hpp"
 
 #include <algorithm>
 #include <array>
@@ -33,38 +33,12 @@ bool node_address::is_loopback() const {
 }
 
 std::optional<node_address> address_from(std::string_view url) {
-  constexpr std::string_view plain = "http://", secure = "https://";
-  node_address a;
-  a.is_secure = url.starts_with(secure);
-  if (!a.is_secure && !url.starts_with(plain))
+  auto parsed = web_address::from(url);
+  if (!parsed || parsed->path != "/")
     return std::nullopt;
-  url.remove_prefix(a.is_secure ? secure.size() : plain.size());
-  if (url.ends_with('/'))
-    url.remove_suffix(1);
-  a.port = a.is_secure ? "443" : "80";
-  auto end_of_host = url.find(':');
-  if (url.starts_with('[')) {
-    auto close = url.find(']');
-    if (close == std::string_view::npos)
-      return std::nullopt;
-    a.host = url.substr(1, close - 1);
-    end_of_host = close + 1 < url.size() ? close + 1 : std::string_view::npos;
-    if (end_of_host != std::string_view::npos && url[end_of_host] != ':')
-      return std::nullopt;
-  } else {
-    a.host = url.substr(0, end_of_host);
-  }
-  if (end_of_host != std::string_view::npos)
-    a.port = url.substr(end_of_host + 1);
-  auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  auto is_host = [&](char c) {
-    return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '-' || c == '_' ||
-           c == ':' || c == '%';
-  };
-  if (a.host.empty() || !std::all_of(a.host.begin(), a.host.end(), is_host) || a.port.empty() || a.port.size() > 5 ||
-      !std::all_of(a.port.begin(), a.port.end(), is_digit) || std::stoi(a.port) < 1 || std::stoi(a.port) > 65535)
-    return std::nullopt;
-  return a;
+  if (parsed->at.host.find(':') != std::string::npos && url.find('[') == std::string_view::npos)
+    return std::nullopt; // an IPv6 address needs brackets
+  return node_address{parsed->at.host, std::to_string(parsed->at.port), parsed->is_secure};
 }
 
 http_answer http_client::send(const http_request& request, const std::function<void()>& waiting) {

@@ -8,6 +8,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <cstdint>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -20,47 +23,47 @@ using kind = document::kind;
 
 namespace {
 
-void append_utf8(std::string& to, std::uint32_t c) {
-  if (c < 0x80) {
-    to += static_cast<char>(c);
-  } else if (c < 0x800) {
-    to += static_cast<char>(0xC0 | c >> 6);
-    to += static_cast<char>(0x80 | (c & 63));
-  } else if (c < 0x10000) {
-    to += static_cast<char>(0xE0 | c >> 12);
-    to += static_cast<char>(0x80 | (c >> 6 & 63));
-    to += static_cast<char>(0x80 | (c & 63));
-  } else {
-    to += static_cast<char>(0xF0 | c >> 18);
-    to += static_cast<char>(0x80 | (c >> 12 & 63));
-    to += static_cast<char>(0x80 | (c >> 6 & 63));
-    to += static_cast<char>(0x80 | (c & 63));
-  }
-}
+/// What `convert_to_utf8` does with input that is not valid in its encoding.
+enum class on_invalid : std::uint8_t {
+  fail,
+  keep_byte, // as the code point of the same number: Windows-1252 leaves five bytes undefined
+  replace_utf16,
+};
 
-std::string from_utf16(std::string_view bytes, bool big_first) {
+/// Removes a byte-order mark. Empty if iconv does not know the encoding, or on invalid input with `on_invalid::fail`.
+std::string convert_to_utf8(const char* encoding, std::string_view bytes, on_invalid policy) {
+  auto* opened = ::iconv_open("UTF-8", encoding);
+  if (reinterpret_cast<std::intptr_t>(opened) == -1)
+    return {};
+  std::unique_ptr<void, int (*)(iconv_t)> converter{opened, ::iconv_close};
+  std::string input{bytes};
   std::string text;
-  auto unit = [&](std::size_t at) -> std::uint32_t {
-    auto first = static_cast<unsigned char>(bytes[at]);
-    auto second = static_cast<unsigned char>(bytes[at + 1]);
-    return big_first ? first << 8 | second : second << 8 | first;
-  };
-  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
-    auto c = unit(at);
-    if (c >= 0xD800 && c < 0xDC00 && at + 3 < bytes.size()) {
-      c = 0x10000 + ((c - 0xD800) << 10) + (unit(at + 2) - 0xDC00);
-      at += 2;
-    }
-    append_utf8(text, c);
+  std::array<char, 4096> piece{};
+  char* from = input.data();
+  std::size_t left = input.size();
+  for (bool is_flushed = false; !is_flushed;) {
+    char* to = piece.data();
+    std::size_t room = piece.size();
+    // A last call without input releases a letter that iconv held back in case an accent followed.
+    is_flushed = left == 0;
+    bool is_invalid =
+        ::iconv(opened, is_flushed ? nullptr : &from, &left, &to, &room) == static_cast<std::size_t>(-1) &&
+        errno != E2BIG;
+    text.append(piece.data(), to);
+    if (!is_invalid)
+      continue;
+    if (policy == on_invalid::fail)
+      return {};
+    std::size_t skipped = std::min<std::size_t>(left, policy == on_invalid::keep_byte ? 1 : 2);
+    if (policy == on_invalid::keep_byte)
+      text += convert_to_utf8("ISO-8859-1", {from, skipped}, on_invalid::fail);
+    else if (skipped == 2) // an odd last byte is dropped
+      text += "\uFFFD";
+    from += skipped;
+    left -= skipped;
   }
-  return text;
+  return text.starts_with("\uFEFF") ? text.substr(3) : text;
 }
-
-/// The bytes 80 to 9F of Windows-1252; the others are those of Unicode.
-constexpr std::array<std::uint16_t, 32> windows{0x20AC, 0x81,   0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021,
-                                                0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0x8D,   0x017D, 0x8F,
-                                                0x90,   0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
-                                                0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x9D,   0x017E, 0x0178};
 
 std::string plain(std::string_view text) {
   auto first = text.find_first_not_of(" \t\r");
@@ -246,19 +249,7 @@ bool is_korean(std::string_view bytes) {
 } // namespace
 
 std::string as_utf8_from(const std::string& encoding, std::string_view bytes) {
-  auto* converter = ::iconv_open("UTF-8", encoding.c_str());
-  std::string text(bytes.size() * 3, '\0');
-  std::string input{bytes};
-  char* from = input.data();
-  char* to = text.data();
-  std::size_t left = input.size();
-  std::size_t room = text.size();
-  bool is_good = converter != reinterpret_cast<iconv_t>(-1) && // NOLINT(performance-no-int-to-ptr): as iconv has it
-                 ::iconv(converter, &from, &left, &to, &room) != static_cast<std::size_t>(-1);
-  if (converter != reinterpret_cast<iconv_t>(-1)) // NOLINT(performance-no-int-to-ptr)
-    ::iconv_close(converter);
-  text.resize(is_good ? text.size() - room : 0);
-  return text;
+  return convert_to_utf8(encoding.c_str(), bytes, on_invalid::fail);
 }
 
 std::string as_utf8(std::string_view bytes, std::string* assumed) {
@@ -267,9 +258,9 @@ std::string as_utf8(std::string_view bytes, std::string* assumed) {
       *assumed = encoding;
   };
   if (bytes.starts_with("\xFF\xFE"))
-    return from_utf16(bytes.substr(2), false);
+    return convert_to_utf8("UTF-16LE", bytes, on_invalid::replace_utf16);
   if (bytes.starts_with("\xFE\xFF"))
-    return from_utf16(bytes.substr(2), true);
+    return convert_to_utf8("UTF-16BE", bytes, on_invalid::replace_utf16);
   if (bytes.starts_with("\xEF\xBB\xBF"))
     bytes.remove_prefix(3);
   if (is_utf8(bytes))
@@ -280,12 +271,7 @@ std::string as_utf8(std::string_view bytes, std::string* assumed) {
       return text;
     }
   assume("Windows-1252");
-  std::string text;
-  for (char c : bytes) {
-    auto byte = static_cast<unsigned char>(c);
-    append_utf8(text, byte >= 0x80 && byte < 0xA0 ? windows[byte - 0x80] : byte);
-  }
-  return text;
+  return convert_to_utf8("WINDOWS-1252", bytes, on_invalid::keep_byte);
 }
 
 std::vector<table_row> read_table(std::string_view file, int* open_quote) {
