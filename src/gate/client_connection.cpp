@@ -20,7 +20,7 @@ asio::awaitable<bool> client_connection::read_head(request_parser& in) {
   if (error == web::error::end_of_stream || error == asio::error::connection_reset || error == beast::error::timeout ||
       error == asio::error::eof || error == asio::error::operation_aborted)
     co_return false;
-  if (error || !is_end_clear(in.get())) {
+  if (error || !is_end_clear(in.get()) || !to_origin_form(in.get())) {
     co_await respond(answer_for(trouble::wrong_request, in.get()), in);
     co_return false;
   }

@@ -3,6 +3,7 @@
 #include "gate/answers.hpp"
 #include "gate/forwarder.hpp"
 #include "gate/head_rules.hpp"
+#include "gate/public_routes.hpp"
 #include "http/client_address.hpp"
 
 #include <spdlog/spdlog.h>
@@ -14,12 +15,6 @@ namespace sluice::gate {
 namespace {
 
 constexpr std::chrono::seconds node_timeout{60}; // the page's long polls take half of it
-
-/// Nodes show those to whoever is near them; the gate stands before everybody.
-bool is_for_operators(std::string_view target) {
-  auto plain = plain_path(target, spelling::any_case);
-  return plain.starts_with("/line/admin") || plain == "/line/metrics";
-}
 
 /// Who sends a request, by the token or cookie it shows; else `otherwise`.
 std::string visitor_of(const web::fields& h, const std::string& event, const std::string& otherwise) {
@@ -67,13 +62,16 @@ private:
     e.forwarded_for = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     e.is_from_trusted_proxy = is_trusted_;
     if (target.starts_with(line_path)) {
-      if (is_for_operators(target))
+      if (!is_public_route(target.substr(line_path.size() - 1)))
         co_return co_await write(answer_for(trouble::not_here, h), in);
       h.target(target.substr(line_path.size() - 1));
       e.timeout = node_timeout;
       co_return co_await forward(in, e);
     }
-    const auto* rule = rule_for(how_.rules, target);
+    auto match = rule_for(how_.rules, target);
+    if (match.is_ambiguous)
+      co_return co_await write(answer_for(trouble::ambiguous_path, h), in);
+    const auto* rule = match.rule;
     e.to = rule == nullptr ? &how_.site.at : &rule->site.at;
     e.site = &thread_.shared.sites.at(e.to->text());
     e.timeout = how_.site_patience;

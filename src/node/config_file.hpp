@@ -5,16 +5,22 @@
 #include <CLI/Config.hpp>
 
 #include <istream>
+#include <map>
 #include <string>
 #include <vector>
 
 namespace sluice::node {
 
 /// One "name = value" a line, as in TOML without sections. Reads byte-order marks, typographic quotes around a value and no-break
-/// spaces; refuses with its line what is no option, has no value, or stands twice.
+/// spaces; refuses with its line what is no option, has no value, or stands twice. An empty string ("") leaves an option without a
+/// default unset; for any other it is refused, because the default would apply unnoticed.
 class config_file final : public CLI::ConfigTOML {
 public:
   explicit config_file(const CLI::App& app) : app_{app} {}
+
+  /// Stores the file's value for this option in `to` and leaves the option unset, so that the caller can tell the file from
+  /// the command line.
+  void divert(const std::string& name, std::string& to) { diverted_[name] = &to; }
 
   std::vector<CLI::ConfigItem> from_config(std::istream& input) const override;
 
@@ -22,6 +28,7 @@ private:
   std::string nearest(const std::string& unknown) const;
 
   const CLI::App& app_;
+  std::map<std::string, std::string*> diverted_;
 };
 
 } // namespace sluice::node
