@@ -81,8 +81,8 @@ gate::settings read_gate(const gate_options& o, const config& c) {
     throw CLI::ValidationError{"--site",
                                "must be the address of the site behind the gate, such as http://127.0.0.1:3000"};
   if (site->is_secure)
-    throw CLI::ValidationError{"--site", "must be an address for plain HTTP: a gate stands right before its site, and "
-                                         "speaks HTTPS with browsers"};
+    throw CLI::ValidationError{
+        "--site", "must be an http:// URL: the gate terminates TLS and connects to the upstream site over plain HTTP"};
   if (site->path != "/")
     throw CLI::ValidationError{"--site", "must be a whole site; name paths in --lines, not '" + site->path + "'"};
   g.site = *site;
@@ -90,7 +90,7 @@ gate::settings read_gate(const gate_options& o, const config& c) {
   auto rules = gate::read_rules(o.lines, g.site, why);
   if (!rules || rules->empty())
     throw CLI::ValidationError{"--lines",
-                               why.empty() ? "is needed: which event's line stands before what, such as /=shop" : why};
+                               why.empty() ? "is required for a gate: map paths to events, such as /=shop" : why};
   g.rules = std::move(*rules);
   for (std::size_t from = 0; from < o.nodes.size();) {
     auto end = std::min(o.nodes.find(',', from), o.nodes.size());
@@ -146,115 +146,118 @@ config read_command_line(int argc, char** argv) {
   challenge_options challenges;
   gate_options gate;
   std::string role = "member";
-  CLI::App app{"sluiced: one node of the Sluice booking engine (waiting lines, seats and stock, payments)."};
+  CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
   app.set_version_flag("--version", SLUICE_VERSION);
-  app.set_help_all_flag("--help-all", "help of everything there is");
-  app.set_config("--config", "", "read options from this file (TOML)");
+  app.set_help_all_flag("--help-all", "Print the full help and exit");
+  app.set_config("--config", "", "Read options from this TOML file");
   app.config_formatter(std::make_shared<config_file>(app));
-  app.add_option("--data", c.data, "folder for the node's data")->capture_default_str();
-  app.add_option("--listen", c.listen, "address and port for HTTP")->capture_default_str();
+  app.add_option("--data", c.data, "Data directory of the node")->capture_default_str();
+  app.add_option("--listen", c.listen, "Address and port to serve HTTP on")->capture_default_str();
   auto* certificate = app.add_option("--tls-cert", c.tls_certificate,
-                                     "serve HTTPS with this certificate chain (PEM); read "
-                                     "again on SIGHUP");
-  app.add_option("--tls-key", c.tls_key, "private key of --tls-cert (PEM)")->needs(certificate);
+                                     "Serve HTTPS with this certificate chain (PEM); reloaded on SIGHUP");
+  app.add_option("--tls-key", c.tls_key, "Private key for --tls-cert (PEM)")->needs(certificate);
   certificate->needs("--tls-key");
-  app.add_flag("--insecure-admin", c.insecure_admin, "let other machines use the admin API over plain HTTP");
-  app.add_option("--payment-provider", c.payment_provider, "the payment provider: name or address, and port")
-      ->capture_default_str();
-  app.add_option("--sale-health", c.sale_health,
-                 "http://HOST:PORT/PATH of a system behind the lines; while it does not answer 2xx, events with "
-                 "`adaptive` let fewer people in");
+  app.add_flag("--insecure-admin", c.insecure_admin, "Allow remote access to the admin API over plain HTTP");
+  app.add_option("--payment-provider", c.payment_provider, "HOST:PORT of the payment provider")->capture_default_str();
+  app.add_option(
+      "--sale-health", c.sale_health,
+      "Health check URL (http://HOST:PORT/PATH) of a downstream system; while it does not return 2xx, events with "
+      "`adaptive` lower their admission rate");
   CLI::AsNumberWithUnit as_seconds{
       std::map<std::string, std::uint32_t>{{"s", 1}, {"m", 60}, {"h", 3'600}, {"d", 86'400}},
       CLI::AsNumberWithUnit::UNIT_REQUIRED};
   app.add_option(
          "--webhook-allow", c.webhook_hosts,
-         "hosts on this machine or a private network that webhooks and mail may go to, as their URLs name them, with commas")
+         "Loopback or private hosts that webhooks and email may be sent to, as written in their URLs (comma-separated)")
       ->delimiter(',');
   app.add_option("--feed-retention", c.feed_retention_seconds,
-                 "how far back the feed can be read, such as 30d; by default from its first fact")
+                 "How far back the feed can be read, such as 30d (default: no limit)")
       ->transform(as_seconds);
   app.add_option("--reconcile-every", c.reconcile_seconds,
-                 "how often a sale is compared with its log and the payment provider")
+                 "Interval at which each sale is reconciled with its log and the payment provider")
       ->transform(as_seconds)
       ->default_str("20s");
   app.add_option("--partitions", c.partitions,
-                 "number of partitions that share the events; fixed when the cluster is founded")
+                 "Number of partitions that events are distributed over; fixed when the cluster is bootstrapped")
       ->capture_default_str()
       ->check(CLI::Range(1u, 256u));
-  app.add_option("--name", c.name, "this node's name in the cluster, as in its certificate")->capture_default_str();
-  app.add_option("--role", role,
-                 "member: holds replicas; bridge: only serves HTTP; gate: stands before a site, "
-                 "see --site")
+  app.add_option("--name", c.name, "Name of this node in the cluster; must match its cluster certificate")
+      ->capture_default_str();
+  app.add_option(
+         "--role", role,
+         "Node role: member (stores replicas), bridge (only serves HTTP) or gate (reverse proxy that puts a queue in "
+         "front of --site)")
       ->capture_default_str()
       ->check(CLI::IsMember({"member", "bridge", "gate"}));
-  app.add_option("--site", gate.site, "for a gate: the site it passes requests on to, such as http://127.0.0.1:3000");
+  app.add_option("--site", gate.site, "Gate only: URL of the upstream site, such as http://127.0.0.1:3000");
   app.add_option("--lines", gate.lines,
-                 "for a gate: which event's line stands before which paths, such as \"/=shop\" or \"/tickets=concert, "
+                 "Gate only: which event's queue protects which paths, such as \"/=shop\" or \"/tickets=concert, "
                  "/courses=course@http://127.0.0.1:4000\"");
-  app.add_option("--nodes", gate.nodes, "for a gate: nodes of Sluice, with commas")->capture_default_str();
-  app.add_option("--site-timeout", gate.site_seconds, "for a gate: seconds until the site has to begin its answer")
+  app.add_option("--nodes", gate.nodes, "Gate only: HTTP addresses of Sluice nodes (comma-separated)")
+      ->capture_default_str();
+  app.add_option("--site-timeout", gate.site_seconds,
+                 "Gate only: timeout in seconds for the upstream site to start its response")
       ->capture_default_str()
       ->check(CLI::Range(1u, 3'600u));
-  app.add_option("--peer-listen", c.peer_listen, "address and port for the other nodes; port 0: any free one")
+  app.add_option("--peer-listen", c.peer_listen, "Address and port for peer connections; port 0 picks a free port")
       ->capture_default_str();
-  app.add_option("--peer-address", c.peer_address,
-                 "address where the other nodes reach this one, if not --peer-listen");
+  app.add_option("--peer-address", c.peer_address, "Peer address advertised to other nodes (default: --peer-listen)");
   app.add_option("--http-address", c.http_address,
-                 "address where clients reach this node, if not --listen; shown to operators");
-  app.add_option("--join", c.join, "peer address of any node of the cluster to join; needed only once");
+                 "HTTP address of this node as shown to operators (default: --listen)");
+  app.add_option("--join", c.join, "Peer address of any node in the cluster to join; needed only on the first start");
   app.add_option("--join-token", c.join_token, "token printed by `sluicectl cluster token`; needed only once");
   app.add_option(
          "--memory-limit-mib", c.memory_limit_mib,
-         "memory limit in MiB, 0: none; from 80 % on, idle sessions leave memory; from 95 % on, until below 90 % "
-         "again, nobody new can join this node's waiting lines (503)")
+         "Memory limit in MiB (0: none). At 80 %, idle sessions are evicted from memory. At 95 %, the node rejects "
+         "new queue joins with 503 until usage falls below 90 %")
       ->capture_default_str();
-  app.add_option("--recover-unsafe", c.recover_unsafe,
-                 "when a majority is lost for good: make this node the whole cluster, then exit; takes the cluster's "
-                 "id as a confirmation. Data that only the lost nodes had is gone");
+  app.add_option(
+      "--recover-unsafe", c.recover_unsafe,
+      "After the permanent loss of a majority, make this node a single-node cluster and exit. Takes the cluster ID "
+      "as confirmation. Data that only the lost nodes held is lost");
   app.add_option("--backups", c.backup_folder,
-                 "folder for backups made by this node; default: backups/ in the data folder");
+                 "Directory for backups created by this node (default: backups/ in the data directory)");
   app.add_option("--restore", c.restore, "start a new cluster from this backup, in an empty data folder");
-  app.add_option("--cluster-ca", c.cluster_tls.ca,
-                 "certificate of the cluster's own CA (PEM); with it, nodes talk over TLS");
-  app.add_option("--cluster-cert", c.cluster_tls.certificate, "certificate this node shows to other nodes (PEM)");
-  app.add_option("--cluster-key", c.cluster_tls.key, "private key of --cluster-cert (PEM)");
-  app.add_flag("--insecure-peers", c.insecure_peers, "let nodes on different machines talk without TLS");
-  app.add_option("--io-threads", c.io_threads, "threads for HTTP; 0: half the cores")->capture_default_str();
-  app.add_option("--workers", c.workers, "threads for actors; 0: one less than the number of cores")
+  app.add_option("--cluster-ca", c.cluster_tls.ca, "Certificate of the cluster's CA (PEM); enables TLS between nodes");
+  app.add_option("--cluster-cert", c.cluster_tls.certificate,
+                 "Certificate that this node presents to other nodes (PEM)");
+  app.add_option("--cluster-key", c.cluster_tls.key, "Private key for --cluster-cert (PEM)");
+  app.add_flag("--insecure-peers", c.insecure_peers, "Allow peer connections between machines without TLS");
+  app.add_option("--io-threads", c.io_threads, "Number of HTTP threads (0: half the cores)")->capture_default_str();
+  app.add_option("--workers", c.workers, "Number of actor threads (0: the number of cores minus one)")
       ->capture_default_str();
-  app.add_option("--log-level", c.log_level, "trace, debug, info, warn or error")
+  app.add_option("--log-level", c.log_level, "Log level: trace, debug, info, warn or error")
       ->capture_default_str()
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error"}));
   app.add_option("--checkpoint-log-mib", c.checkpoint_log_mib,
-                 "a partition writes a checkpoint after this much new log, in MiB")
+                 "Log growth in MiB after which a partition writes a checkpoint")
       ->capture_default_str()
       ->check(CLI::Range(1u, 4096u));
-  app.add_option("--active-sessions-max", c.active_sessions_max, "sessions kept in memory per partition")
+  app.add_option("--active-sessions-max", c.active_sessions_max,
+                 "Maximum number of sessions kept in memory per partition")
       ->capture_default_str()
       ->check(CLI::Range(1u, 10'000'000u));
   app.add_option("--max-connections", c.limits.connections_max,
-                 "open HTTP connections at most; 0: as many as the file descriptor limit allows")
+                 "Maximum number of open HTTP connections (0: as many as the file descriptor limit allows)")
       ->capture_default_str();
   app.add_option("--max-connections-per-address", c.limits.connections_per_address_max,
-                 "open HTTP connections from one address at most; loopback is exempt")
+                 "Maximum number of open HTTP connections per client address; loopback is exempt")
       ->capture_default_str();
   app.add_option("--max-requests-in-flight", c.limits.in_flight_max,
-                 "requests in progress at most; more are refused with 503")
+                 "Maximum number of concurrent requests; further requests get 503")
       ->capture_default_str();
   app.add_option(
       "--trusted-proxy", proxies,
-      "addresses or networks of proxies in front of this node, with commas: the client's address is taken from "
-      "their X-Forwarded-For");
-  app.add_option(
-         "--challenge-provider", challenges.provider,
-         "who asks people to show that they are no robot, for events with `challenge`; by default the node itself, "
-         "with work for the browser")
+      "Addresses or networks of trusted reverse proxies (comma-separated); the client address is taken from their "
+      "X-Forwarded-For header");
+  app.add_option("--challenge-provider", challenges.provider,
+                 "CAPTCHA provider for events with `challenge` (default: built-in proof of work in the browser)")
       ->check(CLI::IsMember({"turnstile", "hcaptcha"}));
-  app.add_option("--challenge-site-key", challenges.site_key, "the provider's key for pages");
-  app.add_option("--challenge-secret", challenges.secret_file, "file with the provider's secret key");
+  app.add_option("--challenge-site-key", challenges.site_key, "Public site key of the CAPTCHA provider");
+  app.add_option("--challenge-secret", challenges.secret_file,
+                 "File that contains the secret key of the CAPTCHA provider");
   app.add_option("--challenge-verify", challenges.verify,
-                 "where to check answers, if not at the provider's usual address");
+                 "URL for verifying CAPTCHA responses (default: the provider's standard endpoint)");
   app.allow_config_extras(CLI::config_extras_mode::error); // reject misspelled options instead of using defaults
   try {
     app.parse(argc, argv);

@@ -557,7 +557,7 @@ class Tool(ClusterCase):
         self.run_tool("kill", 9, expect=2)
         for k in (1, 2, 3):
             self.run_tool("kill", k)
-        self.assertIn("1 of 3 are not enough", self.run_tool("start", 2))
+        self.assertIn("waiting for a majority: only 1 of 3 nodes are up", self.run_tool("start", 2))
         self.run_tool("start", 3)
         self.assertIn("all is well", self.run_tool("up", 3, "--data", self.folder / "d"))
         wait_for(lambda: "all is well" in self.run_tool("status"), 30, "all is well", 0.5)

@@ -176,9 +176,9 @@ class EventCommands(CtlCase):
         self.assertIn("the given seal holds", self.ctl("verify", "sale", "--seal", proof["seal"]).stdout)
         self.assertTrue(self.ctl_json("verify", "sale", "--seal", proof["seal"])[0]["sealHolds"])
         self.assertIn("the given seal holds", self.ctl("audit", "sale", "--seal", proof["seal"]).stdout)
-        self.assertIn("the seal of the cluster is broken",
+        self.assertIn("the digest (seal) of the cluster does not match",
                       self.ctl("cluster", "audit", "--seal", proof["seal"], code=1).stderr)
-        self.assertIn("name that event", self.ctl("verify", "--seal", proof["seal"], code=2).stderr)
+        self.assertIn("name exactly one", self.ctl("verify", "--seal", proof["seal"], code=2).stderr)
         self.assertIn("64 hexadecimal digits", self.ctl("verify", "sale", "--seal", "12", code=2).stderr)
         stats = self.ctl_json("event", "stats", "sale")[0]
         self.assertEqual((stats["confirmed"], stats["revenue"], stats["currency"]), (2, 10000, "EUR"))
@@ -268,7 +268,7 @@ class NodeCommands(CtlCase):
 
     def test_usage(self):
         self.assertIn("Exit codes:", self.ctl("--help").stdout)
-        self.assertIn("'nonsense' is not known here", self.ctl("nonsense", code=2).stderr)
+        self.assertIn("'nonsense' is not a known command", self.ctl("nonsense", code=2).stderr)
         self.ctl(code=2)
         self.ctl("event", "show", "not an id", code=2)
         self.ctl("event", "apply", code=2)

@@ -93,7 +93,7 @@ class Money(Case):
         self.assertEqual([(x["id"], x["type"]) for x in letters(node)], [(booking, "payment.capture")])
         self.assertIn("cannot be discarded", node.ctl("deadletter", "discard", booking).stderr)
         self.assertEqual(status_of(node, "show", "A-1-1"), "CONFIRMED")
-        self.assertEqual(node.ctl("deadletter", "retry", booking).stdout, "letters that are tried again: 1\n")
+        self.assertEqual(node.ctl("deadletter", "retry", booking).stdout, "dead letters retried: 1\n")
         self.provider.control(cards={"4000000000000184": "approve"})
         ann.await_state(booking, "CONFIRMED")
         self.assertEqual((letters(node), self.provider.payments()[booking]["captures"]), ([], 1))

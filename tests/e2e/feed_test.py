@@ -127,7 +127,7 @@ class OneNode(Case):
         self.assertEqual(member.commit().json["retry"], [first["id"]])
         self.assertEqual(ask(self.node, "/api/v1/feed/" + first["id"]).json["data"], first["data"])
         member.commit(done=[first["id"]])
-        self.assertEqual(self.node.ctl("deadletter", "discard", "--consumer", "books").stdout, "letters discarded: 1\n")
+        self.assertEqual(self.node.ctl("deadletter", "discard", "--consumer", "books").stdout, "dead letters discarded: 1\n")
         self.assertEqual(letters(self.node), [])
 
 

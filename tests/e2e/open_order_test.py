@@ -62,7 +62,7 @@ class OpenOrder(Case):
         checked = self.node.ctl("verify-order", "open", "--receipt", joined[1]["receipt"])
         self.assertEqual(checked.returncode, 0, checked)
         self.assertIn("nobody was overtaken", checked.stdout)
-        self.assertIn("your receipt is number 2, let in at ", checked.stdout)
+        self.assertIn("your receipt is number 2, admitted at ", checked.stdout)
         forged = joined[1]["receipt"].replace("2.", "3.", 1)
         self.assertIn("somebody else's", self.node.ctl("verify-order", "open", "--receipt", forged).stdout)
 

@@ -102,7 +102,7 @@ class Sale(Case):
         self.assertRegex(node.ctl("reservations", "slow", "--user", "ann").stdout, "100.00 EUR +A-1-1,A-1-2")
 
         then = node.ctl("replay", "slow", "--at", first["updatedAt"], "--block", "A", "--user", "밥").stdout
-        for part in ("0 waiting, 1 inside, 2 sold for 100.00 EUR", "밥 had ticket 2, ACTIVE", bobs + " +HELD +1 +A-1-3"):
+        for part in ("0 waiting, 1 inside, 2 sold for 100.00 EUR", "밥 had queue number 2, ACTIVE", bobs + " +HELD +1 +A-1-3"):
             self.assertRegex(then, part)
         self.assertIn("earliest moment is " + facts(node, event="slow")[0]["timestamp"], node.ctl("replay", "slow", "--at", "2020-01-01").stderr)
 

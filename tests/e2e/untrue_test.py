@@ -86,7 +86,7 @@ class Untrue(ClusterCase):
         self.assertTrue(forger.verify("show")["ok"])  # it adds up all the same
         for done in asked_of(forger):
             self.assertEqual(done.returncode, 1, done.stdout)
-            self.assertIn("the seal of show is broken", done.stderr)
+            self.assertIn("the digest (seal) of show does not match", done.stderr)
         told = forger.admin("GET", f"/events/show/verify?seal={seal}")
         self.assertEqual((told["ok"], told["sealHolds"]), (False, False))
         for done in asked_of(honest):

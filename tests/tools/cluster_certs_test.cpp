@@ -145,7 +145,7 @@ TEST_CASE("cluster certs: nothing is overwritten, and nothing half made", "[tool
   test::temp_folder temporary;
   const auto& folder = temporary.path();
   CHECK(contains(refused(folder, {"n1", "no good"}), "cannot be a node's name"));
-  CHECK(contains(refused(folder, {"ca"}), "belong to the authority"));
+  CHECK(contains(refused(folder, {"ca"}), "are the files of the CA"));
   CHECK(contains(refused(folder, {"n1", "n1"}), "twice"));
   CHECK(fs::is_empty(folder));
   make_cluster_certificates(folder, {"n1"});
@@ -170,7 +170,7 @@ TEST_CASE("cluster certs: nothing is overwritten, and nothing half made", "[tool
   SECTION("or is none") {
     fs::copy_file(folder / "n1.crt", folder / "ca.crt", fs::copy_options::overwrite_existing);
     fs::copy_file(folder / "n1.key", folder / "ca.key", fs::copy_options::overwrite_existing);
-    CHECK(contains(refused(folder, {"n2"}), "not the certificate of an authority"));
+    CHECK(contains(refused(folder, {"n2"}), "is not a CA certificate"));
   }
   CHECK_FALSE(fs::exists(folder / "n2.key"));
 }

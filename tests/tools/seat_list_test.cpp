@@ -82,7 +82,7 @@ TEST_CASE("seat_list: what is missing is said with its line", "[tools][seats]") 
   CHECK(read_seat_list("Seat,Price,Status\n1,25.00,sold\n2,25,free\n").unused == std::vector<std::string>{"Status"});
   CHECK(read_seat_list("Seat,Category,Price\n1,G,25.00\n2,G,25\n").errors.empty());
   CHECK_THAT(seats_in("Row,Seat\n1,1\n1,1\n"), Catch::Contains("3 repeats line 2"));
-  CHECK_THAT(seats_in("Seat,Note\n1,\"aisle\n2,\n"), Catch::Contains("does not end"));
+  CHECK_THAT(seats_in("Seat,Note\n1,\"aisle\n2,\n"), Catch::Contains("without a closing quote"));
   CHECK_THAT(seats_in("Seat,Category,Price\n1,P,10\n2,P,12\n"), Catch::Contains("3 gives 'P' another price"));
   auto mistyped = read_seat_list("Seat,Category,Price\n1,P,98\n2,P,89\n3,P,89\n").errors;
   REQUIRE(mistyped.size() == 1);

@@ -22,12 +22,12 @@ std::string card_table() {
     name.resize(24, ' ');
     text += "  " + std::string{card.number} + "  " + name + std::string{card.what} + "\n";
   }
-  text += "\nControl calls:\n"
+  text += "\nControl endpoints:\n"
           "  POST /control {\"mode\":\"normal|down|slow|flaky\",\"failEvery\":n,\"delayMs\":n,"
           "\"cards\":{\"<number>\":\"<behaviour>\"},\n"
-          "                 \"tokens\":\"known|unknown|cut\"}  how POST /v1/tokens is met\n"
-          "  POST /control {\"die\":\"after-effect\"}  exits once the next effect is durable, before it answers\n"
-          "  GET /control, DELETE /control (back to normal), GET /ledger (NDJSON), GET /totals\n";
+          "                 \"tokens\":\"known|unknown|cut\"}  sets how POST /v1/tokens responds\n"
+          "  POST /control {\"die\":\"after-effect\"}  exits after persisting the next operation, before responding\n"
+          "  GET /control, DELETE /control (reset to normal), GET /ledger (NDJSON), GET /totals\n";
   return text;
 }
 
@@ -88,13 +88,13 @@ int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& 
 } // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app{"sandbox-provider: a payment provider that approves, declines, hangs and dies as told."};
-  app.set_help_all_flag("--help-all", "help of everything there is");
+  CLI::App app{"sandbox-provider: a mock payment provider that approves, declines, times out or crashes on demand."};
+  app.set_help_all_flag("--help-all", "Print the full help and exit");
   app.set_version_flag("--version", SLUICE_VERSION);
   std::string listen = "127.0.0.1:8090";
   std::filesystem::path data = "var/provider";
-  app.add_option("--listen", listen, "address and port; port 0 takes any free one")->capture_default_str();
-  app.add_option("--data", data, "folder of the ledger")->capture_default_str();
+  app.add_option("--listen", listen, "Address and port to listen on; port 0 picks a free port")->capture_default_str();
+  app.add_option("--data", data, "Directory for the payment ledger")->capture_default_str();
   app.footer(card_table());
   try {
     app.parse(argc, argv);

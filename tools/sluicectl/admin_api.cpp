@@ -42,7 +42,7 @@ std::string read_key(const fs::path& file) {
   std::string key(key_bytes_max + 1, '\0');
   in.read(key.data(), static_cast<std::streamsize>(key.size()));
   if (in.gcount() == 0 && !in.eof())
-    throw failure{exit_code::usage, "cannot read the key file " + file.string()};
+    throw failure{exit_code::usage, "cannot read the key file " + file.string() + "; check its path and permissions"};
   key.resize(static_cast<std::size_t>(in.gcount()));
 
   struct stat info {};

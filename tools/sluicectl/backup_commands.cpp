@@ -36,7 +36,7 @@ void list_backups(const settings& s) {
     add_row(t, b);
   if (t.size() == 0)
     return put_line("no backups in " + printable(text_in(told.body, "folder")) +
-                    " of this node; each node keeps its own: ask another one with --url");
+                    " of this node; backups are stored per node, so select another node with --url");
   t.print();
 }
 

@@ -199,10 +199,10 @@ authority load_authority(const fs::path& certificate_file, const fs::path& key_f
   if (X509_check_private_key(a.certificate.get(), a.key.get()) != 1)
     refuse(key_file.string() + " is not the key of " + certificate_file.string());
   if (X509_check_ca(a.certificate.get()) != 1)
-    refuse(certificate_file.string() + " is not the certificate of an authority (CA)");
+    refuse(certificate_file.string() + " is not a CA certificate");
   if (X509_cmp_current_time(X509_get0_notAfter(a.certificate.get())) <= 0)
     refuse(certificate_file.string() +
-           " has expired; make a new authority in another folder, and let every node trust both until all have new "
+           " has expired; create a new CA in another directory, and let every node trust both until all have new "
            "certificates");
   return a;
 }
@@ -214,7 +214,7 @@ void check(const fs::path& folder, const std::vector<std::string>& names) {
     if (!is_valid_name(name))
       refuse("'" + name + "' cannot be a node's name: use 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
     if (name == "ca")
-      refuse("a node cannot be called 'ca': ca.crt and ca.key belong to the authority");
+      refuse("a node cannot be called 'ca': ca.crt and ca.key are the files of the CA; choose another name");
     if (!seen.insert(name).second)
       refuse("'" + name + "' is given twice");
     for (const char* ending : {".crt", ".key"}) {
@@ -227,8 +227,7 @@ void check(const fs::path& folder, const std::vector<std::string>& names) {
   bool certificate = fs::exists(folder / "ca.crt");
   bool key = fs::exists(folder / "ca.key");
   if (certificate != key)
-    refuse((folder / (certificate ? "ca.key" : "ca.crt")).string() +
-           " is missing: an authority needs both ca.crt and ca.key");
+    refuse((folder / (certificate ? "ca.key" : "ca.crt")).string() + " is missing: a CA needs both ca.crt and ca.key");
 }
 
 } // namespace

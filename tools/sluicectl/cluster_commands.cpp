@@ -190,7 +190,7 @@ void renew_keys(const settings& s) {
 }
 
 void rebalance_cluster(const settings& s) {
-  admin_api{s}.send(verb::post, std::string{actions} + "rebalance", "{}", "spreading leaders");
+  admin_api{s}.send(verb::post, std::string{actions} + "rebalance", "{}", "rebalancing leaders");
   tell(s, "cluster", {}, "leaders are being spread evenly");
 }
 

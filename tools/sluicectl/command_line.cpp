@@ -24,14 +24,22 @@ namespace sluice::ctl {
 
 namespace {
 
-constexpr const char* about = "sluicectl: sets events up, runs them, and looks inside a node of Sluice.";
+constexpr const char* about = "sluicectl: manage the events, sales and nodes of a Sluice cluster.";
 constexpr const char* footer =
-    R"(The key of the admin API comes from --key-file FILE, else SLUICE_ADMIN_KEY, else the file SLUICE_ADMIN_KEY_FILE names,
-else var/admin.key below the current folder, else the only var/*/admin.key; these two only for a node on this machine.
+    R"(The admin API key is taken from the first of these that is available:
+  1. the file given with --key-file
+  2. the environment variable SLUICE_ADMIN_KEY
+  3. the file named by the environment variable SLUICE_ADMIN_KEY_FILE
+  4. var/admin.key in the current directory, or var/*/admin.key if there is exactly one (local nodes only)
 
-Exit codes: 0 done; 1 refused by the node or by a check, the message says why; 2 the command line is wrong;
-3 no node can be reached; 4 the node is not ready, or did not answer in time: try again.
-With --json results go to standard output, one JSON value per line, and failures as {"error": …} to standard error.)";
+Exit codes:
+  0  success
+  1  the node rejected the request, or a check failed; the message gives the reason
+  2  invalid command line
+  3  the node is unreachable
+  4  the node is not ready or the request timed out; retry later
+
+With --json, results go to standard output, one JSON value per line, and errors go to standard error as {"error": …}.)";
 
 /// Ids go into paths: what cannot be one is a mistake of the command line.
 const CLI::Validator is_id{[](std::string& text) {
@@ -41,12 +49,14 @@ const CLI::Validator is_id{[](std::string& text) {
                            },
                            "ID"};
 
-const CLI::Validator is_seal{[](std::string& text) {
-                               return facts_seal_from(text)
-                                          ? std::string{}
-                                          : std::string{"a seal is a count, '-', and 64 hexadecimal digits"};
-                             },
-                             ""};
+const CLI::Validator is_seal{
+    [](std::string& text) {
+      return facts_seal_from(text)
+                 ? std::string{}
+                 : std::string{
+                       "must be a digest as printed after 'seal': a record count, '-', and 64 hexadecimal digits"};
+    },
+    ""};
 
 const CLI::Validator is_text{[](std::string& text) {
                                if (text.size() > 500)
@@ -112,17 +122,19 @@ CLI::App* add(CLI::App& parent, arguments& a, const std::string& name, const std
 }
 
 void add_files(CLI::App* command, arguments& a) {
-  command->add_option("-f,--file,file", a.files, "event file, YAML or JSON; - is standard input")
+  command->add_option("-f,--file,file", a.files, "Event file in YAML or JSON; - reads standard input")
       ->required()
       ->type_name("FILE");
 }
 
 void add_event(CLI::App* command, arguments& a) {
-  command->add_option("event", a.event, "id of the event")->required()->check(is_id)->type_name("");
+  command->add_option("event", a.event, "Event ID")->required()->check(is_id)->type_name("");
 }
 
 void add_seal(CLI::App* command, arguments& a) {
-  command->add_option("--seal", a.seal, "a seal printed earlier: check that the records it covers are unchanged")
+  command
+      ->add_option("--seal", a.seal,
+                   "Digest (seal) printed by an earlier run; checks that the records it covers are unchanged")
       ->check(is_seal)
       ->type_name("SEAL");
 }
@@ -135,69 +147,76 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
   });
   auto& o = a.plan.options;
   plan->add_option("plan", a.plan.plan, wants)->required()->type_name("");
-  plan->add_option("-o,--output", a.plan.output, "the event file to write; - is standard output")
+  plan->add_option("-o,--output", a.plan.output, "Event file to write; - writes to standard output")
       ->type_name("FILE")
       ->capture_default_str();
-  plan->add_option("--id", o.id, "id of the event; without, made from its name")->check(is_id)->type_name("ID");
-  plan->add_option("--name", o.name, "name of the event; without, the plan's")->type_name("TEXT");
-  plan->add_option("--venue", o.venue, "where it is")->type_name("TEXT");
-  plan->add_option("--starts-at", a.plan.starts_at, "when it begins; without, a placeholder to change in the file")
+  plan->add_option("--id", o.id, "Event ID (default: derived from the event name)")->check(is_id)->type_name("ID");
+  plan->add_option("--name", o.name, "Event name (default: the name in the plan)")->type_name("TEXT");
+  plan->add_option("--venue", o.venue, "Venue name")->type_name("TEXT");
+  plan->add_option("--starts-at", a.plan.starts_at,
+                   "Start time of the event (default: a placeholder to edit in the file)")
       ->type_name("TIME");
-  plan->add_option("--time-zone", o.time_zone, "IANA name")->type_name("ZONE")->capture_default_str();
-  plan->add_option("--currency", o.currency, "ISO 4217")->type_name("CODE")->capture_default_str();
-  plan->add_option("--price", a.plan.prices, "price of a category in minor units: 'Stalls=4990' is 49.90; repeatable")
+  plan->add_option("--time-zone", o.time_zone, "IANA time zone name")->type_name("ZONE")->capture_default_str();
+  plan->add_option("--currency", o.currency, "ISO 4217 currency code")->type_name("CODE")->capture_default_str();
+  plan->add_option("--price", a.plan.prices, "Price of a category in minor units: 'Stalls=4990' is 49.90; repeatable")
       ->type_name("CATEGORY=AMOUNT");
-  plan->add_option("--default-price", o.default_price, "price of the other categories, in minor units")
+  plan->add_option("--default-price", o.default_price, "Price of categories without --price, in minor units")
       ->check(CLI::Range(std::int64_t{0}, std::int64_t{1'000'000'000'000}))
       ->type_name("AMOUNT");
   if (is_list)
-    plan->add_option("--encoding", a.plan.encoding, "encoding of the CSV, such as windows-1250; without, found out")
+    plan->add_option("--encoding", a.plan.encoding,
+                     "Character encoding of the CSV file, such as windows-1250 (default: detected)")
         ->type_name("NAME");
-  plan->add_option("--block-seats", o.block_seats, "seats in a block at most")
+  plan->add_option("--block-seats", o.block_seats, "Maximum number of seats per block")
       ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
       ->type_name("N")
       ->capture_default_str();
 }
 
 void add_event_commands(CLI::App& app, arguments& a) {
-  auto& event = *app.add_subcommand("event", "set events up and run them");
+  auto& event = *app.add_subcommand("event", "Create and manage events");
   event.require_subcommand(1);
 
-  auto* apply = add(event, a, "apply", "create or change events from files",
+  auto* apply = add(event, a, "apply", "Create or update events from files",
                     [&a] { apply_events(a.common, a.files, a.dry_run, a.force, a.yes); });
   add_files(apply, a);
-  apply->add_flag("--dry-run", a.dry_run, "show what would change, and change nothing");
-  apply->add_flag("--yes", a.yes, "do not ask about warnings; nobody is asked without a terminal");
-  apply->add_flag(
-      "--force", a.force,
-      "also if the file moves or drops seats that are held or sold: their owners keep them, and nobody else "
-      "gets them");
-  add_files(add(event, a, "check", "check event files without a node", [&a] { check_events(a.common, a.files); }), a);
-  add(event, a, "list", "all events", [&a] { list_events(a.common); });
-  add_event(add(event, a, "show", "an event's file", [&a] { show_event(a.common, a.event); }), a);
-  for (const auto& [word, what] : {std::pair{"open", "start the sale now"},
-                                   {"pause", "stop letting people in; those inside can go on"},
-                                   {"resume", "end a pause; without one, end a drain"},
-                                   {"drain", "let nobody new join; those in line still get their turn"},
-                                   {"close", "end the sale; an opensAt that is still ahead opens it again"}})
+  apply->add_flag("--dry-run", a.dry_run, "Show the changes without applying them");
+  apply->add_flag("--yes", a.yes, "Do not ask for confirmation of warnings (sluicectl asks only on a terminal)");
+  apply->add_flag("--force", a.force,
+                  "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
+                  "not sold again");
+  add_files(add(event, a, "check", "Validate event files without contacting a node",
+                [&a] { check_events(a.common, a.files); }),
+            a);
+  add(event, a, "list", "List all events", [&a] { list_events(a.common); });
+  add_event(
+      add(event, a, "show", "Print an event's definition as an event file", [&a] { show_event(a.common, a.event); }),
+      a);
+  for (const auto& [word, what] : {std::pair{"open", "Open the sale now"},
+                                   {"pause", "Pause admission from the queue; admitted buyers can continue"},
+                                   {"resume", "Resume a paused event; if it is not paused, stop draining it"},
+                                   {"drain", "Reject new joins; buyers already in the queue are still admitted"},
+                                   {"close", "Close the sale; it reopens at opensAt if that time is in the future"}})
     add_event(add(event, a, word, what, [&a, action = std::string{word}] { act_on_event(a.common, a.event, action); }),
               a);
-  auto* remove = add(event, a, "delete", "delete an event with all that belongs to it",
+  auto* remove = add(event, a, "delete", "Delete an event with its queue, seats and reservations",
                      [&a] { delete_event(a.common, a.event, a.force, a.yes); });
   add_event(remove, a);
-  remove->add_flag("--force", a.force, "even with seats held or sold");
-  remove->add_flag("--yes", a.yes, "do not ask");
-  auto* message = add(event, a, "message", "show a message to everybody in line; an empty one takes it down",
+  remove->add_flag("--force", a.force, "Delete the event even if seats are held or sold");
+  remove->add_flag("--yes", a.yes, "Do not ask for confirmation");
+  auto* message = add(event, a, "message", "Show a message to everyone in the queue; an empty message removes it",
                       [&a] { tell_event(a.common, a.event, a.text); });
   add_event(message, a);
-  message->add_option("text", a.text, "the message")->required()->check(is_text)->type_name("");
+  message->add_option("text", a.text, "Message text")->required()->check(is_text)->type_name("");
 
-  auto* draw = add(event, a, "draw", "tell the public value that the event's raffle waits for; then lots are drawn",
+  auto* draw = add(event, a, "draw", "Submit the public random value for the event's raffle and run the draw",
                    [&a] { draw_places(a.common, a.event, a.text); });
   add_event(draw, a);
-  draw->add_option("--value", a.text, "the value, as its raffleValue names it")->required()->type_name("TEXT");
+  draw->add_option("--value", a.text, "The public value that the event's raffleValue setting describes")
+      ->required()
+      ->type_name("TEXT");
 
-  auto* set = add(event, a, "set", "change at once how people are let in", [&a] {
+  auto* set = add(event, a, "set", "Change an event's admission settings with immediate effect", [&a] {
     admission_change change;
     for (const auto& [field, value] : a.admission)
       if (value)
@@ -217,61 +236,68 @@ void add_event_commands(CLI::App& app, arguments& a) {
         ->type_name(row.words.empty() ? "N" : "WORD");
   }
 
-  add_event(add(event, a, "stats", "an event's figures", [&a] { show_stats(a.common, a.event); }), a);
-  auto* watch = add(event, a, "watch", "events' figures, once a second", [&a] { watch_events(a.common, a.watch); });
-  watch->add_option("event", a.watch.events, "ids; without, all events")->check(is_id)->type_name("");
-  watch->add_option("--count", a.watch.count, "stop after N updates")->type_name("N");
-  watch->add_option("--interval-ms", a.watch.interval_ms, "time between two updates")
+  add_event(add(event, a, "stats", "Show an event's statistics", [&a] { show_stats(a.common, a.event); }), a);
+  auto* watch = add(event, a, "watch", "Show live event statistics, by default once a second",
+                    [&a] { watch_events(a.common, a.watch); });
+  watch->add_option("event", a.watch.events, "Event IDs (default: all events)")->check(is_id)->type_name("");
+  watch->add_option("--count", a.watch.count, "Stop after N updates")->type_name("N");
+  watch->add_option("--interval-ms", a.watch.interval_ms, "Update interval in milliseconds")
       ->check(CLI::Range(100u, 3'600'000u))
       ->type_name("N")
       ->capture_default_str();
 
-  add_import(event, a, "import-plan", "turn a pretix seating plan into an event file",
-             "the plan, JSON; - is standard input", false);
-  add_import(event, a, "import-seats", "turn a list of seats from a spreadsheet into an event file",
-             "CSV or xlsx: a row for each seat, with columns named Seat, Row, Block, Category and Price", true);
+  add_import(event, a, "import-plan", "Convert a pretix seating plan to an event file",
+             "Seating plan in JSON; - reads standard input", false);
+  add_import(event, a, "import-seats", "Convert a spreadsheet of seats to an event file",
+             "CSV or XLSX file with one row per seat and the columns Seat, Row, Block, Category and Price", true);
 }
 
 void add_node_commands(CLI::App& app, arguments& a) {
-  auto* status = add(app, a, "status", "the node and its partitions", [&a] { show_status(a.common, a.wait_seconds); });
-  status->add_option("--wait", a.wait_seconds, "seconds to wait until the node is ready")->type_name("SECONDS");
-  auto* verify = add(app, a, "verify", "recount events from the log: nothing sold twice, every seat accounted for",
-                     [&a] { verify_events(a.common, a.events, a.seal); });
-  verify->add_option("event", a.events, "ids; without, all events")->check(is_id)->type_name("");
+  auto* status = add(app, a, "status", "Show the status of the node and its partitions",
+                     [&a] { show_status(a.common, a.wait_seconds); });
+  status->add_option("--wait", a.wait_seconds, "Wait up to this many seconds for the node to become ready")
+      ->type_name("SECONDS");
+  auto* verify =
+      add(app, a, "verify", "Recount events from the log to verify that no seat is sold twice or unaccounted for",
+          [&a] { verify_events(a.common, a.events, a.seal); });
+  verify->add_option("event", a.events, "Event IDs (default: all events)")->check(is_id)->type_name("");
   add_seal(verify, a);
-  add_event(add(app, a, "fairness", "how fair an event's line was: who was overtaken, how long people waited",
+  add_event(add(app, a, "fairness", "Report an event's queue fairness: out-of-order admissions and waiting times",
                 [&a] { show_fairness(a.common, a.event); }),
             a);
-  auto* order = add(app, a, "verify-order", "check a line's order from what the node tells everybody; needs no key",
+  auto* order = add(app, a, "verify-order", "Verify an event's queue order from its public log; needs no API key",
                     [&a] { verify_order(a.common, a.event, a.text); });
   add_event(order, a);
-  order->add_option("--receipt", a.text, "also look for this receipt, which joining gave")->type_name("RECEIPT");
-  auto* audit = add(app, a, "audit", "what operators did to an event", [&a] { show_audit(a.common, a.event, a.seal); });
+  order->add_option("--receipt", a.text, "Also check this receipt, which a buyer gets on joining the queue")
+      ->type_name("RECEIPT");
+  auto* audit = add(app, a, "audit", "Show an event's audit log", [&a] { show_audit(a.common, a.event, a.seal); });
   add_event(audit, a);
   add_seal(audit, a);
 
-  auto& key = *app.add_subcommand("key", "keys of the admin API");
+  auto& key = *app.add_subcommand("key", "Manage admin API keys");
   key.require_subcommand(1);
-  add(key, a, "list", "names and roles", [&a] { list_keys(a.common); });
-  auto* create =
-      add(key, a, "create", "make a key; it is shown once", [&a] { create_key(a.common, a.name, a.role, a.output); });
-  create->add_option("name", a.name, "a name for it")->required()->check(is_id)->type_name("");
-  create->add_option("--role", a.role, "caller (joins lines for buyers, nothing else), viewer, operator or admin")
+  add(key, a, "list", "List the names and roles of all keys", [&a] { list_keys(a.common); });
+  auto* create = add(key, a, "create", "Create a key; it is shown only once",
+                     [&a] { create_key(a.common, a.name, a.role, a.output); });
+  create->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
+  create
+      ->add_option("--role", a.role,
+                   "Role: caller (can only join queues on behalf of buyers), viewer, operator or admin")
       ->required()
       ->check(CLI::IsMember({"caller", "viewer", "operator", "admin"}))
       ->type_name("ROLE");
-  create->add_option("-o,--output", a.output, "write the key to this new file, readable by you only")
+  create->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
       ->type_name("FILE");
-  auto* remove = add(key, a, "delete", "delete a key", [&a] { delete_key(a.common, a.name); });
-  remove->add_option("name", a.name, "its name")->required()->check(is_id)->type_name("");
+  auto* remove = add(key, a, "delete", "Delete a key", [&a] { delete_key(a.common, a.name); });
+  remove->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
 }
 
 void add_node(CLI::App* command, arguments& a) {
-  command->add_option("node", a.node, "name of the node")->required()->check(is_id)->type_name("");
+  command->add_option("node", a.node, "Node name")->required()->check(is_id)->type_name("");
 }
 
 void add_token_ttl(CLI::App* command, arguments& a) {
-  command->add_option("--ttl", a.ttl_seconds, "seconds until the token expires")
+  command->add_option("--ttl", a.ttl_seconds, "Token lifetime in seconds")
       ->check(CLI::Range(1u, 604'800u))
       ->type_name("SECONDS")
       ->capture_default_str();
@@ -287,104 +313,113 @@ void add_node_options(CLI::App* command, arguments& a, std::initializer_list<con
               a.node_options.emplace_back(option);
               a.node_options.push_back(value);
             },
-            "handed to sluiced; see sluiced --help")
+            "Passed to sluiced; see sluiced --help")
         ->type_name("");
 }
 
 void add_founding_commands(CLI::App& cluster, arguments& a) {
-  auto* init = add(cluster, a, "init", "found a cluster and run its first node",
+  auto* init = add(cluster, a, "init", "Bootstrap a new cluster and run its first node",
                    [&a] { init_cluster(a.output, a.node_options); });
-  init->add_option("--data", a.output, "the node's data folder; must be empty")->required()->type_name("DIR");
+  init->add_option("--data", a.output, "Data directory of the node; must be empty")->required()->type_name("DIR");
   add_node_options(init, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--partitions",
                     "--cluster-ca", "--cluster-cert", "--cluster-key", "--webhook-allow"});
-  auto* recover =
-      add(cluster, a, "recover", "after a majority was lost for good: make this stopped node the whole cluster",
-          [&a] { recover_cluster(a.output, a.text, a.force); });
-  recover->add_option("id", a.text, "the cluster's id, to confirm")->required()->type_name("CLUSTER-ID");
-  recover->add_option("--data", a.output, "the data folder of this node")->required()->type_name("DIR");
-  recover->add_flag("--unsafe", a.force, "the other nodes are lost for good, and so is what only they had");
+  auto* recover = add(cluster, a, "recover",
+                      "Recover from the permanent loss of a majority: make this stopped node a single-node cluster",
+                      [&a] { recover_cluster(a.output, a.text, a.force); });
+  recover->add_option("id", a.text, "Cluster ID, as confirmation")->required()->type_name("CLUSTER-ID");
+  recover->add_option("--data", a.output, "Data directory of this node")->required()->type_name("DIR");
+  recover->add_flag("--unsafe", a.force,
+                    "Confirm that the other nodes, and any data that only they held, are permanently lost");
 }
 
 void add_cluster_commands(CLI::App& app, arguments& a) {
-  auto& cluster = *app.add_subcommand("cluster", "nodes, copies and leaders");
+  auto& cluster = *app.add_subcommand("cluster", "Manage nodes, replicas and partition leaders");
   cluster.require_subcommand(1);
   add_founding_commands(cluster, a);
 
   auto* status =
-      add(cluster, a, "status", "nodes, partitions, leaders, lag, and what is wrong; exit code 1 if anything is",
+      add(cluster, a, "status", "Show nodes, partitions, leaders, lag and problems; exits with 1 if there is a problem",
           [&a] { show_cluster(a.common, a.cluster); });
-  status->add_flag("--watch", a.cluster.watch, "keep showing it");
-  status->add_option("--count", a.cluster.count, "with --watch: stop after N updates")->type_name("N");
-  status->add_option("--interval-ms", a.cluster.interval_ms, "with --watch: time between two updates")
+  status->add_flag("--watch", a.cluster.watch, "Refresh the status until interrupted");
+  status->add_option("--count", a.cluster.count, "With --watch: stop after N updates")->type_name("N");
+  status->add_option("--interval-ms", a.cluster.interval_ms, "With --watch: update interval in milliseconds")
       ->check(CLI::Range(100u, 3'600'000u))
       ->type_name("N")
       ->capture_default_str();
 
-  auto* token = add(cluster, a, "token", "a one-time token for a new node, and the command to run there",
+  auto* token = add(cluster, a, "token", "Create a one-time join token and print the command to run on the new node",
                     [&a] { make_join_token(a.common, {}, a.ttl_seconds); });
   token->alias("join");
   add_token_ttl(token, a);
-  auto* replace = add(cluster, a, "replace", "a token for a node whose disk was lost: same name, new disk",
+  auto* replace = add(cluster, a, "replace",
+                      "Create a join token for a node that lost its disk, so that it can rejoin under its name",
                       [&a] { make_join_token(a.common, a.node, a.ttl_seconds, a.force); });
-  replace->add_flag("--force", a.force, "even if its disk had the only copy of some events");
+  replace->add_flag("--force", a.force, "Replace the node even if it held the only replica of some events");
   add_node(replace, a);
   add_token_ttl(replace, a);
 
-  auto* drain = add(cluster, a, "drain", "move leaders and replicas away from a node, so that it can be stopped",
+  auto* drain = add(cluster, a, "drain", "Move all leaders and replicas off a node so that it can be stopped",
                     [&a] { drain_node(a.common, a.node, a.wait_seconds); });
   add_node(drain, a);
-  drain->add_option("--wait", a.wait_seconds, "seconds to wait until all have moved")->type_name("SECONDS");
-  add_node(add(cluster, a, "activate", "give a drained node work again", [&a] { activate_node(a.common, a.node); }), a);
-  add_node(add(cluster, a, "remove", "remove a drained node from the cluster", [&a] { remove_node(a.common, a.node); }),
+  drain->add_option("--wait", a.wait_seconds, "Wait up to this many seconds for the drain to finish")
+      ->type_name("SECONDS");
+  add_node(add(cluster, a, "activate", "Return a drained node to service", [&a] { activate_node(a.common, a.node); }),
+           a);
+  add_node(add(cluster, a, "remove", "Remove a drained node from the cluster", [&a] { remove_node(a.common, a.node); }),
            a);
 
-  auto* replication = add(cluster, a, "replication", "how many members hold each partition",
-                          [&a] { set_replication(a.common, a.number); });
-  replication->add_option("copies", a.number, "1, 3 or 5")
+  auto* replication =
+      add(cluster, a, "replication", "Set the replication factor", [&a] { set_replication(a.common, a.number); });
+  replication->add_option("copies", a.number, "Replicas per partition: 1, 3 or 5")
       ->required()
       ->check(CLI::IsMember({1u, 3u, 5u}))
       ->type_name("");
-  auto* transfer = add(cluster, a, "transfer", "make another replica lead a partition",
+  auto* transfer = add(cluster, a, "transfer", "Transfer leadership of a partition to another replica",
                        [&a] { transfer_partition(a.common, a.number, a.node); });
-  transfer->add_option("partition", a.number, "its number")->required()->type_name("");
-  transfer->add_option("node", a.node, "name of the new leader; without, the best one")->check(is_id)->type_name("");
+  transfer->add_option("partition", a.number, "Partition number")->required()->type_name("");
+  transfer->add_option("node", a.node, "Name of the new leader (default: chosen automatically)")
+      ->check(is_id)
+      ->type_name("");
   auto* move =
       add(cluster, a, "move",
-          "move an event to another partition; it pauses for a moment. Moving it back while it leaves cancels the move",
+          "Move an event to another partition, pausing it briefly; to cancel a move in progress, move the event back",
           [&a] { move_event(a.common, a.event, a.number, a.wait_seconds); });
   add_event(move, a);
-  move->add_option("partition", a.number, "its number")->required()->type_name("");
-  move->add_option("--wait", a.wait_seconds, "seconds to wait until it is there")->type_name("SECONDS");
-  add(cluster, a, "where", "which partitions events are in, and who leads them",
-      [&a] { show_places(a.common, a.events); })
-      ->add_option("event", a.events, "ids; without, all events")
+  move->add_option("partition", a.number, "Partition number")->required()->type_name("");
+  move->add_option("--wait", a.wait_seconds, "Wait up to this many seconds for the move to finish")
+      ->type_name("SECONDS");
+  add(cluster, a, "where", "Show the partition and leader of each event", [&a] { show_places(a.common, a.events); })
+      ->add_option("event", a.events, "Event IDs (default: all events)")
       ->check(is_id)
       ->type_name("");
   add(cluster, a, "renew-keys",
-      "sign tokens with new keys from now on; those of the previous keys stay good until the next renewal",
+      "Rotate the token signing keys; tokens signed with the previous keys stay valid until the next rotation",
       [&a] { renew_keys(a.common); });
-  add(cluster, a, "rebalance", "spread the leaders evenly", [&a] { rebalance_cluster(a.common); });
-  auto* feature = add(cluster, a, "activate-feature",
-                      "after an upgrade of all nodes: allow what older versions do not understand; cannot be undone",
-                      [&a] { activate_feature(a.common, a.number); });
-  feature->add_option("level", a.number, "the feature level")->required()->type_name("");
+  add(cluster, a, "rebalance", "Distribute partition leaders evenly across nodes",
+      [&a] { rebalance_cluster(a.common); });
+  auto* feature = add(
+      cluster, a, "activate-feature",
+      "Activate a feature level after upgrading all nodes; older versions can no longer join, and it cannot be undone",
+      [&a] { activate_feature(a.common, a.number); });
+  feature->add_option("level", a.number, "Feature level")->required()->type_name("");
 
-  add_seal(add(cluster, a, "audit", "who did what to keys, nodes and the cluster",
+  add_seal(add(cluster, a, "audit", "Show the audit log of changes to keys, nodes and the cluster",
                [&a] { show_cluster_audit(a.common, a.seal); }),
            a);
-  auto* advice =
-      add(cluster, a, "advise", "whether to add or remove a node, and why", [&a] { advise(a.common, a.text); });
-  advice->add_option("--hook", a.text, "run this command when there is advice, with the advice as JSON on its input")
+  auto* advice = add(cluster, a, "advise", "Recommend whether to add, replace or remove nodes",
+                     [&a] { advise(a.common, a.text); });
+  advice
+      ->add_option("--hook", a.text,
+                   "Command to run if there are recommendations; it receives them as JSON on standard input")
       ->type_name("COMMAND");
-  auto* certs =
-      add(cluster, a, "certs",
-          "make certificates for the connections between nodes, and an authority if there is none; needs no node",
-          [&a] { make_certificates(a.common, a.output, a.nodes); });
-  certs->add_option("-o,--out", a.output, "folder for them; ca.crt and ca.key there are used if they exist")
+  auto* certs = add(cluster, a, "certs",
+                    "Create TLS certificates for peer connections, and a CA if none exists; needs no running node",
+                    [&a] { make_certificates(a.common, a.output, a.nodes); });
+  certs->add_option("-o,--out", a.output, "Output directory; an existing ca.crt and ca.key in it are reused")
       ->required()
       ->type_name("DIR");
-  certs->add_option("name", a.nodes, "names of nodes")->required()->check(is_id)->type_name("");
+  certs->add_option("name", a.nodes, "Node names")->required()->check(is_id)->type_name("");
 }
 
 /// "90s", "30m", "1h30m", "2 hours" or "1w" into seconds.
@@ -414,48 +449,53 @@ std::optional<std::uint64_t> seconds_in(std::string_view text) {
 const CLI::Validator is_duration{[](std::string& text) {
                                    auto seconds = seconds_in(text);
                                    if (!seconds)
-                                     return std::string{"must be a time such as 30m, 2h or 7d, at most a year"};
+                                     return std::string{"must be a duration such as 30m, 2h or 7d, at most a year"};
                                    text = std::to_string(*seconds);
                                    return std::string{};
                                  },
                                  "TIME"};
 
 void add_edge_commands(CLI::App& app, arguments& a) {
-  auto& edge = *app.add_subcommand("edge", "limits, challenges and the block list: who is kept off, and why");
+  auto& edge = *app.add_subcommand("edge", "Inspect rate limits and bot challenges, and manage the block list");
   edge.require_subcommand(1);
-  add(edge, a, "show", "whom the nodes limited, challenged and blocked, and why",
+  add(edge, a, "show", "Show which clients were rate-limited, challenged or blocked, and why",
       [&a] { show_edge(a.common, a.limit); })
-      ->add_option("--limit", a.limit, "busiest clients of each node, at most")
+      ->add_option("--limit", a.limit, "Maximum number of clients per node, busiest first")
       ->check(CLI::Range(1u, 100u))
       ->type_name("N")
       ->capture_default_str();
-  add(edge, a, "blocked", "who is blocked, until when and why", [&a] { list_blocked(a.common); });
-  auto* block = add(edge, a, "block", "let a client neither join nor hold nor pay for a while",
+  add(edge, a, "blocked", "List blocked clients with expiry time and reason", [&a] { list_blocked(a.common); });
+  auto* block = add(edge, a, "block", "Temporarily block a client from joining queues, holding seats and paying",
                     [&a] { block_client(a.common, a.block); });
   block
       ->add_option("client", a.block.client,
-                   "an address, a network such as 203.0.113.0/24, user:ID, or device:ID as `edge show` has it")
+                   "IP address, network such as 203.0.113.0/24, user:ID, or device:ID as listed by `edge show`")
       ->required()
       ->type_name("");
-  block->add_option("--for", a.block.seconds, "how long: 30m, 2h, 7d")->transform(is_duration)->default_str("1h");
-  block->add_option("--reason", a.block.reason, "for the audit")->check(is_text);
-  block->add_flag("--wide", a.block.is_wide, "even a network that many strangers share, such as a mobile carrier's");
-  add(edge, a, "unblock", "end that", [&a] { unblock_client(a.common, a.block.client); })
-      ->add_option("client", a.block.client, "as `edge blocked` has it")
+  block->add_option("--for", a.block.seconds, "Duration of the block, such as 30m, 2h or 7d")
+      ->transform(is_duration)
+      ->default_str("1h");
+  block->add_option("--reason", a.block.reason, "Reason to record in the audit log")->check(is_text);
+  block->add_flag("--wide", a.block.is_wide,
+                  "Allow blocking a large network that many users share, such as a mobile carrier's");
+  add(edge, a, "unblock", "Remove a client from the block list", [&a] { unblock_client(a.common, a.block.client); })
+      ->add_option("client", a.block.client, "Client as listed by `edge blocked`")
       ->required()
       ->type_name("");
 }
 
 void add_backup_commands(CLI::App& app, arguments& a) {
-  auto& backup = *app.add_subcommand("backup", "back up the running cluster, and restore it");
+  auto& backup = *app.add_subcommand("backup", "Create, list and restore cluster backups");
   backup.require_subcommand(1);
-  add(backup, a, "create", "copy every partition, with checksums, to the node that is asked",
+  add(backup, a, "create", "Back up every partition, with checksums, to the node at --url",
       [&a] { create_backup(a.common); });
-  add(backup, a, "list", "backups on the node that is asked", [&a] { list_backups(a.common); });
-  auto* restore = add(backup, a, "restore", "begin a new cluster from a backup and run its first node",
+  add(backup, a, "list", "List the backups on the node at --url", [&a] { list_backups(a.common); });
+  auto* restore = add(backup, a, "restore", "Restore a backup as a new cluster and run its first node",
                       [&a] { restore_backup(a.common, a.text, a.output, a.node_options); });
-  restore->add_option("--from", a.text, "the backup's folder")->required()->type_name("DIR");
-  restore->add_option("--data", a.output, "the new node's data folder; must be empty")->required()->type_name("DIR");
+  restore->add_option("--from", a.text, "Backup directory")->required()->type_name("DIR");
+  restore->add_option("--data", a.output, "Data directory of the new node; must be empty")
+      ->required()
+      ->type_name("DIR");
   add_node_options(restore, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow"});
 }
@@ -468,7 +508,7 @@ std::function<std::string(std::string&)> split_entity(entity_question& q) {
     text.resize(std::min(slash, text.size()));
     constexpr std::string_view kinds[] = {"event", "seat_block", "area", "session", "catalogue", "ranking"};
     if (std::find(std::begin(kinds), std::end(kinds), text) == std::end(kinds))
-      return "is event, seat_block, area, session, catalogue or ranking";
+      return "must be event, seat_block, area, session, catalogue or ranking";
     slash = rest.find('/');
     auto last = slash == std::string::npos ? std::string{} : rest.substr(slash + 1);
     rest.resize(std::min(slash, rest.size()));
@@ -477,30 +517,34 @@ std::function<std::string(std::string&)> split_entity(entity_question& q) {
     if (text == "session")
       q.user = last;
     else if (!last.empty() && !CLI::detail::lexical_cast(last, q.block))
-      return "has a block that is no number";
+      return "the block must be a number, as in seat_block/1/2";
     return {};
   };
 }
 
 void add_inspect_commands(CLI::App& app, arguments& a) {
-  auto& inspect = *app.add_subcommand("inspect", "look inside the node");
+  auto& inspect = *app.add_subcommand("inspect", "Inspect a node's internal state");
   inspect.require_subcommand(1);
-  add(inspect, a, "actors", "entities in memory", [&a] { inspect_actors(a.common); });
-  auto* entity = add(inspect, a, "entity", "the state of one entity", [&a] { inspect_entity(a.common, a.entity); });
+  add(inspect, a, "actors", "List the entities in memory", [&a] { inspect_actors(a.common); });
+  auto* entity =
+      add(inspect, a, "entity", "Print the state of one entity", [&a] { inspect_entity(a.common, a.entity); });
   entity
-      ->add_option("kind", a.entity.kind,
-                   "event, seat_block, area, session, catalogue or ranking; or all in one, as inspect actors has it: "
-                   "event/concert, seat_block/1/2")
+      ->add_option(
+          "kind", a.entity.kind,
+          "Entity kind (event, seat_block, area, session, catalogue or ranking), or a path as listed by `inspect "
+          "actors`, such as event/concert or seat_block/1/2")
       ->required()
       ->transform(CLI::Validator{split_entity(a.entity), ""})
       ->type_name("");
-  entity->add_option("event", a.entity.event, "id or number of its event")->check(is_id)->type_name("");
-  entity->add_option("--block", a.entity.block, "number of the block or area")->type_name("N");
-  entity->add_option("--user", a.entity.user, "whose session")->type_name("ID");
-  auto* log = add(inspect, a, "log", "a partition's latest entries", [&a] { inspect_log(a.common, a.log); });
-  log->add_option("--partition", a.log.partition, "which one; without, the first")->type_name("P");
-  log->add_option("--after", a.log.after, "entries after this index, instead of the latest")->type_name("INDEX");
-  log->add_option("--limit", a.log.limit, "entries at most")
+  entity->add_option("event", a.entity.event, "ID or number of the entity's event")->check(is_id)->type_name("");
+  entity->add_option("--block", a.entity.block, "Block or area number")->type_name("N");
+  entity->add_option("--user", a.entity.user, "User ID of the session")->type_name("ID");
+  auto* log =
+      add(inspect, a, "log", "Show the latest log entries of a partition", [&a] { inspect_log(a.common, a.log); });
+  log->add_option("--partition", a.log.partition, "Partition number (default: the first partition)")->type_name("P");
+  log->add_option("--after", a.log.after, "Show the entries after this index instead of the latest")
+      ->type_name("INDEX");
+  log->add_option("--limit", a.log.limit, "Maximum number of entries")
       ->check(CLI::Range(1u, 200u))
       ->type_name("N")
       ->capture_default_str();
@@ -514,25 +558,25 @@ exit_code run_command_line(int argc, const char* const* argv) {
   app.footer(footer);
   app.fallthrough();
   app.set_version_flag("--version", SLUICE_VERSION);
-  app.set_help_all_flag("--help-all", "help of everything there is");
+  app.set_help_all_flag("--help-all", "Print help for all subcommands and exit");
   app.require_subcommand(1);
-  app.add_option("--url", a.common.url, "where the node listens")
+  app.add_option("--url", a.common.url, "URL of the node")
       ->envname("SLUICE_URL")
       ->capture_default_str()
       ->type_name("URL");
-  app.add_option("--key-file", a.common.key_file, "file with the admin key")->type_name("FILE");
+  app.add_option("--key-file", a.common.key_file, "File that contains the admin API key")->type_name("FILE");
   app.add_option("--ca", a.common.trust.authority,
-                 "over https: the authority of the node's certificate; else those this machine trusts")
+                 "For HTTPS: CA certificate to verify the node with (default: the system trust store)")
       ->envname("SLUICE_CA")
       ->check(CLI::ExistingFile)
       ->type_name("FILE");
   app.add_option("--server-name", a.common.trust.name,
-                 "over https: name in the node's certificate, if not the URL's host")
+                 "For HTTPS: name to expect in the node's certificate (default: the host in the URL)")
       ->envname("SLUICE_SERVER_NAME")
       ->type_name("NAME");
-  app.add_flag("--json", a.common.json, "results as JSON");
+  app.add_flag("--json", a.common.json, "Print results as JSON");
   app.add_option("--timeout", a.common.timeout_seconds,
-                 "seconds to wait for an answer; 30, or 600 where a whole log is read")
+                 "Request timeout in seconds (default: 30, or 600 for commands that read a whole log)")
       ->check(CLI::Range(1u, 86'400u))
       ->type_name("SECONDS");
   add_event_commands(app, a);
@@ -548,7 +592,8 @@ exit_code run_command_line(int argc, const char* const* argv) {
   } catch (const CLI::ParseError& e) {
     // CLI11 has a code per kind of mistake; ours are few and documented. Help is no mistake.
     if (auto words = app.remaining(true); !words.empty() && e.get_exit_code() != 0) {
-      std::cerr << "'" << printable(words.front()) << "' is not known here\nRun with --help for more information.\n";
+      std::cerr << "'" << printable(words.front())
+                << "' is not a known command, option or argument\nRun with --help for more information.\n";
       return exit_code::usage;
     }
     return app.exit(e, std::cout, std::cerr) == 0 ? exit_code::ok : exit_code::usage;

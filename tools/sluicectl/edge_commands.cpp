@@ -23,7 +23,7 @@ void print_totals(const codec::document& told) {
   for (const auto& [key, calls] : sums)
     all.add({printable(key[0]), printable(key[1]), grouped(calls), printable(key[2])});
   if (all.size() == 0)
-    return put_line("no call was limited, challenged or blocked");
+    return put_line("no request was rate-limited, challenged or blocked");
   all.print();
 }
 
@@ -50,7 +50,8 @@ void print_clients(const codec::document& told, std::size_t most, bool only_seen
   std::stable_sort(all.begin(), all.end(),
                    [](const auto& a, const auto& b) { return a.second.calls > b.second.calls; });
   all.resize(std::min(all.size(), most));
-  put_line(only_seen ? "\nWho called most in the last hour:" : "\nWho was kept off, or counted, in the last hour:");
+  put_line(only_seen ? "\nBusiest clients in the last hour:"
+                     : "\nClients rejected, or counted in a dry run, in the last hour:");
   table shown{{"CLIENT", "FROM", "EVENT", "DEED", "CALLS", "LAST", "WHY"}};
   for (const auto& [key, sum] : all) {
     constexpr std::size_t date = std::string_view{"2030-06-21T"}.size();
@@ -72,7 +73,7 @@ void show_edge(const settings& s, std::uint32_t limit) {
   std::string nodes;
   for (const auto& node : list_in(told.body, "nodes"))
     (nodes += nodes.empty() ? "From " : ", ") += printable(text_in(node, "node"));
-  put_line(nodes + ", since they began:");
+  put_line(nodes + ", since startup:");
   print_totals(told.body);
   print_clients(told.body, limit, false);
   print_clients(told.body, limit, true);
@@ -105,8 +106,8 @@ void block_client(const settings& s, const client_block& b) {
     return put_line(made.text);
   put_line(
       printable(text_in(made.body, "client")) + " is blocked until " + printable(text_in(made.body, "until")) +
-      ": no joining, holding or paying. Whoever waits goes on waiting, but a turn that comes meanwhile passes; held seats "
-      "go back when their time is up");
+      ": it cannot join, hold seats or pay. It stays in the queue, but loses any turn that comes during the block; "
+      "its held seats are released when the hold expires");
   for (const auto& warning : list_in(made.body, "warnings"))
     say("sluicectl: " + printable(warning.text));
 }

@@ -58,11 +58,11 @@ std::string force_hint(const std::string& why, bool force) {
     return "";
   std::string hint = "; --force leaves such seats with their owners and applies the rest";
   if (why.find('~') != std::string::npos)
-    hint +=
-        ". If a block or area was only renamed, keep the id that was made from its old name: write it into the file as `id:` "
-        "(`sluicectl event show` has it)";
+    hint += ". If a block or area was only renamed, keep the id derived from its old name: add it to the file as `id:` "
+            "(see `sluicectl event show`)";
   if (why.find("moved to") != std::string::npos)
-    hint += ". If an imported plan was cut into other blocks, import it with the --block-seats of before";
+    hint +=
+        ". If an imported plan was split into different blocks, import it again with the previous --block-seats value";
   return hint;
 }
 
@@ -84,10 +84,11 @@ void show_difference(const event_file& file, const codec::document& plan) {
     return put(printable(id) + ": would be created, " + seats_text(number_in(plan, "capacity")) + "\n" +
                summary_of(file.definition));
   if (changes.empty() && number_in(plan, "leftOut") == 0)
-    return put_line(printable(id) +
-                    (flag_in(plan, "seatsChange")
-                         ? ": the file is the same, but seats go on sale or off it, as others became free"
-                         : ": no changes"));
+    return put_line(
+        printable(id) +
+        (flag_in(plan, "seatsChange")
+             ? ": the file is unchanged, but some seats would go on or off sale because others were released"
+             : ": no changes"));
   std::string text = printable(id) + ": would change\n";
   for (const auto& c : changes) {
     auto pointer = text_in(c, "pointer");
@@ -134,7 +135,7 @@ void ask_about_doubts(admin_api& api, const event_file& file, const std::string&
   bool changes = !flag_in(plan, "exists") || !list_in(plan, "changes").empty() || flag_in(plan, "seatsChange");
   if (!changes || !warn(file, plan))
     return;
-  std::cerr << "Apply " << printable(file.path) << " all the same? [y/N] " << std::flush;
+  std::cerr << "Apply " << printable(file.path) << " anyway? [y/N] " << std::flush;
   std::string typed;
   std::getline(std::cin, typed);
   if (typed != "y" && typed != "Y" && typed != "yes")
@@ -240,7 +241,7 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
     }
   }
   if (!refused.empty())
-    throw failure{exit_code::refused, "would be refused, as of now", std::move(refused)};
+    throw failure{exit_code::refused, "would be refused in the event's current state", std::move(refused)};
 }
 
 void list_events(const settings& s) {
@@ -255,7 +256,7 @@ void list_events(const settings& s) {
   for (const auto& id : list_in(all.body, "unavailable"))
     t.add({printable(id.text), "UNAVAILABLE", "-", "-", "-"});
   if (t.size() == 0)
-    return put_line("no events; make one with: sluicectl event apply -f event.yaml");
+    return put_line("no events; create one with: sluicectl event apply -f event.yaml");
   t.print();
 }
 
@@ -272,12 +273,14 @@ void show_event(const settings& s, const std::string& event) {
   auto status = api.get(path_of(event) + "/stats").body;
   auto heading = "# " + sale_state(definition, text_in(status, "phase"), now()) + "\n";
   if (flag_in(status, "standsStill"))
-    heading = "# stands still: no node leads it; see `sluicectl cluster status`\n" + heading;
+    heading = "# unavailable: its partition has no leader; see `sluicectl cluster status`\n" + heading;
   if (auto rate = number_in(status, "usersPerMinute");
       definition.admission.adaptive && rate < definition.admission.users_per_minute)
-    heading += "# slowed to " + grouped(rate) + " people a minute: `sluicectl audit " + definition.id + "` says why\n";
+    heading += "# admission rate lowered to " + grouped(rate) +
+               " users per minute; for the reason, see `sluicectl audit " + definition.id + "`\n";
   if (number_in(status, "mismatches") > 0)
-    heading += "# does not add up, and blocks may be off sale: see `sluicectl reconcile " + definition.id + "`\n";
+    heading += "# reconciliation found mismatches, and blocks may be off sale: see `sluicectl reconcile " +
+               definition.id + "`\n";
   put(write_yaml(definition, heading));
 }
 
@@ -294,7 +297,7 @@ void act_on_event(const settings& s, const std::string& event, const std::string
     const auto* sale = now.find("saleWindow");
     if (text_in(now, "phase") == "SCHEDULED" && sale != nullptr)
       done += " until " + local_time(text_in(*sale, "opensAt"), text_in(now, "timeZone")) +
-              ", when it opens as its file says; for longer, change sale.opensAt";
+              ", when it opens as scheduled; to keep it closed longer, change sale.opensAt";
   }
   if (!s.json)
     return put_line(event + ": " + done);
@@ -311,7 +314,7 @@ void tell_event(const settings& s, const std::string& event, const std::string& 
   w.begin_object().field("message", message).end_object();
   api.send(verb::post, path_of(event) + "/actions/message", body);
   if (!s.json)
-    return put_line(event + (message.empty() ? ": message taken down" : ": message shown to everybody in line"));
+    return put_line(event + (message.empty() ? ": message removed" : ": message shown to everyone in the queue"));
   std::string text;
   codec::json_writer{text}.begin_object().field("id", event).field("message", message).end_object();
   put_line(text);
@@ -322,12 +325,12 @@ void delete_event(const settings& s, const std::string& event, bool force, bool 
   auto stats = api.get(path_of(event) + "/stats").body;
   if (!yes) {
     if (isatty(STDIN_FILENO) != 1 || isatty(STDERR_FILENO) != 1)
-      throw failure{exit_code::usage, "event delete asks on a terminal; without one, add --yes"};
+      throw failure{exit_code::usage, "event delete needs confirmation; run it on a terminal, or add --yes"};
     std::cerr << "Event '" << event << "' is " << text_in(stats, "phase") << ": " << figure_in(stats, "waitingUsers")
               << " waiting, " << figure_in(stats, "activeUsers") << " active, " << figure_in(stats, "held") << " held, "
               << figure_in(stats, "confirmed") << " sold for "
               << printable(money(number_in(stats, "revenue"), text_in(stats, "currency")))
-              << ".\nIts line, seats and reservations go with it. Type its id to delete it: " << std::flush;
+              << ".\nIts queue, seats and reservations will be deleted too. Type its id to delete it: " << std::flush;
     std::string typed;
     std::getline(std::cin, typed);
     if (typed != event)
@@ -383,7 +386,8 @@ void draw_places(const settings& s, const std::string& event, const std::string&
   codec::json_writer{body}.begin_object().field("value", value).end_object();
   api.send(verb::post, path_of(event) + "/actions/draw", body);
   if (!s.json)
-    return put_line(event + ": lots are drawn with this value; sluicectl verify-order checks them after the sale");
+    return put_line(
+        event + ": the raffle is drawn with this value; verify the draw after the sale with sluicectl verify-order");
   std::string text;
   codec::json_writer{text}.begin_object().field("id", event).field("value", value).end_object();
   put_line(text);
@@ -412,7 +416,7 @@ void set_admission(const settings& s, const std::string& event, const admission_
     auto old = text_of(before.find("admission"), *row);
     auto now = row->text(value);
     changed = changed || old != now;
-    lines += "  " + std::string{row->name} + "  " + old + (old == now ? " (as it was)" : " -> " + now) + "\n";
+    lines += "  " + std::string{row->name} + "  " + old + (old == now ? " (unchanged)" : " -> " + now) + "\n";
   }
   if (!s.json)
     return put(event + (changed ? ": changed, at once\n" : ": unchanged\n") + lines);

@@ -21,30 +21,33 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
   if (d.sale_opens_at && d.pre_queue_seconds > 0)
     lines.push_back("people can join from " +
                     codec::local_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}, d.time_zone) +
-                    (d.raffle ? ", and are let in by lot" : ", and are let in in that order"));
+                    (d.raffle ? ", and are admitted by raffle" : ", and are admitted in order of arrival"));
   if (d.raffle && !d.raffle_value.empty())
-    lines.push_back("lots are drawn once `sluicectl event draw " + d.id + " --value ...` tells: " + d.raffle_value);
+    lines.push_back("the raffle is drawn once `sluicectl event draw " + d.id +
+                    " --value ...` submits: " + d.raffle_value);
   for (const auto& lane : d.lanes)
     lines.push_back("lane " + lane.name + ": " + count_text(lane.codes.size(), " access code", " access codes") + " (" +
                     lane.codes.front() + (lane.codes.size() > 1 ? ", ..." : "") + "), " +
-                    count_text(lane.weight, " turn", " turns") + " for each one of those without a code");
+                    count_text(lane.weight, " turn", " turns") + " for each turn of buyers without a code");
   if (d.party_size > 1)
-    lines.push_back("up to " + std::to_string(d.party_size) + " people can come as one party");
+    lines.push_back("up to " + std::to_string(d.party_size) + " people can join as one party");
   if (d.gate != domain::gate_mode::off)
-    lines.push_back(std::string{"in front of another site, whose proxy asks who may pass"} +
-                    (d.gate_when_down == domain::gate_failure::open ? "; everybody does while nobody can tell" : ""));
+    lines.push_back(std::string{"protects another site, whose proxy checks each request with Sluice"} +
+                    (d.gate_when_down == domain::gate_failure::open
+                         ? "; admits all requests while the event is unavailable (fail-open)"
+                         : ""));
   for (const auto& limit : d.limits)
-    lines.push_back("limit " + limit.name() + ": " + text_of(limit));
+    lines.push_back("rate limit " + limit.name() + ": " + text_of(limit));
   if (d.challenge == domain::challenge_policy::dry_run)
-    lines.emplace_back("robots are only counted: nobody gets a challenge");
+    lines.emplace_back("suspected bots are only counted, not challenged (dry run)");
   else if (d.challenge != domain::challenge_policy::never)
     lines.push_back(d.challenge == domain::challenge_policy::at_join
-                        ? "whoever joins shows first that they are no robot"
-                        : "whoever behaves like a robot shows that they are none before their turn begins");
+                        ? "everyone must pass a bot challenge before joining"
+                        : "suspected bots must pass a challenge before their turn begins");
   if (d.admission.mode == domain::admission_mode::off)
     lines.push_back("nobody has to queue (admission.mode)");
   if (d.admission.mode == domain::admission_mode::reject)
-    lines.push_back("nobody new is taken (admission.mode)");
+    lines.push_back("new joins are rejected (admission.mode)");
   return lines;
 }
 
@@ -93,27 +96,27 @@ std::string sale_state(const domain::event_definition& d, std::string_view phase
   if (d.warm_up == domain::warm_up_policy::require && !opens_later &&
       (phase == "SCHEDULED" || (phase == "PREQUEUE" && !d.raffle)))
     return "not on sale until its warm-up passes: `sluicectl event warm-up " + d.id +
-           "` says what is missing, and `sluicectl event open` opens it all the same";
+           "` shows what is missing, and `sluicectl event open` opens it anyway";
   if (phase == "SCHEDULED" && d.sale_opens_at)
     return "not on sale yet: opens " + when(d.sale_opens_at);
   if (phase == "PREQUEUE" && !opens_later)
-    return d.raffle_value.empty() ? "lots are about to be drawn"
-                                  : "nobody is let in before lots are drawn: tell " + d.raffle_value +
-                                        " by `sluicectl event draw " + d.id + " --value ...`";
+    return d.raffle_value.empty() ? "the raffle is about to be drawn"
+                                  : "nobody is admitted before the raffle is drawn: submit " + d.raffle_value +
+                                        " with `sluicectl event draw " + d.id + " --value ...`";
   if (phase == "PREQUEUE" && d.sale_opens_at)
-    return "people can join the line; nobody is let in before " + when(d.sale_opens_at);
+    return "people can join the queue; admission starts " + when(d.sale_opens_at);
   if (phase == "CLOSED")
-    return d.sale_closes_at && !closes_later ? "closed since " + when(d.sale_closes_at) + ", as the file says"
-                                             : "closed by hand: `sluicectl event open` opens it again";
+    return d.sale_closes_at && !closes_later ? "closed since " + when(d.sale_closes_at) + ", as scheduled"
+                                             : "closed manually: `sluicectl event open` opens it again";
   std::string text =
-      phase == "PAUSED"     ? "paused by hand: nobody is let in until `sluicectl event resume`"
-      : phase == "DRAINING" ? "on sale for those in line: nobody new can join until `sluicectl event resume`"
+      phase == "PAUSED"     ? "paused manually: nobody is admitted until `sluicectl event resume`"
+      : phase == "DRAINING" ? "on sale for those in the queue: new joins are rejected until `sluicectl event resume`"
       : phase == "SOLD_OUT" ? "sold out"
-      : takes_nobody
-          ? "on sale for those in line: nobody new can join until `sluicectl event set " + d.id + " --mode auto`"
-          : "on sale";
+      : takes_nobody ? "on sale for those in the queue: new joins are rejected until `sluicectl event set " + d.id +
+                           " --mode auto`"
+                     : "on sale";
   if (opens_later)
-    text += ", opened by hand before " + when(d.sale_opens_at);
+    text += ", opened manually before " + when(d.sale_opens_at);
   return text + (closes_later ? "; closes " + when(d.sale_closes_at) : "; no closing time");
 }
 

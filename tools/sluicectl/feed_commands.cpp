@@ -52,10 +52,10 @@ void advise_on(const codec::document& hook) {
   if (auto why = text_in(hook, "lastFailure"); !why.empty())
     put_line(name + ": " + printable(why));
   if (state == "NEEDS_SECRET")
-    put_line(name + " is from before a restore: `sluicectl webhook set " + name +
-             " --secret-file FILE` gives it its secret again");
+    put_line(name + " has no secret after a restore; set it with `sluicectl webhook set " + name +
+             " --secret-file FILE`");
   else if (state != "ACTIVE")
-    put_line(name + ": no fact is lost; `sluicectl webhook resume " + name + "` goes on at once");
+    put_line(name + ": no records are lost; `sluicectl webhook resume " + name + "` resumes delivery immediately");
 }
 
 } // namespace
@@ -109,9 +109,10 @@ void print_feed(const settings& s, api_fields f, bool follows, std::uint64_t lim
     if (follows || got.fields["feed-more"] == "true")
       continue;
     if (const auto& missing = got.fields["feed-missing"]; !missing.empty())
-      throw failure{exit_code::not_ready, "partitions " + printable(missing) +
-                                              " have no leader, and their facts are missing; go on later with --from " +
-                                              f.texts["after"]};
+      throw failure{exit_code::not_ready,
+                    "partitions " + printable(missing) +
+                        " have no leader, so their records are missing; continue later with --from " +
+                        f.texts["after"]};
     return;
   }
 }
@@ -148,7 +149,7 @@ void put_consumer(const settings& s, const std::string& noun, const std::string&
     return put_line(made.text);
   put_line(noun + " " + name + (is_new ? " is added" : " is changed"));
   if (auto secret = text_in(made.body, "secret"); !secret.empty())
-    put_line("its receiver checks signatures with this secret, which is shown only once:\n" + printable(secret));
+    put_line("the receiver verifies signatures with this secret, which is shown only once:\n" + printable(secret));
   for (const auto& warning : list_in(made.body, "warnings"))
     say("sluicectl: " + printable(warning.text));
 }
@@ -162,7 +163,7 @@ void act_on_consumer(const settings& s, const std::string& noun, const std::stri
 }
 
 void list_letters(const settings& s, const api_fields& f) {
-  auto told = admin_api{s}.get(dead_letters + f.query(), "looking", true);
+  auto told = admin_api{s}.get(dead_letters + f.query(), "searching dead letters", true);
   if (s.json)
     return put_line(told.text);
   table shown{{"ID", "KIND", "STATE", "EVENT", "TYPE", "ATTEMPTS", "AGE", "REASON"}};
@@ -175,11 +176,11 @@ void list_letters(const settings& s, const api_fields& f) {
 
 void act_on_letters(const settings& s, const std::string& action, api_fields f) {
   if (f.json() == "{}")
-    throw failure{exit_code::usage, "say which letters: their ids, --kind, --consumer, --event or --all"};
+    throw failure{exit_code::usage, "select dead letters by id, or with --kind, --consumer, --event or --all"};
   f.texts["action"] = action;
-  auto told = admin_api{s}.send(verb::post, dead_letters, f.json(), "looking", true);
+  auto told = admin_api{s}.send(verb::post, dead_letters, f.json(), "searching dead letters", true);
   put_line(s.json ? told.text
-                  : (action == "retry" ? "letters that are tried again: " : "letters discarded: ") +
+                  : (action == "retry" ? "dead letters retried: " : "dead letters discarded: ") +
                         figure_in(told.body, "letters"));
 }
 

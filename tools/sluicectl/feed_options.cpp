@@ -4,8 +4,8 @@ namespace sluice::ctl {
 
 namespace {
 
-const std::string from_help = "start, now, a time such as 2030-06-21T18:00 (UTC), or an offset";
-const std::string types_help = "only these types, with commas: reservation.confirmed, hold, notice";
+const std::string from_help = "Feed position: start, now, a time such as 2030-06-21T18:00 (UTC), or an offset";
+const std::string types_help = "Filter by record type (comma-separated), such as reservation.confirmed, hold or notice";
 
 } // namespace
 
@@ -14,7 +14,7 @@ CLI::App& feed_options::command(CLI::App& parent, const std::string& word, const
   auto& made = *parent.add_subcommand(word, what);
   made.callback([this, run = std::move(run)] { run_ = run; });
   if (!about.empty())
-    made.add_option("name", name_, "of the " + about)->required()->check(is_id_)->type_name("");
+    made.add_option("name", name_, "Name of the " + about)->required()->check(is_id_)->type_name("");
   return made;
 }
 
@@ -29,36 +29,38 @@ CLI::Option* feed_options::list(CLI::App& of, const std::string& option, const s
 }
 
 void feed_options::add_to(CLI::App& app) {
-  auto& feed = command(app, "feed", "print the facts: everything that happened, one JSON a line", "",
+  auto& feed = command(app, "feed", "Print the feed of domain events, one JSON record per line", "",
                        [this] { print_feed(common_, fields_, follows_, limit_); });
   text(feed, "--from,--after", "from", from_help)->default_str("start");
-  list(feed, "--event", "event", "only of these events, with commas");
+  list(feed, "--event", "event", "Filter by event ID (comma-separated)");
   list(feed, "--type", "type", types_help);
-  feed.add_flag("-f,--follow", follows_, "wait for more, until interrupted");
-  feed.add_option("--limit", limit_, "facts at most")->type_name("N");
-  add_consumers(app, "consumer", "programs that read the feed, and whose offset Sluice keeps");
-  add_consumers(app, "webhook", "send facts to your servers, and notices to customers by mail");
+  feed.add_flag("-f,--follow", follows_, "Wait for new records until interrupted");
+  feed.add_option("--limit", limit_, "Maximum number of records")->type_name("N");
+  add_consumers(app, "consumer", "Manage feed consumers, whose offsets Sluice stores");
+  add_consumers(app, "webhook", "Manage webhooks, which send feed records to your servers or email to customers");
   add_letters(app);
   add_sale(app);
 }
 
 void feed_options::add_terms(CLI::App& of, const std::string& noun, bool is_new) {
-  list(of, "--event", "events", "only of these events, with commas; '*': all");
-  list(of, "--type", "types", types_help + "; '*': all");
+  list(of, "--event", "events", "Filter by event ID (comma-separated); '*' selects all");
+  list(of, "--type", "types", types_help + "; '*' selects all");
   if (is_new)
     text(of, "--from", "from", from_help)->default_str(noun == "webhook" ? "now" : "start");
   if (noun != "webhook") {
     of.add_option("--lease", fields_.numbers["leaseSeconds"],
-                  "others take over from a member that does not commit for so long")
+                  "Lease duration: other members take over from a member that does not commit within it")
         ->transform(is_duration_)
         ->default_str("30s");
     return;
   }
-  text(of, "address", "url", "https://HOST/PATH; for mail smtp://HOST:PORT or smtps://HOST")->required(is_new);
-  text(of, "--sender", "sender", "the address that mail comes from");
-  of.add_option("--secret-file", secret_file_, "has a secret of your own (whsec_…), or the mail server's USER:PASSWORD")
+  text(of, "address", "url", "Destination: https://HOST/PATH, or smtp://HOST:PORT or smtps://HOST for email")
+      ->required(is_new);
+  text(of, "--sender", "sender", "Sender address for email");
+  of.add_option("--secret-file", secret_file_,
+                "File that contains your own signing secret (whsec_…), or USER:PASSWORD for the mail server")
       ->type_name("FILE");
-  of.add_option("--retry-for", fields_.numbers["retrySeconds"], "how long a fact that failed is sent again")
+  of.add_option("--retry-for", fields_.numbers["retrySeconds"], "How long to retry a failed delivery")
       ->transform(is_duration_)
       ->default_str("3d");
 }
@@ -66,75 +68,81 @@ void feed_options::add_terms(CLI::App& of, const std::string& noun, bool is_new)
 void feed_options::add_consumers(CLI::App& app, const std::string& noun, const std::string& what) {
   auto& group = *app.add_subcommand(noun, what);
   group.require_subcommand(1);
-  command(group, "list", "all of them, and how far they are behind", "",
-          [this, noun] { list_consumers(common_, noun); });
+  command(group, "list", "List all " + noun + "s and their lag", "", [this, noun] { list_consumers(common_, noun); });
   for (bool is_new : {true, false})
-    add_terms(command(group, is_new ? "add" : "set", is_new ? "make one" : "change one; it keeps its offset", noun,
+    add_terms(command(group, is_new ? "add" : "set",
+                      is_new ? "Create a " + noun : "Update a " + noun + "; its offset is kept", noun,
                       [this, noun, is_new] { put_consumer(common_, noun, name_, fields_, secret_file_, is_new); }),
               noun, is_new);
   auto action = [&](const std::string& word, const std::string& help) -> CLI::App& {
     return command(group, word, help, noun,
                    [this, noun, word] { act_on_consumer(common_, noun, name_, word, fields_); });
   };
-  text(action("rewind", "give it facts again, or let it skip some"), "--from,--to", "from", from_help)->required();
-  action("delete", "delete it with its offset and its dead letters");
+  text(action("rewind", "Move a " + noun + "'s offset to resend or skip records"), "--from,--to", "from", from_help)
+      ->required();
+  action("delete", "Delete a " + noun + " with its offset and dead letters");
   if (noun != "webhook")
     return;
-  action("pause", "send nothing for now; facts wait");
-  action("resume", "go on at once after a pause, failures or a 410");
+  action("pause", "Pause delivery; pending records are sent after resume");
+  action("resume", "Resume delivery immediately after a pause, failed deliveries or a 410 response");
 }
 
 void feed_options::add_letters(CLI::App& app) {
-  auto& group = *app.add_subcommand("deadletter", "what consumers, webhooks, mail and payments could not finish");
+  auto& group = *app.add_subcommand(
+      "deadletter", "Manage dead letters: work that consumers, webhooks, email or payments could not complete");
   group.require_subcommand(1);
   auto add_filters = [this](CLI::App& of) {
-    text(of, "--kind", "kind", "only consumer, webhook, mail or payment");
-    text(of, "--consumer,--webhook", "consumer", "only of this consumer or webhook");
-    text(of, "--event", "event", "only of this event");
+    text(of, "--kind", "kind", "Filter by kind: consumer, webhook, mail or payment");
+    text(of, "--consumer,--webhook", "consumer", "Filter by consumer or webhook name");
+    text(of, "--event", "event", "Filter by event ID");
   };
-  add_filters(
-      command(group, "list", "each with reason, attempts and age", "", [this] { list_letters(common_, fields_); }));
+  add_filters(command(group, "list", "List dead letters with their reason, attempts and age", "",
+                      [this] { list_letters(common_, fields_); }));
   for (std::string word : {"retry", "discard"}) {
     auto& act = command(group, word,
-                        word == "retry" ? "try them again at once, under the same ids"
-                                        : "give them up; their facts stay in the feed",
+                        word == "retry" ? "Retry dead letters immediately, with the same IDs"
+                                        : "Discard dead letters; their records stay in the feed",
                         "", [this, word] { act_on_letters(common_, word, fields_); });
-    list(act, "id", "ids", "as the list has them");
+    list(act, "id", "ids", "Dead letter IDs, as shown by `deadletter list`");
     add_filters(act);
-    act.add_flag("--all", fields_.flags["all"], "all there are");
+    act.add_flag("--all", fields_.flags["all"], "Select all dead letters");
   }
 }
 
 void feed_options::add_sale(CLI::App& app) {
-  auto& search = command(app, "reservations", "search an event's reservations", "event",
+  auto& search = command(app, "reservations", "Search an event's reservations", "event",
                          [this] { list_reservations(common_, name_, fields_); });
-  text(search, "--user", "user", "only this user's");
-  text(search, "--seat", "seat", "only for this seat or area: its id, or its name (a seat's is BLOCK-ROW-NUMBER)");
-  text(search, "--state", "state", "only CONFIRMED, FAILED, REFUNDED, STUCK, …");
-  text(search, "--from", "from", "made on this day, at this time or later, in the event's time zone");
-  text(search, "--before", "before", "made before this day or time");
-  auto& replay = command(app, "replay", "an event as it was at a moment of its sale", "event",
+  text(search, "--user", "user", "Filter by user ID");
+  text(search, "--seat", "seat", "Filter by seat or area, given by ID or name (a seat's name is BLOCK-ROW-NUMBER)");
+  text(search, "--state", "state", "Filter by state: CONFIRMED, FAILED, REFUNDED, STUCK, …");
+  text(search, "--from", "from", "Only reservations created at or after this date or time, in the event's time zone");
+  text(search, "--before", "before", "Only reservations created before this date or time");
+  auto& replay = command(app, "replay", "Show an event's state at a past point in time", "event",
                          [this] { replay_event(common_, name_, fields_); });
-  text(replay, "--at", "at", "2030-06-21T10:00:05 in the event's time zone, or with Z or an offset")->required();
-  text(replay, "--block", "block", "also the holds of this block or area");
-  text(replay, "--user", "user", "also this user's ticket and reservations");
+  text(replay, "--at", "at",
+       "Time such as 2030-06-21T10:00:05, in the event's time zone unless it ends in Z or a UTC offset")
+      ->required();
+  text(replay, "--block", "block", "Also show the holds of this block or area");
+  text(replay, "--user", "user", "Also show this user's queue entry and reservations");
   replay.add_flag_callback(
       "--state", [this] { fields_.texts["state"] = "true"; },
-      "also the whole state of that block and that user's session, or else of the event; needs `history` in its file");
+      "Also show the full state of the given block and user session, or else of the event; requires `history` in "
+      "the event file");
   auto& reconcile = command(app, "reconcile",
-                            "compare an event's stock, its log and the payment provider; says what a repair would do",
+                            "Compare an event's inventory with its log and the payment provider, and propose repairs",
                             "event", [this] { reconcile_event(common_, name_, fields_); });
-  reconcile.add_flag("--repair", fields_.flags["repair"], "do that");
-  auto* accept = list(reconcile, "--accept", "accept", "leave these mismatches as they are, and sell again");
-  accept->needs(text(reconcile, "--reason", "reason", "why, for the audit"));
-  command(app, "certificate", "the signed figures of a sale that is over", "event",
+  reconcile.add_flag("--repair", fields_.flags["repair"], "Apply the proposed repairs");
+  auto* accept = list(reconcile, "--accept", "accept",
+                      "Accept these mismatches (comma-separated IDs) without repair and resume selling");
+  accept->needs(text(reconcile, "--reason", "reason", "Reason for --accept, to record in the audit log"));
+  command(app, "certificate", "Print the signed totals of a finished sale", "event",
           [this] { show_certificate(common_, name_); });
   auto& event = *app.get_subcommand("event");
-  command(event, "warm-up", "check that stock, nodes and the payment provider are ready for the sale", "event",
+  command(event, "warm-up", "Check that the inventory, nodes and payment provider are ready for the sale", "event",
           [this] { warm_up_event(common_, name_); });
-  command(event, "rehearse", "send a synthetic crowd through a hidden copy", "event",
+  command(event, "rehearse", "Run a load test with simulated buyers on a hidden copy of the event", "event",
           [this] { rehearse_event(common_, name_, fields_); })
-      .add_option("--people", fields_.numbers["people"], "how many")
+      .add_option("--people", fields_.numbers["people"], "Number of simulated buyers")
       ->check(CLI::Range(1u, 100'000u))
       ->default_str("1000");
 }

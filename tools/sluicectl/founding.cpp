@@ -40,7 +40,7 @@ void init_cluster(const std::filesystem::path& data, const std::vector<std::stri
     throw failure{exit_code::refused, data.string() +
                                           " is not empty; if it belongs to a node, start that with: sluiced --data " +
                                           data.string()};
-  say("sluicectl: founding a cluster with this node as its first; add others with: sluicectl cluster token");
+  say("sluicectl: bootstrapping a new cluster on this node; add more nodes with: sluicectl cluster token");
   become_sluiced({"--data", data.string()}, options);
 }
 
@@ -48,8 +48,8 @@ void recover_cluster(const std::filesystem::path& data, const std::string& clust
   if (!unsafe)
     throw failure{
         exit_code::usage,
-        "recovery gives up all data that only the lost nodes had, and refuses those nodes if they come back. If they "
-        "are gone for good, confirm with --unsafe"};
+        "recovery discards all data that only the lost nodes held, and rejects those nodes if they return. If they "
+        "are permanently lost, confirm with --unsafe"};
   if (!std::filesystem::exists(data / "rocks"))
     throw failure{exit_code::refused, data.string() + " is not a node's data folder"};
   become_sluiced({"--data", data.string(), "--recover-unsafe", cluster}, {});

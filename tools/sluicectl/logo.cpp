@@ -60,7 +60,7 @@ void take_in_logo(codec::document& event, const std::string& path, std::vector<c
   }
   auto kind = kind_of(bytes);
   if (kind.empty())
-    return fail(file.string() + " is no PNG, JPEG, WebP, GIF or SVG image");
+    return fail(file.string() + " is not a PNG, JPEG, WebP, GIF or SVG image");
   logo->text = "data:image/" + std::string{kind} + ";base64," + base64(bytes);
 }
 

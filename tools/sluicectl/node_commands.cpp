@@ -137,13 +137,13 @@ void check_seal(const codec::document& answer, const std::string& what, const st
   if (seal.empty())
     return;
   if (answer.find("sealHolds") == nullptr)
-    throw failure{exit_code::refused, "the leader of its partition runs a version without seals; upgrade that node "
-                                      "first"};
+    throw failure{exit_code::refused,
+                  "the partition's leader runs a version that does not support --seal; upgrade that node first"};
   if (!flag_in(answer, "sealHolds"))
     throw failure{
         exit_code::refused,
-        "the seal of " + what +
-            " is broken: a record it covers is missing, was changed or was moved; compare with a backup from that "
+        "the digest (seal) of " + what +
+            " does not match: a record it covers is missing, was changed or was moved; compare with a backup from that "
             "time"};
 }
 
@@ -155,7 +155,7 @@ void show_seal(const codec::document& answer, const std::string& seal) {
 
 void verify_events(const settings& s, std::vector<std::string> events, const std::string& seal) {
   if (!seal.empty() && events.size() != 1)
-    throw failure{exit_code::usage, "--seal belongs to one event: name that event"};
+    throw failure{exit_code::usage, "--seal applies to a single event; name exactly one"};
   admin_api api{s};
   if (events.empty()) {
     auto all = api.get("/api/v1/events");
@@ -202,7 +202,8 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     }
     for (const auto& [list, says] :
          {std::pair{"kept", "stays with its owner, although the event file moves or removes it"},
-          std::pair{"withheld", "is not on sale: it may be the same chair as a seat that stays with its owner"}})
+          std::pair{"withheld",
+                    "is not on sale: it may be the same physical seat as a seat that stays with its owner"}})
       for (const auto& seat : list_in(p, list))
         put_line("  " + printable(text_in(seat, "id") + " in " + text_in(seat, "block") + " " + says));
     put_line("oversold " + figure_in(p, "oversold") + ", seats with two owners " + figure_in(p, "seatsWithTwoOwners") +
@@ -217,24 +218,24 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
 
 void show_fairness(const settings& s, const std::string& event) {
   admin_api api{s};
-  auto told = api.get("/admin/v1/events/" + url_part(event) + "/fairness", "retelling the line of " + event, true);
+  auto told = api.get("/admin/v1/events/" + url_part(event) + "/fairness", "replaying the queue of " + event, true);
   if (s.json)
     return put_line(told.text);
   const auto& f = told.body;
   auto overtaken = number_in(f, "overtaken");
   put_line(printable(event) + ": " + grouped(number_in(f, "admitted")) + " of " + grouped(number_in(f, "joined")) +
-           " let in, " +
-           (overtaken == 0 ? "nobody was overtaken" : "IN " + grouped(overtaken) + " CASES PAST SOMEBODY EARLIER"));
+           " admitted, " +
+           (overtaken == 0 ? "nobody was overtaken" : "IN " + grouped(overtaken) + " CASES OUT OF ORDER"));
   static const codec::document none;
   const auto* waits = f.find("waitMs");
   const auto* lost = f.find("notServed");
   auto seconds = [&](const char* name) { return grouped(number_in(waits ? *waits : none, name) / 1000) + " s"; };
-  put_line("  waited       half up to " + seconds("p50") + ", 9 of 10 up to " + seconds("p90") + ", the longest " +
+  put_line("  waited       median " + seconds("p50") + ", 90th percentile " + seconds("p90") + ", maximum " +
            seconds("max"));
   put_line("  not served   " + figure_in(lost ? *lost : none, "left") + " left, " +
            figure_in(lost ? *lost : none, "expired") + " gave up or expired; " +
-           figure_in(lost ? *lost : none, "missedTheirTurn") + " let in did not come; " +
-           figure_in(lost ? *lost : none, "waiting") + " still in line, or there at the end");
+           figure_in(lost ? *lost : none, "missedTheirTurn") + " missed their turn; " +
+           figure_in(lost ? *lost : none, "waiting") + " still in the queue, or were when the sale ended");
   put_line("  away         " + figure_in(f, "wentAway") + ", of whom " + figure_in(f, "cameBack") + " came back");
   put_line("  came again   " + figure_in(f, "cameAgain") + " of " + figure_in(f, "people") + " people");
 }

@@ -10,7 +10,7 @@ namespace {
 /// Reads the whole log of the line. A page may end in the middle of it, and says so.
 void read_log(admin_api& api, const std::string& path, order_check& check) {
   for (std::int64_t after = 0; after >= 0;) {
-    auto page = api.get_lines(path + "/log?after=" + std::to_string(after), "reading the log of the line");
+    auto page = api.get_lines(path + "/log?after=" + std::to_string(after), "reading the queue log");
     after = -1;
     for (const auto& line : page)
       if (const auto* next = line.find("next"))
@@ -51,21 +51,21 @@ void verify_order(const settings& s, const std::string& event, const std::string
     put_line(text);
   } else {
     put_line(printable(event) + ": " + grouped(static_cast<std::int64_t>(check.joined())) + " joined, " +
-             grouped(static_cast<std::int64_t>(check.let_in())) + " were let in, " +
+             grouped(static_cast<std::int64_t>(check.let_in())) + " were admitted, " +
              (check.overtaken() == 0
                   ? "nobody was overtaken"
-                  : grouped(static_cast<std::int64_t>(check.overtaken())) + " were let in past somebody earlier"));
+                  : grouped(static_cast<std::int64_t>(check.overtaken())) + " were admitted out of order"));
     if (check.drawn() > 0)
       put_line("  places were drawn for " + grouped(static_cast<std::int64_t>(check.drawn())) + " people");
     put_line("  " + std::to_string(check.statements()) + " signed statements, made during the sale");
     if (!receipt.empty() && own.empty())
       put_line("  your receipt is number " + std::to_string(ticket) +
-               (let_in_at.empty() ? ", which was not let in" : ", let in at " + printable(let_in_at)));
+               (let_in_at.empty() ? ", which was not admitted" : ", admitted at " + printable(let_in_at)));
     for (const auto& what : wrong)
       put_line("  WRONG: " + printable(what));
   }
   if (!wrong.empty())
-    throw failure{exit_code::refused, "the order of the line does not hold"};
+    throw failure{exit_code::refused, "the queue order failed verification; the output lists the violations"};
 }
 
 } // namespace sluice::ctl

@@ -63,7 +63,7 @@ codec::document plan_of_list(const std::string& path, const std::string& encodin
     throw failure{exit_code::refused, path + " is not in the encoding " + encoding};
   if (!assumed.empty())
     say("sluicectl: " + printable(path) + " is not UTF-8 and was read as " + assumed +
-        "; if letters are wrong, give --encoding, such as windows-1250 for Central Europe");
+        "; if characters look wrong, set --encoding, such as windows-1250 for Central Europe");
   if (bytes.find("xl/worksheets/sheet2.xml") != std::string::npos) // a ZIP file has its names in plain text
     say("sluicectl: " + printable(path) + " has several sheets, and only the first was read: put all seats there");
   auto list = read_seat_list(text);
@@ -72,14 +72,14 @@ codec::document plan_of_list(const std::string& path, const std::string& encodin
     unused += (unused.empty() ? "" : ", ") + name;
   if (!unused.empty())
     say("sluicectl: " + printable(path) + ": these columns were not read: " + printable(unused) +
-        "; every line is a seat on sale, so delete those of seats that are not");
+        "; every line becomes a seat on sale, so delete the lines of seats that are not for sale");
   for (const auto& [category, price] : list.prices) {
     auto amount = domain::amount_from(price, o.currency);
     if (!amount)
       list.errors.push_back({errc::bad_value,
                              {},
-                             "'" + price + "' is no price in " + o.currency +
-                                 "; write it without a mark between thousands, or give --currency if it is another one",
+                             "'" + price + "' is not a valid price in " + o.currency +
+                                 "; remove any thousands separator, or set --currency if the currency is different",
                              0});
     else
       o.prices.try_emplace(category, *amount);
@@ -89,7 +89,7 @@ codec::document plan_of_list(const std::string& path, const std::string& encodin
   std::vector<mistake> mistakes;
   for (auto& e : list.errors)
     mistakes.push_back({path, e.line, {}, std::move(e.detail)});
-  throw failure{exit_code::refused, "the list cannot be read like this; nothing was written", std::move(mistakes)};
+  throw failure{exit_code::refused, "the seat list has errors; nothing was written", std::move(mistakes)};
 }
 
 /// Writes to a temporary file and renames it, so that a full disk or Ctrl-C leaves no incomplete file.
@@ -125,7 +125,7 @@ codec::document plan_in(const std::string& path) {
   auto first = text.find_first_not_of(" \t\r\n");
   if (first == std::string::npos || text[first] != '{')
     throw failure{exit_code::refused, path +
-                                          " is no seating plan, which is JSON; for a table of seats (CSV): sluicectl "
+                                          " is not a JSON seating plan; for a table of seats (CSV), use: sluicectl "
                                           "event import-seats " +
                                           path};
   return parse_text(path, text);

@@ -32,8 +32,8 @@ std::string provider_text(const codec::document& told) {
   auto word = text_in(told, "provider");
   return word == "COMPARED"  ? "compared with the payment provider's list"
          : word == "NO_LIST" ? "not compared with the payment provider, which offers no list of payments"
-         : word == "AWAY"    ? "not compared with the payment provider, which does not answer"
-                             : "nothing costs money";
+         : word == "AWAY"    ? "not compared with the payment provider, which is unreachable"
+                             : "no payments to compare: the event is free";
 }
 
 /// Runs the check, prints its report, and fails unless it is ok.
@@ -44,7 +44,7 @@ void run_check(const settings& s, const std::string& event, const std::string& a
   if (!flag_in(told.body, "ok"))
     throw failure{exit_code::refused,
                   event + (text_in(told.body, "provider") == "AWAY" && list_in(told.body, "mismatches").empty()
-                               ? " is not reconciled; try again when the payment provider answers"
+                               ? " is not reconciled; try again when the payment provider is reachable"
                                : otherwise)};
 }
 
@@ -54,12 +54,12 @@ void print_reconciled(const codec::document& told) {
            (flag_in(told, "ok") ? "adds up" : "mismatches: " + std::to_string(all.size())) +
            "; reservations: " + figure_in(told, "reservations") + ", " + provider_text(told));
   if (number_in(told, "settled") > 0)
-    put_line("repaired or accepted, and in the audit: " + figure_in(told, "settled"));
+    put_line("repaired or accepted, and recorded in the audit log: " + figure_in(told, "settled"));
   if (auto stopped = texts_in(told, "stopped"); !stopped.empty())
-    put_line("off sale until this is settled: " + printable(stopped));
+    put_line("off sale until the mismatches are resolved: " + printable(stopped));
   for (const auto& m : all)
     put_line("\n" + printable(text_in(m, "id")) + "\n  " + printable(text_in(m, "detail")) +
-             (flag_in(m, "repairable") ? "\n  --repair would " : "\n  by hand: ") + printable(text_in(m, "remedy")));
+             (flag_in(m, "repairable") ? "\n  --repair would " : "\n  manual fix: ") + printable(text_in(m, "remedy")));
 }
 
 void print_warmth(const codec::document& told) {
@@ -74,7 +74,7 @@ void print_rehearsed(const codec::document& told) {
            " seats and places of a hidden copy in " + tenths(number_in(told, "tookMs") / 100) + " s; the recount " +
            (flag_in(told, "addsUp") ? "adds up" : "does not add up"));
   put_line("that is " + grouped(number_in(told, "peoplePerMinute")) +
-           " people a minute, without HTTP and the payment provider; the event lets in " +
+           " people per minute, excluding HTTP and the payment provider; the event's admission rate is " +
            grouped(number_in(told, "usersPerMinute")));
   if (number_in(told, "failed") > 0)
     put_line(grouped(number_in(told, "failed")) + " did not get through " + printable(text_in(told, "failure")));
@@ -97,7 +97,8 @@ void list_reservations(const settings& s, const std::string& event, api_fields f
   }
   if (!s.json)
     shown.size() == 0
-        ? put_line("no reservation matches (capitals count in a user's id; a paid one that was cancelled is REFUNDED)")
+        ? put_line("no reservation matches (user ids are case-sensitive; a paid reservation that was cancelled has the "
+                   "state REFUNDED)")
         : shown.print();
 }
 
@@ -106,8 +107,8 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
   if (s.json)
     return put_line(told.text);
   const auto& then = told.body;
-  put_line(event + " at " + printable(text_in(then, "at")) + " (its earliest moment is " +
-           printable(text_in(then, "earliest")) + ")");
+  put_line(event + " at " + printable(text_in(then, "at")) +
+           " (earliest available time: " + printable(text_in(then, "earliest")) + ")");
   put_line(figure_in(then, "waitingUsers") + " waiting, " + figure_in(then, "activeUsers") + " inside, " +
            figure_in(then, "sold") + " sold for " + money(number_in(then, "revenue"), text_in(then, "currency")) +
            "; last change: " + printable(text_in(then, "lastChange")));
@@ -125,7 +126,7 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
     auto state = text_in(*user, "state");
     put_line(printable(
         text_in(*user, "userId") +
-        (state.empty() ? " had not joined" : " had ticket " + figure_in(*user, "ticketNumber") + ", " + state)));
+        (state.empty() ? " had not joined" : " had queue number " + figure_in(*user, "ticketNumber") + ", " + state)));
     add_reservations(bookings, *user);
   }
   for (const auto* shown : {&blocks, &holds, &bookings})
@@ -147,14 +148,14 @@ void show_certificate(const settings& s, const std::string& event) {
            "; revenue " + money(number_in(*claims, "revenue"), text_in(*claims, "currency")));
   put_line(provider_text(*claims) +
            "; mismatches that an operator accepted: " + figure_in(*claims, "acceptedMismatches"));
-  put_line("signed, as a JWS that the keys of /.well-known/jwks.json check:\n" +
+  put_line("signed statement (JWS); verify it with the keys at /.well-known/jwks.json:\n" +
            printable(text_in(told.body, "statement")));
 }
 
 void reconcile_event(const settings& s, const std::string& event, const api_fields& f) {
-  run_check(
-      s, event, "reconcile", f, print_reconciled,
-      " is not reconciled; --repair does what is said above, and --accept ID --reason TEXT settles a mismatch as it is");
+  run_check(s, event, "reconcile", f, print_reconciled,
+            " is not reconciled; --repair applies the repairs listed above, and --accept ID --reason TEXT accepts a "
+            "mismatch without repair");
 }
 
 void warm_up_event(const settings& s, const std::string& event) {

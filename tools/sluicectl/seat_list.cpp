@@ -338,7 +338,7 @@ seat_list read_seat_list(std::string_view text) {
   int open_quote = 0;
   auto rows = read_table(text, &open_quote);
   if (open_quote != 0)
-    fail(open_quote, "begins a text in quotes that does not end");
+    fail(open_quote, "has an opening quote without a closing quote");
   std::size_t header = 0;
   std::map<column, std::size_t> columns;
   for (; header < rows.size(); ++header)
@@ -389,13 +389,13 @@ seat_list read_seat_list(std::string_view text) {
     }
     auto seat = whole(cell(column::seat));
     if (is_made_a_date(seat) || is_made_a_date(cell(column::row))) {
-      fail(row.line,
-           "has the date '" + seat + "' for a seat, which the spreadsheet made of it: format the column as text");
+      fail(row.line, "has the date '" + seat +
+                         "' as its seat number, probably converted by the spreadsheet: format the column as text");
       continue;
     }
     if (seat.empty() || !is_seat_number(seat)) {
       fail(row.line, seat.empty() ? "has no seat number"
-                                  : "has no seat number but '" + seat + "'; delete the line if it is a total");
+                                  : "has the invalid seat number '" + seat + "'; delete the line if it is a total");
       continue;
     }
     auto section = cell(column::section);
