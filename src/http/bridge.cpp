@@ -274,7 +274,7 @@ void bridge::refresh_secrets() {
   seal_.emplace(secrets_->cluster_keys);
   order_.emplace(*secrets_->keys);
   gate_.emplace(*secrets_->keys, secrets_->epoch);
-  call_limits_.emplace(secrets_->cluster_keys.front(), services_.spent, services_.book);
+  call_limits_.emplace(secrets_->cluster_keys.front(), services_.abuse.spent, services_.abuse.book);
   works_.emplace(secrets_->cluster_keys);
 }
 
@@ -647,10 +647,6 @@ void bridge::changed(const std::shared_ptr<const domain::reservation_update>& up
     for (auto& done : woken)
       done(&r);
   });
-}
-
-wall_time wall_now() {
-  return std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
 }
 
 std::optional<std::chrono::milliseconds> preferred_wait(const request& r, std::chrono::milliseconds most) {

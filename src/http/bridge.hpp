@@ -8,7 +8,9 @@
 #include "http/call_limits.hpp"
 #include "http/challenge.hpp"
 #include "http/challenge_provider.hpp"
+#include "http/cluster_admin.hpp"
 #include "http/connection.hpp"
+#include "http/credentials.hpp"
 #include "http/gate_pass.hpp"
 #include "http/io_thread.hpp"
 #include "http/order_proof.hpp"
@@ -17,7 +19,9 @@
 #include "http/requester.hpp"
 #include "http/robot_signs.hpp"
 #include "http/sale_request.hpp"
+#include "http/state.hpp"
 #include "http/tokens.hpp"
+#include "http/wall_clock.hpp"
 
 #include <chrono>
 #include <functional>
@@ -36,14 +40,6 @@ class bridge;
 struct route;
 class feed_port;
 class push_hub;
-
-/// The cluster's identity and secrets. The node takes them from the catalogue once, after the cluster is founded.
-struct credentials {
-  std::string cluster_id;
-  std::uint32_t epoch = 0;
-  std::shared_ptr<const key_ring> keys;
-  std::vector<std::string> cluster_keys; // secrets that request_seal derives its own from, newest first
-};
 
 /// What the node offers its bridges beyond the read models. Every function is thread-safe.
 struct node_services {
@@ -90,29 +86,20 @@ struct node_services {
 
   // Operations on the cluster; null where this node cannot do them. `done` is called once, from any thread, with an
   // error message for people, empty on success. Node 0 lets the cluster choose the new leader.
-  using on_done = std::function<void(std::string error)>;
-  std::function<void(partition_id, node_id to, on_done done)> transfer;
-  enum class move_state : std::uint8_t { impossible, begun, under_way, done };
-  using on_moved = std::function<void(move_state, std::string error)>;
-  std::function<void(event_number, partition_id to, on_moved done)> move;
-
-  struct event_place {
-    partition_id partition;
-    std::string leader;                    // name of the node that leads the partition
-    std::optional<partition_id> moving_to; // set during a move, while the event is paused
-  };
+  std::function<void(partition_id, node_id to, rpc::on_done done)> transfer;
+  std::function<void(event_number, partition_id to, rpc::on_moved done)> move;
 
   /// Calls `done` once, from any thread; with nothing if the leader of the event's partition does not answer.
-  std::function<void(event_number, std::function<void(std::optional<event_place>)> done)> place;
-  std::function<void(on_done done)> rebalance;
+  std::function<void(event_number, std::function<void(std::optional<rpc::event_place>)> done)> place;
+  std::function<void(rpc::on_done done)> rebalance;
   /// The cluster's signing keys, as the catalogue has them, with new ones in front; empty: this node cannot read them.
   std::function<std::string(const std::string& wrapped)> renew_keys;
   /// Calls `done` once all reachable nodes know this revision of the event, or after a short timeout.
   std::function<void(const std::string& slug, std::uint32_t revision, std::function<void()> done)> spread;
   /// What each node reports of its edge, see edge_report; those that do not answer are left out.
   std::function<void(std::size_t most, std::function<void(std::vector<std::string>)> done)> edge_reports;
-  std::function<std::string()> why_not_replace;          // what would be lost with its disk; empty: nothing
-  std::function<void(node_id, on_done done)> may_remove; // empty error: the draining node holds no replica
+  std::function<std::string()> why_not_replace;               // what would be lost with its disk; empty: nothing
+  std::function<void(node_id, rpc::on_done done)> may_remove; // empty error: the draining node holds no replica
 };
 
 /// Shared by all bridges of a node. Thread-safe.
@@ -124,11 +111,7 @@ struct bridge_services {
   node_services node;
   std::shared_ptr<verified_tokens> verified = std::make_shared<verified_tokens>();
   std::atomic<std::uint64_t> in_flight{0};
-  spending spent;
-  edge_book book;
-  machine_beat beat;
-  std::shared_ptr<challenge_provider> provider;       // null: challenges are work of our own
-  std::atomic<bool> has_unnamed_proxy{false};         // one on this machine, which --trusted-proxy does not name
+  abuse::state abuse;
   std::shared_ptr<const credentials> secrets() const; // null until the node knows them
   void set_secrets(credentials c);
 
@@ -352,8 +335,6 @@ private:
   std::atomic<std::size_t> waiter_count_{0};      // size of waiters_, for actor threads
   std::chrono::steady_clock::time_point swept_{}; // when waiters without a client were last dropped
 };
-
-wall_time wall_now();
 
 /// The wait from `Prefer: wait=<seconds>`, at most `most`. Empty if the client asks for none.
 std::optional<std::chrono::milliseconds> preferred_wait(const request& r, std::chrono::milliseconds most);

@@ -36,7 +36,7 @@ caller bridge::caller_of(const call_ptr& c, std::string_view identity, domain::l
   who.address = real_client(c->req.peer, c->req.forwarded_for, services_.shared.limits.trusted_proxies);
   // All who come through a proxy nobody named would count as one.
   if (who.address->is_loopback() && !c->req.forwarded_for.empty() && services_.shared.counts_as_client(c->req.peer)) {
-    services_.has_unnamed_proxy = true;
+    services_.abuse.has_unnamed_proxy = true;
     who.address.reset();
   }
   bool needs_device = what != domain::limited_call::poll || !c->plan->own_poll_limits().empty();
@@ -50,7 +50,7 @@ caller bridge::caller_of(const call_ptr& c, std::string_view identity, domain::l
 
 void bridge::note_at_edge(const caller& who, const std::string& client, edge_deed deed, const std::string& why,
                           std::uint64_t calls) {
-  services_.book.note(
+  services_.abuse.book.note(
       call_limits_->id_of(client), who.event, deed, why, wall_now(),
       [&] {
         return std::pair{client, who.from()};
@@ -97,7 +97,7 @@ std::optional<response> bridge::refused_at_edge(const call_ptr& c, domain::limit
     if (auto blocked = refused_as_blocked(c, who))
       return blocked;
   if (watches && (what == join || what == hold) && c->key_name.empty())
-    note_deed(*call_limits_, services_.beat, who, what);
+    note_deed(*call_limits_, services_.abuse.beat, who, what);
   if (limits.empty())
     return std::nullopt;
   auto told = call_limits_->count(limits, who, takes);
@@ -153,10 +153,10 @@ void bridge::ask_to_work(const call_ptr& c, const std::string& identity, const s
     forget_count(c);
   // Tasks count, not their answers: else a robot could collect easy tasks first and solve them later.
   if (c->plan->definition().challenge == domain::challenge_policy::at_join && !without_provider)
-    note_deed(*call_limits_, services_.beat, caller_of(c, identity), domain::limited_call::join);
+    note_deed(*call_limits_, services_.abuse.beat, caller_of(c, identity), domain::limited_call::join);
   std::string extra = ",\"challenge\":";
   codec::json_writer w{extra};
-  const auto& provider = services_.provider;
+  const auto& provider = services_.abuse.provider;
   if (provider && !without_provider && !provider->is_away()) {
     w.begin_object().field("kind", provider->how().name).field("siteKey", provider->how().site_key).end_object();
   } else {
@@ -175,7 +175,7 @@ std::optional<suspicion> bridge::must_show(const call_ptr& c, domain::challenge_
   if (judged_as(c->plan->definition().challenge) != policy || !works_ || !call_limits_ || !c->key_name.empty())
     return std::nullopt;
   auto who = caller_of(c, identity);
-  auto why = suspicion_of(*call_limits_, services_.beat, who, c->req);
+  auto why = suspicion_of(*call_limits_, services_.abuse.beat, who, c->req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;
   if (c->plan->definition().challenge == domain::challenge_policy::dry_run) {
@@ -215,9 +215,9 @@ void bridge::challenge(const call_ptr& c, domain::challenge_policy policy, const
     note_at_edge(caller_of(c, identity), client, v == solved ? edge_deed::passed : edge_deed::failed, why.reasons);
     v == solved ? go_on() : ask_to_work(c, identity, why);
   };
-  if (!services_.provider)
+  if (!services_.abuse.provider)
     return judge(challenge_provider::verdict::refused);
-  services_.provider->verify(given, who.address ? who.address->text() : "", [this, judge](auto verdict) {
+  services_.abuse.provider->verify(given, who.address ? who.address->text() : "", [this, judge](auto verdict) {
     asio::post(thread_.context(), [judge, verdict] { judge(verdict); });
   });
 }

@@ -34,6 +34,11 @@ void keep_bits(client_address& a, unsigned bits) {
   }
 }
 
+bool is_within(const client_address& address, std::initializer_list<std::string_view> ranges) {
+  return std::any_of(ranges.begin(), ranges.end(),
+                     [&](auto range) { return address_range::from(range)->has(address); });
+}
+
 } // namespace
 
 std::optional<client_address> client_address::from(std::string_view text) {
@@ -117,6 +122,14 @@ client_address real_client(const client_address& peer, std::string_view forwarde
     forwarded_for = forwarded_for.substr(0, comma == std::string_view::npos ? 0 : comma);
   }
   return client;
+}
+
+bool is_public(const client_address& address) {
+  if (address.is_v4())
+    return !is_within(address, {"0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16",
+                                "172.16.0.0/12", "192.0.0.0/24", "192.168.0.0/16", "198.18.0.0/15", "224.0.0.0/3"});
+  return is_within(address, {"2000::/3"}) &&
+         !is_within(address, {"2001::/32", "2002::/16"}); // Teredo and 6to4 carry IPv4
 }
 
 } // namespace sluice::http

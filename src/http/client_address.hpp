@@ -42,6 +42,9 @@ struct address_range {
   friend bool operator==(const address_range&, const address_range&) = default;
 };
 
+/// False for loopback, private, link-local, shared, reserved and multicast addresses, also within IPv6's forms of IPv4.
+bool is_public(const client_address& address);
+
 /// Each proxy adds the address it was called from to X-Forwarded-For. Those of `trusted` proxies are believed, from the last one on.
 client_address real_client(const client_address& peer, std::string_view forwarded_for,
                            std::span<const address_range> trusted);

@@ -1,14 +1,16 @@
 // What a node tells of its edge: whom it limited, challenged and blocked, and why.
 #pragma once
 
+#include "http/read_models.hpp"
+#include "http/state.hpp"
+
 #include <cstddef>
 #include <string>
 
 namespace sluice::http {
 
-struct bridge_services;
-
 /// JSON, with so many of the busiest clients.
-std::string edge_report(const bridge_services& services, std::size_t most);
+std::string edge_report(const abuse::state& state, const read_models& models, const std::string& node,
+                        std::size_t most);
 
 } // namespace sluice::http

@@ -5,6 +5,7 @@
 #include "core/text_id.hpp"
 #include "domain/catalogue.hpp"
 #include "http/dry_run.hpp"
+#include "http/request_id.hpp"
 #include "http/routes.hpp"
 #include "http/user_token.hpp"
 #include "http/viewer_redaction.hpp"
@@ -146,10 +147,11 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
       });
     };
     b.partitions().propose(entity_ref::of_event(registered.number),
-                           domain::define_event{declared->definition, seed, c->key_name, new_request_id(), force},
+                           domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(), force},
                            defined);
   };
-  b.partitions().propose(entity_ref::of_catalogue(), domain::register_event{declared->definition.id, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::register_event{declared->definition.id, rpc::new_request_id()},
                          [&b, c, define](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
@@ -217,7 +219,7 @@ void delete_event(bridge& b, const call_ptr& c) {
   if (!b.find_event(c))
     return;
   bool force = is_forced(c);
-  domain::control_event command{domain::event_action::remove, {}, force, c->key_name, new_request_id()};
+  domain::control_event command{domain::event_action::remove, {}, force, c->key_name, rpc::new_request_id()};
   b.partitions().propose(event_of(c), command, [&b, c](const domain::reply& reply, log_index) {
     // The event existed when the call began. If it is unknown here, this command may have removed it and then been
     // proposed again after a leader change. Nothing records that any more, and the event is gone: answer with success.
@@ -291,7 +293,7 @@ void event_action(bridge& b, const call_ptr& c) {
   auto body = b.json_body(c, true);
   if (!body)
     return;
-  domain::control_event command{*action, {}, false, c->key_name, new_request_id()};
+  domain::control_event command{*action, {}, false, c->key_name, rpc::new_request_id()};
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   if (*action == domain::event_action::say) {
@@ -325,7 +327,7 @@ void patch_admission(bridge& b, const call_ptr& c) {
       mistakes.push_back({errc::bad_value, std::move(m.pointer), std::move(m.detail), 0});
   if (!b.accept(c, mistakes) || !b.is_active(c, domain::level_of(patch)))
     return;
-  b.partitions().propose(event_of(c), domain::set_admission{patch, c->key_name, new_request_id()},
+  b.partitions().propose(event_of(c), domain::set_admission{patch, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_defined(b, c, reply, nullptr); });
 }
 
@@ -426,7 +428,7 @@ void create_key(bridge& b, const call_ptr& c) {
   if (!b.accept(c, mistakes))
     return;
   auto key = "slk_" + base32(random_bytes<25>());
-  domain::add_key command{name, sha256_hex(key), *known, new_request_id(), c->key_name};
+  domain::add_key command{name, sha256_hex(key), *known, rpc::new_request_id(), c->key_name};
   if (!b.is_active(c, command.level()))
     return;
   b.partitions().propose(entity_ref::of_catalogue(), command,
@@ -445,7 +447,7 @@ void delete_key(bridge& b, const call_ptr& c) {
   if (!is_valid_name(c->parameters.front()))
     return b.fail(c, errc::key_unknown, "there is no key of that name");
   b.partitions().propose(entity_ref::of_catalogue(),
-                         domain::remove_key{c->parameters.front(), new_request_id(), c->key_name},
+                         domain::remove_key{c->parameters.front(), rpc::new_request_id(), c->key_name},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
@@ -495,10 +497,6 @@ void inspect_log(bridge& b, const call_ptr& c) {
 }
 
 } // namespace
-
-std::string new_request_id() {
-  return hex(random_bytes<8>());
-}
 
 void answer_done(bridge& b, const call_ptr& c, const domain::reply& reply) {
   if (const auto* why = std::get_if<domain::refusal>(&reply))

@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "domain/feature_level.hpp"
+#include "http/request_id.hpp"
 #include "http/routes.hpp"
 
 #include <boost/asio/post.hpp>
@@ -64,24 +65,26 @@ void make_token(bridge& b, const call_ptr& c, std::int64_t ttl_seconds, const st
   auto token = "slj_" + base32(random_bytes<16>());
   auto expires =
       std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()) + std::chrono::seconds{ttl_seconds};
-  b.partitions().propose(entity_ref::of_catalogue(),
-                         domain::add_join_token{sha256_hex(token), expires, replaces, c->key_name, new_request_id()},
-                         [&b, c, token, expires, replaces](const domain::reply& reply, log_index) {
-                           if (const auto* why = std::get_if<domain::refusal>(&reply))
-                             return b.fail(c, *why);
-                           std::string text;
-                           codec::json_writer w{text};
-                           w.begin_object().field("token", token).field("expiresAt", codec::to_text(expires));
-                           w.key("peers").begin_array();
-                           for (const auto& address : peer_addresses(b, replaces))
-                             w.string(address);
-                           w.end_array().end_object();
-                           b.answer_json(c, 201, std::move(text));
-                         });
+  b.partitions().propose(
+      entity_ref::of_catalogue(),
+      domain::add_join_token{sha256_hex(token), expires, replaces, c->key_name, rpc::new_request_id()},
+      [&b, c, token, expires, replaces](const domain::reply& reply, log_index) {
+        if (const auto* why = std::get_if<domain::refusal>(&reply))
+          return b.fail(c, *why);
+        std::string text;
+        codec::json_writer w{text};
+        w.begin_object().field("token", token).field("expiresAt", codec::to_text(expires));
+        w.key("peers").begin_array();
+        for (const auto& address : peer_addresses(b, replaces))
+          w.string(address);
+        w.end_array().end_object();
+        b.answer_json(c, 201, std::move(text));
+      });
 }
 
 void change_node_to(bridge& b, const call_ptr& c, const std::string& name, domain::node_state state) {
-  b.partitions().propose(entity_ref::of_catalogue(), domain::change_node{name, state, c->key_name, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::change_node{name, state, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
@@ -160,7 +163,8 @@ void change_replication(bridge& b, const call_ptr& c) {
   std::uint32_t factor = 0;
   if (!read_body(b, c, false, [&](codec::object_reader& r) { r.read("factor", factor, 1, 5, true); }))
     return;
-  b.partitions().propose(entity_ref::of_catalogue(), domain::set_replication{factor, c->key_name, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::set_replication{factor, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
@@ -168,7 +172,8 @@ void raise_feature_level(bridge& b, const call_ptr& c) {
   std::uint32_t level = 0;
   if (!read_body(b, c, false, [&](codec::object_reader& r) { r.read("level", level, 0, UINT32_MAX, true); }))
     return;
-  b.partitions().propose(entity_ref::of_catalogue(), domain::activate_feature{level, c->key_name, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::activate_feature{level, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
@@ -220,7 +225,7 @@ void move_event(bridge& b, const call_ptr& c) {
     w.begin_object().field("event", slug).field("partition", partition).field("moved", moved).end_object();
     b.answer_json(c, 200, std::move(text));
   };
-  using state = node_services::move_state;
+  using state = rpc::move_state;
   b.services().node.move(
       c->event->number(), {partition}, [&b, c, slug, partition, told](state moved, std::string error) {
         asio::post(b.context(), [&b, c, slug, partition, told, moved, error = std::move(error)] {
@@ -238,7 +243,7 @@ void event_place(bridge& b, const call_ptr& c) {
     return;
   if (!b.services().node.place)
     return b.fail(c, errc::node_not_ready, "this node does not know yet where events are; try again");
-  using place = node_services::event_place;
+  using place = rpc::event_place;
   b.services().node.place(c->event->number(), [&b, c](std::optional<place> found) {
     asio::post(b.context(), [&b, c, found = std::move(found)] {
       if (!found && b.repeats(c))
@@ -264,7 +269,8 @@ void renew_keys(bridge& b, const call_ptr& c) {
   auto renewed = b.services().node.renew_keys ? b.services().node.renew_keys(before) : std::string{};
   if (renewed.empty())
     return b.fail(c, errc::node_not_ready, b.why_not_ready());
-  b.partitions().propose(entity_ref::of_catalogue(), domain::renew_keys{renewed, before, c->key_name, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::renew_keys{renewed, before, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
@@ -280,7 +286,7 @@ void rebalance(bridge& b, const call_ptr& c) {
 
 void note(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, const std::string& detail,
           std::function<void()> then) {
-  domain::note_deed deed{what, subject, detail, c->key_name, new_request_id()};
+  domain::note_deed deed{what, subject, detail, c->key_name, rpc::new_request_id()};
   if (b.services().models.catalogue()->feature_level < domain::level_of(deed))
     return then();
   b.partitions().propose(entity_ref::of_catalogue(), deed,

@@ -4,6 +4,7 @@
 #include "domain/consumers.hpp"
 #include "http/fact_view.hpp"
 #include "http/feed_calls.hpp"
+#include "http/request_id.hpp"
 #include "http/webhook.hpp"
 
 #include <algorithm>
@@ -159,7 +160,7 @@ void add_consumer(bridge& b, const call_ptr& c) {
   auto body = has_feed(b, c) ? b.json_body(c) : std::nullopt;
   if (!body)
     return;
-  domain::add_consumer command{{}, {}, {}, new_request_id()};
+  domain::add_consumer command{{}, {}, {}, rpc::new_request_id()};
   if (is_about_webhooks(c))
     command.terms.retry_seconds = 3 * 86'400;
   else
@@ -187,7 +188,8 @@ void control(bridge& b, const call_ptr& c, domain::consumer_action action,
   if (!is_valid_name(c->parameters.front()))
     return unknown();
   auto found = [c, action, unknown, go_on = std::move(go_on)](const consumer_list& all) {
-    domain::control_consumer command{all.at(0).name, action, new_request_id(), all.at(0).offset, {}, all.at(0).terms};
+    domain::control_consumer command{all.at(0).name,   action, rpc::new_request_id(),
+                                     all.at(0).offset, {},     all.at(0).terms};
     command.terms.is_webhook() == is_about_webhooks(c) ? go_on(command) : unknown();
   };
   if (has_feed(b, c))

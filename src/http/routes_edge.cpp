@@ -1,6 +1,7 @@
 // Admin routes for what keeps robots and greedy clients off: reports, and the list of those who are blocked.
 #include "codec/times.hpp"
 #include "core/letters.hpp"
+#include "http/request_id.hpp"
 #include "http/routes.hpp"
 
 #include <boost/asio/post.hpp>
@@ -93,7 +94,7 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
 /// What an operator may not expect of a new entry.
 std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
   std::vector<std::string> doubts;
-  if (b.services().has_unnamed_proxy && !ban.client.starts_with("user:"))
+  if (b.services().abuse.has_unnamed_proxy && !ban.client.starts_with("user:"))
     doubts.emplace_back(
         "calls come through a proxy that this node was not told of, so it cannot see where they come from "
         "and lets them pass: start every node with --trusted-proxy and the proxy's address");
@@ -109,7 +110,7 @@ void block(bridge& b, const call_ptr& c) {
   if (!ban || !b.is_active(c, domain::ban_client::level()))
     return;
   auto detail = (ban->reason.empty() ? "" : ban->reason + ", ") + "until " + codec::to_text(ban->until);
-  b.partitions().propose(entity_ref::of_catalogue(), domain::ban_client{*ban, new_request_id(), detail},
+  b.partitions().propose(entity_ref::of_catalogue(), domain::ban_client{*ban, rpc::new_request_id(), detail},
                          [&b, c, ban = *ban, doubts = doubts_about(b, *ban)](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
@@ -134,7 +135,7 @@ void unblock(bridge& b, const call_ptr& c) {
   const auto* wider = range ? bans->find({}, {}, range->first, wall_now()) : nullptr;
   if (wider != nullptr && !entry_of(b, client))
     return b.fail(c, errc::not_found, "this client is blocked as part of " + wider->client);
-  b.partitions().propose(entity_ref::of_catalogue(), domain::lift_ban{client, c->key_name, new_request_id()},
+  b.partitions().propose(entity_ref::of_catalogue(), domain::lift_ban{client, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 

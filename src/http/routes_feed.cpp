@@ -4,6 +4,7 @@
 #include "http/fact_view.hpp"
 #include "http/feed_calls.hpp"
 #include "http/feed_stream.hpp"
+#include "http/request_id.hpp"
 
 #include <algorithm>
 
@@ -218,7 +219,7 @@ void commit(bridge& b, const call_ptr& c) {
   auto body = names_member(b, c) ? b.json_body(c) : std::nullopt;
   if (!body)
     return;
-  domain::commit_offset command{c->parameters[0], c->parameters[1], 0, {}, {}, new_request_id()};
+  domain::commit_offset command{c->parameters[0], c->parameters[1], 0, {}, {}, rpc::new_request_id()};
   std::string text;
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};

@@ -3,6 +3,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "http/feed_calls.hpp"
+#include "http/request_id.hpp"
 
 #include <algorithm>
 
@@ -148,7 +149,7 @@ void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_lette
   for (const auto& [name, facts] : by_consumer) {
     ++*open;
     b.partitions().propose(entity_ref::of_consumers(),
-                           domain::control_consumer{name, action, new_request_id(), {}, facts}, one_less);
+                           domain::control_consumer{name, action, rpc::new_request_id(), {}, facts}, one_less);
   }
   one_less(domain::done{}, 0);
 }

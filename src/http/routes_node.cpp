@@ -29,7 +29,8 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
     r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
     if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
       r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
-    std::string others{b.services().provider ? challenge_provider::sources(b.services().provider->how().name) : ""};
+    std::string others{
+        b.services().abuse.provider ? challenge_provider::sources(b.services().abuse.provider->how().name) : ""};
     std::string allowed =
         "default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     for (const auto* what : {"script-src", "style-src", "connect-src"})

@@ -34,11 +34,6 @@ std::string encoded_words(std::string_view text) {
   return words;
 }
 
-bool is_within(const client_address& address, std::initializer_list<std::string_view> ranges) {
-  return std::any_of(ranges.begin(), ranges.end(),
-                     [&](auto range) { return address_range::from(range)->has(address); });
-}
-
 } // namespace
 
 std::string new_webhook_secret() {
@@ -63,14 +58,6 @@ std::vector<std::string> webhook_fields(std::string_view key, const std::string&
   auto signature = hmac_sha256{key}.sign(id + '.' + seconds + '.' + body);
   return {"webhook-id: " + id, "webhook-timestamp: " + seconds,
           "webhook-signature: v1," + padded_base64({signature.data(), signature.size()})};
-}
-
-bool is_public(const client_address& address) {
-  if (address.is_v4())
-    return !is_within(address, {"0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16",
-                                "172.16.0.0/12", "192.0.0.0/24", "192.168.0.0/16", "198.18.0.0/15", "224.0.0.0/3"});
-  return is_within(address, {"2000::/3"}) &&
-         !is_within(address, {"2001::/32", "2002::/16"}); // Teredo and 6to4 carry IPv4
 }
 
 bool is_mail_address(std::string_view text) {

@@ -1,7 +1,6 @@
 // What goes out to receivers: requests by the Standard Webhooks convention, and mail.
 #pragma once
 
-#include "http/client_address.hpp"
 #include "http/notice.hpp"
 
 #include <optional>
@@ -18,9 +17,6 @@ std::optional<std::string> webhook_key(std::string_view secret);
 /// The header lines that name, date and sign one try.
 std::vector<std::string> webhook_fields(std::string_view key, const std::string& id, wall_time now,
                                         const std::string& body);
-
-/// False for loopback, private, link-local, shared, reserved and multicast addresses, also within IPv6's forms of IPv4.
-bool is_public(const client_address& address);
 
 /// A plain address in ASCII, which can stand in a header as it is.
 bool is_mail_address(std::string_view text);

@@ -5,7 +5,9 @@
 #include "core/assert.hpp"
 #include "core/text_id.hpp"
 #include "domain/feature_level.hpp"
+#include "http/cluster_admin.hpp"
 #include "http/crypto.hpp"
+#include "http/tokens.hpp"
 #include "node/folder_lock.hpp"
 
 #include <spdlog/spdlog.h>
@@ -90,7 +92,7 @@ private:
   std::optional<clock::time_point> refused_as_twin_; // since when; links' thread only
 };
 
-cluster::cluster(const config& settings, storage::log_store& store)
+cluster::cluster(const cluster_options& settings, storage::log_store& store)
     : settings_{settings}, store_{store}, gate_{std::make_unique<gate>()} {
   if (settings_.cluster_tls.empty() && !is_loopback(settings_.peer_listen)) {
     if (!settings_.insecure_peers)
@@ -695,7 +697,7 @@ std::string cluster::why_not_replace() const {
 }
 
 /// Waits a moment, since a new leader or the move of the last replica shows only in the next statuses.
-void cluster::may_remove(node_id node, http::node_services::on_done done) {
+void cluster::may_remove(node_id node, rpc::on_done done) {
   await([this, node] { return why_not_remove(node).empty(); }, remove_patience,
         [this, node, done = std::move(done)](bool) { done(why_not_remove(node)); });
 }

@@ -5,10 +5,10 @@
 #include "actors/peer_desk.hpp"
 #include "cluster/link/links.hpp"
 #include "domain/publications.hpp"
-#include "http/bridge.hpp"
+#include "http/cluster_admin.hpp"
 #include "http/read_models.hpp"
 #include "node/catalogue_port.hpp"
-#include "node/config.hpp"
+#include "node/cluster_options.hpp"
 #include "node/identity.hpp"
 #include "node/questions.hpp"
 #include "node/twin.hpp"
@@ -31,7 +31,7 @@ namespace sluice::node {
 class cluster {
 public:
   /// Binds the port for other nodes, but contacts none yet. Throws start_failure.
-  cluster(const config& settings, storage::log_store& store);
+  cluster(const cluster_options& settings, storage::log_store& store);
   ~cluster();
 
   /// Where other nodes reach this one, as host:port.
@@ -113,19 +113,19 @@ public:
   /// For the cluster's audit.
   void note(const domain::note_deed& deed);
   /// Calls `done` once another node leads the partition (`to`, if set), or with an error after 3 s.
-  void transfer(partition_id partition, node_id to, http::node_services::on_done done);
+  void transfer(partition_id partition, node_id to, rpc::on_done done);
   /// Asks all reachable nodes to balance their leaders at once; calls `done` without waiting for them.
-  void rebalance(http::node_services::on_done done);
-  using on_placed = std::function<void(std::optional<http::node_services::event_place>)>;
+  void rebalance(rpc::on_done done);
+  using on_placed = std::function<void(std::optional<rpc::event_place>)>;
   /// Finds the event's partition; nullopt if that partition's leader does not answer.
   void place(event_number event, on_placed done);
   /// Begins to move the event's slot to partition `to`, or reports the state of a move that has begun.
-  void move(event_number event, partition_id to, const http::node_services::on_moved& done);
+  void move(event_number event, partition_id to, const rpc::on_moved& done);
   /// Calls `done` once every reachable node knows this revision of the event, or after 500 ms, so that whoever defined
   /// the event can use it on any node.
   void spread(const std::string& slug, std::uint32_t revision, std::function<void()> done);
   /// Calls `done` once it is certain that the draining node has no replica left, or after 1.5 s with why it is not.
-  void may_remove(node_id node, http::node_services::on_done done);
+  void may_remove(node_id node, rpc::on_done done);
 
 private:
   using clock = std::chrono::steady_clock;
@@ -151,7 +151,7 @@ private:
       caf::anon_send(handle, std::move(message));
   }
 
-  void move(event_number event, partition_id to, int tries, const http::node_services::on_moved& done);
+  void move(event_number event, partition_id to, int tries, const rpc::on_moved& done);
 
   struct whereabouts {
     std::optional<partition_id> at; // empty: no leader answers
@@ -172,7 +172,7 @@ private:
   void await(std::function<bool()> is_over, std::chrono::milliseconds patience, std::function<void(bool in_time)> done);
   void await_event(const std::string& slug, std::uint32_t revision, std::function<void()> done);
 
-  config settings_;
+  cluster_options settings_;
   storage::log_store& store_;
   parts parts_;
   std::string peer_address_;

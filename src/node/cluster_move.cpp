@@ -2,6 +2,7 @@
 #include "node/cluster.hpp"
 
 #include "core/slot.hpp"
+#include "http/cluster_admin.hpp"
 
 #include <utility>
 
@@ -10,17 +11,17 @@ namespace sluice::node {
 namespace {
 
 using prospect = partition::slot_prospect;
-using moving = http::node_services::move_state;
+using moving = rpc::move_state;
 
 constexpr int tries_max = 8; // partitions to ask, each named by the one before it
 
 } // namespace
 
-void cluster::move(event_number event, partition_id to, const http::node_services::on_moved& done) {
+void cluster::move(event_number event, partition_id to, const rpc::on_moved& done) {
   move(event, to, 1, done);
 }
 
-void cluster::move(event_number event, partition_id to, int tries, const http::node_services::on_moved& done) {
+void cluster::move(event_number event, partition_id to, int tries, const rpc::on_moved& done) {
   auto at = parts_.routes->partition_of(event);
   auto leader = parts_.routes->leader_of(at);
   if (!leader)

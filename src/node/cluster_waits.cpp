@@ -1,6 +1,8 @@
 // Operators' requests that take a moment: the answer is held back until the work is done or times out.
 #include "node/cluster.hpp"
 
+#include "http/cluster_admin.hpp"
+
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
@@ -66,7 +68,7 @@ void cluster::note(const domain::note_deed& deed) {
 }
 
 /// Asks the leader to hand over, then waits until this node learns of another leader: only that proves the transfer.
-void cluster::transfer(partition_id partition, node_id to, http::node_services::on_done done) {
+void cluster::transfer(partition_id partition, node_id to, rpc::on_done done) {
   auto from = parts_.routes->leader_of(partition);
   if (!from)
     return done("partition " + std::to_string(partition.value) + " has no leader right now; try again");
@@ -95,7 +97,7 @@ std::string cluster::name_of(node_id node) const {
   return std::to_string(node.value);
 }
 
-void cluster::rebalance(http::node_services::on_done done) {
+void cluster::rebalance(rpc::on_done done) {
   rebalance_wished_ = true;
   for (auto node : reachable_others())
     parts_.asked->ask(node, question::rebalance{}, [](const auto&) {});

@@ -3,7 +3,7 @@
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
 #include "domain/money.hpp"
-#include "http/bridge.hpp"
+#include "http/wall_clock.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -166,7 +166,7 @@ mismatch unlisted_payments(const http::plan_view& plan) {
 comparison compare_sale(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
                         provider_books& provider) {
   // The provider first: whatever it lists was in the log before, and whatever was settled before it was asked is in its list.
-  auto asked_at = http::wall_now();
+  auto asked_at = wall_now();
   auto listed = has_payments(event, plan) ? provider.list(sale_name(event, plan)) : provider_list{};
   auto board = event.with_board([](const http::serving_board& b) { return std::pair{b.version(), b.figures()}; });
   comparison made;

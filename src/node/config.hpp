@@ -1,10 +1,10 @@
 // The settings of a node and their defaults. Read once, from the command line.
 #pragma once
 
-#include "cluster/link/links.hpp"
 #include "gate/settings.hpp"
 #include "http/challenge_provider.hpp"
 #include "http/limits.hpp"
+#include "node/cluster_options.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -13,28 +13,18 @@
 
 namespace sluice::node {
 
-struct config {
-  std::filesystem::path data = "var";
+struct config : cluster_options {
   std::string listen = "127.0.0.1:8080";           // for HTTP; port 0: any free one
   std::string payment_provider = "127.0.0.1:8090"; // name or address, and port; by default the sandbox
   std::string sale_health;                         // address of a system behind the lines; empty: none
-  std::uint32_t partitions = 16;                   // fixed when the cluster is founded
 
-  std::string name = "node-1";             // in the cluster; must match the node's certificate
-  bool bridge = false;                     // holds no replica, only serves HTTP
-  std::string peer_listen = "127.0.0.1:0"; // for the other nodes; port 0: any free one, reused after a restart
-  std::string peer_address;                // where the other nodes reach this one; empty: peer_listen
-  std::string http_address;                // shown to operators; empty: listen
-  std::string join;                        // peer address of any node of the cluster to join
-  std::string join_token;
+  std::string http_address;         // shown to operators; empty: listen
   std::size_t memory_limit_mib = 0; // 0: none. From 80 % on idle sessions are passivated, from 95 % on joins refused
   std::string recover_unsafe;       // the cluster's id, as a confirmation; empty: no recovery
   std::string backup_folder;        // empty: backups/ in the data folder
   std::string restore;              // a backup to found a cluster from; needs an empty data folder
   std::string restore_in_file;      // `restore` of the configuration file, which never restores
   bool exit_after_restore = false;
-  link::tls_files cluster_tls;
-  bool insecure_peers = false; // allows other machines to connect as nodes without TLS
 
   unsigned io_threads = 0; // for HTTP; 0: half the cores
   unsigned workers = 0;    // threads that run actors; 0: one less than there are cores

@@ -1,7 +1,8 @@
 #include "node/edge_watch.hpp"
 
 #include "http/edge_report.hpp"
-#include "http/routes.hpp"
+#include "http/request_id.hpp"
+#include "http/wall_clock.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -29,27 +30,27 @@ http::spending::spent spent_from(const proto::SpentCalls::Client& c) {
 
 edge_watch::edge_watch(parts p) : parts_{std::move(p)} {
   parts_.asked->answer_with<question::spent>([edge = parts_.edge](const question::spent& q, const auto& done) {
-    if (auto* services = edge())
+    if (auto* state = edge())
       for (const auto& c : q.body.clients())
-        services->spent.add(spent_from(c), now());
+        state->spent.add(spent_from(c), now());
     done("!"); // an empty text would mean no answer
   });
-  parts_.asked->answer_with<question::edge>([edge = parts_.edge](const question::edge& q, const auto& done) {
-    auto* services = edge();
-    done(services ? http::edge_report(*services, q.most) : std::string{});
+  parts_.asked->answer_with<question::edge>([p = parts_](const question::edge& q, const auto& done) {
+    auto* state = p.edge();
+    done(state ? http::edge_report(*state, *p.models, p.name, q.most) : std::string{});
   });
 }
 
 void edge_watch::tick() {
   constexpr std::chrono::milliseconds every{250};
   constexpr std::size_t clients_max = 5'000;
-  auto* services = parts_.edge();
-  if (services == nullptr || clock::now() - told_ < every)
+  auto* state = parts_.edge();
+  if (state == nullptr || clock::now() - told_ < every)
     return;
   told_ = clock::now();
-  audit(*services);
+  audit(*state);
   auto others = parts_.reachable_others();
-  auto news = services->spent.news(clients_max, now());
+  auto news = state->spent.news(clients_max, now());
   if (news.empty() || others.empty())
     return;
   question::spent q;
@@ -65,15 +66,15 @@ void edge_watch::tick() {
     parts_.asked->ask(node, q, [](const auto&) {});
 }
 
-void edge_watch::audit(const http::bridge_services& services) {
+void edge_watch::audit(const abuse::state& state) {
   if (clock::now() - audited_ < std::chrono::seconds{5})
     return;
   audited_ = clock::now();
-  for (const auto& [number, text] : audit_.news(services.book, http::wall_now())) {
-    auto event = services.models.find(number);
+  for (const auto& [number, text] : audit_.news(state.book, wall_now())) {
+    auto event = parts_.models->find(number);
     auto plan = event ? event->plan() : nullptr;
-    parts_.note({"calls kept off", plan ? plan->definition().id : std::string{}, text, services.node.name,
-                 http::routes::new_request_id()});
+    parts_.note(
+        {"calls kept off", plan ? plan->definition().id : std::string{}, text, parts_.name, rpc::new_request_id()});
   }
 }
 

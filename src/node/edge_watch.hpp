@@ -1,7 +1,8 @@
 // Nodes tell each other how much of their limits busy clients have used, and what they did at their edges.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "http/read_models.hpp"
+#include "http/state.hpp"
 #include "node/edge_audit.hpp"
 #include "node/questions.hpp"
 
@@ -15,7 +16,9 @@ class edge_watch {
 public:
   struct parts {
     questions* asked = nullptr;
-    std::function<http::bridge_services*()> edge; // null until this node serves
+    const http::read_models* models = nullptr;
+    std::string name;                    // of this node
+    std::function<abuse::state*()> edge; // null until this node serves
     std::function<std::vector<node_id>()> reachable_others;
     node_id self{};
     std::function<void(const domain::note_deed&)> note; // into the audit
@@ -33,7 +36,7 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  void audit(const http::bridge_services& services);
+  void audit(const abuse::state& state);
 
   parts parts_;
   clock::time_point told_{};

@@ -1,10 +1,11 @@
 #include "node/feed_lines.hpp"
 
+#include "codec/document.hpp"
 #include "codec/fact.hpp"
 #include "codec/times.hpp"
-#include "http/bridge.hpp"
 #include "http/fact_view.hpp"
 #include "http/feed_text.hpp"
+#include "http/wall_clock.hpp"
 
 #include <algorithm>
 
@@ -21,7 +22,7 @@ bool is_of_an_event(const feed::found_fact& f) {
 } // namespace
 
 feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to)
-    : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{http::wall_now()} {}
+    : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {}
 
 const feed_lines::event_names& feed_lines::names_of(event_number event) {
   auto [known, is_new] = names_.try_emplace(event);

@@ -1,6 +1,6 @@
 #include "node/feed_reader.hpp"
 
-#include "http/bridge.hpp"
+#include "http/wall_clock.hpp"
 #include "node/feed_lines.hpp"
 
 #include <algorithm>
@@ -89,8 +89,7 @@ void feed_reader::begin_round(const reading_ptr& r) {
 /// A tenth later than new readers cease to get them, so that one who began at the oldest fact can go on.
 bool feed_reader::has_expired(const feed::pages& pages) const {
   auto oldest = oldest_in(pages);
-  return parts_.retention.count() > 0 && oldest &&
-         http::wall_now() - *oldest > milliseconds{parts_.retention} * 11 / 10;
+  return parts_.retention.count() > 0 && oldest && wall_now() - *oldest > milliseconds{parts_.retention} * 11 / 10;
 }
 
 void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
@@ -181,7 +180,7 @@ void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::
 }
 
 void feed_reader::locate(wall_time until, std::function<void(result<feed_offset>)> done) {
-  if (wall_time oldest = http::wall_now() - parts_.retention; parts_.retention.count() > 0 && until < oldest) {
+  if (wall_time oldest = wall_now() - parts_.retention; parts_.retention.count() > 0 && until < oldest) {
     if (until > wall_time{})
       return done(error{errc::offset_gone, "facts of that time are older than --feed-retention: take from=start"});
     until = oldest;
@@ -211,7 +210,7 @@ void feed_reader::lags(std::vector<feed_offset> offsets, std::function<void(std:
   for (std::size_t i = 0; i < offsets.size(); ++i)
     gather(requests_after(offsets[i]), [i, found, open, at_last](const feed::pages& pages) {
       if (auto oldest = oldest_in(pages))
-        (*found)[i] = std::max(http::wall_now() - *oldest, milliseconds{1});
+        (*found)[i] = std::max(wall_now() - *oldest, milliseconds{1});
       if (--*open == 0)
         (*at_last)(std::move(*found));
     });

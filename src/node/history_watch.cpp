@@ -2,7 +2,7 @@
 
 #include "codec/times.hpp"
 #include "history/replay.hpp"
-#include "http/bridge.hpp"
+#include "http/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -59,7 +59,7 @@ void history_watch::record() {
   for (std::uint32_t p = 0; p < statuses.size(); ++p)
     if (statuses[p].applied > 0 && !statuses[p].halted)
       replicas[{p}] = {statuses[p].applied, statuses[p].checkpoint};
-  for (auto partition : recorder_.pass(wishes, replicas, http::wall_now()))
+  for (auto partition : recorder_.pass(wishes, replicas, wall_now()))
     if (const auto& s = statuses[partition.value]; !s.checkpointing && s.moving_slots == 0)
       parts_.take_checkpoint(partition);
   log_beginnings();

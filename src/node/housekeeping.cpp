@@ -1,8 +1,8 @@
 #include "node/housekeeping.hpp"
 
 #include "feed/expiry.hpp"
-#include "http/bridge.hpp"
 #include "http/feed_text.hpp"
+#include "http/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -75,7 +75,7 @@ void housekeeping::expire_facts() {
   if (retention.count() == 0 || clock::now() < expires_next_)
     return;
   expires_next_ = clock::now() + std::min<milliseconds>(retention / 10, std::chrono::hours{1});
-  auto before = http::wall_now() - retention * 12 / 10; // readers get 410 from eleven tenths on
+  auto before = wall_now() - retention * 12 / 10; // readers get 410 from eleven tenths on
   auto reply = parts_.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
   const auto* told = std::get_if<domain::consumers_reply>(&reply);
   if (told == nullptr)

@@ -126,7 +126,7 @@ std::vector<link::peer> peers_from(const google::protobuf::RepeatedPtrField<prot
   return peers;
 }
 
-proto::Joined ask_cluster(const config& settings, const identity& id, const std::string& peer_address,
+proto::Joined ask_cluster(const cluster_options& settings, const identity& id, const std::string& peer_address,
                           const std::string& http_address) {
   domain::join_cluster request;
   request.token_hash = http::sha256_hex(settings.join_token);
@@ -163,7 +163,7 @@ proto::Joined ask_cluster(const config& settings, const identity& id, const std:
 
 /// Asks the cluster to admit this node and stores its answer. The fact "node" is written last, so that an interrupted
 /// start asks again; the cluster gives the same answer to the same disk.
-void join(storage::log_store& store, const config& settings, identity& id, const std::string& peer_address,
+void join(storage::log_store& store, const cluster_options& settings, identity& id, const std::string& peer_address,
           const std::string& http_address) {
   auto joined = ask_cluster(settings, id, peer_address, http_address);
   write_secret(
@@ -186,7 +186,7 @@ std::string too_old_for(std::uint32_t level) {
          std::to_string(domain::feature_level()) + "; install a newer version";
 }
 
-identity load_identity(storage::log_store& store, const config& settings, const std::string& peer_address,
+identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
                        const std::string& http_address) {
   if (auto why = too_old_for(static_cast<std::uint32_t>(number_fact(store, "feature-level", 0))); !why.empty())
     throw start_failure{why};
@@ -223,7 +223,7 @@ identity load_identity(storage::log_store& store, const config& settings, const 
         settings.join, fact(store, "cluster"));
   id.self = {static_cast<std::uint32_t>(number_fact(store, "node", 0))};
   id.partitions = static_cast<std::uint32_t>(number_fact(store, "partitions", 0));
-  if (settings.partitions != config{}.partitions && settings.partitions != id.partitions)
+  if (settings.partitions != cluster_options{}.partitions && settings.partitions != id.partitions)
     throw start_failure{"this cluster was founded with " + std::to_string(id.partitions) +
                         " partitions, which cannot be changed; start without --partitions"};
   id.generation = static_cast<std::uint32_t>(number_fact(store, "generation", 1));

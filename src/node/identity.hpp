@@ -3,7 +3,7 @@
 
 #include "cluster/link/links.hpp"
 #include "core/ids.hpp"
-#include "node/config.hpp"
+#include "node/cluster_options.hpp"
 #include "storage/log_store.hpp"
 
 #include <cstdint>
@@ -36,7 +36,7 @@ struct identity {
 /// Reads the folder's identity. The first start creates it: as the founder of a cluster, or with `join` by asking a
 /// cluster to admit this node under `peer_address` and `http_address`. Throws start_failure if that fails, or if anyone
 /// but its owner can read a key file.
-identity load_identity(storage::log_store& store, const config& settings, const std::string& peer_address,
+identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
                        const std::string& http_address);
 
 /// Gives a folder that was filled from a backup the identity of the first node of a new cluster.

@@ -193,7 +193,7 @@ void add_peers(exposition& out, cluster& peers) {
 }
 
 void add_edge(exposition& out, const http::bridge_services& services) {
-  for (const auto& t : services.book.totals()) {
+  for (const auto& t : services.abuse.book.totals()) {
     auto event = services.models.find(t.event);
     auto plan = event ? event->plan() : nullptr;
     if (plan)

@@ -229,9 +229,11 @@ void node::start_actors() {
       order_watch::parts{&models_, event_port_.get(), [this] { return bridge_services_->secrets(); },
                          [this](event_number event, auto done, auto read) { read_feed(event, done, read); }});
   visits_ = std::make_unique<visit_watch>(*event_port_);
-  edge_watch_ = std::make_unique<edge_watch>(edge_watch::parts{
-      questions_.get(), [this] { return bridge_services_.get(); }, [this] { return cluster_->reachable_others(); },
-      identity_.self, [this](const auto& deed) { cluster_->note(deed); }});
+  edge_watch_ = std::make_unique<edge_watch>(
+      edge_watch::parts{questions_.get(), &models_, config_.name,
+                        [this] { return bridge_services_ ? &bridge_services_->abuse : nullptr; },
+                        [this] { return cluster_->reachable_others(); }, identity_.self,
+                        [this](const auto& deed) { cluster_->note(deed); }});
   answer_questions();
   start_feed();
   start_writers();
@@ -436,7 +438,7 @@ void node::start_edge() {
   if (const auto& wanted = config_.challenges; !wanted.name.empty()) {
     auto settings = wanted;
     settings.warn = [](const std::string& what) { spdlog::warn("{}", what); };
-    bridge_services_->provider = std::make_shared<http::challenge_provider>(std::move(settings));
+    bridge_services_->abuse.provider = std::make_shared<http::challenge_provider>(std::move(settings));
   }
   pushes_->start(*routes_, bridge_services_->in_flight);
   for (auto& thread : io_threads_) {

@@ -260,23 +260,20 @@ http::node_services node::services() {
   };
   s.ask_sale = [this](const http::sale_request& asked, const on_report& done) { ask_sale(asked, done); };
   s.describe_cluster = [this](std::function<void(std::string)> done) { done(cluster_->describe()); };
-  s.transfer = [this](partition_id p, node_id to, http::node_services::on_done done) {
-    cluster_->transfer(p, to, std::move(done));
-  };
-  s.move = [this](event_number event, partition_id to, const http::node_services::on_moved& done) {
+  s.transfer = [this](partition_id p, node_id to, rpc::on_done done) { cluster_->transfer(p, to, std::move(done)); };
+  s.move = [this](event_number event, partition_id to, const rpc::on_moved& done) {
     if (backing_up_)
-      return done(http::node_services::move_state::impossible,
-                  "this node is making a backup; try again when it is done");
+      return done(rpc::move_state::impossible, "this node is making a backup; try again when it is done");
     cluster_->move(event, to, done);
   };
-  s.place = [this](event_number event, std::function<void(std::optional<http::node_services::event_place>)> done) {
+  s.place = [this](event_number event, std::function<void(std::optional<rpc::event_place>)> done) {
     cluster_->place(event, std::move(done));
   };
   s.renew_keys = [this](const std::string& wrapped) {
     auto opened = http::unseal(identity_.seal_key, wrapped);
     return opened ? http::seal(identity_.seal_key, http::key_ring::renewed(*opened)) : std::string{};
   };
-  s.rebalance = [this](http::node_services::on_done done) { cluster_->rebalance(std::move(done)); };
+  s.rebalance = [this](rpc::on_done done) { cluster_->rebalance(std::move(done)); };
   s.spread = [this](const std::string& slug, std::uint32_t revision, std::function<void()> done) {
     cluster_->spread(slug, revision, std::move(done));
   };
@@ -284,7 +281,7 @@ http::node_services node::services() {
     edge_watch_->reports(most, std::move(done));
   };
   s.why_not_replace = [this] { return cluster_->why_not_replace(); };
-  s.may_remove = [this](node_id n, http::node_services::on_done done) { cluster_->may_remove(n, std::move(done)); };
+  s.may_remove = [this](node_id n, rpc::on_done done) { cluster_->may_remove(n, std::move(done)); };
   s.list_entities = [this](bool with_users, std::function<void(std::string)> done) {
     list_entities(with_users, std::move(done));
   };

@@ -89,7 +89,7 @@ void node::watch() {
     if (auto now = std::chrono::steady_clock::now(); now - looked_around >= look_around_every) {
       looked_around = now;
       watch_disk();
-      certificates_.look(http::wall_now());
+      certificates_.look(wall_now());
     }
     take_over_secrets();
     if (!serving_ && not_ready().empty()) {
@@ -217,7 +217,7 @@ void node::watch_disk() {
 
 /// What an operator has to know of a node that serves.
 std::vector<std::string> node::warnings() const {
-  auto all = certificates_.warnings(http::wall_now());
+  auto all = certificates_.warnings(wall_now());
   for (auto& warning : sale_warnings())
     all.push_back(std::move(warning));
   for (const auto& node : cluster_->missing())

@@ -2,7 +2,9 @@
 
 #include "codec/document.hpp"
 #include "codec/times.hpp"
+#include "http/credentials.hpp"
 #include "http/order_proof.hpp"
+#include "http/wall_clock.hpp"
 #include "node/fairness.hpp"
 
 #include <algorithm>
@@ -116,7 +118,7 @@ void order_watch::state(const event_feed& feed, const http::event_view& event) {
   std::string json;
   codec::json_writer w{json};
   w.begin_object().field("iss", secrets->cluster_id).field("event", plan->definition().id);
-  w.field("at", codec::to_text(http::wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
+  w.field("at", codec::to_text(wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
   w.field("root", hex_of(l.marks.root(l.marks.size())));
   if (phase == domain::event_phase::closed)
     w.field("final", true).key("report").raw(fairness_of(feed, plan->definition().id));

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/merkle_tree.hpp"
-#include "http/bridge.hpp"
+#include "http/credentials.hpp"
 #include "http/read_models.hpp"
 #include "node/event_feed.hpp"
 #include "node/event_port.hpp"

@@ -1,7 +1,7 @@
 #include "node/outbound.hpp"
 
 #include "core/letters.hpp"
-#include "http/webhook.hpp"
+#include "http/client_address.hpp"
 #include "net/curl_handle.hpp"
 
 #include <algorithm>

@@ -1,8 +1,11 @@
 #include "node/reconciler.hpp"
 
+#include "codec/document.hpp"
 #include "codec/times.hpp"
-#include "http/routes.hpp"
+#include "http/order_proof.hpp"
+#include "http/request_id.hpp"
 #include "http/views.hpp"
+#include "http/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -143,8 +146,8 @@ result<comparison> reconciler::check(event_number event) {
 }
 
 std::optional<error> reconciler::tell(event_number event, const domain::mismatches& found) const {
-  return error_in(parts_.commands->send(entity_ref::of_event(event),
-                                        domain::note_mismatches{found, http::routes::new_request_id()}));
+  return error_in(
+      parts_.commands->send(entity_ref::of_event(event), domain::note_mismatches{found, rpc::new_request_id()}));
 }
 
 void reconciler::look() {
@@ -252,7 +255,7 @@ void reconciler::answer(const http::sale_request& asked, const on_report& done) 
 std::optional<error> reconciler::settle(const http::sale_request& asked, const mismatch& m, bool repairs) {
   domain::settle_mismatch command{m.id, repairs ? "repaired" : "accepted",
                                   m.detail + ": " + (repairs ? m.remedy : asked.reason), asked.by,
-                                  http::routes::new_request_id()};
+                                  rpc::new_request_id()};
   if (repairs && m.mend == mismatch::repair::book) {
     command.reservation = m.reservation;
     command.parts = m.parts;
@@ -351,7 +354,7 @@ result<std::string> reconciler::certify(event_number event) {
       .field("iss", secrets->cluster_id)
       .field("certifies", "end of sale")
       .field("event", plan->definition().id);
-  w.field("at", codec::to_text(http::wall_now())).field("capacity", capacity).field("sold", made->book.sold);
+  w.field("at", codec::to_text(wall_now())).field("capacity", capacity).field("sold", made->book.sold);
   w.field("refunded", refunded.first).field("oversold", made->recount.oversold).field("revenue", made->book.revenue);
   w.field("refundedAmount", refunded.second)
       .field("currency", plan->definition().currency)

@@ -3,7 +3,8 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "http/bridge.hpp"
+#include "http/credentials.hpp"
+#include "http/read_models.hpp"
 #include "node/command_port.hpp"
 #include "node/comparison.hpp"
 

@@ -1,8 +1,11 @@
 #include "node/rehearsal.hpp"
 
+#include "codec/document.hpp"
 #include "core/slot.hpp"
 #include "domain/placement.hpp"
-#include "http/routes.hpp"
+#include "http/crypto.hpp"
+#include "http/request_id.hpp"
+#include "http/wall_clock.hpp"
 
 #include <algorithm>
 
@@ -145,7 +148,7 @@ void rehearsal::stop() {
 void rehearsal::look() {
   for (const auto& copy : parts_.models->all(true))
     if (copy->plan() && copy->with_board([](const http::serving_board& b) {
-          return b.known() && b.figures().opened + 2 * rehearsal_lasts_max < http::wall_now();
+          return b.known() && b.figures().opened + 2 * rehearsal_lasts_max < wall_now();
         }))
       worker_.run([this, copy] { remove(copy->number()); }, 1);
 }
@@ -163,7 +166,7 @@ void rehearsal::answer(const http::sale_request& asked, const on_report& done) {
 void rehearsal::remove(event_number copy) const {
   auto reply = parts_.commands->send(
       entity_ref::of_event(copy),
-      domain::control_event{domain::event_action::remove, {}, true, "rehearsal", http::routes::new_request_id()});
+      domain::control_event{domain::event_action::remove, {}, true, "rehearsal", rpc::new_request_id()});
   const auto* refused = std::get_if<domain::refusal>(&reply);
   if (auto view = parts_.models->find(copy); view && refused != nullptr && refused->why == errc::event_unknown)
     view->end(); // this node missed its removal
@@ -191,8 +194,8 @@ result<std::string> rehearsal::run(const http::sale_request& asked) {
   if (!copy)
     return copy.why();
   auto defined =
-      parts_.commands->send(entity_ref::of_event(number), domain::define_event{copy->definition, number.value, asked.by,
-                                                                               http::routes::new_request_id()});
+      parts_.commands->send(entity_ref::of_event(number),
+                            domain::define_event{copy->definition, number.value, asked.by, rpc::new_request_id()});
   if (const auto* refused = std::get_if<domain::refusal>(&defined))
     return error{refused->why, refused->detail};
   crowd people{*parts_.commands, *copy, asked.count};

@@ -1,5 +1,6 @@
 #include "node/sale_history.hpp"
 
+#include "codec/document.hpp"
 #include "codec/times.hpp"
 #include "core/overloaded.hpp"
 #include "core/text_id.hpp"

@@ -1,6 +1,8 @@
 #include "node/warm_up.hpp"
 
-#include "http/routes.hpp"
+#include "codec/document.hpp"
+#include "http/request_id.hpp"
+#include "http/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -66,7 +68,7 @@ void warm_up::run_due() {
     if (stopping_ || !plan || !is_before || !parts_.leads(event->number()) ||
         (last != wall_time{} && rests_until_.contains(event->number())))
       continue;
-    if (plan->definition().sale_opens_at.value_or(wall_time{}) <= http::wall_now() + ahead && run(event->number(), {}))
+    if (plan->definition().sale_opens_at.value_or(wall_time{}) <= wall_now() + ahead && run(event->number(), {}))
       rests_until_[event->number()] = std::chrono::steady_clock::now() + every;
   }
 }
@@ -109,9 +111,8 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
     if (f.blocks && !f.failure.empty())
       failure.append(failure.empty() ? "" : "; ").append(f.failure);
   if (!stopping_ && (!by.empty() || board.warm.at == wall_time{} || board.warm.failure != failure)) {
-    auto reply =
-        parts_.commands->send(entity_ref::of_event(event), domain::note_warm_up{plan->placed().revision, failure, by,
-                                                                                http::routes::new_request_id()});
+    auto reply = parts_.commands->send(
+        entity_ref::of_event(event), domain::note_warm_up{plan->placed().revision, failure, by, rpc::new_request_id()});
     if (const auto* refused = std::get_if<domain::refusal>(&reply))
       return error{refused->why, refused->detail};
     if (!failure.empty())

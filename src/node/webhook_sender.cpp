@@ -1,7 +1,10 @@
 #include "node/webhook_sender.hpp"
 
+#include "http/crypto.hpp"
 #include "http/feed_text.hpp"
-#include "http/routes.hpp"
+#include "http/request_id.hpp"
+#include "http/response.hpp"
+#include "http/wall_clock.hpp"
 #include "http/webhook.hpp"
 
 #include <algorithm>
@@ -41,7 +44,7 @@ std::optional<domain::consumer> webhook_sender::ready_hook() {
 bool webhook_sender::work() {
   auto hook = ready_hook();
   auto secret = hook ? http::unseal(parts_.seal_key, hook->terms.sealed_secret) : std::nullopt;
-  if (!secret || http::wall_now() < hook->rests_until)
+  if (!secret || wall_now() < hook->rests_until)
     return false;
   pass p{*hook, *secret, {name_, hook->generation, hook->offset}, std::chrono::steady_clock::now() + pass_lasts};
   send_letters(p);
@@ -49,7 +52,7 @@ bool webhook_sender::work() {
     return false;
   if (p.report.outcomes.empty() && p.report.offset == hook->offset)
     return true;
-  p.report.request_id = http::routes::new_request_id();
+  p.report.request_id = rpc::new_request_id();
   return std::holds_alternative<domain::done>(parts_.commands->send(entity_ref::of_consumers(), p.report));
 }
 
@@ -100,9 +103,9 @@ bool webhook_sender::send(pass& p, const http::feed_line& line) {
   auto id = http::fact_text(line.id);
   std::optional<outbound::outcome> sent;
   if (terms.sender.empty()) {
-    sent = out_.post(terms.url,
-                     http::webhook_fields(http::webhook_key(p.secret).value_or(""), id, http::wall_now(), line.json),
-                     line.json);
+    sent =
+        out_.post(terms.url, http::webhook_fields(http::webhook_key(p.secret).value_or(""), id, wall_now(), line.json),
+                  line.json);
     p.report.is_gone = sent->status == 410;
   } else if (const auto& n = line.for_customer; n && n->is_vouched && http::is_mail_address(n->user)) {
     sent =
