@@ -4,8 +4,8 @@
 #include "codec/times.hpp"
 #include "core/sha256.hpp"
 #include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
 #include "gate/answers.hpp"
-#include "http/crypto.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -5,7 +5,7 @@
 #include "gate/line_rules.hpp"
 #include "gate/node_client.hpp"
 #include "gate/used_keys.hpp"
-#include "http/unchecked_passes.hpp"
+#include "views/unchecked_passes.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,8 +1,8 @@
 #include "gate/head_rules.hpp"
 
 #include "core/web_address.hpp"
+#include "crypto/crypto.hpp"
 #include "gate/request_path.hpp"
-#include "http/crypto.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -4,7 +4,7 @@
 #include "gate/forwarder.hpp"
 #include "gate/head_rules.hpp"
 #include "gate/public_routes.hpp"
-#include "http/client_address.hpp"
+#include "net/client_address.hpp"
 
 #include <spdlog/spdlog.h>
 

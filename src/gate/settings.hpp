@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gate/line_rules.hpp"
-#include "http/client_address.hpp"
+#include "net/client_address.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // What the routes of the feed, its consumers, dead letters and reports share.
 #pragma once
 
-#include "http/feed_port.hpp"
-#include "http/feed_text.hpp"
+#include "delivery/feed_port.hpp"
+#include "delivery/feed_text.hpp"
 #include "http/routes.hpp"
 
 #include <boost/asio/post.hpp>

@@ -1,9 +1,9 @@
 // A sign of life of somebody in a line.
 #pragma once
 
-#include "http/read_models.hpp"
-#include "http/requester.hpp"
-#include "http/tokens.hpp"
+#include "auth/tokens.hpp"
+#include "rpc/requester.hpp"
+#include "views/read_models.hpp"
 
 namespace sluice::http {
 

@@ -3,7 +3,7 @@
 
 #include "http/bridge.hpp"
 #include "http/presence.hpp"
-#include "http/views.hpp"
+#include "views/views.hpp"
 
 #include <chrono>
 #include <functional>

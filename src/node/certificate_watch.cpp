@@ -1,7 +1,7 @@
 #include "node/certificate_watch.hpp"
 
 #include "codec/times.hpp"
-#include "http/crypto.hpp"
+#include "crypto/crypto.hpp"
 
 #include <spdlog/spdlog.h>
 

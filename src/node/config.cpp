@@ -1,8 +1,8 @@
 #include "node/config.hpp"
 
 #include "core/host_port.hpp"
+#include "net/health_call.hpp"
 #include "node/config_file.hpp"
-#include "node/health_call.hpp"
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>

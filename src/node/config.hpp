@@ -1,10 +1,10 @@
 // The settings of a node and their defaults. Read once, from the command line.
 #pragma once
 
+#include "abuse/challenge_provider.hpp"
+#include "control/cluster_options.hpp"
 #include "gate/settings.hpp"
-#include "http/challenge_provider.hpp"
-#include "http/limits.hpp"
-#include "node/cluster_options.hpp"
+#include "net/limits.hpp"
 
 #include <cstdint>
 #include <filesystem>

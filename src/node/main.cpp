@@ -1,11 +1,11 @@
 // sluiced: runs one node until it is told to stop.
+#include "control/backup.hpp"
+#include "control/private_files.hpp"
 #include "core/assert.hpp"
 #include "gate/gate.hpp"
-#include "node/backup.hpp"
 #include "node/config.hpp"
 #include "node/log_lines.hpp"
 #include "node/node.hpp"
-#include "node/private_files.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,9 +2,9 @@
 
 #include "actors/entity_shell.hpp"
 #include "codec/message.hpp"
-#include "node/backup.hpp"
-#include "node/private_files.hpp"
-#include "node/restore_decision.hpp"
+#include "control/backup.hpp"
+#include "control/private_files.hpp"
+#include "control/restore_decision.hpp"
 #include "storage/rejoin.hpp"
 
 #include <spdlog/spdlog.h>

@@ -1,7 +1,7 @@
 // Puts together what works on the facts: the feed with its consumers, and the checks and reports of sales.
 #include "node/node.hpp"
 
-#include "node/sale_history.hpp"
+#include "audit/sale_history.hpp"
 
 namespace sluice::node {
 

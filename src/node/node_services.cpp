@@ -1,13 +1,13 @@
 // Questions that this node answers itself, instead of an entity: from its own bridges and from other nodes.
+#include "audit/fairness.hpp"
+#include "audit/order_log.hpp"
+#include "audit/verify.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
 #include "codec/document.hpp"
 #include "codec/message.hpp"
-#include "node/backup.hpp"
-#include "node/fairness.hpp"
+#include "control/backup.hpp"
 #include "node/node.hpp"
-#include "node/order_log.hpp"
-#include "node/verify.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,9 +2,9 @@
 #include "node/node.hpp"
 
 #include "codec/times.hpp"
+#include "control/backup.hpp"
 #include "core/assert.hpp"
-#include "node/backup.hpp"
-#include "node/health_call.hpp"
+#include "net/health_call.hpp"
 #include "node/memory_pressure.hpp"
 
 #include <spdlog/spdlog.h>

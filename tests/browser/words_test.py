@@ -3,7 +3,7 @@ import pathlib
 import re
 import unittest
 
-PAGES = pathlib.Path(__file__).resolve().parents[2] / "src" / "http" / "pages"
+PAGES = pathlib.Path(__file__).resolve().parents[2] / "src" / "web" / "buyer"
 LANGUAGES = ("korean",)
 
 

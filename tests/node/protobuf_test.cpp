@@ -1,8 +1,8 @@
 // The records of a node's local store and of calls between nodes against libprotobuf, on random content.
+#include "audit/archive.hpp"
 #include "core/feed_offset.hpp"
 #include "history/stretch.hpp"
-#include "node/archive.hpp"
-#include "node/questions.hpp"
+#include "rpc/questions.hpp"
 #include "sluice/local_store.pb.h"
 #include "sluice/node_calls.pb.h"
 #include "support/protobuf_check.hpp"

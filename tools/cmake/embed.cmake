@@ -1,7 +1,7 @@
 # cmake -DFOLDER=… -DOUTPUT=… -P embed.cmake: the files of a folder as C++ constants.
 file(GLOB files "${FOLDER}/*")
 list(SORT files)
-set(source "// Generated from the files of src/http/pages; edit those.\n#include \"http/pages.hpp\"\n\n#include <array>\n\nnamespace sluice::http {\n\nnamespace {\n\n")
+set(source "// Generated from the files of src/web/buyer; edit those.\n#include \"http/pages.hpp\"\n\n#include <array>\n\nnamespace sluice::http {\n\nnamespace {\n\n")
 set(table "")
 set(count 0)
 foreach(file IN LISTS files)

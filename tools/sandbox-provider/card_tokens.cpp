@@ -1,7 +1,7 @@
 #include "sandbox-provider/card_tokens.hpp"
 
 #include "core/text_id.hpp"
-#include "http/crypto.hpp"
+#include "crypto/crypto.hpp"
 
 #include <cerrno>
 #include <cstring>

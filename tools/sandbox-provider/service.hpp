@@ -2,7 +2,7 @@
 // everything but the file's writer.
 #pragma once
 
-#include "http/io_thread.hpp"
+#include "net/io_thread.hpp"
 #include "sandbox-provider/card_tokens.hpp"
 #include "sandbox-provider/control.hpp"
 #include "sandbox-provider/ledger.hpp"

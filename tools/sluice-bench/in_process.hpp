@@ -4,10 +4,10 @@
 #include "actors/router.hpp"
 #include "codec/message.hpp"
 #include "domain/replies.hpp"
-#include "http/read_models.hpp"
 #include "sluice-bench/histogram.hpp"
 #include "sluice-bench/plain_client.hpp"
 #include "sluice-bench/schedule.hpp"
+#include "views/read_models.hpp"
 
 #include <condition_variable>
 #include <cstdint>

@@ -3,7 +3,7 @@
 #include "sluice-bench/report.hpp"
 #include "sluice-bench/scenarios.hpp"
 
-#include "http/call_limits.hpp"
+#include "abuse/call_limits.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 #include "order_check.hpp"
 
+#include "crypto/crypto.hpp"
 #include "fields.hpp"
-#include "http/crypto.hpp"
 
 #include <algorithm>
 

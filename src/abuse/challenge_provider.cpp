@@ -1,0 +1,95 @@
+#include "abuse/challenge_provider.hpp"
+
+#include "codec/document.hpp"
+#include "net/http_client.hpp"
+#include "net/way_back.hpp"
+
+namespace sluice::http {
+
+namespace {
+
+constexpr std::size_t waiting_max = 1'000;
+constexpr unsigned failures_max = 5;
+constexpr std::chrono::seconds pause{30};
+
+std::int64_t steady_ms() {
+  return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now().time_since_epoch())
+      .count();
+}
+
+challenge_provider::verdict verdict_in(const std::string& body, const challenge_provider::settings& s) {
+  using enum challenge_provider::verdict;
+  auto parsed = codec::parse_json(body);
+  const auto* success = parsed ? parsed->find("success") : nullptr;
+  if (success == nullptr || success->is != codec::document::kind::boolean)
+    return unknown;
+  if (success->boolean)
+    return solved;
+  if (const auto* codes = parsed->find("error-codes"))
+    for (const auto& code : codes->items) {
+      if (code.text.ends_with("input-secret") || code.text == "sitekey-secret-mismatch") {
+        s.warn("challenge.secret-refused code=" + code.text +
+               ": the provider does not know --challenge-secret; people do work of our own instead");
+        return unknown;
+      }
+      if (code.text == "internal-error")
+        return unknown;
+    }
+  return refused;
+}
+
+} // namespace
+
+challenge_provider::challenge_provider(settings s)
+    : settings_{std::move(s)}, client_{std::make_unique<net::async_http_client>(waiting_max)} {}
+
+challenge_provider::~challenge_provider() = default;
+
+std::string_view challenge_provider::sources(std::string_view name) {
+  return name == "turnstile" ? " https://challenges.cloudflare.com" : " https://hcaptcha.com https://*.hcaptcha.com";
+}
+
+std::optional<web_address> challenge_provider::usual_address(std::string_view name) {
+  if (name == "turnstile")
+    return web_address::from("https://challenges.cloudflare.com/turnstile/v0/siteverify");
+  if (name == "hcaptcha")
+    return web_address::from("https://api.hcaptcha.com/siteverify");
+  return std::nullopt;
+}
+
+bool challenge_provider::is_away() const {
+  return steady_ms() < away_until_;
+}
+
+void challenge_provider::note(verdict v) {
+  if (v != verdict::unknown) {
+    if (failures_.exchange(0) >= failures_max)
+      settings_.warn("challenge.provider-back address=" + settings_.verify.text());
+    away_until_ = 0;
+  } else if (++failures_ >= failures_max && !is_away()) {
+    away_until_ = steady_ms() + std::chrono::milliseconds{pause}.count();
+    settings_.warn("challenge.provider-away address=" + settings_.verify.text() +
+                   ": people do work of our own until it answers again");
+  }
+}
+
+void challenge_provider::verify(const std::string& answer, const std::string& client_address,
+                                std::function<void(verdict)> done) {
+  net::http_request request;
+  request.method = "POST";
+  request.url = settings_.verify.text();
+  request.headers = {"User-Agent: sluice", "Content-Type: application/x-www-form-urlencoded"};
+  request.body = "secret=" + percent_encoded(settings_.secret) + "&response=" + percent_encoded(answer);
+  if (!client_address.empty())
+    request.body += "&remoteip=" + percent_encoded(client_address);
+  request.timeout = settings_.patience;
+  auto on_response = [this, done](const net::http_response& response) {
+    auto v = response.is_success() ? verdict_in(response.body, settings_) : verdict::unknown;
+    note(v);
+    done(v);
+  };
+  if (is_away() || !client_->send(std::move(request), std::move(on_response)))
+    done(verdict::unknown);
+}
+
+} // namespace sluice::http

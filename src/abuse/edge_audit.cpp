@@ -1,0 +1,48 @@
+#include "abuse/edge_audit.hpp"
+
+#include "core/letters.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+bool keeps_off(http::edge_deed deed) {
+  return deed != http::edge_deed::seen && deed != http::edge_deed::passed;
+}
+
+std::string busiest_since(const http::edge_book& book, event_number event, wall_time since, wall_time now) {
+  constexpr int named_max = 3;
+  std::string text;
+  int named = 0;
+  for (const auto& c : book.busiest(1'000, now))
+    if (c.event == event && keeps_off(c.deed) && c.last >= since && named++ < named_max)
+      text += (text.empty() ? "; most often " : ", ") + on_one_line(c.who) + " (" + c.why + ")";
+  return text;
+}
+
+} // namespace
+
+std::map<event_number, std::string> edge_audit::news(const http::edge_book& book, wall_time now) {
+  constexpr std::chrono::minutes every{10};
+  constexpr std::size_t events_max = 10;
+  std::map<event_number, decltype(told::calls)> totals;
+  for (const auto& t : book.totals())
+    if (keeps_off(t.deed))
+      totals[t.event][t.deed] += t.calls;
+  std::map<event_number, std::string> all;
+  for (const auto& [event, calls] : totals) {
+    auto& before = told_[event];
+    if (calls == before.calls || now < before.at + every || all.size() == events_max)
+      continue;
+    auto& text = all[event];
+    for (auto [deed, count] : calls)
+      if (auto more = count - before.calls[deed]; more > 0)
+        text += (text.empty() ? "" : ", ") + std::to_string(more) + " " +
+                std::string{http::edge_deed_words[static_cast<std::size_t>(deed)]};
+    text += busiest_since(book, event, before.at, now);
+    before = {now, calls};
+  }
+  return all;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,107 @@
+#include "abuse/edge_watch.hpp"
+
+#include "abuse/edge_report.hpp"
+#include "rpc/request_id.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+
+namespace sluice::node {
+
+namespace {
+
+std::chrono::nanoseconds now() {
+  return std::chrono::steady_clock::now().time_since_epoch();
+}
+
+/// What other nodes say is checked like what clients say: a wrong number must not divide by zero.
+http::spending::spent spent_from(const proto::SpentCalls::Client& c) {
+  const auto& table = domain::limit_table;
+  domain::call_limit limit;
+  limit.most = std::clamp(c.most(), table[2].least, table[2].most);
+  limit.seconds = std::clamp(c.seconds(), table[3].least, table[3].most);
+  auto method = c.method() == 0 ? domain::limit_method::bucket : domain::limit_method::window;
+  return {c.client(), std::min(c.calls(), limit.most), {limit.most, limit.seconds, method}};
+}
+
+} // namespace
+
+edge_watch::edge_watch(parts p) : parts_{std::move(p)} {
+  parts_.asked->answer_with<question::spent>([edge = parts_.edge](const question::spent& q, const auto& done) {
+    if (auto* state = edge())
+      for (const auto& c : q.body.clients())
+        state->spent.add(spent_from(c), now());
+    done("!"); // an empty text would mean no answer
+  });
+  parts_.asked->answer_with<question::edge>([p = parts_](const question::edge& q, const auto& done) {
+    auto* state = p.edge();
+    done(state ? http::edge_report(*state, *p.models, p.name, q.most) : std::string{});
+  });
+}
+
+void edge_watch::tick() {
+  constexpr std::chrono::milliseconds every{250};
+  constexpr std::size_t clients_max = 5'000;
+  auto* state = parts_.edge();
+  if (state == nullptr || clock::now() - told_ < every)
+    return;
+  told_ = clock::now();
+  audit(*state);
+  auto others = parts_.reachable_others();
+  auto news = state->spent.news(clients_max, now());
+  if (news.empty() || others.empty())
+    return;
+  question::spent q;
+  for (const auto& s : news) {
+    auto& c = *q.body.add_clients();
+    c.set_client(s.client);
+    c.set_calls(s.calls);
+    c.set_most(s.by.most);
+    c.set_seconds(s.by.seconds);
+    c.set_method(static_cast<std::uint32_t>(s.by.method));
+  }
+  for (auto node : others)
+    parts_.asked->ask(node, q, [](const auto&) {});
+}
+
+void edge_watch::audit(const abuse::state& state) {
+  if (clock::now() - audited_ < std::chrono::seconds{5})
+    return;
+  audited_ = clock::now();
+  for (const auto& [number, text] : audit_.news(state.book, wall_now())) {
+    auto event = parts_.models->find(number);
+    auto plan = event ? event->plan() : nullptr;
+    parts_.note(
+        {"calls kept off", plan ? plan->definition().id : std::string{}, text, parts_.name, rpc::new_request_id()});
+  }
+}
+
+void edge_watch::reports(std::size_t most, std::function<void(std::vector<std::string>)> done) {
+  struct round {
+    std::mutex lock;
+    std::size_t missing = 0;
+    std::vector<std::string> all;
+  };
+
+  auto nodes = parts_.reachable_others();
+  nodes.insert(nodes.begin(), parts_.self);
+  auto r = std::make_shared<round>();
+  r->missing = nodes.size();
+  for (auto node : nodes)
+    parts_.asked->ask(node, question::edge{static_cast<std::uint32_t>(most)},
+                      [r, done](std::optional<std::string> text) {
+                        std::unique_lock lock{r->lock};
+                        if (text && !text->empty())
+                          r->all.push_back(std::move(*text));
+                        if (--r->missing > 0)
+                          return;
+                        auto all = std::move(r->all);
+                        lock.unlock();
+                        std::sort(all.begin(), all.end()); // each begins with the node's name
+                        done(std::move(all));
+                      });
+}
+
+} // namespace sluice::node

@@ -1,0 +1,22 @@
+// What a node knows about abusive clients. Shared by all its bridges; every member is thread-safe.
+#pragma once
+
+#include "abuse/challenge_provider.hpp"
+#include "abuse/edge_book.hpp"
+#include "abuse/robot_signs.hpp"
+#include "abuse/spending.hpp"
+
+#include <atomic>
+#include <memory>
+
+namespace sluice::abuse {
+
+struct state {
+  http::spending spent;
+  http::edge_book book;
+  http::machine_beat beat;
+  std::shared_ptr<http::challenge_provider> provider; // null: challenges are proof of work
+  std::atomic<bool> has_unnamed_proxy{false};         // a proxy on this machine that --trusted-proxy does not name
+};
+
+} // namespace sluice::abuse

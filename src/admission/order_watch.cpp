@@ -1,0 +1,154 @@
+#include "admission/order_watch.hpp"
+
+#include "audit/fairness.hpp"
+#include "auth/credentials.hpp"
+#include "auth/order_proof.hpp"
+#include "codec/document.hpp"
+#include "codec/times.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+/// What a statement says of itself.
+struct stated {
+  std::size_t tickets = 0; // how many joined
+  std::uint32_t up_to = 0; // the last ticket there was when it was made
+  bool is_last = false;    // the sale was over
+};
+
+stated read_statement(const std::string& statement) {
+  stated s;
+  auto parsed = codec::parse_json(http::text_of_statement(statement));
+  if (!parsed)
+    return s;
+  std::vector<codec::document_error> ignored;
+  codec::object_reader r{*parsed, "", ignored};
+  constexpr std::int64_t most = 0xFFFF'FFFF;
+  std::uint32_t tickets = 0;
+  r.read("tickets", tickets, 0, most).read("lastTicket", s.up_to, 0, most).read("final", s.is_last);
+  s.tickets = tickets;
+  return s;
+}
+
+} // namespace
+
+void order_watch::look(const std::shared_ptr<http::event_view>& event) {
+  constexpr std::chrono::seconds at_most_every{10};
+  auto plan = event->plan();
+  if (!plan || !plan->definition().shows_order())
+    return;
+  auto board = event->with_board([](const http::serving_board& b) { return b.figures(); });
+  auto now = clock::now();
+  const auto& r = board.raffle;
+  bool draws =
+      r.at == domain::raffle_state::stage::closed && (plan->definition().raffle_value.empty() || !r.value.empty());
+  if (!draws) {
+    auto said = read_statement(board.order_statement);
+    bool is_over = board.phase == domain::event_phase::closed && board.last_ticket.value > 0;
+    bool is_new = said.up_to != board.last_ticket.value || (is_over && !said.is_last);
+    auto& last = stated_[event->number()];
+    if (!is_new || now - last < at_most_every)
+      return;
+    last = now;
+  }
+  {
+    std::lock_guard lock{lock_};
+    if (!at_work_.insert(event->number()).second)
+      return;
+  }
+  parts_.read(
+      event->number(),
+      [this, number = event->number()](const std::optional<std::string>&) {
+        std::lock_guard lock{lock_};
+        at_work_.erase(number);
+      },
+      [this, event, draws](const event_feed& feed) {
+        draws ? draw(feed, *event) : state(feed, *event);
+        return std::string{};
+      });
+}
+
+order_watch::line& order_watch::read_on(const event_feed& feed, const http::credentials& secrets,
+                                        const std::string& event) {
+  std::erase_if(lines_, [&](const auto& known) {
+    auto view = parts_.models->find(known.first);
+    return !view || !view->plan(); // the event was removed
+  });
+  auto& l = lines_[feed.event];
+  if (l.partition != feed.partition)
+    l = line{feed.partition, {}, {}, 0}; // the event came back, or for the first time
+  http::order_secrets order{*secrets.keys};
+  feed.each_after(l.read, [&](const told_fact& f) {
+    if (const auto* joined = f.what ? std::get_if<domain::user_joined>(&*f.what) : nullptr) {
+      l.marks.add(order.receipt_for(feed.event, joined->ticket, joined->user).mark(event));
+      l.tickets.push_back(joined->ticket);
+    }
+    l.read = f.index;
+    return true;
+  });
+  return l;
+}
+
+void order_watch::draw(const event_feed& feed, const http::event_view& event) {
+  auto secrets = parts_.secrets();
+  auto plan = event.plan();
+  if (!secrets || !plan)
+    return;
+  const auto& l = read_on(feed, *secrets, plan->definition().id);
+  auto raffle = event.with_board([](const http::serving_board& b) { return b.figures().raffle; });
+  auto entrants = std::upper_bound(l.tickets.begin(), l.tickets.end(), raffle.entrants) - l.tickets.begin();
+  auto root = hex_of(l.marks.root(static_cast<std::size_t>(entrants)));
+  auto secret = http::order_secrets{*secrets->keys}.raffle_secret(feed.event);
+  parts_.commands->propose(feed.event, domain::draw_places{http::raffle_seed(secret, root, raffle.value), root});
+}
+
+void order_watch::state(const event_feed& feed, const http::event_view& event) {
+  auto secrets = parts_.secrets();
+  auto plan = event.plan();
+  if (!secrets || !plan)
+    return;
+  auto [last, phase] = event.with_board([](const http::serving_board& b) {
+    return std::pair{b.figures().last_ticket, b.figures().phase};
+  });
+  const auto& l = read_on(feed, *secrets, plan->definition().id);
+  std::string json;
+  codec::json_writer w{json};
+  w.begin_object().field("iss", secrets->cluster_id).field("event", plan->definition().id);
+  w.field("at", codec::to_text(wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
+  w.field("root", hex_of(l.marks.root(l.marks.size())));
+  if (phase == domain::event_phase::closed)
+    w.field("final", true).key("report").raw(fairness_of(feed, plan->definition().id));
+  w.end_object();
+  parts_.commands->propose(feed.event, domain::state_order{http::signed_statement(*secrets->keys, json)});
+}
+
+std::string order_watch::proof(const event_feed& feed, ticket_number ticket) {
+  auto secrets = parts_.secrets();
+  auto event = parts_.models->find(feed.event);
+  auto plan = event ? event->plan() : nullptr;
+  if (!secrets || !plan)
+    return {};
+  auto statement = event->with_board([](const http::serving_board& b) { return b.figures().order_statement; });
+  auto said = read_statement(statement);
+  const auto& l = read_on(feed, *secrets, plan->definition().id);
+  auto found = std::lower_bound(l.tickets.begin(), l.tickets.end(), ticket);
+  auto index = static_cast<std::size_t>(found - l.tickets.begin());
+  if (found == l.tickets.end() || *found != ticket)
+    return "!nobody joined with this ticket";
+  if (index >= said.tickets || said.tickets > l.marks.size())
+    return "!the last statement does not have this ticket yet; there is a new one every ten seconds";
+  std::string json;
+  codec::json_writer w{json};
+  w.begin_object().field("ticket", ticket.value).field("entry", index).field("entries", said.tickets);
+  w.key("path").begin_array();
+  for (const auto& beside : l.marks.path(index, said.tickets))
+    w.string(hex_of(beside));
+  w.end_array().field("statement", statement).end_object();
+  return json;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,38 @@
+#include "admission/outflow_watch.hpp"
+
+#include "views/views.hpp"
+
+namespace sluice::node {
+
+void outflow_watch::look(const http::event_view& event) {
+  constexpr std::chrono::seconds at_most_every{10};
+  auto plan = event.plan();
+  if (!plan || !plan->definition().admission.adaptive)
+    return;
+  auto now = clock::now();
+  auto& last = steered_.try_emplace(event.number(), now).first->second;
+  if (now - last < at_most_every)
+    return;
+  const auto& admission = plan->definition().admission;
+  sale_reading r;
+  r.most = admission.users_per_minute;
+  r.least = admission.slowest();
+  r.active_most = admission.max_active_users;
+  r.hold_lasts = std::chrono::seconds{plan->definition().hold_ttl_seconds};
+  auto stock = http::stock_of(event, *plan);
+  r.hold_to_payment = checkouts_[event.number()].note(now, stock.held, stock.confirmed);
+  event.with_board([&](const http::serving_board& board) {
+    const auto& f = board.figures();
+    r.rate = f.admission.users_per_minute;
+    r.waiting = f.waiting;
+    r.active = f.active;
+    r.payments_open = f.charges_open;
+  });
+  parts_.read_node(event.number(), r);
+  if (auto advice = advise(r)) {
+    last = now;
+    parts_.commands->propose(event.number(), domain::steer{advice->users_per_minute, advice->why});
+  }
+}
+
+} // namespace sluice::node

@@ -1,0 +1,130 @@
+#include "audit/archive.hpp"
+
+#include "core/wire_format.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+// Behind the event: "H" → head · "B" number → booking · "I" id → number · "U" user 0x00 number · "P" block seat number
+
+std::string user_key(const std::string& user) {
+  return 'U' + user + '\0';
+}
+
+std::string seat_key(block_number block, seat_index seat) {
+  return storage::with_number("P", std::uint64_t{block.value} << 32 | seat);
+}
+
+std::string id_key(const reservation_id& id) {
+  return 'I' + std::string{id.bytes.begin(), id.bytes.end()};
+}
+
+template <class Record>
+Record archived(std::string_view bytes) {
+  Record record;
+  if (!wire::read(bytes, record))
+    throw std::runtime_error{"the event's archive cannot be read"};
+  return record;
+}
+
+const reservation_id* reservation_in(const domain::fact& f) {
+  if (const auto* moved = std::get_if<domain::reservation_moved>(&f))
+    return &moved->reservation;
+  const auto* step = std::get_if<domain::payment_stepped>(&f);
+  return step != nullptr ? &step->reservation : nullptr;
+}
+
+} // namespace
+
+archive::archive(storage::shelf& shelf, event_feed feed)
+    : shelf_{shelf}, prefix_{shelf_key(storage::shelf_part::archives, feed.event)},
+      head_{archived<head>(shelf.get(prefix_ + 'H').value_or(""))} {
+  if (head_.partition != feed.partition || head_.since != feed.since)
+    head_ = {head_.count, head_.version, feed.partition, feed.since, 0};
+  if (head_.last != 0) {
+    feed.before.clear();
+    feed.since = head_.last + 1;
+  }
+  auto last = feed.each([this, known = head_.version](const told_fact& f) {
+    if (f.index > known && f.what)
+      take(f);
+  });
+  head_.last = std::max(head_.last, last);
+  save();
+}
+
+void archive::take(const told_fact& f) {
+  constexpr std::size_t changed_max = 2'000;
+  if (f.index != head_.version && changed_.all().size() >= changed_max)
+    save(); // only between entries
+  head_.version = f.index;
+  if (const auto* id = reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
+    if (auto number = number_of(*id))
+      changed_.resume(booking_at(*number));
+  changed_.take(f.at, *f.what);
+}
+
+void archive::save() {
+  storage::shelf::items batch;
+  for (const auto& b : changed_.all()) {
+    auto known = number_of(b.last.reservation);
+    auto number = storage::with_number({}, known ? *known : head_.count++);
+    auto add = [&](const std::string& key, std::string value) {
+      batch.emplace_back((prefix_ + key).append(number), std::move(value));
+    };
+    add("B", wire::write(b));
+    if (known)
+      continue;
+    batch.emplace_back(prefix_ + id_key(b.last.reservation), number);
+    add(user_key(b.last.user), {});
+    for (const auto& part : b.last.parts) {
+      if (part.area)
+        add(seat_key(part.block, 0), {});
+      for (const auto& seat : part.seats)
+        add(seat_key(part.block, seat.seat), {});
+    }
+  }
+  batch.emplace_back(prefix_ + 'H', wire::write(head_));
+  shelf_.put(batch);
+  changed_ = {};
+}
+
+booking archive::booking_at(std::uint64_t number) const {
+  return archived<booking>(shelf_.get(storage::with_number(prefix_ + 'B', number)).value());
+}
+
+std::optional<std::uint64_t> archive::number_of(const reservation_id& id) const {
+  auto bytes = shelf_.get(prefix_ + id_key(id));
+  return bytes ? std::optional{storage::read_be<std::uint64_t>(*bytes)} : std::nullopt;
+}
+
+archive::numbers archive::listed_under(const std::string& key) const {
+  numbers found;
+  shelf_.scan(prefix_ + key, {}, [&](std::string_view number, auto) {
+    if (number.size() == sizeof(std::uint64_t)) // not so for a name with 0x00 in it, which no user has
+      found.insert(storage::read_be<std::uint64_t>(number));
+    return true;
+  });
+  return found;
+}
+
+archive::numbers archive::of_user(const std::string& user) const {
+  return listed_under(user_key(user));
+}
+
+archive::numbers archive::of_seat(block_number block, seat_index seat) const {
+  return listed_under(seat_key(block, seat));
+}
+
+void archive::each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const {
+  if (!among)
+    return shelf_.scan(prefix_ + 'B', storage::with_number({}, first), [&](auto number, auto bytes) {
+      return visit(storage::read_be<std::uint64_t>(number), archived<booking>(bytes));
+    });
+  for (auto next = among->lower_bound(first); next != among->end(); ++next)
+    if (!visit(*next, booking_at(*next)))
+      return;
+}
+
+} // namespace sluice::node

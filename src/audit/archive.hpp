@@ -1,0 +1,50 @@
+// An event's reservations on this node's shelf, with indexes by user and seat. Made from the facts, and never by an actor.
+#pragma once
+
+#include "audit/event_feed.hpp"
+#include "audit/sale_book.hpp"
+#include "storage/shelf.hpp"
+
+namespace sluice::node {
+
+/// Blocks. One at a time for an event. Reservations are counted from 0, oldest first.
+class archive {
+public:
+  /// Adds the facts that it does not have yet. Throws as `event_feed::each` does.
+  archive(storage::shelf& shelf, event_feed feed);
+
+  using numbers = std::set<std::uint64_t>;
+  using visitor = std::function<bool(std::uint64_t, const booking&)>;
+
+  numbers of_user(const std::string& user) const;
+  /// All places of an area are its seat 0.
+  numbers of_seat(block_number block, seat_index seat) const;
+  /// Visits all from `first` on, or only those `among`, until `visit` returns false.
+  void each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const;
+
+  /// How far the archive has read the facts. Stored as an ArchiveHead.
+  struct head {
+    std::uint64_t count = 0;
+    log_index version = 0; // of the last fact, in the event's own count
+    // The stay whose feed was read last, and how far:
+    partition_id partition;
+    log_index since = 0;
+    log_index last = 0;
+
+    static void fields(auto& m, auto& f) { f(1, m.count)(2, m.version)(3, m.partition)(4, m.since)(5, m.last); }
+  };
+
+private:
+  void take(const told_fact& f);
+  void save();
+  booking booking_at(std::uint64_t number) const;
+  std::optional<std::uint64_t> number_of(const reservation_id& id) const;
+  numbers listed_under(const std::string& key) const;
+
+  storage::shelf& shelf_;
+  std::string prefix_;
+  head head_;
+  sale_book changed_; // since the last `save`
+};
+
+} // namespace sluice::node

@@ -1,0 +1,53 @@
+// Reads an event's facts in order, from every partition the event has been in.
+#pragma once
+
+#include "cluster/partition/slots.hpp"
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "domain/facts.hpp"
+#include "rpc/questions.hpp"
+#include "storage/log_store.hpp"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::node {
+
+/// One fact in the feed. `bytes` is valid only during the call to `visit`.
+struct told_fact {
+  log_index index = 0; // in the event's own count, which continues when the event changes partitions
+  wall_time at;
+  std::string_view bytes;
+  std::optional<domain::fact> what; // empty: this program cannot decode the bytes
+};
+
+/// Where an event's facts are. Call `each` on a thread that may block.
+struct event_feed {
+  storage::log_store* store = nullptr;
+  event_number event;
+  partition_id partition;                   // where the event is
+  log_index since = 0;                      // first entry of its stay there; 0: it has always been there
+  std::vector<partition::slot_stay> before; // earlier stays, oldest first
+  /// Returns `facts_page` from the leader of that partition; empty if nobody answers.
+  std::function<std::optional<std::string>(const question::facts&)> ask_leader;
+  /// Waits until the store has the facts of everything that was published so far.
+  std::function<void()> catch_up = [] {};
+
+  /// Calls `visit` for each fact in order. Returns the last log index in the feed of `partition`. Throws
+  /// std::runtime_error if the facts of an earlier stay cannot be read.
+  log_index each(const std::function<void(const told_fact&)>& visit) const;
+
+  /// Those after log index `after` in the event's own count, until `visit` returns false.
+  void each_after(log_index after, const std::function<bool(const told_fact&)>& visit) const;
+
+private:
+  log_index scan(log_index from, const std::function<bool(const told_fact&)>& visit) const;
+};
+
+/// One page of an event's facts from one partition's feed, as a serialised FeedPage.
+std::string facts_page(storage::log_store& store, const question::facts& asked);
+
+} // namespace sluice::node

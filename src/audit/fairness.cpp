@@ -1,0 +1,43 @@
+#include "audit/fairness.hpp"
+
+#include "audit/line_recount.hpp"
+#include "codec/document.hpp"
+#include "codec/times.hpp"
+
+#include <algorithm>
+
+namespace sluice::node {
+
+std::string fairness_of(const event_feed& feed, const std::string& event) {
+  line_recount line;
+  std::uint64_t unreadable = 0;
+  auto last = feed.each([&](const told_fact& f) {
+    if (f.what)
+      line.take(f.at, *f.what);
+    else
+      ++unreadable;
+  });
+  auto& waits = line.waits;
+  std::sort(waits.begin(), waits.end());
+  auto share = [&](std::size_t percent) {
+    return waits.empty() ? std::int64_t{0} : waits[std::min(waits.size() - 1, waits.size() * percent / 100)];
+  };
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("event", event).field("index", last).field("unreadable", unreadable);
+  w.field("joined", line.joined).field("people", line.people()).field("cameAgain", line.came_again);
+  w.field("admitted", line.admitted).field("overtaken", line.overtaken);
+  w.key("waitMs").begin_object().field("p50", share(50)).field("p90", share(90)).field("p99", share(99));
+  w.field("max", waits.empty() ? std::int64_t{0} : waits.back()).end_object();
+  w.key("notServed").begin_object().field("left", line.left).field("expired", line.expired);
+  w.field("missedTheirTurn", line.missed).field("waiting", line.waiting()).end_object();
+  w.field("wentAway", line.went_away).field("cameBack", line.came_back);
+  if (line.joined > 0)
+    w.field("firstJoined", codec::to_text(line.first_joined));
+  if (line.admitted > 0)
+    w.field("lastAdmitted", codec::to_text(line.last_admitted));
+  w.end_object();
+  return text;
+}
+
+} // namespace sluice::node

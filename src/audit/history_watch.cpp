@@ -1,0 +1,112 @@
+#include "audit/history_watch.hpp"
+
+#include "codec/times.hpp"
+#include "history/replay.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+error gap_around(const std::deque<history::stretch>& all, wall_time at) {
+  auto next = std::find_if(all.begin(), all.end(), [at](const auto& s) { return s.from > at; });
+  if (next == all.end())
+    return {errc::node_not_ready, "the history of that moment is not copied yet"};
+  return {errc::bad_value, "the event's leader has no history between " + codec::to_text(std::prev(next)->until) +
+                               " and " + codec::to_text(next->from) +
+                               ": the event moved, or that node was away. Take one of these two moments"};
+}
+
+} // namespace
+
+history_watch::history_watch(parts p)
+    : parts_{std::move(p)}, recorder_{*parts_.store, *parts_.store,
+                                      [map = parts_.routes->assigned()](event_number e) { return map.of_event(e); }} {
+  for (const auto& [event, all] : recorder_.stretches())
+    logged_[event] = all.back().number;
+}
+
+void history_watch::look() {
+  worker_.run(
+      [this] {
+        std::lock_guard lock{lock_};
+        record();
+      },
+      1);
+}
+
+void history_watch::record() {
+  std::map<event_number, history::recorder::wish> wishes;
+  for (const auto& event : parts_.models->all())
+    if (auto plan = event->plan(); plan && plan->definition().history != domain::history_span::off)
+      wishes[event->number()] = {parts_.routes->partition_of(event->number()), length_of(plan->definition().history)};
+    else if (plan)
+      recorder_.forget(event->number());
+  for (const auto& [event, all] : recorder_.stretches())
+    if (parts_.models->exists(event)) // one that is not loaded keeps its last setting
+      wishes.try_emplace(event, history::recorder::wish{parts_.routes->partition_of(event), all.back().kept});
+  auto catalogue = parts_.models->catalogue();
+  for (const auto& former : catalogue->former_events) {
+    wishes.erase(former.number);
+    recorder_.forget(former.number);
+  }
+  auto statuses = parts_.replicas();
+  std::map<partition_id, history::recorder::replica> replicas;
+  for (std::uint32_t p = 0; p < statuses.size(); ++p)
+    if (statuses[p].applied > 0 && !statuses[p].halted)
+      replicas[{p}] = {statuses[p].applied, statuses[p].checkpoint};
+  for (auto partition : recorder_.pass(wishes, replicas, wall_now()))
+    if (const auto& s = statuses[partition.value]; !s.checkpointing && s.moving_slots == 0)
+      parts_.take_checkpoint(partition);
+  log_beginnings();
+}
+
+void history_watch::log_beginnings() {
+  auto logged = std::exchange(logged_, {});
+  for (const auto& [number, all] : recorder_.stretches()) {
+    const auto& s = all.back();
+    logged_[number] = s.number;
+    const auto* before = all.size() > 1 ? &all[all.size() - 2] : nullptr;
+    if (logged[number] == s.number || (before != nullptr && before->overlaps(s)))
+      continue;
+    auto event = parts_.models->find(number);
+    if (auto plan = event ? event->plan() : nullptr)
+      spdlog::info("history.began event={} partition={} index={}", plan->definition().id, s.partition.value, s.first);
+  }
+}
+
+result<past_entities> history_watch::entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted,
+                                                 wall_time at) {
+  if (plan.definition().history == domain::history_span::off)
+    return error{errc::action_not_allowed, "the event keeps no history: give its file `history: week`, for example. "
+                                           "Line, stock and reservations can be replayed without the state"};
+  std::lock_guard lock{lock_};
+  auto replicas = parts_.replicas();
+  record();
+  auto known = recorder_.stretches().find(plan.placed().number);
+  if (known == recorder_.stretches().end())
+    return gap_around({}, at);
+  const auto& all = known->second;
+  past_entities then{all.front().from};
+  if (at < then.earliest)
+    return error{errc::bad_value,
+                 "the history at the event's leader does not go back to " + codec::to_text(at) +
+                     " (a replay without the state does, and another leader may); its earliest moment is " +
+                     codec::to_text(then.earliest)};
+  const auto* stretch = history::stretch_for(all, at);
+  auto is_up_to_date = [&](const history::stretch& s) {
+    return s.partition == parts_.routes->partition_of(s.event) && s.last >= replicas.at(s.partition.value).applied;
+  };
+  if (stretch == nullptr || (at > stretch->until && !is_up_to_date(*stretch)))
+    return gap_around(all, at);
+  history::replay again{*parts_.store, *stretch, at};
+  for (const auto& of : wanted)
+    then.states[of] = again.entity(of).describe();
+  return then;
+}
+
+} // namespace sluice::node

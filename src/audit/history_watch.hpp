@@ -1,0 +1,52 @@
+// Keeps the history of events that ask for it, on every node that has a replica of them, and shows entities as they were.
+#pragma once
+
+#include "actors/cluster_router.hpp"
+#include "actors/worker.hpp"
+#include "cluster/partition/core.hpp"
+#include "core/result.hpp"
+#include "history/recorder.hpp"
+#include "storage/rocks_store.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::node {
+
+struct past_entities {
+  wall_time earliest{};
+  std::map<entity_ref, std::string> states = {}; // JSON
+};
+
+/// Thread-safe.
+class history_watch {
+public:
+  struct parts {
+    storage::rocks_store* store = nullptr;
+    const http::read_models* models = nullptr;
+    actors::cluster_router* routes = nullptr;
+    std::function<std::vector<partition::status>()> replicas;
+    std::function<void(partition_id)> take_checkpoint;
+  };
+
+  explicit history_watch(parts p);
+
+  void stop() { worker_.stop(); }
+
+  /// Once a second.
+  void look();
+  /// Blocks. `wanted` are of the plan's event.
+  result<past_entities> entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted, wall_time at);
+
+private:
+  /// With `lock_` held.
+  void record();
+  /// Of histories, and of their parts after a gap.
+  void log_beginnings();
+
+  parts parts_;
+  std::mutex lock_;
+  history::recorder recorder_;
+  std::map<event_number, std::uint64_t> logged_; // the newest stretch
+  actors::worker worker_{"history", 5};
+};
+
+} // namespace sluice::node

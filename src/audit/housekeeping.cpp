@@ -1,0 +1,98 @@
+#include "audit/housekeeping.hpp"
+
+#include "delivery/feed_text.hpp"
+#include "feed/expiry.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::node {
+
+namespace {
+
+/// The time of the partition's oldest fact that a consumer has not read, or has a letter about.
+wall_time needed_from(const std::vector<domain::consumer>& all, partition_id partition) {
+  auto oldest = wall_time::max();
+  for (const auto& c : all) {
+    oldest = std::min(oldest, position_in(c.offset, partition).at);
+    for (const auto& l : c.letters)
+      if (auto id = http::fact_id_from(l.last.fact); id && id->partition == partition)
+        oldest = std::min(oldest, id->at);
+  }
+  return oldest;
+}
+
+} // namespace
+
+void housekeeping::stop() {
+  stopping_ = true;
+  worker_.stop();
+}
+
+void housekeeping::look() {
+  worker_.run(
+      [this] {
+        archive_closed();
+        note_deleted();
+        expire_facts();
+        parts_.store->reclaim(stopping_);
+      },
+      1);
+}
+
+/// Only those that this node saw closing: after a restart or a failover, old events wait for their first search.
+void housekeeping::archive_closed() {
+  for (const auto& event : parts_.models->all()) {
+    auto number = event->number();
+    auto plan = event->plan();
+    if (!plan)
+      continue;
+    if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed)
+      on_sale_.insert(number);
+    else if (on_sale_.erase(number) > 0 && parts_.leads(number) &&
+             awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false))
+      spdlog::info("event.archived event={}", plan->definition().id);
+  }
+}
+
+void housekeeping::note_deleted() {
+  auto catalogue = parts_.models->catalogue();
+  if (std::exchange(noted_, catalogue) == catalogue)
+    return;
+  auto known = std::exchange(deleted_, {});
+  for (const auto& former : catalogue->former_events) {
+    deleted_.insert(former.number);
+    if (known.contains(former.number))
+      continue;
+    parts_.store->erase(shelf_key(storage::shelf_part::archives, former.number));
+    on_sale_.erase(former.number);
+    expired_to_.clear(); // records that were passed may go now
+  }
+}
+
+void housekeeping::expire_facts() {
+  milliseconds retention = parts_.retention;
+  if (retention.count() == 0 || clock::now() < expires_next_)
+    return;
+  expires_next_ = clock::now() + std::min<milliseconds>(retention / 10, std::chrono::hours{1});
+  auto before = wall_now() - retention * 12 / 10; // readers get 410 from eleven tenths on
+  auto reply = parts_.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
+  const auto* told = std::get_if<domain::consumers_reply>(&reply);
+  if (told == nullptr)
+    return;
+  auto is_gone = [this](event_number e) { return is_rehearsal(e) ? !parts_.models->find(e) : deleted_.contains(e); };
+  std::size_t records = 0;
+  for (partition_id p{0}; p.value < parts_.partitions; ++p.value)
+    for (auto until = std::min(before, needed_from(told->consumers, p)); !stopping_;) {
+      auto found = feed::find_expired(*parts_.store, p, expired_to_[p], until, is_gone);
+      if (std::exchange(expired_to_[p], found.last) == found.last)
+        break;
+      parts_.store->put_feed(p, found.emptied);
+      parts_.store->drop_feed(p, found.dropped);
+      records += found.cleared;
+    }
+  if (records > 0)
+    spdlog::info("feed.expired records={}: facts of deleted events, older than --feed-retention", records);
+}
+
+} // namespace sluice::node

@@ -1,0 +1,51 @@
+// Looks after sales that are over: archives closed events, and frees the disk of what deleted ones left.
+#pragma once
+
+#include "actors/worker.hpp"
+#include "rpc/command_port.hpp"
+#include "storage/rocks_store.hpp"
+#include "views/read_models.hpp"
+
+#include <set>
+
+namespace sluice::node {
+
+/// Thread-safe.
+class housekeeping {
+public:
+  struct parts {
+    storage::rocks_store* store = nullptr;
+    const http::read_models* models = nullptr;
+    command_port* commands = nullptr;
+    std::uint32_t partitions = 0;
+    std::chrono::seconds retention{}; // 0: facts never expire
+    std::function<bool(event_number)> leads;
+    /// Brings the event's archive up to date, and says whether it did.
+    std::function<void(event_number, std::function<void(bool)>)> archive;
+  };
+
+  explicit housekeeping(parts p) : parts_{std::move(p)} {}
+
+  void stop();
+  /// Once a second.
+  void look();
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  void archive_closed();
+  void note_deleted();
+  void expire_facts();
+
+  parts parts_;
+  std::atomic<bool> stopping_{false};
+  // On `worker_` only:
+  std::set<event_number> on_sale_;
+  std::set<event_number> deleted_;
+  std::shared_ptr<const domain::catalogue_update> noted_; // the one that `deleted_` was taken from
+  std::map<partition_id, log_index> expired_to_;
+  clock::time_point expires_next_{};
+  actors::worker worker_{"housekeeping", 10};
+};
+
+} // namespace sluice::node

@@ -1,0 +1,82 @@
+#include "audit/order_log.hpp"
+
+#include "codec/document.hpp"
+#include "codec/times.hpp"
+#include "core/overloaded.hpp"
+#include "crypto/crypto.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+constexpr std::size_t page_bytes = 2 * 1024 * 1024;
+
+void list(codec::json_writer& w, std::string_view name, const std::vector<ticket_number>& tickets) {
+  w.key(name).begin_array();
+  for (auto t : tickets)
+    w.number(t.value);
+  w.end_array();
+}
+
+/// Appends the fact's line; nothing for one that is not about the line.
+void append(std::string& page, const told_fact& f, event_number number, const std::string& event,
+            http::order_secrets& secrets) {
+  std::string line;
+  codec::json_writer w{line};
+  w.begin_object().field("index", f.index).field("at", codec::to_text(f.at));
+  bool is_told = true;
+  std::visit(
+      overloaded{
+          [&](const domain::user_joined& m) {
+            auto mark = secrets.receipt_for(number, m.ticket, m.user).mark(event);
+            w.field("joined", m.ticket.value).field("mark", http::base64url(mark));
+            if (m.lane > 0)
+              w.field("lane", m.lane);
+          },
+          [&](const domain::users_admitted& m) { list(w, "letIn", m.tickets); },
+          [&](const domain::turn_claimed& m) { w.field("claimed", m.ticket.value); },
+          [&](const domain::ticket_ended& m) { w.field("ended", m.ticket.value).field("state", word_of(m.state)); },
+          [&](const domain::presence_changed& m) {
+            list(w, "away", m.away);
+            list(w, "back", m.back);
+          },
+          [&](const domain::places_drawn& m) {
+            list(w, "drawn", m.tickets);
+            w.field("lastEntrant", m.entrants.value).field("seed", m.seed).field("root", m.root);
+            w.field("publicValue", m.value);
+          },
+          [&](const domain::order_stated& m) { w.field("statement", m.statement); },
+          [&](const domain::event_changed& m) {
+            w.field("changed", m.what).field("usersPerMinute", m.users_per_minute);
+          },
+          [&](const auto&) { is_told = false; },
+      },
+      *f.what);
+  w.end_object();
+  if (is_told)
+    (page += line) += '\n';
+}
+
+} // namespace
+
+std::string order_log_page(const event_feed& feed, const std::string& event, http::order_secrets& secrets,
+                           log_index after) {
+  std::string page;
+  log_index last = after;
+  bool has_more = false;
+  feed.each_after(after, [&](const told_fact& f) {
+    if (page.size() > page_bytes && f.index != last) { // all of an entry, or nothing
+      has_more = true;
+      return false;
+    }
+    last = f.index;
+    if (f.what)
+      append(page, f, feed.event, event, secrets);
+    return true;
+  });
+  if (has_more)
+    page += "{\"next\":" + std::to_string(last) + "}\n";
+  return page.empty() ? "\n" : page; // an empty text would mean no answer
+}
+
+} // namespace sluice::node

@@ -1,0 +1,315 @@
+#include "audit/sale_history.hpp"
+
+#include "audit/sale_book.hpp"
+#include "codec/document.hpp"
+#include "codec/times.hpp"
+#include "core/overloaded.hpp"
+#include "core/text_id.hpp"
+#include "views/fact_view.hpp"
+
+#include <algorithm>
+
+#include <strings.h>
+
+namespace sluice::node {
+
+namespace {
+
+/// A seat or an area. Ids that were made from names in other scripts tell people nothing, so either finds it.
+struct named_place {
+  std::string id;
+  std::string name;
+
+  explicit named_place(const domain::placed_block& b) : id{b.id}, name{b.name.empty() ? b.id : b.name} {}
+
+  named_place(const domain::placed_block& b, const domain::placed_seat& s)
+      : id{s.id}, name{named_place{b}.name + '-' + s.row + '-' + s.number} {}
+
+  bool is(const std::string& word) const { return word == id || word == name; }
+};
+
+std::vector<named_place> places_of(const booking& b, const http::plan_view& plan) {
+  std::vector<named_place> all;
+  for (const auto& part : b.last.parts) {
+    if (!plan.has(part.block))
+      continue;
+    const auto& block = plan.block(part.block);
+    if (part.area)
+      all.emplace_back(block);
+    for (const auto& seat : part.seats)
+      if (seat.seat < block.seats.size())
+        all.emplace_back(block, block.seats[seat.seat]);
+  }
+  return all;
+}
+
+/// An id goes before a name.
+result<const domain::placed_block*> block_called(const http::plan_view& plan, const std::string& word) {
+  std::map<std::string, const domain::placed_block*> by_id; // the newest of each
+  for (const auto& block : plan.placed().blocks)
+    if (block.id == word || named_place{block}.is(word))
+      by_id[block.id] = &block;
+  if (by_id.empty())
+    return error{errc::block_unknown, "the event never had a block or area with this id or name"};
+  if (by_id.contains(word))
+    return by_id[word];
+  if (by_id.size() == 1)
+    return by_id.begin()->second;
+  std::string ids;
+  for (const auto& [id, block] : by_id)
+    (ids += ids.empty() ? "" : ", ") += id;
+  return error{errc::bad_value, "several blocks have this name; take one of their ids: " + ids};
+}
+
+void write_booking(codec::json_writer& w, const booking& b, const http::plan_view& plan) {
+  const auto& r = b.last;
+  w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
+  w.field("userId", r.user).field("state", word_of(r.state)).field("count", r.seats).key("places").begin_array();
+  auto places = places_of(b, plan);
+  for (const auto& p : places)
+    w.string(p.id);
+  w.end_array().key("placeNames").begin_array();
+  for (const auto& p : places)
+    w.string(p.name);
+  w.end_array()
+      .field("amount", r.amount)
+      .field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
+  if (!r.reason.empty())
+    w.field("reason", r.reason);
+  if (b.step)
+    w.field("step", http::step_word(b.step->step)).field("attempts", b.step->attempt);
+  w.field("createdAt", codec::to_text(b.created)).field("updatedAt", codec::to_text(b.changed)).end_object();
+}
+
+bool is_word_for(const std::string& word, domain::reservation_state state) {
+  return is_known(state) && ::strcasecmp(word.c_str(), std::string{word_of(state)}.c_str()) == 0;
+}
+
+bool matches(const booking& b, const http::sale_request& asked) {
+  return (asked.user.empty() || asked.user == b.last.user) &&
+         (asked.state.empty() || is_word_for(asked.state, b.last.state)) && b.created >= asked.from &&
+         (asked.until == wall_time{} || b.created < asked.until);
+}
+
+/// In whichever blocks the event's files have put it. Empty: in none.
+std::optional<archive::numbers> with_place(const archive& all, const http::plan_view& plan, const std::string& word) {
+  archive::numbers found;
+  bool is_known = false;
+  auto add = [&](block_number block, seat_index seat) {
+    is_known = true;
+    found.merge(all.of_seat(block, seat));
+  };
+  for (const auto& block : plan.placed().blocks) {
+    if (block.area && named_place{block}.is(word))
+      add(block.number, 0);
+    for (seat_index i = 0; i < block.seats.size(); ++i)
+      if (named_place{block, block.seats[i]}.is(word))
+        add(block.number, i);
+  }
+  return is_known ? std::optional{std::move(found)} : std::nullopt;
+}
+
+std::vector<entity_ref> entities_meant(const domain::placed_block* block, const http::sale_request& asked) {
+  std::vector<entity_ref> all;
+  if (block != nullptr)
+    all.push_back(entity_ref::of_stock(asked.event, block->number, block->area));
+  if (!asked.user.empty())
+    all.push_back(entity_ref::of_session(asked.event, asked.user));
+  if (all.empty())
+    all.push_back(entity_ref::of_event(asked.event));
+  return all;
+}
+
+/// Line and stock after the facts that it was given.
+struct sale_moment {
+  struct stock {
+    domain::stock_defined defined;
+    std::map<hold_id, domain::stock_moved> taken; // the last move of each hold that has something
+  };
+
+  std::string user; // whose ticket is followed
+  ticket_number ticket = {};
+  std::vector<domain::ticket_state> tickets = {};
+  std::map<block_number, stock> blocks = {};
+  domain::event_changed change = {};
+
+  void set(ticket_number t, domain::ticket_state state) {
+    tickets.resize(std::max<std::size_t>(tickets.size(), t.value));
+    tickets.at(t.value - 1) = state;
+  }
+
+  void take(const domain::fact& f) {
+    using state = domain::ticket_state;
+    using move = domain::stock_move;
+    std::visit(overloaded{
+                   [&](const domain::event_changed& m) { change = m; },
+                   [&](const domain::user_joined& m) {
+                     set(m.ticket, state::waiting);
+                     ticket = m.user == user ? m.ticket : ticket;
+                   },
+                   [&](const domain::users_admitted& m) {
+                     for (auto t : m.tickets)
+                       set(t, state::admitted);
+                   },
+                   [&](const domain::places_drawn& m) {
+                     for (auto former : m.tickets) {
+                       set(former, state::drawn);
+                       tickets.push_back(state::waiting);
+                       ticket = former == ticket ? ticket_number{static_cast<std::uint32_t>(tickets.size())} : ticket;
+                     }
+                   },
+                   [&](const domain::turn_claimed& m) { set(m.ticket, state::active); },
+                   [&](const domain::ticket_ended& m) { set(m.ticket, m.state); },
+                   [&](const domain::stock_defined& m) { blocks[m.block].defined = m; },
+                   [&](const domain::stock_moved& m) {
+                     if (m.move == move::released || m.move == move::lapsed || m.move == move::returned)
+                       blocks[m.block].taken.erase(m.hold);
+                     else
+                       blocks[m.block].taken[m.hold] = m;
+                   },
+                   [](const auto&) {},
+               },
+               f);
+  }
+
+  std::int64_t count(domain::ticket_state state) const { return std::count(tickets.begin(), tickets.end(), state); }
+};
+
+void write_stock(codec::json_writer& w, const sale_moment::stock& s, const domain::placed_block& block,
+                 bool with_holds) {
+  std::int64_t held = 0;
+  std::int64_t confirmed = 0;
+  for (const auto& [hold, m] : s.taken)
+    (m.move == domain::stock_move::confirmed ? confirmed : held) += m.quantity + std::ssize(m.seats);
+  w.begin_object().field("id", block.id).field("available", s.defined.capacity - held - confirmed - s.defined.blocked);
+  w.field("held", held).field("confirmed", confirmed).field("blocked", s.defined.blocked);
+  if (with_holds) {
+    w.key("holds").begin_array();
+    for (const auto& [hold, m] : s.taken) {
+      w.begin_object()
+          .field("holdId", to_text(hold))
+          .field("status", m.move == domain::stock_move::confirmed ? "CONFIRMED" : "HELD");
+      w.field("quantity", m.quantity + m.seats.size()).key("seatIds").begin_array();
+      for (auto seat : m.seats)
+        w.string(block.seats.at(seat).id);
+      w.end_array().end_object();
+    }
+    w.end_array();
+  }
+  w.end_object();
+}
+
+void write_user(codec::json_writer& w, const sale_moment& then, const sale_book& book, const http::plan_view& plan) {
+  w.key("user").begin_object().field("userId", then.user);
+  if (then.ticket)
+    w.field("ticketNumber", then.ticket.value).field("state", word_of(then.tickets[then.ticket.value - 1]));
+  w.key("reservations").begin_array();
+  for (const auto& b : book.all())
+    if (b.last.user == then.user)
+      write_booking(w, b, plan);
+  w.end_array().end_object();
+}
+
+} // namespace
+
+result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
+                                        const http::sale_request& asked) {
+  bool is_a_state = asked.state.empty();
+  for (auto n = static_cast<int>(domain::reservation_state::stuck); n > 0; --n)
+    is_a_state = is_a_state || is_word_for(asked.state, static_cast<domain::reservation_state>(n));
+  if (!is_a_state)
+    return error{errc::bad_value,
+                 "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED or STUCK"};
+  std::optional<archive::numbers> among;
+  if (!asked.place.empty())
+    among = with_place(all, plan, asked.place);
+  else if (!asked.user.empty())
+    among = all.of_user(asked.user);
+  if (!asked.place.empty() && !among)
+    return error{
+        errc::seat_unknown,
+        "the event never had a seat or area with this id or name; capitals count, and a seat's name is BLOCK-ROW-NUMBER"};
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().key("reservations").begin_array();
+  std::uint64_t listed = 0;
+  std::optional<std::uint64_t> next;
+  all.each(asked.after, among, [&](std::uint64_t number, const booking& b) {
+    if (!matches(b, asked))
+      return true;
+    if (listed++ == asked.count)
+      next = number;
+    else
+      write_booking(w, b, plan);
+    return !next;
+  });
+  w.end_array();
+  if (next)
+    w.field("next", *next);
+  w.end_object();
+  return text;
+}
+
+result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
+                                const http::sale_request& asked) {
+  const domain::placed_block* block = nullptr;
+  if (!asked.place.empty()) {
+    auto called = block_called(plan, asked.place);
+    if (!called)
+      return called.why();
+    block = *called;
+  }
+  sale_moment then{asked.user};
+  sale_book book;
+  std::optional<wall_time> earliest;
+  log_index version = 0;
+  feed.each_after(0, [&](const told_fact& f) {
+    earliest = earliest.value_or(f.at);
+    if (f.at <= asked.until && f.what) {
+      version = f.index;
+      then.take(*f.what);
+      book.take(f.at, *f.what);
+    }
+    return f.at <= asked.until;
+  });
+  auto first = codec::to_text(earliest.value_or(asked.until));
+  if (version == 0)
+    return error{errc::bad_value,
+                 "the event did not exist yet at " + codec::to_text(asked.until) + "; its earliest moment is " + first};
+  auto past = asked.with_state ? history.entities_at(plan, entities_meant(block, asked), asked.until) : past_entities{};
+  if (!past)
+    return past.why();
+  using state = domain::ticket_state;
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object()
+      .field("event", plan.definition().id)
+      .field("at", codec::to_text(asked.until))
+      .field("earliest", codec::to_text(std::max(*earliest, past->earliest)));
+  w.field("version", version)
+      .field("lastChange", then.change.what)
+      .field("usersPerMinute", then.change.users_per_minute);
+  w.field("lastTicket", then.tickets.size()).field("waitingUsers", then.count(state::waiting));
+  w.field("activeUsers", then.count(state::admitted) + then.count(state::active));
+  w.field("sold", book.sold)
+      .field("revenue", book.revenue)
+      .field("currency", plan.definition().currency)
+      .key("blocks")
+      .begin_array();
+  for (const auto& [number, stock] : then.blocks)
+    if (block == nullptr || plan.block(number).id == block->id)
+      write_stock(w, stock, plan.block(number), !asked.place.empty());
+  w.end_array();
+  if (!asked.user.empty())
+    write_user(w, then, book, plan);
+  if (asked.with_state) {
+    w.key("entities").begin_object();
+    for (const auto& [of, json] : past->states)
+      w.key(name_of(of.kind)).raw(json);
+    w.end_object();
+  }
+  w.end_object();
+  return text;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,21 @@
+// Answers about a sale's past, for which no actor is asked. They block, and throw as `event_feed::each` does.
+#pragma once
+
+#include "audit/archive.hpp"
+#include "audit/history_watch.hpp"
+#include "core/result.hpp"
+#include "rpc/sale_request.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::node {
+
+/// JSON: the reservations that match, oldest first.
+result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
+                                        const http::sale_request& asked);
+
+/// JSON: line and stock as they were at a moment, and the seats of one block or what one user had. Reads the event's feed
+/// up to there.
+result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
+                                const http::sale_request& asked);
+
+} // namespace sluice::node

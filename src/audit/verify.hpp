@@ -1,0 +1,33 @@
+// Recounts a sale from the facts in the feed, independently of the machines, to prove that no seat was sold twice and
+// that every seat is accounted for.
+#pragma once
+
+#include "audit/event_feed.hpp"
+#include "core/facts_seal.hpp"
+#include "views/read_models.hpp"
+
+#include <optional>
+#include <string>
+
+namespace sluice::node {
+
+struct verified {
+  std::string json;
+  std::map<block_number, std::string> misfits; // how each block's counts differ from the recount
+  std::uint64_t oversold = 0;                  // times that a block had too little, or a seat two owners
+  facts_seal seal;
+};
+
+/// Reads the event's whole feed and compares it, block by block, with what the machines report. JSON: {ok, event,
+/// index, facts, unreadable, seal, joined, admitted, available, held, confirmed, blocked, capacity, oversold,
+/// seatsWithTwoOwners, admissionInversions, twoOwners:[…], kept:[…], keptSeats, withheld:[…], withheldSeats,
+/// blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
+/// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
+/// `also` sees each readable fact.
+verified verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+                      std::optional<facts_seal> older, const std::function<void(const told_fact&)>& also = {});
+
+/// What operators did to the event, oldest first. JSON: {records:[…], seal}; with an `older` seal also sealHolds.
+std::string audit_event(const event_feed& feed, std::optional<facts_seal> older);
+
+} // namespace sluice::node

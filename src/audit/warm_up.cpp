@@ -1,0 +1,136 @@
+#include "audit/warm_up.hpp"
+
+#include "codec/document.hpp"
+#include "rpc/request_id.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::node {
+
+namespace {
+
+constexpr std::string_view is_warm = "warm";
+
+/// What this node lacks to serve that revision of the event from memory.
+std::string what_is_cold(const http::read_models& models, const question::warm& q) {
+  auto event = models.find(q.event);
+  auto plan = event ? event->plan() : nullptr;
+  if (!plan)
+    return "lacks the definition, the board of the line or a part of the stock";
+  if (plan->placed().revision < q.revision)
+    return "lacks the present definition with its prices and limits";
+  for (const auto& block : plan->placed().blocks) {
+    bool is_whole = block.retired;
+    event->with_block(block.number, [&](const http::block_view& b) {
+      is_whole =
+          is_whole || (block.area ? b.counts.capacity() >= block.capacity
+                                  : b.seats.size() == block.seats.size() && b.counts.capacity() == block.seats.size());
+    });
+    if (!is_whole)
+      return "lacks the stock and seat map of " + block.id;
+  }
+  return std::string{is_warm};
+}
+
+} // namespace
+
+warm_up::warm_up(parts p) : parts_{std::move(p)}, provider_{parts_.provider, stopping_} {
+  parts_.asked->answer_with<question::warm>(
+      [this](const question::warm& q, const auto& done) { done(what_is_cold(*parts_.models, q)); });
+}
+
+void warm_up::stop() {
+  stopping_ = true;
+  worker_.stop();
+}
+
+void warm_up::look() {
+  worker_.run([this] { run_due(); }, 1);
+}
+
+void warm_up::answer(const http::sale_request& asked, const on_report& done) {
+  constexpr std::size_t waiting_max = 20;
+  if (!worker_.run([this, asked, done] { done(run(asked.event, asked.by)); }, waiting_max))
+    done(error{errc::overloaded, "too many warm-ups are waiting"});
+}
+
+void warm_up::run_due() {
+  constexpr std::chrono::minutes ahead{10};
+  constexpr std::chrono::seconds every{5};
+  std::erase_if(rests_until_, [](const auto& rest) { return rest.second <= std::chrono::steady_clock::now(); });
+  for (const auto& event : parts_.models->all()) {
+    auto plan = event->plan();
+    auto [phase, last] = event->with_board([](const http::serving_board& b) {
+      return std::pair{b.figures().phase, b.figures().warm.at};
+    });
+    bool is_before = phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue;
+    if (stopping_ || !plan || !is_before || !parts_.leads(event->number()) ||
+        (last != wall_time{} && rests_until_.contains(event->number())))
+      continue;
+    if (plan->definition().sale_opens_at.value_or(wall_time{}) <= wall_now() + ahead && run(event->number(), {}))
+      rests_until_[event->number()] = std::chrono::steady_clock::now() + every;
+  }
+}
+
+void warm_up::check_nodes(const http::plan_view& plan, std::vector<finding>& to) {
+  std::set<node_id> leaders;
+  for (std::uint32_t p = 0; p < parts_.routes->assigned().partitions(); ++p)
+    leaders.insert(parts_.routes->leader_of({p}));
+  to.push_back({"leaders", leaders.contains({}) ? "a partition of other events has no leader" : "", false});
+  auto catalogue = parts_.models->catalogue();
+  for (const auto& n : catalogue->nodes) {
+    if (n.state == domain::node_state::removed)
+      continue;
+    auto told = awaited<std::optional<std::string>>(stopping_, [&](auto done) {
+      parts_.asked->ask(n.id, question::warm{plan.placed().number, plan.placed().revision}, done);
+    });
+    auto text = told && *told ? **told : "does not answer";
+    to.push_back({"node " + n.name, text == is_warm ? "" : "node " + n.name + " " + text, leaders.contains(n.id)});
+  }
+}
+
+result<std::string> warm_up::run(event_number event, const std::string& by) {
+  auto view = parts_.models->find(event);
+  auto plan = view ? view->plan() : nullptr;
+  if (!plan)
+    return error{errc::node_not_ready, "the event's leader is starting; try again"};
+  const auto& d = plan->definition();
+  auto board = view->with_board([](const http::serving_board& b) { return b.figures(); });
+  auto mistakes = domain::check(d, false);
+  std::vector<finding> all{
+      {"definition", mistakes.empty() ? "" : mistakes.front().pointer + " " + mistakes.front().detail},
+      {"stock", board.found.stopped.empty() ? "" : "blocks are stopped by a mismatch"}};
+  check_nodes(*plan, all);
+  if (takes_money(d)) {
+    bool answers = provider_.answers_inquiries(event);
+    all.push_back({"provider", answers ? "" : "the payment provider does not answer"});
+  }
+  std::string failure;
+  for (const auto& f : all)
+    if (f.blocks && !f.failure.empty())
+      failure.append(failure.empty() ? "" : "; ").append(f.failure);
+  if (!stopping_ && (!by.empty() || board.warm.at == wall_time{} || board.warm.failure != failure)) {
+    auto reply = parts_.commands->send(
+        entity_ref::of_event(event), domain::note_warm_up{plan->placed().revision, failure, by, rpc::new_request_id()});
+    if (const auto* refused = std::get_if<domain::refusal>(&reply))
+      return error{refused->why, refused->detail};
+    if (!failure.empty())
+      spdlog::warn("sale.cold event={}: {}", d.id, failure);
+  }
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("event", d.id).field("ok", failure.empty()).key("checks").begin_array();
+  for (const auto& f : all)
+    w.begin_object()
+        .field("check", f.check)
+        .field("result", f.failure.empty() ? "OK"
+                         : f.blocks        ? "FAILED"
+                                           : "WARNING")
+        .field("detail", f.failure)
+        .end_object();
+  w.end_array().end_object();
+  return text;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,54 @@
+#include "auth/gate_pass.hpp"
+
+#include <charconv>
+
+namespace sluice::http {
+
+std::string gate_cookie(std::string_view event) {
+  return "__Host-sluice-" + std::string{event};
+}
+
+gate_seal::gate_seal(const key_ring& keys, std::uint32_t epoch) : epoch_{epoch} {
+  for (const auto& key : keys.queue())
+    macs_.emplace_back("gate/" + key.secret);
+}
+
+std::string gate_seal::input_for(const gate_pass& p) const {
+  return std::to_string(epoch_) + '/' + std::to_string(p.event.value) + '/' + std::to_string(p.ticket.value) + '/' +
+         std::to_string(to_ms(p.given) / 1000);
+}
+
+/// "TICKET.SECONDS.MAC"
+std::string gate_seal::sign(const gate_pass& p) {
+  auto tag = macs_.front().sign(input_for(p));
+  auto text = std::to_string(p.ticket.value) + '.' + std::to_string(to_ms(p.given) / 1000) + '.';
+  append_base64url(text, {tag.data(), tag.size()});
+  return text;
+}
+
+std::string gate_seal::cookie(std::string_view event, const gate_pass& p) {
+  return gate_cookie(event) + '=' + sign(p) + "; Path=/; Secure; HttpOnly; SameSite=Lax";
+}
+
+std::optional<gate_pass> gate_seal::verify(std::string_view text, event_number event) {
+  gate_pass p;
+  p.event = event;
+  std::int64_t seconds = 0;
+  const auto* end = text.data() + text.size();
+  auto ticket = std::from_chars(text.data(), end, p.ticket.value);
+  if (ticket.ec != std::errc{} || ticket.ptr == end || *ticket.ptr != '.')
+    return std::nullopt;
+  auto given = std::from_chars(ticket.ptr + 1, end, seconds);
+  constexpr std::int64_t latest = 0xFFFF'FFFF;
+  if (given.ec != std::errc{} || given.ptr == end || *given.ptr != '.' || seconds < 0 || seconds > latest)
+    return std::nullopt;
+  p.given = wall_time_from_ms(seconds * 1000);
+  auto signature = from_base64url({given.ptr + 1, static_cast<std::size_t>(end - given.ptr - 1)});
+  auto input = input_for(p);
+  for (auto& mac : macs_)
+    if (auto tag = mac.sign(input); signature && equal_secrets({tag.data(), tag.size()}, *signature))
+      return p;
+  return std::nullopt;
+}
+
+} // namespace sluice::http

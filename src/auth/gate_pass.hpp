@@ -1,0 +1,40 @@
+// The cookie that opens the gate in front of another site. It says whose visit it is, and is good for nothing else.
+#pragma once
+
+#include "auth/tokens.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+struct gate_pass {
+  event_number event;
+  ticket_number ticket;
+  wall_time given{}; // when the turn was claimed
+};
+
+/// The name of an event's cookie. Browsers keep names with this prefix to one host, and to TLS.
+std::string gate_cookie(std::string_view event);
+
+/// Signs passes with the keys of queue tokens. Not thread-safe.
+class gate_seal {
+public:
+  gate_seal(const key_ring& keys, std::uint32_t epoch);
+
+  std::string sign(const gate_pass& p);
+  /// What goes into Set-Cookie. Browsers forget it when they close.
+  std::string cookie(std::string_view event, const gate_pass& p);
+  /// Empty unless one of the keys signed it, for this event and in this epoch.
+  std::optional<gate_pass> verify(std::string_view text, event_number event);
+
+private:
+  std::string input_for(const gate_pass& p) const;
+
+  std::uint32_t epoch_;
+  std::vector<hmac_sha256> macs_;
+};
+
+} // namespace sluice::http

@@ -1,0 +1,39 @@
+// Computes the fingerprint of a request that the log keeps with its Idempotency-Key. It is an HMAC with a cluster
+// secret: the body may hold a card number, and a plain hash would reveal it to anyone who tries all possible numbers.
+#pragma once
+
+#include "crypto/crypto.hpp"
+#include "domain/session_messages.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+/// Not thread-safe.
+class request_seal {
+public:
+  /// Derives one secret from each of the cluster's keys, newest first. The first secret seals new requests; a repeated
+  /// request is compared under all of them.
+  explicit request_seal(const std::vector<std::string>& cluster_keys);
+
+  domain::idempotency seal(const std::string& key, std::string_view request);
+
+  /// The fingerprints with every secret and the one without, to find a remembered request. Never put them into the log.
+  std::vector<domain::idempotency> all_forms(const std::string& key, std::string_view request);
+
+private:
+  struct secret {
+    std::uint32_t number; // identifies the secret without revealing it; never 0
+    hmac_sha256 key;
+  };
+
+  std::vector<secret> secrets_;
+};
+
+/// The fingerprint that clusters below feature level 4 use: a hash without a secret.
+domain::idempotency plain_fingerprint(const std::string& key, std::string_view request);
+
+} // namespace sluice::http

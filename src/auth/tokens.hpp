@@ -1,0 +1,135 @@
+// Queue tokens (HS256: only nodes verify them) and admission tokens (Ed25519: any backend can verify them offline).
+#pragma once
+
+#include "core/ids.hpp"
+#include "core/result.hpp"
+#include "core/time.hpp"
+#include "crypto/crypto.hpp"
+
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+/// The cluster's signing keys: the current one of each kind signs, and it and the previous one verify. Immutable.
+class key_ring {
+public:
+  struct queue_key {
+    std::string id;
+    std::string secret; // 32 bytes
+  };
+
+  struct admission_key {
+    std::string id;
+    ed25519_key pair;
+  };
+
+  /// A ring of new random keys as text, which `parse` reads. Seal it before it is stored.
+  static std::string generate();
+  static std::optional<key_ring> parse(std::string_view text);
+  /// A ring, as text, with new keys in front. The current keys become the previous ones, and those are retired.
+  static std::string renewed(std::string_view text);
+
+  const std::vector<queue_key>& queue() const { return queue_; }
+
+  const std::vector<admission_key>& admission() const { return admission_; }
+
+  /// The secret of receipts and raffles, which no renewal changes.
+  const std::string& order_secret() const { return order_secret_; }
+
+  /// The public admission keys as a JSON Web Key Set (RFC 7517). Retired ones stand apart, in `retiredKeys`, which
+  /// verifiers of tokens ignore.
+  std::string jwks() const;
+
+private:
+  /// Verifies no token, only the statements on the order of a line that it once signed.
+  struct retired_key {
+    std::string id;
+    std::string public_key;
+  };
+
+  std::vector<queue_key> queue_;
+  std::vector<admission_key> admission_;
+  std::vector<retired_key> retired_;
+  std::string order_secret_;
+};
+
+/// The clock difference tolerated between nodes when they check a token's times.
+constexpr std::chrono::seconds clock_grace{30};
+
+/// The contents of a token. Trust them only if they come from `verify`.
+struct claims {
+  enum class kind : std::uint8_t { queue, admission };
+
+  claims::kind is = kind::queue;
+  std::string audience; // the event's slug
+  std::string user;
+  ticket_number ticket;
+  event_number event; // distinguishes events that had the same slug
+  std::uint32_t epoch = 0;
+  admission_id id{};  // admission tokens only
+  std::string intent; // queue tokens only: what to hold as soon as the turn is claimed, as JSON
+  wall_time issued{}; // not valid before
+  wall_time expires{};
+};
+
+/// Remembers admission tokens that this node signed or verified, so that the slow Ed25519 check runs once per token.
+/// A lossy table of seeded 64-bit hashes. Each hash may take any of `ways` places: with a single one, two tokens that
+/// share it would keep evicting each other. Thread-safe; shared by all I/O threads.
+class verified_tokens {
+public:
+  verified_tokens();
+  bool contains(std::string_view token) const;
+  void add(std::string_view token);
+
+private:
+  static constexpr std::size_t slots = 1 << 18;
+  static constexpr std::size_t ways = 8; // one cache line
+
+  std::uint64_t seed_;
+  std::vector<std::atomic<std::uint64_t>> table_;
+};
+
+/// Signs and verifies tokens. Not thread-safe: each I/O thread has its own.
+class token_office {
+public:
+  /// `issuer` is the cluster's id. Tokens of another cluster or another epoch are refused.
+  token_office(std::shared_ptr<const key_ring> keys, std::string issuer, std::uint32_t epoch,
+               std::shared_ptr<verified_tokens> verified);
+
+  std::string sign(const claims& c);
+
+  /// Checks signature, issuer, epoch and, with `clock_grace`, the times. `may_be_expired` skips the check of expiry.
+  result<claims> verify(std::string_view token, wall_time now, bool may_be_expired = false);
+
+private:
+  /// A verified token and its claims. Kept whole, since a lookup compares the bytes.
+  struct known_token {
+    std::string bytes;
+    claims says;
+  };
+
+  static constexpr std::size_t known_max = 1 << 16; // about 600 bytes each, once used
+
+  std::string signing_input(const claims& c) const;
+  result<claims> check(std::string_view token);
+  result<claims> read(std::string_view payload, claims::kind kind) const;
+
+  std::shared_ptr<const key_ring> keys_;
+  std::string issuer_;
+  std::uint32_t epoch_;
+  std::shared_ptr<verified_tokens> verified_;
+  std::vector<hmac_sha256> macs_;          // one per queue key
+  std::vector<std::string> queue_headers_; // one per key, encoded; a token's header must equal one
+  std::vector<std::string> admission_headers_;
+  std::vector<known_token> known_; // indexed by hash; a newer token replaces an older one
+  std::uint64_t seed_ = 0;         // of the hash that indexes known_
+};
+
+} // namespace sluice::http

@@ -1,0 +1,59 @@
+// Backups of a live cluster, and the way back. The node that is asked for a backup copies each partition's checkpoint
+// from its leader into files with checksums. A restore fills an empty data folder, which then founds a new cluster.
+#pragma once
+
+#include "core/ids.hpp"
+#include "rpc/questions.hpp"
+#include "storage/log_store.hpp"
+
+#include <filesystem>
+#include <functional>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+namespace sluice::node {
+
+/// Name of a marker file that exists in a data folder while a restore into it is incomplete; sluicectl looks for it.
+constexpr const char* restore_begun = "restoring";
+
+/// From this feature level on, payments carry the metadata by which the provider lists them.
+constexpr std::uint32_t listed_payments_level = 4;
+/// Name of the store's fact that the data was restored or recovered from a cluster below that level: "1".
+constexpr const char* unlisted_fact = "unlisted-payments";
+
+// A backup is a folder with one file p-<number>.parts per partition and manifest.json. A .parts file is a sequence of
+// SnapshotPart messages, each preceded by its length (4 bytes, big endian). The manifest lists each file's size,
+// SHA-256, log index and term; it is written last.
+
+struct backup_request {
+  std::filesystem::path folder; // contains all backups, one subfolder each
+  std::string cluster;
+  std::uint32_t epoch = 0;
+  std::uint32_t partitions = 0;
+  std::string version;
+  std::uint64_t reader = 0; // identifies this run to the leaders, which pin a checkpoint for each reader
+  questions* leaders = nullptr;
+};
+
+/// Makes a backup and returns its manifest; blocks. On failure it leaves no files and throws std::runtime_error.
+std::string make_backup(const backup_request& request);
+
+/// JSON: {"folder":"…","backups":[manifest, …]}, newest last.
+std::string list_backups(const std::filesystem::path& folder);
+
+/// Verifies the whole backup, then copies it into the store of an empty data folder, which becomes the first node of a
+/// cluster with a new id and a higher epoch. Throws std::runtime_error with the reason; the restore can be repeated.
+void restore_backup(storage::log_store& store, const std::filesystem::path& backup, const std::string& name);
+
+/// Thrown when a one-off task such as a recovery is done: the process exits with success instead of serving.
+struct finished : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// For a majority that is lost for good: makes this node the only member of the cluster and of every partition. The
+/// next start founds the cluster anew with a higher epoch. Data that only the lost nodes had is gone. `cluster` is the
+/// cluster's id, as a confirmation. Throws `finished` when done, or start_failure with the reason and nothing changed.
+[[noreturn]] void recover_unsafe(storage::log_store& store, const std::string& cluster);
+
+} // namespace sluice::node

@@ -1,0 +1,62 @@
+// A node's identity: the key files in its data folder, and the facts its store has kept since it founded or joined.
+#pragma once
+
+#include "cluster/link/links.hpp"
+#include "control/cluster_options.hpp"
+#include "core/ids.hpp"
+#include "storage/log_store.hpp"
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace sluice::node {
+
+struct identity {
+  node_id self;
+  std::string name;
+  std::uint64_t disk = 0;       // random id of the data folder
+  std::uint32_t generation = 1; // counts the disks this node name has had; above 1: an earlier one was lost
+  std::uint32_t partitions = 0;
+  std::uint64_t incarnation = 0; // of this process; higher than that of every earlier one
+  std::string cluster;           // its id; empty until it is founded
+  std::uint32_t epoch = 0;
+  std::string seal_key;             // 32 bytes; encrypts the cluster's signing keys
+  std::string admin_key;            // content of admin.key; empty if there is none that this process may read
+  std::uint32_t founding_epoch = 1; // of the founding this node proposes; higher after a restore or recovery
+  std::vector<partition_id> lost;   // partitions that had no replica left at that founding
+  std::uint32_t looked_through = 1; // the latest founding after which lost events were taken off the catalogue's list
+  bool founder = false;             // it founded the cluster, so its replicas started as the only voters
+  bool founded = false;             // the cluster is known to be founded
+  std::uint32_t feature_level = 0;  // active in the cluster, as far as this folder knows
+  std::vector<link::peer> peers;    // as last seen; used to find the others before the catalogue can be read
+};
+
+/// Reads the folder's identity. The first start creates it: as the founder of a cluster, or with `join` by asking a
+/// cluster to admit this node under `peer_address` and `http_address`. Throws start_failure if that fails, or if anyone
+/// but its owner can read a key file.
+identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
+                       const std::string& http_address);
+
+/// Gives a folder that was filled from a backup the identity of the first node of a new cluster.
+void found_restored(storage::log_store& store, const std::string& name, std::uint32_t partitions, std::uint32_t epoch);
+
+/// Name of the store's fact that a partition was moved away from this node, so that the replica here is outdated: "1".
+std::string left_fact(partition_id partition);
+
+/// Name of the store's fact that the cluster removed this node: "1".
+constexpr const char* removed_fact = "removed";
+
+/// Stores for the next start that the cluster is founded, with its id and epoch.
+void remember_cluster(storage::log_store& store, const std::string& cluster, std::uint32_t epoch);
+/// Why this program is too old for a cluster at this feature level; empty: it is not.
+std::string too_old_for(std::uint32_t level);
+/// After this, only a program that knows this level can start on the folder.
+void remember_feature_level(storage::log_store& store, std::uint32_t level);
+void remember_peers(storage::log_store& store, const std::vector<link::peer>& peers);
+
+/// Writes a file that only its owner can read, atomically and durably. Throws start_failure.
+void write_secret(const std::filesystem::path& file, const std::string& text);
+
+} // namespace sluice::node

@@ -1,0 +1,115 @@
+#include "delivery/consumer_watch.hpp"
+
+#include "crypto/crypto.hpp"
+#include "domain/consumers.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+/// Anybody reads /readyz: names and counts only, no address and no reason.
+void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
+  constexpr std::chrono::minutes far_behind{10};
+  std::string noun = f.standing.empty() ? "consumer" : "webhook";
+  auto add = [&](const std::string& what, const std::string& list) {
+    to.push_back(noun + " " + f.name + what + " (sluicectl " + list + " list)");
+  };
+  if (!f.standing.empty() && f.standing != "ACTIVE")
+    add(" is " + f.standing + ", and its facts wait", noun);
+  else if (f.lag > far_behind)
+    add(" is more than ten minutes behind", noun);
+  if (f.dead > 0)
+    add(" has dead letters", "deadletter");
+}
+
+} // namespace
+
+consumer_watch::consumer_watch(parts p) : parts_{std::move(p)} {
+  using asked = question::consumer_warnings;
+  parts_.asked->answer_with<asked>([this](const asked&, const questions::on_answer<asked>& done) {
+    done(asked::answer{{figures().empty() ? std::vector<std::string>{} : warnings()}});
+  });
+}
+
+void consumer_watch::look(bool leads) {
+  worker_.run([this, leads] { leads ? lead() : follow(); }, 1);
+}
+
+void consumer_watch::stop() {
+  stopping_ = true;
+  worker_.stop();
+  keep_senders({});
+}
+
+void consumer_watch::lead() {
+  auto reply = parts_.sending.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
+  if (const auto* told = std::get_if<domain::consumers_reply>(&reply)) {
+    keep_senders(told->consumers);
+    measure(told->consumers);
+  }
+}
+
+void consumer_watch::follow() {
+  keep_senders({});
+  auto told = awaited<std::optional<question::consumer_warnings::answer>>(stopping_, [&](auto done) {
+    parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), question::consumer_warnings{}, done);
+  });
+  std::lock_guard lock{lock_};
+  figures_.clear();
+  warnings_ = told && *told ? (*told)->record.all : std::vector<std::string>{};
+}
+
+void consumer_watch::keep_senders(const std::vector<domain::consumer>& all) {
+  auto is_over = [&](const auto& sender) {
+    return std::none_of(all.begin(), all.end(),
+                        [&](const auto& c) { return c.name == sender.first && c.terms.is_webhook(); });
+  };
+  for (auto& sender : senders_)
+    if (is_over(sender))
+      sender.second.stop(); // all of them before any is waited for
+  std::erase_if(senders_, is_over);
+  for (const auto& c : all)
+    if (c.terms.is_webhook())
+      senders_.try_emplace(c.name, parts_.sending, c.name);
+}
+
+void consumer_watch::measure(const std::vector<domain::consumer>& all) {
+  std::vector<feed_offset> offsets(all.size());
+  std::transform(all.begin(), all.end(), offsets.begin(), [](const auto& c) { return c.offset; });
+  auto lags =
+      awaited<std::vector<milliseconds>>(stopping_, [&](auto done) { parts_.sending.feed->lags(offsets, done); });
+  std::vector<consumer_figures> measured;
+  std::vector<std::string> doubts;
+  for (std::size_t i = 0; lags && i < all.size(); ++i) {
+    const auto& c = all[i];
+    auto dead = static_cast<std::size_t>(
+        std::count_if(c.letters.begin(), c.letters.end(), [](const auto& l) { return l.is_dead(); }));
+    auto& f = measured.emplace_back(
+        consumer_figures{c.name, (*lags)[i], dead, c.letters.size() - dead, c.members.size(), c.delivered, {}});
+    if (c.terms.is_webhook())
+      f.standing = domain::standing_of(c, http::unseal(parts_.sending.seal_key, c.terms.sealed_secret).has_value());
+    warn_of(f, doubts);
+  }
+  std::lock_guard lock{lock_};
+  for (const auto& doubt : doubts)
+    if (std::find(warnings_.begin(), warnings_.end(), doubt) == warnings_.end())
+      spdlog::warn("feed.consumer {}", doubt);
+  figures_ = std::move(measured);
+  warnings_ = std::move(doubts);
+}
+
+std::vector<consumer_figures> consumer_watch::figures() const {
+  std::lock_guard lock{lock_};
+  return figures_;
+}
+
+std::vector<std::string> consumer_watch::warnings() const {
+  std::lock_guard lock{lock_};
+  return warnings_;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,116 @@
+#include "delivery/feed_lines.hpp"
+
+#include "codec/document.hpp"
+#include "codec/fact.hpp"
+#include "codec/times.hpp"
+#include "delivery/feed_text.hpp"
+#include "rpc/wall_clock.hpp"
+#include "views/fact_view.hpp"
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+constexpr std::size_t batch_bytes_max = 4 * 1024 * 1024;
+
+bool is_of_an_event(const feed::found_fact& f) {
+  return f.event && f.event != consumers_group;
+}
+
+} // namespace
+
+feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to)
+    : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {}
+
+const feed_lines::event_names& feed_lines::names_of(event_number event) {
+  auto [known, is_new] = names_.try_emplace(event);
+  auto& names = known->second;
+  if (!is_new)
+    return names;
+  if (auto view = models_.find(event))
+    names.plan = view->plan();
+  if (names.plan) {
+    names.id = names.plan->definition().id;
+    return names;
+  }
+  for (const auto& e : catalogue_->events)
+    if (e.number == event)
+      names = {e.slug, nullptr, true};
+  for (const auto& e : catalogue_->former_events)
+    if (e.number == event)
+      names.id = e.slug;
+  return names;
+}
+
+/// Definitions and facts reach this node by different ways.
+bool feed_lines::is_early(const feed::found_fact& f, const event_names& names,
+                          const std::optional<domain::fact>& what) const {
+  constexpr std::chrono::seconds spreads_within{5};
+  bool lacks_names = names.plan ? what && !http::can_name(*names.plan, *what) : names.id.empty();
+  return is_of_an_event(f) && (names.is_listed || (lacks_names && now_ - f.at < spreads_within));
+}
+
+bool feed_lines::is_wanted(const http::feed_line& line) const {
+  const auto& types = request_.types;
+  return types.empty() || std::any_of(types.begin(), types.end(), [&](const auto& word) {
+           return http::names_type(word, line.type) || (word == http::notice_type && line.for_customer);
+         });
+}
+
+feed::verdict feed_lines::take(const feed::found_fact& f) {
+  const auto& names = names_of(f.event);
+  const auto& events = request_.events;
+  bool is_another = !events.empty() && std::find(events.begin(), events.end(), names.id) == events.end();
+  if (is_rehearsal(f.event) || (is_another && !names.id.empty()))
+    return feed::verdict::go_on;
+  auto what = codec::decode_fact(f.bytes);
+  if (is_early(f, names, what)) {
+    awaits_names_ = true;
+    return feed::verdict::not_yet;
+  }
+  http::feed_line line{f.id, names.id, what ? http::type_of(*what) : std::string{http::unreadable_type}, {}, {}, {}};
+  if (what && names.plan)
+    line.for_customer = http::notice_of(*what, names.plan->placed());
+  if (what && (is_another || !is_wanted(line))) // one that is unreadable may have been anything
+    return feed::verdict::go_on;
+  write(line, f, what, names.plan.get());
+  bytes_ += line.json.size();
+  batch_.lines.push_back(std::move(line));
+  return batch_.lines.size() >= request_.limit || bytes_ >= batch_bytes_max ? feed::verdict::enough
+                                                                            : feed::verdict::go_on;
+}
+
+void feed_lines::write(http::feed_line& line, const feed::found_fact& f, const std::optional<domain::fact>& what,
+                       const http::plan_view* plan) const {
+  line.json.reserve(512);
+  codec::json_writer w{line.json};
+  w.begin_object()
+      .field("id", http::fact_text(f.id))
+      .field("type", line.type)
+      .field("schema", 1)
+      .field("timestamp", codec::to_text(f.at));
+  if (!line.event.empty())
+    w.field("event", line.event);
+  if (is_of_an_event(f))
+    w.field("eventNumber", f.event.value).field("version", f.version).field("ordinal", f.id.item);
+  w.key("data").begin_object();
+  if (what)
+    http::write_fact_data(w, *what, plan);
+  w.end_object();
+  if (const auto& n = line.for_customer)
+    w.key("notice")
+        .begin_object()
+        .field("userId", n->user)
+        .field("subject", n->subject)
+        .field("text", n->text)
+        .end_object();
+  if (request_.with_offsets) {
+    line.offset = http::offset_text(batch_.offset, catalogue_->cluster_id);
+    w.field("offset", line.offset);
+  }
+  w.end_object();
+}
+
+} // namespace sluice::node

@@ -1,0 +1,45 @@
+// Turns the facts that one read finds into lines: filters them, and gives events, blocks and seats their names.
+#pragma once
+
+#include "delivery/feed_port.hpp"
+#include "views/read_models.hpp"
+
+#include <map>
+
+namespace sluice::node {
+
+/// Lives for one read, on one thread.
+class feed_lines {
+public:
+  feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to);
+
+  /// Adds the fact to the batch if it is asked for; the batch's offset must be just behind it.
+  feed::verdict take(const feed::found_fact& f);
+
+  /// A fact came before its names did.
+  bool awaits_names() const { return awaits_names_; }
+
+private:
+  struct event_names {
+    std::string id;                              // empty: of the cluster, or of an event that nobody remembers
+    std::shared_ptr<const http::plan_view> plan; // null once it is removed
+    bool is_listed = false;                      // in the catalogue
+  };
+
+  const event_names& names_of(event_number event);
+  bool is_early(const feed::found_fact& f, const event_names& names, const std::optional<domain::fact>& what) const;
+  bool is_wanted(const http::feed_line& line) const;
+  void write(http::feed_line& line, const feed::found_fact& f, const std::optional<domain::fact>& what,
+             const http::plan_view* plan) const;
+
+  const http::read_models& models_;
+  std::shared_ptr<const domain::catalogue_update> catalogue_;
+  const http::feed_request& request_;
+  http::feed_batch& batch_;
+  wall_time now_;
+  std::map<event_number, event_names> names_;
+  std::size_t bytes_ = 0;
+  bool awaits_names_ = false;
+};
+
+} // namespace sluice::node

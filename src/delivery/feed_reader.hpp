@@ -1,0 +1,79 @@
+// Reads the feed for this node's clients: asks each partition's leader for a page, and merges them. Nothing is pushed and
+// nothing is kept for a reader, so one that is slow or gone costs a sale nothing.
+#pragma once
+
+#include "actors/worker.hpp"
+#include "delivery/feed_port.hpp"
+#include "rpc/questions.hpp"
+#include "views/read_models.hpp"
+
+#include <chrono>
+#include <mutex>
+#include <set>
+
+namespace sluice::node {
+
+class feed_reader final : public http::feed_port {
+public:
+  struct parts {
+    const http::read_models* models = nullptr;
+    questions* asked = nullptr;
+    actors::cluster_router* routes = nullptr;
+    std::chrono::seconds retention{}; // 0: facts never expire
+  };
+
+  explicit feed_reader(parts p) : parts_{p} {}
+
+  ~feed_reader() override { stop(); }
+
+  /// No callback runs after it.
+  void stop();
+
+  void read(http::feed_request request, std::function<void(result<http::feed_batch>)> done) override;
+  void find(const feed::fact_id& id, std::function<void(result<http::feed_line>)> done) override;
+  void locate(wall_time until, std::function<void(result<feed_offset>)> done) override;
+  void lags(std::vector<feed_offset> offsets, std::function<void(std::vector<milliseconds>)> done) override;
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  struct reading {
+    http::feed_request request;
+    std::function<void(result<http::feed_batch>)> done;
+    clock::time_point began;
+    std::uint32_t page_bytes = 0;
+    std::uint64_t news = 0;       // `news_` before its last round
+    clock::time_point again = {}; // when it looks again without any
+  };
+
+  using reading_ptr = std::shared_ptr<reading>;
+
+  std::uint32_t partitions() const { return parts_.routes->assigned().partitions(); }
+
+  /// One request for each partition, for a single record.
+  std::vector<feed::page_request> requests_after(const feed_offset& offset) const;
+  /// Calls `done` on the reader's thread, with the pages of the leaders that answered.
+  void gather(const std::vector<feed::page_request>& wanted, std::function<void(const feed::pages&)> done);
+  void begin_round(const reading_ptr& r);
+  void end_round(const reading_ptr& r, const feed::pages& pages);
+  void finish(const reading_ptr& r, result<http::feed_batch> outcome);
+  bool has_expired(const feed::pages& pages) const;
+  /// While readers wait: asks the leading nodes whether they wrote facts, once for all readers.
+  void listen();
+  void ask_for_news(node_id node);
+
+  parts parts_;
+  std::atomic<std::size_t> readings_{0};
+  std::atomic<std::uint64_t> news_{0}; // rises when some node has written facts
+  std::atomic<bool> stopping_{false};
+
+  std::mutex lock_;
+  std::vector<reading_ptr> waiting_;
+  std::map<node_id, std::string> written_; // each node's last answer
+  std::set<node_id> asking_;
+
+  actors::worker reader_{"feed", 5};
+  actors::worker listener_{"feed-news"};
+};
+
+} // namespace sluice::node

@@ -1,0 +1,270 @@
+// Admin routes for consumers and webhooks. They are one kind of thing to the machine, and share their names.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "delivery/webhook.hpp"
+#include "domain/consumers.hpp"
+#include "http/feed_calls.hpp"
+#include "rpc/request_id.hpp"
+#include "views/fact_view.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+using consumer_list = std::vector<domain::consumer>;
+
+bool is_about_webhooks(const call_ptr& c) {
+  return c->req.path.starts_with("/admin/v1/webhooks");
+}
+
+std::string noun_of(const call_ptr& c) {
+  return is_about_webhooks(c) ? "webhook" : "consumer";
+}
+
+std::string seal_key_of(bridge& b) {
+  return b.services().secrets()->cluster_keys.front();
+}
+
+void write_webhook(codec::json_writer& w, const domain::consumer& hook, bool has_secret) {
+  w.field("url", hook.terms.url).field("retrySeconds", hook.terms.retry_seconds).field("delivered", hook.delivered);
+  w.field("state", domain::standing_of(hook, has_secret));
+  if (!hook.terms.sender.empty())
+    w.field("sender", hook.terms.sender);
+  if (!hook.last_failure.empty())
+    w.field("lastFailure", hook.last_failure);
+  if (hook.failures > 0)
+    w.field("failingSince", codec::to_text(hook.failing_since));
+}
+
+void write_consumer(codec::json_writer& w, bridge& b, const domain::consumer& one, milliseconds lag) {
+  auto dead = std::count_if(one.letters.begin(), one.letters.end(), [](const auto& l) { return l.is_dead(); });
+  w.begin_object().field("name", one.name);
+  write_texts(w, "events", one.terms.events);
+  write_texts(w, "types", one.terms.types);
+  w.field("offset", offset_text(one.offset, cluster_of(b))).field("lagMs", lag.count());
+  w.field("deadLetters", dead).field("retrying", std::ssize(one.letters) - dead);
+  if (one.terms.is_webhook()) {
+    write_webhook(w, one, unseal(seal_key_of(b), one.terms.sealed_secret).has_value());
+  } else {
+    w.field("generation", one.generation).field("leaseSeconds", one.terms.lease_seconds).key("members").begin_array();
+    for (const auto& [name, member] : one.members)
+      w.string(name);
+    w.end_array();
+  }
+  w.end_object();
+}
+
+void list_consumers(bridge& b, const call_ptr& c) {
+  auto list = [&b, c](consumer_list all) {
+    std::erase_if(all, [&](const auto& one) { return one.terms.is_webhook() != is_about_webhooks(c); });
+    std::vector<feed_offset> offsets;
+    for (const auto& one : all)
+      offsets.push_back(one.offset);
+    auto write = [&b, c, all = std::move(all)](const std::vector<milliseconds>& lags) {
+      std::string text;
+      codec::json_writer w{text};
+      w.begin_object().key(noun_of(c) + "s").begin_array();
+      for (std::size_t i = 0; i < all.size(); ++i)
+        write_consumer(w, b, all[i], lags[i]);
+      w.end_array().end_object();
+      b.answer_json(c, 200, std::move(text));
+    };
+    b.services().node.feed->lags(std::move(offsets), or_fail<std::vector<milliseconds>>(b, c, std::move(write)));
+  };
+  if (has_feed(b, c))
+    b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{{}, true}, or_refuse(b, c, list));
+}
+
+/// Reads a webhook's own fields over what `terms` has. Returns the secret if it made one.
+std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_terms& terms) {
+  constexpr std::int64_t retry_max = 30 * 86'400;
+  bool is_new = terms.url.empty();
+  auto before = terms.url;
+  auto kept = unseal(seal_key_of(b), terms.sealed_secret);
+  r.read("url", terms.url, is_new).read("sender", terms.sender).read("retrySeconds", terms.retry_seconds, 1, retry_max);
+  bool is_mail = terms.url.starts_with("smtp");
+  if (is_mail && terms.url != before)
+    kept.reset(); // a password goes only to the server that it was given for
+  auto made = kept || is_mail ? std::string{} : new_webhook_secret();
+  auto secret = kept.value_or(made);
+  r.read("secret", secret);
+  if (auto wrong = b.services().node.complaint_about_receiver(terms.url); !wrong.empty())
+    r.fail("url", wrong);
+  if (is_mail ? !is_mail_address(terms.sender) : !terms.sender.empty())
+    r.fail("sender", is_mail ? "must be the address that mail comes from, such as tickets@shop.example"
+                             : "is only for smtp:// and smtps://");
+  if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !webhook_key(secret))
+    r.fail("secret", is_mail ? "must be USER:PASSWORD for the mail server"
+                             : "must be whsec_ and 24 to 64 bytes in base64; leave it out to get one");
+  if (is_mail && terms.types.empty())
+    terms.types = {std::string{notice_type}};
+  terms.sealed_secret = seal(seal_key_of(b), secret);
+  return secret == made ? made : std::string{};
+}
+
+/// Likewise for all terms.
+std::string read_terms(bridge& b, const call_ptr& c, codec::object_reader& r, domain::consumer_terms& terms) {
+  constexpr std::size_t filters_max = 200;
+  read_texts(r, "events", terms.events, filters_max);
+  read_texts(r, "types", terms.types, filters_max);
+  if (!std::all_of(terms.events.begin(), terms.events.end(), is_valid_name))
+    r.fail("events", "must be ids of events");
+  if (auto wrong = complaint_about_types(terms.types); !wrong.empty())
+    r.fail("types", wrong);
+  if (is_about_webhooks(c))
+    return read_receiver(b, r, terms);
+  r.read("leaseSeconds", terms.lease_seconds, 3, 3'600);
+  return {};
+}
+
+/// The answer to new terms: the secret, this once, and what may not be meant.
+std::string terms_json(bridge& b, const std::string& name, const domain::consumer_terms& terms,
+                       const std::string& secret) {
+  std::vector<std::string> doubts;
+  for (const auto& event : terms.events)
+    if (!b.services().models.entry(event))
+      doubts.push_back("there is no event " + event + " yet");
+  if (terms.url.starts_with("http://"))
+    doubts.emplace_back("facts name your customers, and http:// sends them unencrypted");
+  if (!terms.sender.empty())
+    doubts.emplace_back(
+        "mail goes out only for events with `notices` and identity keyed or signed, to users whose id is an e-mail address");
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("name", name);
+  if (!secret.empty())
+    w.field("secret", secret);
+  write_texts(w, "warnings", doubts);
+  w.end_object();
+  return text;
+}
+
+/// Proposes the command, records it in the audit, and answers.
+template <class Command>
+void decree(bridge& b, const call_ptr& c, const Command& command, const std::string& deed, const std::string& detail,
+            unsigned status, const std::string& json = {}) {
+  auto audit = [&b, c, deed, name = command.name, detail, status, json](const consumer_list&) {
+    note(b, c, noun_of(c) + " " + deed, name, detail, [&b, c, status, json] { b.answer_json(c, status, json); });
+  };
+  b.partitions().propose(entity_ref::of_consumers(), command, or_refuse(b, c, audit));
+}
+
+/// Without its path, which may be a secret: viewers read the audit.
+std::string receiver_of(const domain::consumer_terms& terms) {
+  return terms.url.substr(0, terms.url.find_first_of("/?", terms.url.find("//") + 2));
+}
+
+void add_consumer(bridge& b, const call_ptr& c) {
+  auto body = has_feed(b, c) ? b.json_body(c) : std::nullopt;
+  if (!body)
+    return;
+  domain::add_consumer command{{}, {}, {}, rpc::new_request_id()};
+  if (is_about_webhooks(c))
+    command.terms.retry_seconds = 3 * 86'400;
+  else
+    command.terms.lease_seconds = 30;
+  std::string from = is_about_webhooks(c) ? "now" : "start";
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  r.read("name", command.name, true).read("from", from);
+  if (mistakes.empty() && !is_valid_name(command.name))
+    r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
+  auto secret = read_terms(b, c, r, command.terms);
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return;
+  find_offset(b, c, from, [&b, c, command, secret](feed_offset& offset) mutable {
+    command.offset = std::move(offset);
+    decree(b, c, command, "added", receiver_of(command.terms), 201, terms_json(b, command.name, command.terms, secret));
+  });
+}
+
+/// Goes on with a command for the consumer in the path, which has its present offset and terms.
+void control(bridge& b, const call_ptr& c, domain::consumer_action action,
+             std::function<void(domain::control_consumer&)> go_on) {
+  auto unknown = [&b, c] { b.fail(c, errc::consumer_unknown, "there is no " + noun_of(c) + " of that name"); };
+  if (!is_valid_name(c->parameters.front()))
+    return unknown();
+  auto found = [c, action, unknown, go_on = std::move(go_on)](const consumer_list& all) {
+    domain::control_consumer command{all.at(0).name,   action, rpc::new_request_id(),
+                                     all.at(0).offset, {},     all.at(0).terms};
+    command.terms.is_webhook() == is_about_webhooks(c) ? go_on(command) : unknown();
+  };
+  if (has_feed(b, c))
+    b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{c->parameters.front()},
+                       or_refuse(b, c, found));
+}
+
+void change_consumer(bridge& b, const call_ptr& c) {
+  control(b, c, domain::consumer_action::change, [&b, c](domain::control_consumer& command) {
+    auto body = b.json_body(c);
+    if (!body)
+      return;
+    std::vector<codec::document_error> mistakes;
+    codec::object_reader r{*body, "", mistakes};
+    auto secret = read_terms(b, c, r, command.terms);
+    r.finish();
+    if (b.accept(c, mistakes))
+      decree(b, c, command, "changed", receiver_of(command.terms), 200,
+             terms_json(b, command.name, command.terms, secret));
+  });
+}
+
+void rewind_consumer(bridge& b, const call_ptr& c) {
+  auto body = b.json_body(c);
+  if (!body)
+    return;
+  std::string from;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader{*body, "", mistakes}.read("from", from, true).finish();
+  if (!b.accept(c, mistakes))
+    return;
+  control(b, c, domain::consumer_action::rewind, [&b, c, from](domain::control_consumer& command) {
+    find_offset(b, c, from, [&b, c, from, command = command](feed_offset& offset) mutable {
+      if (from == "start") // facts that have expired stay for a consumer that has not read them
+        for (auto& [partition, position] : offset)
+          if (auto own = position_in(command.offset, partition); own.is_before(position))
+            position = own;
+      command.offset = std::move(offset);
+      decree(b, c, command, "rewound", from.starts_with('o') ? "to an offset" : "to " + from, 204);
+    });
+  });
+}
+
+template <domain::consumer_action Action>
+void act_on_consumer(bridge& b, const call_ptr& c) {
+  const auto* deed = Action == domain::consumer_action::remove  ? "deleted"
+                     : Action == domain::consumer_action::pause ? "paused"
+                                                                : "resumed";
+  control(b, c, Action,
+          [&b, c, deed](const domain::control_consumer& command) { decree(b, c, command, deed, {}, 204); });
+}
+
+} // namespace
+
+std::vector<route> consumer_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  using action = domain::consumer_action;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {get, "/admin/v1/consumers", kind::none, domain::key_role::viewer, list_consumers},
+      {post, "/admin/v1/consumers", kind::json, operator_, add_consumer},
+      {patch, "/admin/v1/consumers/{consumer}", kind::json, operator_, change_consumer},
+      {delete_, "/admin/v1/consumers/{consumer}", kind::none, operator_, act_on_consumer<action::remove>},
+      {post, "/admin/v1/consumers/{consumer}/actions/rewind", kind::json, operator_, rewind_consumer},
+      {get, "/admin/v1/webhooks", kind::none, operator_, list_consumers},
+      {post, "/admin/v1/webhooks", kind::json, operator_, add_consumer},
+      {patch, "/admin/v1/webhooks/{webhook}", kind::json, operator_, change_consumer},
+      {delete_, "/admin/v1/webhooks/{webhook}", kind::none, operator_, act_on_consumer<action::remove>},
+      {post, "/admin/v1/webhooks/{webhook}/actions/rewind", kind::json, operator_, rewind_consumer},
+      {post, "/admin/v1/webhooks/{webhook}/actions/pause", kind::optional_json, operator_,
+       act_on_consumer<action::pause>},
+      {post, "/admin/v1/webhooks/{webhook}/actions/resume", kind::optional_json, operator_,
+       act_on_consumer<action::resume>},
+  };
+}
+
+} // namespace sluice::http::routes

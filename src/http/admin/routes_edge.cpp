@@ -1,0 +1,156 @@
+// Admin routes for what keeps robots and greedy clients off: reports, and the list of those who are blocked.
+#include "codec/times.hpp"
+#include "core/letters.hpp"
+#include "http/routes.hpp"
+#include "rpc/request_id.hpp"
+
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+void reports(bridge& b, const call_ptr& c) {
+  constexpr std::uint64_t usual = 20;
+  constexpr std::uint64_t most = 100;
+  auto limit = b.number_of(c, "limit", usual);
+  if (!limit)
+    return;
+  b.services().node.edge_reports(std::min(*limit, most), [&b, c](const std::vector<std::string>& all) {
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().key("nodes").begin_array();
+    for (const auto& report : all)
+      w.raw(report);
+    w.end_array().end_object();
+    asio::post(b.context(), [&b, c, text = std::move(text)]() mutable { b.answer_json(c, 200, std::move(text)); });
+  });
+}
+
+void write_fields(codec::json_writer& w, const domain::ban& ban) {
+  w.field("client", ban.client).field("until", codec::to_text(ban.until));
+  w.field("reason", ban.reason).field("by", ban.by);
+}
+
+/// The list's own entry; empty: there is none, or its time is over.
+std::optional<domain::ban> entry_of(bridge& b, const std::string& client) {
+  auto bans = b.services().models.bans();
+  for (const auto& ban : bans->all())
+    if (ban.client == client && ban.until > wall_now())
+      return ban;
+  return std::nullopt;
+}
+
+void list_blocked(bridge& b, const call_ptr& c) {
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().key("blocked").begin_array();
+  for (auto bans = b.services().models.bans(); const auto& ban : bans->all())
+    if (ban.until > wall_now()) {
+      w.begin_object();
+      write_fields(w, ban);
+      w.end_object();
+    }
+  w.end_array().end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+/// What the body asks for. Empty: the call was answered.
+std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
+  constexpr std::int64_t usual = 3'600;
+  constexpr std::int64_t longest = 366 * 86'400;
+  auto body = b.json_body(c);
+  if (!body)
+    return std::nullopt;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  domain::ban ban;
+  std::string client;
+  std::int64_t seconds = usual;
+  bool wide = false;
+  r.read("client", client, true).read("reason", ban.reason).read("wide", wide);
+  r.read("seconds", seconds, 1, longest);
+  r.finish();
+  ban.client = client_text(client);
+  if (!client.empty() && ban.client.empty())
+    r.fail(
+        "client",
+        "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, or device:ID as the report on the edge has it");
+  else if (!wide && is_wide_network(ban.client))
+    r.fail("client",
+           "is a network that many strangers share, such as a mobile carrier's: block single clients, or say that it "
+           "shall be wide (\"wide\": true, --wide)");
+  if (ban.reason.size() > 200 || hidden_in(ban.reason))
+    r.fail("reason", "must be at most 200 bytes of text");
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  ban.until = wall_now() + std::chrono::seconds{seconds};
+  ban.by = c->key_name;
+  return ban;
+}
+
+/// What an operator may not expect of a new entry.
+std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
+  std::vector<std::string> doubts;
+  if (b.services().abuse.has_unnamed_proxy && !ban.client.starts_with("user:"))
+    doubts.emplace_back(
+        "calls come through a proxy that this node was not told of, so it cannot see where they come from "
+        "and lets them pass: start every node with --trusted-proxy and the proxy's address");
+  auto before = entry_of(b, ban.client);
+  if (before && before->until > ban.until)
+    doubts.push_back("was blocked until " + codec::to_text(before->until) +
+                     (before->reason.empty() ? "" : " (" + before->reason + ")") + ", which no longer holds");
+  return doubts;
+}
+
+void block(bridge& b, const call_ptr& c) {
+  auto ban = ban_in(b, c);
+  if (!ban || !b.is_active(c, domain::ban_client::level()))
+    return;
+  auto detail = (ban->reason.empty() ? "" : ban->reason + ", ") + "until " + codec::to_text(ban->until);
+  b.partitions().propose(entity_ref::of_catalogue(), domain::ban_client{*ban, rpc::new_request_id(), detail},
+                         [&b, c, ban = *ban, doubts = doubts_about(b, *ban)](const domain::reply& reply, log_index) {
+                           if (const auto* why = std::get_if<domain::refusal>(&reply))
+                             return b.fail(c, *why);
+                           std::string text;
+                           codec::json_writer w{text};
+                           w.begin_object();
+                           write_fields(w, ban);
+                           w.key("warnings").begin_array();
+                           for (const auto& doubt : doubts)
+                             w.string(doubt);
+                           w.end_array().end_object();
+                           b.answer_json(c, 201, std::move(text));
+                         });
+}
+
+void unblock(bridge& b, const call_ptr& c) {
+  auto client = client_text(c->parameters.front());
+  if (!b.is_active(c, domain::lift_ban::level()))
+    return;
+  auto range = address_range::from(client);
+  auto bans = b.services().models.bans();
+  const auto* wider = range ? bans->find({}, {}, range->first, wall_now()) : nullptr;
+  if (wider != nullptr && !entry_of(b, client))
+    return b.fail(c, errc::not_found, "this client is blocked as part of " + wider->client);
+  b.partitions().propose(entity_ref::of_catalogue(), domain::lift_ban{client, c->key_name, rpc::new_request_id()},
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+} // namespace
+
+std::vector<route> edge_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {get, "/admin/v1/edge", kind::none, operator_, reports},
+      {get, "/admin/v1/blocklist", kind::none, operator_, list_blocked},
+      {post, "/admin/v1/blocklist", kind::json, operator_, block},
+      {delete_, "/admin/v1/blocklist/{client}", kind::none, operator_, unblock},
+  };
+}
+
+} // namespace sluice::http::routes

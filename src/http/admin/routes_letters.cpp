@@ -1,0 +1,204 @@
+// Dead letters: one list of what consumers, webhooks, mail and payments could not finish. The first three are kept with their
+// consumer. A payment is listed while its reservation is STUCK; only the provider's word ends that.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "http/feed_calls.hpp"
+#include "rpc/request_id.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+struct listed_letter {
+  std::string kind;
+  std::string owner;   // the consumer, or the user who pays
+  domain::letter what; // of a payment, `last.fact` is the reservation
+
+  bool is_payment() const { return kind == "payment"; }
+
+  std::string id() const { return is_payment() ? what.last.fact : owner + ":" + what.last.fact; }
+};
+
+struct letter_filter {
+  std::vector<std::string> ids;
+  std::string kind;
+  std::string consumer;
+  std::string event;
+
+  bool lets_pass(const listed_letter& l) const {
+    return (ids.empty() || std::find(ids.begin(), ids.end(), l.id()) != ids.end()) &&
+           (kind.empty() || kind == l.kind) && (consumer.empty() || (consumer == l.owner && !l.is_payment())) &&
+           (event.empty() || event == l.what.last.event);
+  }
+};
+
+/// Collects the letters, first the consumers' and then each event's.
+struct letter_round {
+  letter_filter filter;
+  std::function<void(const std::vector<listed_letter>&)> done;
+  std::vector<listed_letter> found = {};
+  std::vector<event_number> to_ask = {};
+};
+
+void add_payments(letter_round& round, const std::string& json) {
+  auto told = codec::parse_json(json, {.values_max = json.size()});
+  const auto* all = told ? told->find("reservations") : nullptr;
+  for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
+    listed_letter l{"payment", {}, {}};
+    auto& last = l.what.last;
+    last.reason = "the provider has not said what became of it";
+    std::string since;
+    std::string step = "step";
+    std::vector<codec::document_error> ignored;
+    codec::object_reader r{all->items[i], "", ignored};
+    r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner).read("reason", last.reason);
+    r.read("step", step).read("attempts", l.what.attempts, 0, UINT32_MAX).read("updatedAt", since);
+    last.type = "payment." + step;
+    l.what.since = codec::time_from(since, "UTC").value_or(wall_now());
+    round.found.push_back(std::move(l));
+  }
+}
+
+void ask_next_event(bridge& b, const call_ptr& c, const std::shared_ptr<letter_round>& round) {
+  if (round->to_ask.empty()) {
+    std::erase_if(round->found, [&](const auto& l) { return !round->filter.lets_pass(l); });
+    std::stable_sort(round->found.begin(), round->found.end(),
+                     [](const auto& x, const auto& y) { return x.what.since < y.what.since; });
+    return round->done(round->found);
+  }
+  sale_request stuck;
+  stuck.event = round->to_ask.back();
+  stuck.state = "STUCK";
+  stuck.count = 10'000;
+  round->to_ask.pop_back();
+  b.services().node.ask_sale(stuck, or_fail<std::string>(b, c, [&b, c, round](const std::string& json) {
+                               add_payments(*round, json);
+                               ask_next_event(b, c, round);
+                             }));
+}
+
+void collect_letters(bridge& b, const call_ptr& c, letter_round wanted) {
+  const auto& kind = wanted.filter.kind;
+  if (!kind.empty() && kind != "consumer" && kind != "webhook" && kind != "mail" && kind != "payment")
+    return b.fail(c, errc::bad_value, "kind must be consumer, webhook, mail or payment");
+  if (wanted.filter.consumer.empty() && (kind.empty() || kind == "payment"))
+    for (const auto& event : b.services().models.all())
+      if (event->with_board([](const serving_board& board) { return board.figures().payments_stuck > 0; }))
+        wanted.to_ask.push_back(event->number());
+  auto round = std::make_shared<letter_round>(std::move(wanted));
+  auto take = [&b, c, round](const std::vector<domain::consumer>& all) {
+    for (const auto& one : all)
+      for (const auto& l : one.letters)
+        round->found.push_back({std::string{kind_of(one.terms)}, one.name, l});
+    ask_next_event(b, c, round);
+  };
+  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{round->filter.consumer, true},
+                     or_refuse(b, c, take));
+}
+
+void write_letter(codec::json_writer& w, const listed_letter& l) {
+  const auto& last = l.what.last;
+  w.begin_object()
+      .field("id", l.id())
+      .field("kind", l.kind)
+      .field("state", l.what.is_dead() && !l.is_payment() ? "DEAD" : "RETRYING");
+  w.field(l.is_payment() ? "userId" : "consumer", l.owner).field(l.is_payment() ? "reservationId" : "fact", last.fact);
+  w.field("event", last.event).field("type", last.type).field("reason", last.reason).field("attempts", l.what.attempts);
+  w.field("since", codec::to_text(l.what.since))
+      .field("ageSeconds", std::max<std::int64_t>((wall_now() - l.what.since).count() / 1'000, 0));
+  if (!l.what.is_dead())
+    w.field("retryAt", codec::to_text(l.what.retry_at));
+  w.end_object();
+}
+
+void list_letters(bridge& b, const call_ptr& c) {
+  if (!has_feed(b, c) || !has_only(b, c, {"kind", "consumer", "event"}))
+    return;
+  auto given = [&](std::string_view name) { return c->req.parameter(name).value_or(""); };
+  auto write = [&b, c](const std::vector<listed_letter>& all) {
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().key("letters").begin_array();
+    for (const auto& l : all)
+      write_letter(w, l);
+    w.end_array().end_object();
+    b.answer_json(c, 200, std::move(text));
+  };
+  collect_letters(b, c, {{{}, given("kind"), given("consumer"), given("event")}, write});
+}
+
+/// Proposes one command for each consumer and each payment, and answers when all are done.
+void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_letter>& all, bool retries) {
+  auto open = std::make_shared<std::size_t>(1);
+  auto one_less = or_refuse(b, c, [&b, c, open, retries, count = std::to_string(all.size())](const auto&) {
+    if (--*open == 0)
+      note(b, c, retries ? "dead letters retried" : "dead letters discarded", {}, count,
+           [&b, c, count] { b.answer_json(c, 200, "{\"letters\":" + count + "}"); });
+  });
+  std::map<std::string, std::vector<std::string>> by_consumer;
+  for (const auto& l : all)
+    if (!l.is_payment()) {
+      by_consumer[l.owner].push_back(l.what.last.fact);
+    } else if (auto id = reservation_id_from(l.what.last.fact)) {
+      ++*open;
+      b.partitions().propose(entity_ref::of_session(id->event(), l.owner), domain::retry_charge{*id}, one_less);
+    }
+  auto action = retries ? domain::consumer_action::retry : domain::consumer_action::discard;
+  for (const auto& [name, facts] : by_consumer) {
+    ++*open;
+    b.partitions().propose(entity_ref::of_consumers(),
+                           domain::control_consumer{name, action, rpc::new_request_id(), {}, facts}, one_less);
+  }
+  one_less(domain::done{}, 0);
+}
+
+void act_on_letters(bridge& b, const call_ptr& c) {
+  auto body = has_feed(b, c) ? b.json_body(c) : std::nullopt;
+  if (!body)
+    return;
+  letter_filter f;
+  std::string action;
+  bool all = false;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  r.read("action", action, true)
+      .read("kind", f.kind)
+      .read("consumer", f.consumer)
+      .read("event", f.event)
+      .read("all", all);
+  read_texts(r, "ids", f.ids, 1'000);
+  r.finish();
+  if (mistakes.empty() && action != "retry" && action != "discard")
+    r.fail("action", "must be retry or discard");
+  if (mistakes.empty() && !all && f.ids.empty() && (f.kind + f.consumer + f.event).empty())
+    r.fail("ids", "must say which letters; or give kind, consumer, event or all");
+  if (!b.accept(c, mistakes))
+    return;
+  auto settle = [&b, c, retries = action == "retry",
+                 named = std::set(f.ids.begin(), f.ids.end()).size()](const std::vector<listed_letter>& found) {
+    if (found.size() < named)
+      return b.fail(c, errc::not_found,
+                    "not all of these letters are in the list, and nothing was done; list them again");
+    if (!retries && std::any_of(found.begin(), found.end(), [](const auto& l) { return l.is_payment(); }))
+      return b.fail(
+          c, errc::action_not_allowed,
+          "a payment cannot be discarded, since its money may have moved: settle it at the provider, then retry it. Nothing "
+          "was done; choose the other letters by their kind");
+    settle_letters(b, c, found, retries);
+  };
+  collect_letters(b, c, {std::move(f), settle});
+}
+
+} // namespace
+
+std::vector<route> letter_routes() {
+  using enum boost::beast::http::verb;
+  return {
+      {get, "/admin/v1/deadletters", body_kind::none, domain::key_role::operator_, list_letters},
+      {post, "/admin/v1/deadletters", body_kind::json, domain::key_role::operator_, act_on_letters},
+  };
+}
+
+} // namespace sluice::http::routes

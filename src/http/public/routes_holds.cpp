@@ -1,0 +1,117 @@
+// Holds: seats or places set aside for an admitted user.
+#include "core/text_id.hpp"
+#include "http/routes.hpp"
+#include "views/views.hpp"
+#include "views/wanted_parts.hpp"
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Checks event, token and hold id of the routes under /holds/{hold}. Empty: the call was answered.
+std::optional<hold_id> hold_of(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c) || !b.authenticate(c, claims::kind::admission) || !b.check_audience(c))
+    return std::nullopt;
+  auto id = hold_id_from(c->parameters[1]);
+  if (!id || id->event() != c->event->number()) {
+    b.fail(c, errc::hold_unknown, "there is no such hold");
+    return std::nullopt;
+  }
+  return id;
+}
+
+void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsigned status) {
+  if (const auto* why = std::get_if<domain::refusal>(&reply))
+    return b.fail(c, *why);
+  const auto& h = std::get<domain::hold_reply>(reply);
+  // The event may have changed since the call began. Seat indexes never change, so the newest plan names every seat.
+  auto plan = c->event->plan();
+  response r;
+  r.status = status;
+  codec::json_writer w{r.body};
+  write_hold(w, plan ? *plan : *c->plan, h);
+  if (status == 201)
+    r.field("Location", "/api/v1/events/" + c->plan->definition().id + "/holds/" + to_text(h.hold));
+  b.answer(c, std::move(r));
+}
+
+void make_hold(bridge& b, const call_ptr& c) {
+  // Accept an expired token: a repeat with the same Idempotency-Key gets the first answer even then.
+  if (!b.find_event(c) || !b.authenticate(c, claims::kind::admission, true) || !b.check_audience(c) ||
+      !b.passes_edge(c, domain::limited_call::hold, c->who.user))
+    return;
+  auto body = b.json_body(c);
+  if (!body)
+    return;
+  auto once = b.once(c, *body);
+  if (!once)
+    return;
+  std::vector<codec::document_error> mistakes;
+  auto parts = wanted_parts(*c->plan, *body, mistakes);
+  if (!b.accept(c, mistakes))
+    return;
+  if (!parts)
+    return b.fail(c, parts.why().code, parts.why().detail);
+  auto event = c->event->number();
+  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>());
+  b.propose_once(c, domain::request_hold{std::move(*once), c->who.id, id, std::move(*parts)},
+                 [&b, c](const domain::reply& reply, log_index) {
+                   if (const auto* why = std::get_if<domain::refusal>(&reply))
+                     return b.fail_with_token(c, *why);
+                   answer_hold(b, c, reply, 201);
+                 });
+}
+
+void show_hold(bridge& b, const call_ptr& c) {
+  if (auto id = hold_of(b, c))
+    b.partitions().ask(session_of(c), domain::ask_hold{*id},
+                       [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
+}
+
+void extend_hold(bridge& b, const call_ptr& c) {
+  auto id = hold_of(b, c);
+  if (!id || !b.passes_edge(c, domain::limited_call::hold, c->who.user))
+    return;
+  auto body = b.json_body(c, true);
+  if (!body)
+    return;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader{*body, "", mistakes}.finish();
+  if (!b.accept(c, mistakes))
+    return;
+  // Requests with the same Idempotency-Key extend the hold once; without a key, each request extends it.
+  auto request = c->req.has_idempotency_key ? b.idempotency_key(c) : hex(random_bytes<8>());
+  if (!request)
+    return;
+  b.partitions().propose(session_of(c), domain::extend_hold{c->who.id, *id, std::move(*request)},
+                         [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
+}
+
+void release_hold(bridge& b, const call_ptr& c) {
+  auto id = hold_of(b, c);
+  if (!id)
+    return;
+  b.partitions().propose(session_of(c), domain::release_hold{c->who.id, *id},
+                         [&b, c](const domain::reply& reply, log_index) {
+                           if (const auto* why = std::get_if<domain::refusal>(&reply))
+                             return b.fail(c, *why);
+                           response r;
+                           r.status = 204;
+                           b.answer(c, std::move(r));
+                         });
+}
+
+} // namespace
+
+std::vector<route> hold_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {post, "/api/v1/events/{event}/holds", kind::json, {}, make_hold},
+      {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold},
+      {post, "/api/v1/events/{event}/holds/{hold}/extend", kind::optional_json, {}, extend_hold},
+      {delete_, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, release_hold},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,234 @@
+// Joining a line: who it is, with whom they come, and what they get.
+#include "auth/user_token.hpp"
+#include "codec/event_file.hpp"
+#include "core/letters.hpp"
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "http/routes.hpp"
+#include "http/ticket_calls.hpp"
+#include "views/wanted_parts.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// The user id for an event with anonymous visitors. A valid token for this event identifies the visitor; else an
+/// Idempotency-Key does, so that a join can be repeated if its answer was lost; else the visitor gets a new random id.
+/// Empty: the call was answered.
+std::optional<std::string> visitor_of(bridge& b, const call_ptr& c) {
+  constexpr std::size_t key_bytes_min = 16; // a guessed key would give someone else the same place
+  if (auto known = b.recognise(c))
+    return known->user;
+  if (!c->req.has_idempotency_key)
+    return "v-" + base32(random_bytes<15>());
+  auto key = b.idempotency_key(c);
+  if (!key)
+    return std::nullopt;
+  if (key->size() < key_bytes_min) {
+    b.fail(c, errc::idempotency_key_invalid,
+           "the Idempotency-Key identifies who joins: use at least 16 random characters");
+    return std::nullopt;
+  }
+  return "v-" + sha256_hex(std::to_string(c->event->number().value) + '/' + *key).substr(0, 32);
+}
+
+/// Who comes along. Only callers who vouch for user ids can name them. False: the call was answered.
+bool read_party(bridge& b, const call_ptr& c, codec::object_reader& r, joiner& j) {
+  const auto* list = r.take("party", codec::document::kind::array);
+  if (list == nullptr)
+    return true;
+  using enum domain::identity_mode;
+  auto identity = c->plan->definition().identity;
+  if (identity != trusted && identity != keyed)
+    r.fail("party", "needs an event whose identity is \"keyed\": people cannot bring others by name alone");
+  for (const auto& item : list->items) {
+    bool is_new = item.text != j.user && std::find(j.party.begin(), j.party.end(), item.text) == j.party.end();
+    if (item.is != codec::document::kind::string || !is_valid_user(item.text) || hidden_in(item.text))
+      r.fail("party", "must be an array of userIds, 1 to 128 bytes of UTF-8 each");
+    else if (!is_new)
+      r.fail("party", "names somebody twice; whoever joins is userId, the others are the party");
+    else
+      j.party.push_back(item.text);
+  }
+  return j.party.empty() || b.is_active(c, domain::join{{}, false, j.party}.level());
+}
+
+/// What to hold at the turn, checked now. Empty: the call was answered.
+std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::document* intent) {
+  constexpr std::size_t intent_max = 1'000; // it travels in the token
+  if (intent == nullptr)
+    return std::string{};
+  std::vector<codec::document_error> mistakes;
+  auto parts = wanted_parts(*c->plan, *intent, mistakes);
+  for (auto& m : mistakes)
+    m.pointer.insert(0, "/intent");
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  auto text = codec::canonical_json(*intent);
+  if (!parts || text.size() > intent_max) {
+    b.fail(c, parts ? errc::too_many_seats : parts.why().code,
+           "intent: " + (parts ? std::string{"names too many seats"} : parts.why().detail));
+    return std::nullopt;
+  }
+  return text;
+}
+
+/// Who joins, according to the event's identity mode. Empty: the call was answered.
+std::optional<joiner> joiner_of(bridge& b, const call_ptr& c) {
+  auto body = b.json_body(c, true);
+  if (!body)
+    return std::nullopt;
+  using enum domain::identity_mode;
+  const auto& d = c->plan->definition();
+  if (d.identity == keyed && !b.authorise(c, domain::key_role::caller))
+    return std::nullopt;
+  joiner j;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  r.read("userId", j.user, d.identity != anonymous && d.identity != signed_);
+  if (!read_party(b, c, r, j))
+    return std::nullopt;
+  r.read("accessCode", j.access_code);
+  j.access_code = codec::access_code(j.access_code);
+  const auto* wish = r.take("intent", codec::document::kind::object);
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  auto intent = intent_in(b, c, wish);
+  if (!intent)
+    return std::nullopt;
+  j.intent = std::move(*intent);
+  if (d.identity == anonymous) {
+    auto visitor = visitor_of(b, c);
+    if (!visitor)
+      return std::nullopt;
+    j.user = std::move(*visitor);
+    return j;
+  }
+  if (d.identity == signed_) {
+    auto claim = read_user_token(c->req.user_token, d.identity_key, d.id, wall_now());
+    if (!claim.wrong.empty()) {
+      b.fail(c, errc::token_invalid, claim.wrong);
+      return std::nullopt;
+    }
+    j.user = std::move(claim.user);
+  }
+  if (is_valid_user(j.user))
+    return j;
+  auto odd = hidden_in(j.user);
+  b.fail(c, errc::bad_id,
+         std::string{d.identity == signed_ ? "the token's sub " : "userId "} +
+             (odd ? complaint_about(*odd) : "must be 1 to 128 bytes of UTF-8"));
+  return std::nullopt;
+}
+
+/// Which memory is too full for another waiting visitor, for people; null: there is room.
+const char* who_is_full(bridge& b, const entity_ref& line) {
+  const auto& shared = b.services().shared;
+  if (shared.crowded)
+    return "this node's memory";
+  auto place = b.partitions().partition_of(line.event).value;
+  bool full = place < shared.crowded_partitions.size() && shared.crowded_partitions[place];
+  return full ? "the memory or disk of the node that keeps this line" : nullptr;
+}
+
+/// Tickets that people got when lots were drawn have none: their receipt is that of the one they entered with.
+std::string receipt_of(bridge& b, const call_ptr& c, const std::string& user, ticket_number ticket) {
+  if (!c->plan->definition().shows_order())
+    return {};
+  auto raffle = c->event->with_board([](const serving_board& board) { return board.figures().raffle; });
+  bool was_drawn = ticket > raffle.replaced && ticket <= raffle.given;
+  return was_drawn ? std::string{} : b.order().receipt_for(c->event->number(), ticket, user).text();
+}
+
+/// At once, or with `Prefer: wait` when the turn comes.
+void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ticket_reply& ticket, log_index version) {
+  auto v = combine(*c->event, ticket, version);
+  c->event->heard_of(ticket.ticket);
+  auto answer = [&b, c, version, token = queue_token(b, c, j, ticket.ticket),
+                 receipt = receipt_of(b, c, j.user, ticket.ticket)](ticket_view told, bool waited) {
+    if (domain::is_terminal(told.state)) // was waiting when the event closed
+      return b.fail(c, errc::event_closed, "the event is closed");
+    told.joined_in = version;
+    bool waits = told.state == domain::ticket_state::waiting;
+    answer_ticket(b, c, told, waits ? 202 : 200, token, waited && !waits, receipt);
+  };
+  auto wait = preferred_wait(c->req, b.limits().wait_max);
+  if (!wait || v.state != domain::ticket_state::waiting)
+    return answer(v, false);
+  c->who.user = j.user;
+  c->who.ticket = ticket.ticket;
+  await_turn(b, c, *wait, [answer](const ticket_view& told) { answer(told, true); });
+}
+
+/// A ticket that lasts spares its owner the challenge. After its end, a join takes a new place like any other.
+void join_again(bridge& b, const call_ptr& c, const claims& known, const std::function<void()>& go_on) {
+  auto ticket = c->event->current(known.ticket);
+  if (c->plan->definition().challenge != domain::challenge_policy::at_join)
+    return go_on();
+  b.partitions().ask(event_of(c), domain::ask_ticket{known.user, ticket},
+                     [&b, c, user = known.user, go_on](const domain::reply& reply, log_index) {
+                       const auto* told = std::get_if<domain::ticket_reply>(&reply);
+                       if (told != nullptr && !domain::is_terminal(told->state))
+                         return go_on();
+                       b.challenge(c, domain::challenge_policy::at_join, user, go_on);
+                     });
+}
+
+} // namespace
+
+/// A queue token. It expires a day after the longest possible wait; reservations stay readable with it even then.
+std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_number ticket) {
+  claims who;
+  who.is = claims::kind::queue;
+  who.audience = c->plan->definition().id;
+  who.user = j.user;
+  who.intent = j.intent;
+  who.ticket = ticket;
+  who.event = c->event->number();
+  who.issued = std::max(wall_now(), c->plan->placed().names_from);
+  who.expires =
+      who.issued + std::chrono::seconds{c->plan->definition().admission.waiting_ttl_seconds} + std::chrono::hours{24};
+  return b.tokens(c)->sign(who);
+}
+
+void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_reply done) {
+  if (const auto* whose = who_is_full(b, event_of(c)))
+    if (auto known = b.recognise(c); !known || known->user != j.user) // a visitor already in line needs no more memory
+      return done(domain::refusal{errc::overloaded, std::string{whose} + " is nearly used up; try again later", {}}, 0);
+  bool is_proven = c->plan->definition().identity != domain::identity_mode::trusted;
+  b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code}, std::move(done));
+}
+
+void join(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c) || b.tokens(c) == nullptr)
+    return;
+  if (c->plan->definition().identity != domain::identity_mode::keyed) // there, servers call for many
+    if (auto refused = b.refused_at_edge(c, domain::limited_call::join, {}, false))
+      return b.answer(c, std::move(*refused));
+  auto who = joiner_of(b, c);
+  if (!who || !b.passes_edge(c, domain::limited_call::join, who->user))
+    return;
+  auto go_on = [&b, c, who] {
+    propose_join(b, c, *who, [&b, c, j = *who](const domain::reply& reply, log_index version) {
+      if (const auto* why = std::get_if<domain::refusal>(&reply))
+        return b.fail(c, *why);
+      answer_join(b, c, j, std::get<domain::ticket_reply>(reply), version);
+    });
+  };
+  using policy = domain::challenge_policy;
+  auto known = b.recognise(c);
+  if (known && known->user == who->user)
+    return join_again(b, c, *known, go_on);
+  bool is_nobody = c->plan->definition().identity == domain::identity_mode::anonymous && !c->req.has_idempotency_key;
+  if (is_nobody && b.must_show(c, policy::at_join, who->user))
+    return b.fail(
+        c, errc::idempotency_key_missing,
+        "this event asks for a challenge, which is for whoever the Idempotency-Key identifies: send at least 16 random "
+        "characters");
+  b.challenge(c, policy::at_join, who->user, go_on);
+}
+
+} // namespace sluice::http::routes

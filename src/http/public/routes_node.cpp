@@ -1,0 +1,136 @@
+// The node itself: health, metrics, the OpenAPI document, public token keys, and the web page.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "http/pages.hpp"
+#include "http/routes.hpp"
+#include "net/way_back.hpp"
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Without JavaScript the page cannot read its own address, so its links to the plain pages get the event and the way back here.
+void complete_plain_links(std::string& html, std::string_view query) {
+  constexpr std::string_view link = "href=\"plain";
+  auto event = own_parameter(query, "event");
+  auto rest = (is_valid_name(event) ? '/' + std::string{event} : std::string{}) + link_query(query);
+  for (auto at = html.find(link); at != std::string::npos; at = html.find(link, at + link.size()))
+    html.insert(at + link.size(), rest);
+}
+
+void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
+  for (const auto& file : embedded_files()) {
+    if (file.name != name)
+      continue;
+    response r;
+    r.content_type = file.content_type;
+    r.cacheable = true;
+    r.field("Cache-Control", "no-cache").field("ETag", file.etag);
+    r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
+    if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
+      r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
+    std::string others{
+        b.services().abuse.provider ? challenge_provider::sources(b.services().abuse.provider->how().name) : ""};
+    std::string allowed =
+        "default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    for (const auto* what : {"script-src", "style-src", "connect-src"})
+      allowed.append("; ").append(what).append(" 'self'").append(others);
+    if (!others.empty())
+      allowed.append("; frame-src").append(others);
+    r.field("Content-Security-Policy", allowed);
+    if (names_tag(c->req.if_none_match, file.etag))
+      r.status = 304;
+    else
+      r.body = file.bytes;
+    if (name == "index.html")
+      complete_plain_links(r.body, c->req.query);
+    return b.answer(c, std::move(r));
+  }
+  b.fail(c, errc::not_found, "there is nothing at this path");
+}
+
+void healthz(bridge& b, const call_ptr& c) {
+  b.answer_json(c, 200, R"({"status":"alive"})");
+}
+
+void readyz(bridge& b, const call_ptr& c) {
+  auto reasons = b.services().node.not_ready();
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("ready", reasons.empty()).key("reasons").begin_array();
+  for (const auto& reason : reasons)
+    w.string(reason);
+  w.end_array().key("warnings").begin_array();
+  if (auto still = b.services().node.standing_still(); !still.empty())
+    w.string(still);
+  for (const auto& warning : b.services().node.warnings())
+    w.string(warning);
+  auto away = b.services().node.payments_away_since();
+  if (away)
+    w.string("the payment provider has not answered since " + codec::to_text(*away));
+  w.end_array();
+  if (away)
+    w.field("paymentProviderAwaySince", codec::to_text(*away));
+  w.end_object();
+  response r;
+  r.status = reasons.empty() ? 200 : 503;
+  r.body = std::move(text);
+  if (!reasons.empty())
+    r.field("Retry-After", "1");
+  b.answer(c, std::move(r));
+}
+
+void metrics(bridge& b, const call_ptr& c) {
+  response r;
+  r.content_type = "text/plain; version=0.0.4";
+  r.body = b.services().node.metrics(b.shows_key(c, domain::key_role::viewer));
+  b.answer(c, std::move(r));
+}
+
+void openapi(bridge& b, const call_ptr& c) {
+  answer_file(b, c, "openapi.json");
+}
+
+void docs(bridge& b, const call_ptr& c) {
+  answer_file(b, c, "docs.html");
+}
+
+void jwks(bridge& b, const call_ptr& c) {
+  auto secrets = b.services().secrets();
+  if (!secrets)
+    return b.fail(c, errc::node_not_ready, b.why_not_ready());
+  response r;
+  r.body = secrets->keys->jwks();
+  r.cacheable = true;
+  r.field("Cache-Control", "public, max-age=10");
+  b.answer(c, std::move(r));
+}
+
+/// For pages of other sites.
+void embed(bridge& b, const call_ptr& c) {
+  answer_file(b, c, "embed.js");
+}
+
+void page(bridge& b, const call_ptr& c) {
+  answer_file(b, c, c->parameters.empty() ? std::string_view{"index.html"} : std::string_view{c->parameters.front()});
+}
+
+} // namespace
+
+std::vector<route> node_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {get, "/healthz", kind::none, {}, healthz},
+      {get, "/readyz", kind::none, {}, readyz},
+      {get, "/metrics", kind::none, {}, metrics},
+      {get, "/openapi.json", kind::none, {}, openapi},
+      {get, "/embed.js", kind::none, {}, embed},
+      {get, "/docs", kind::none, {}, docs},
+      {get, "/.well-known/jwks.json", kind::none, {}, jwks},
+      {get, "/", kind::none, {}, page},
+      {get, "/pages/{file}", kind::none, {}, page},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,114 @@
+// The order of a line, open to everybody where the event says so.
+#include "auth/order_proof.hpp"
+#include "codec/times.hpp"
+#include "core/sha256.hpp"
+#include "http/routes.hpp"
+#include "views/views.hpp"
+
+#include <boost/asio/post.hpp>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// The event of the path, if its line can be checked. False: the call was answered.
+bool find_open_order(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return false;
+  if (c->plan->definition().shows_order())
+    return true;
+  b.fail(c, errc::not_found,
+         "the event gives no receipts (receipts: true in its file), so its order cannot be checked");
+  return false;
+}
+
+void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const domain::raffle_state& r) {
+  const auto& d = c->plan->definition();
+  using enum domain::raffle_state::stage;
+  auto secret = b.order().raffle_secret(c->event->number());
+  w.key("raffle").begin_object().field("commitment", hex_of(sha256(secret)));
+  w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : r.replaced ? "DRAWN" : "EMPTY");
+  if (!d.raffle_value.empty())
+    w.field("publicValueIs", d.raffle_value);
+  if (r.entrants)
+    w.field("lastEntrant", r.entrants.value);
+  if (!r.value.empty())
+    w.field("publicValue", r.value);
+  if (!r.seed.empty())
+    w.field("secret", secret).field("seed", r.seed);
+  w.end_object();
+}
+
+void order(bridge& b, const call_ptr& c) {
+  if (!find_open_order(b, c) || b.tokens(c) == nullptr)
+    return;
+  auto [phase, raffle, statement] = c->event->with_board([](const serving_board& board) {
+    const auto& f = board.figures();
+    return std::tuple{f.phase, f.raffle, f.order_statement};
+  });
+  response r;
+  codec::json_writer w{r.body};
+  w.begin_object().field("event", c->plan->definition().id).field("phase", word_of(phase));
+  if (!statement.empty())
+    w.field("statement", statement).key("says").raw(text_of_statement(statement));
+  if (c->plan->definition().raffle)
+    write_raffle(w, b, c, raffle);
+  w.end_object();
+  r.cacheable = true;
+  r.field("Cache-Control", "public, max-age=1");
+  b.answer(c, std::move(r));
+}
+
+/// Passes on what the leader's node says. "!" comes before a refusal.
+std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c, std::string type) {
+  return [&b, c, type = std::move(type)](std::string text) {
+    asio::post(b.context(), [&b, c, type, text = std::move(text)]() mutable {
+      if (text.empty())
+        return b.fail(c, errc::node_not_ready, "the node that leads this event's partition does not answer; try again");
+      if (text.starts_with('!'))
+        return b.fail(c, errc::not_found, std::string_view{text}.substr(1));
+      response r;
+      r.content_type = type;
+      r.body = std::move(text);
+      b.answer(c, std::move(r));
+    });
+  };
+}
+
+void order_log(bridge& b, const call_ptr& c) {
+  if (!find_open_order(b, c))
+    return;
+  auto after = b.number_of(c, "after", 0);
+  if (!after)
+    return;
+  auto phase = c->event->with_board([](const serving_board& board) { return board.figures().phase; });
+  if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
+    return b.fail(c, errc::action_not_allowed, "the log of a line is open once the sale is over");
+  b.services().node.order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
+}
+
+void order_proof(bridge& b, const call_ptr& c) {
+  if (!find_open_order(b, c))
+    return;
+  auto ticket = b.number_of(c, "ticket", 0);
+  if (!ticket)
+    return;
+  if (*ticket == 0 || *ticket > 0xFFFF'FFFF)
+    return b.fail(c, errc::bad_value, "ticket must be the number of a ticket");
+  b.services().node.order_proof(c->event->number(), {static_cast<std::uint32_t>(*ticket)},
+                                answer_from_leader(b, c, "application/json"));
+}
+
+} // namespace
+
+std::vector<route> order_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {get, "/api/v1/events/{event}/order", kind::none, {}, order},
+      {get, "/api/v1/events/{event}/order/log", kind::none, {}, order_log},
+      {get, "/api/v1/events/{event}/order/proof", kind::none, {}, order_proof},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,351 @@
+// The line without JavaScript: pages that ask for themselves again. Seats are chosen on the page proper.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "http/routes.hpp"
+#include "http/ticket_calls.hpp"
+#include "net/way_back.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Kept by browsers for this page alone, and for what else is in its folder.
+std::string cookie_for(const call_ptr& c) {
+  return "sluice-line-" + c->plan->definition().id;
+}
+
+std::string escaped(std::string_view text) {
+  std::string html;
+  for (char c : text)
+    switch (c) {
+    case '<':
+      html += "&lt;";
+      break;
+    case '>':
+      html += "&gt;";
+      break;
+    case '&':
+      html += "&amp;";
+      break;
+    case '"':
+      html += "&quot;";
+      break;
+    default:
+      html += c;
+    }
+  return html;
+}
+
+/// A proxy may have put these pages into a folder of another site, so links are relative.
+std::string_view root_for(const call_ptr& c) {
+  return c->parameters.empty() ? "" : "../";
+}
+
+/// One page in the language that `lang` in its address names, or else the one that the browser asks for first.
+class plain_page {
+public:
+  explicit plain_page(const call_ptr& c) : call_{c} {
+    auto wished = std::string{own_parameter(c->req.query, "lang")} + ',' + c->req.accept_language;
+    is_korean_ = wished.find("ko") < wished.find("en");
+  }
+
+  std::string_view say(std::string_view english, std::string_view korean) const {
+    return is_korean_ ? korean : english;
+  }
+
+  std::string time(wall_time t, const std::string& time_zone) const {
+    return is_korean_ ? codec::local_digits(t, time_zone) : codec::local_text(t, time_zone);
+  }
+
+  plain_page& add(std::string_view html) {
+    body_ += html;
+    return *this;
+  }
+
+  plain_page& paragraph(std::string_view text) { return add("<p>" + escaped(text) + "</p>"); }
+
+  plain_page& fact(std::string_view name, std::string_view value) {
+    return add("<div><dt>" + escaped(name) + "</dt><dd>" + escaped(value) + "</dd></div>");
+  }
+
+  /// `r`: a refusal whose status and header fields the page keeps.
+  void answer(const bridge& b, std::string_view title, unsigned refresh_seconds = 0, response r = {}) const {
+    r.content_type = "text/html; charset=utf-8";
+    r.body = "<!doctype html><html lang=\"" + std::string{say("en", "ko")} +
+             "\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
+             "<meta name=\"color-scheme\" content=\"light dark\"><title>" +
+             escaped(title) + "</title>";
+    for (const auto* sheet : {"base", "controls", "views"})
+      r.body += "<link rel=\"stylesheet\" href=\"" + std::string{root_for(call_)} + "pages/" + sheet + ".css\">";
+    r.body += "</head><body><main id=\"main\"><div class=\"view view-plain\"><h1>" + escaped(title) +
+              "</h1><section class=\"card\">" + body_ + "</section></div></main>" + language_switch() +
+              "</body></html>";
+    if (refresh_seconds > 0)
+      r.field("Refresh", std::to_string(refresh_seconds));
+    r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
+    r.field("Vary", "Accept-Language");
+    r.field("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; "
+                                       "form-action 'self'; frame-ancestors 'none'");
+    b.answer(call_, std::move(r));
+  }
+
+private:
+  std::string language_switch() const {
+    std::string other{say("ko", "en")};
+    return "<footer class=\"foot\"><p><a lang=\"" + other + "\" href=\"" + link_query(call_->req.query, other) + "\">" +
+           std::string{say("한국어", "English")} + "</a></p></footer>";
+  }
+
+  call_ptr call_;
+  bool is_korean_ = false;
+  std::string body_;
+};
+
+/// This page once more, with the way back to where its reader came from.
+std::string address_of(const call_ptr& c) {
+  return "./" + c->plan->definition().id + (c->req.query.empty() ? "" : "?" + c->req.query);
+}
+
+void go_to_line(bridge& b, const call_ptr& c, const std::string& token) {
+  response r;
+  r.status = 303;
+  r.field("Location", address_of(c));
+  if (!token.empty())
+    r.field("Set-Cookie", cookie_for(c) + '=' + token + "; HttpOnly; SameSite=Lax" + (c->req.secure ? "; Secure" : ""));
+  b.answer(c, std::move(r));
+}
+
+/// Fills c->who from the cookie. False: this browser has no place in the line.
+bool has_place(bridge& b, const call_ptr& c) {
+  auto token = c->req.cookie_named(cookie_for(c));
+  if (token.empty() || b.tokens(c) == nullptr)
+    return false;
+  auto who = b.tokens(c)->verify(token, wall_now(), true);
+  if (!who || who->event != c->event->number() || b.is_outdated(c, *who))
+    return false;
+  c->token = std::string{token};
+  c->who = std::move(*who);
+  c->who.ticket = c->event->current(c->who.ticket);
+  return true;
+}
+
+/// What shows that somebody is no robot needs JavaScript.
+void ask_for_script(const bridge& b, const call_ptr& c) {
+  plain_page page{c};
+  page.paragraph(
+      page.say("This event asks browsers to show that they are no robots, which needs JavaScript. Turn it on, or "
+               "use another device.",
+               "이 행사는 로봇이 아님을 확인하며, 이 확인에는 자바스크립트가 필요합니다. 자바스크립트를 켜거나 다른 "
+               "기기를 이용하세요."));
+  page.answer(b, page.say("JavaScript is needed", "자바스크립트가 필요합니다"));
+}
+
+void tell_of_block(const bridge& b, const call_ptr& c) {
+  plain_page page{c};
+  page.paragraph(page.say("The organiser has blocked this device or account for a while.",
+                          "주최자가 이 기기 또는 계정의 이용을 잠시 제한했습니다."));
+  page.answer(b, page.say("Not at the moment", "지금은 이용할 수 없습니다"), 60);
+}
+
+void ask_for_patience(const bridge& b, const call_ptr& c, response refused) {
+  plain_page page{c};
+  page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page refreshes itself.",
+                          "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
+  page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 5, std::move(refused));
+}
+
+/// The turn has come: back to the site, with the cookie that opens its gate.
+void enter_site(bridge& b, const call_ptr& c) {
+  if (b.refused_as_blocked(c, b.caller_of(c, c->who.user)))
+    return tell_of_block(b, c);
+  if (b.must_show(c, domain::challenge_policy::on_score, c->who.user))
+    return ask_for_script(b, c);
+  domain::claim_turn claim{c->who.user, c->who.ticket, admission_id{random_bytes<16>()}};
+  b.partitions().propose(event_of(c), claim, [&b, c](const domain::reply& reply, log_index) {
+    const auto* visit = std::get_if<domain::visit_reply>(&reply);
+    if (visit == nullptr) {
+      plain_page page{c};
+      page.paragraph(
+          page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
+      return page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 3);
+    }
+    auto back = way_back(c->req.query);
+    response r;
+    r.status = 303;
+    r.field("Location", back.empty() ? "/" : back);
+    r.field("Set-Cookie", b.gate().cookie(c->plan->definition().id, {c->event->number(), visit->ticket, wall_now()}));
+    b.answer(c, std::move(r));
+  });
+}
+
+void tell_of_wait(plain_page& page, const domain::event_definition& d, const ticket_view& v) {
+  using phase = domain::event_phase;
+  bool is_early = v.phase == phase::prequeue || v.phase == phase::scheduled;
+  bool awaits_draw = is_early && d.raffle;
+  std::string_view halt;
+  if (awaits_draw)
+    halt = page.say("Places are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
+  else if (is_early)
+    halt = page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다.");
+  else if (v.phase == phase::paused)
+    halt = page.say("The sale is paused. You keep your place.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
+  else if (v.is_standby || v.phase == phase::sold_out)
+    halt = page.say("You are on stand-by: the places may be gone when your turn comes.",
+                    "예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.");
+  if (!halt.empty())
+    page.paragraph(halt);
+  page.add("<dl class=\"facts\">");
+  if (!awaits_draw)
+    page.fact(page.say("Your place in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
+  page.fact(page.say("People in line", "전체 대기 인원"), std::to_string(v.waiting));
+  if (auto minutes = std::max<std::uint32_t>((v.wait.max_seconds + 59) / 60, 1); halt.empty())
+    page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), "≤ " + std::to_string(minutes));
+  page.add("</dl>");
+}
+
+void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
+  plain_page page{c};
+  const auto& d = c->plan->definition();
+  page.paragraph(d.name + " · " + page.time(d.starts_at, d.time_zone));
+  if (!v.text.empty())
+    page.add("<p class=\"message\">" + escaped(v.text) + "</p>");
+  using state = domain::ticket_state;
+  if (v.state == state::admitted || v.state == state::active) {
+    if (d.gate != domain::gate_mode::off)
+      return enter_site(b, c);
+    auto link =
+        std::string{root_for(c)} + "#/continue/" + d.id + "/" + std::to_string(c->who.ticket.value) + "/" + c->token;
+    page.paragraph(page.say(
+        "Seats are chosen on a page that needs JavaScript. Turn it on, or open this link on another "
+        "device.",
+        "좌석 선택 화면에는 자바스크립트가 필요합니다. 자바스크립트를 켜거나 다른 기기에서 아래 링크를 여세요."));
+    page.add("<dl class=\"facts\">");
+    page.fact(page.say("Enter before", "입장 마감 시각"), page.time(v.ends, d.time_zone));
+    page.add("</dl>");
+    page.add("<p><a class=\"button\" href=\"" + escaped(link) + "\">")
+        .add(page.say("Choose seats", "좌석 선택하기"))
+        .add("</a></p>");
+    return page.answer(b, page.say("It is your turn", "내 차례입니다"), 15);
+  }
+  if (domain::is_terminal(v.state)) {
+    page.add("<form method=\"post\"><button class=\"main\">")
+        .add(page.say("Join again", "다시 줄 서기"))
+        .add("</button></form>");
+    return page.answer(b, page.say("Your place in this line has ended", "이 줄에서의 순서가 끝났습니다"));
+  }
+  tell_of_wait(page, d, v);
+  page.paragraph(
+      page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
+  constexpr std::uint32_t shortest = 3;
+  page.answer(b, page.say("You are in line", "대기 중입니다"), std::max(poll_after_ms(v) / 1'000, shortest));
+}
+
+/// What the page says of seats, before anybody waits for nothing.
+void add_needs(plain_page& page, const domain::event_definition& d) {
+  if (d.gate == domain::gate_mode::off)
+    page.paragraph(page.say(
+        "You can wait here without JavaScript. To choose seats when it is your turn you will need it, here or on another device.",
+        "자바스크립트 없이 줄을 설 수 있습니다. 차례가 되어 좌석을 고를 때는 이 기기나 다른 기기에서 자바스크립트가 필요합니다."));
+}
+
+/// Why nobody can join.
+std::string_view reason_for(const plain_page& page, errc why) {
+  switch (why) {
+  case errc::event_not_open:
+    return page.say("Nobody can join yet: the sale opens later.",
+                    "아직 줄을 설 수 없습니다. 판매는 나중에 시작됩니다.");
+  case errc::event_closed:
+    return page.say("The sale has ended, or takes nobody new.", "판매가 끝났거나 더 이상 줄을 설 수 없습니다.");
+  case errc::sold_out:
+    return page.say("Everything is sold.", "매진되었습니다.");
+  default:
+    return page.say("This page tries again by itself.", "이 화면이 자동으로 다시 시도합니다.");
+  }
+}
+
+void line(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  if (has_place(b, c)) {
+    note_presence(b.partitions(), *c->event, c->who);
+    if (auto refused = b.refused_at_edge(c, domain::limited_call::poll, c->who.user))
+      return ask_for_patience(b, c, std::move(*refused));
+    if (auto v = look_up(*c->event, c->who.ticket))
+      return show_place(b, c, *v);
+    return ask_leader(b, c, [&b, c](const ticket_view& v) {
+      show_place(b, c, v);
+      return true;
+    });
+  }
+  plain_page page{c};
+  const auto& d = c->plan->definition();
+  page.paragraph((d.venue.empty() ? "" : d.venue + " · ") + page.time(d.starts_at, d.time_zone));
+  if (d.challenge == domain::challenge_policy::at_join)
+    return ask_for_script(b, c);
+  add_needs(page, d);
+  using enum domain::identity_mode;
+  if (d.identity == anonymous || d.identity == trusted)
+    page.add("<form method=\"post\"><button class=\"main\">")
+        .add(page.say("Join the line", "줄 서기"))
+        .add("</button></form>");
+  else
+    page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
+  page.answer(b, d.name);
+}
+
+void join_line(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c) || b.tokens(c) == nullptr)
+    return;
+  using enum domain::identity_mode;
+  auto identity = c->plan->definition().identity;
+  if (identity != anonymous && identity != trusted)
+    return go_to_line(b, c, {});
+  joiner j;
+  j.user = (identity == anonymous ? "v-" : "guest-") + base32(random_bytes<15>());
+  if (auto refused = b.refused_at_edge(c, domain::limited_call::join, j.user)) {
+    if (refused->status == status_of(errc::client_blocked))
+      return tell_of_block(b, c);
+    plain_page page{c};
+    page.paragraph(
+        page.say("Too many people join from your network at once. Wait a little, then go back and press again.",
+                 "같은 네트워크에서 한꺼번에 너무 많이 접속했습니다. 잠시 후 뒤로 가서 다시 눌러 주세요."));
+    return page.answer(b, page.say("One moment", "잠시만 기다려 주세요"));
+  }
+  if (b.must_show(c, domain::challenge_policy::at_join, j.user))
+    return ask_for_script(b, c);
+  propose_join(b, c, j, [&b, c, j](const domain::reply& reply, log_index) {
+    if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
+      return go_to_line(b, c, queue_token(b, c, j, ticket->ticket));
+    plain_page page{c};
+    page.paragraph(reason_for(page, std::get<domain::refusal>(reply).why));
+    page.answer(b, page.say("Nobody can join just now", "지금은 줄을 설 수 없습니다"), 30);
+  });
+}
+
+void events(bridge& b, const call_ptr& c) {
+  plain_page page{c};
+  auto query = link_query(c->req.query, own_parameter(c->req.query, "lang"));
+  page.add("<ul>");
+  for (const auto& event : b.services().models.all())
+    if (auto plan = event->plan())
+      page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" + escaped(plan->definition().name) +
+               "</a></li>");
+  page.add("</ul>").answer(b, page.say("Events", "행사"));
+}
+
+} // namespace
+
+std::vector<route> plain_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {get, "/plain", kind::none, {}, events},
+      {get, "/plain/{event}", kind::none, {}, line},
+      {post, "/plain/{event}", kind::optional_json, {}, join_line},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,221 @@
+// The waiting room: watch one's place, claim the turn, leave. For joining see routes_join.cpp.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "http/presence.hpp"
+#include "http/push/push_hub.hpp"
+#include "http/routes.hpp"
+#include "http/ticket_calls.hpp"
+#include "views/views.hpp"
+#include "views/wanted_parts.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Whoever asks for their own place. False: the call was answered.
+bool has_own_ticket(bridge& b, const call_ptr& c) {
+  return b.find_event(c) && b.authenticate(c, std::nullopt) && b.check_audience(c) &&
+         b.passes_edge(c, domain::limited_call::poll, c->who.user);
+}
+
+void own_ticket(bridge& b, const call_ptr& c) {
+  if (!has_own_ticket(b, c))
+    return;
+  auto wait = b.wait_of(c);
+  if (!wait)
+    return;
+  note_presence(b.partitions(), *c->event, c->who);
+  auto until = std::chrono::steady_clock::now() + *wait;
+  auto first = [&b, c, wait = *wait, until](const ticket_view& v) {
+    auto tag = etag_of(v);
+    bool same = names_tag(c->req.if_none_match, tag);
+    if (wait.count() > 0 && (same || c->req.if_none_match.empty())) {
+      wait_for_change(b, c, tag, until);
+    } else if (same) {
+      response r;
+      r.status = 304;
+      r.field("ETag", tag);
+      b.answer(c, std::move(r));
+    } else {
+      answer_ticket(b, c, v, 200, {});
+    }
+    return true;
+  };
+  if (auto v = look_up(*c->event, c->who.ticket))
+    first(*v);
+  else
+    ask_leader(b, c, first);
+}
+
+void own_ticket_stream(bridge& b, const call_ptr& c) {
+  if (has_own_ticket(b, c))
+    b.services().pushes.add_ticket_stream(b, c);
+}
+
+void own_ticket_socket(bridge& b, const call_ptr& c) {
+  if (!has_own_ticket(b, c))
+    return;
+  if (!boost::beast::iequals(c->req.upgrade, "websocket") || c->req.websocket_version != "13" ||
+      c->req.websocket_key.empty())
+    return b.fail(c, errc::bad_request,
+                  "this address speaks WebSocket, version 13; server-sent events are at …/queue/stream");
+  b.services().pushes.add_ticket_socket(b, c);
+}
+
+void heartbeat(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c) || !b.authenticate(c, std::nullopt) || !b.check_audience(c))
+    return;
+  note_presence(b.partitions(), *c->event, c->who);
+  response r;
+  r.status = 204;
+  b.answer(c, std::move(r));
+}
+
+/// Answers 202 for a ticket that is still waiting, or an error if its turn can no longer come.
+void answer_not_yet(bridge& b, const call_ptr& c, const ticket_view& v) {
+  if (domain::is_terminal(v.state))
+    return b.fail(c, errc::ticket_expired, "the turn was missed, or the event is closed");
+  answer_ticket(b, c, v, 202, {});
+}
+
+void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit, log_index version, bool waited,
+                  const domain::reply* held) {
+  claims who;
+  who.is = claims::kind::admission;
+  who.audience = c->who.audience;
+  who.user = c->who.user;
+  who.ticket = visit.ticket;
+  who.event = c->who.event;
+  who.id = visit.id;
+  who.issued = std::max(visit.claimed, c->plan->placed().names_from);
+  who.expires = visit.expires;
+  response r;
+  codec::json_writer w{r.body};
+  w.begin_object().field("admissionToken", b.tokens(c)->sign(who)).field("state", "ACTIVE");
+  w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(visit.expires));
+  if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr)
+    w.field("intentRefused", code_of(why->why));
+  else if (held)
+    write_hold(w.key("hold"), *c->plan, std::get<domain::hold_reply>(*held));
+  w.field("version", version).end_object();
+  if (waited)
+    r.field("Preference-Applied", "wait");
+  if (c->plan->definition().gate != domain::gate_mode::off)
+    r.field("Set-Cookie", b.gate().cookie(c->who.audience, {c->who.event, visit.ticket, wall_now()}));
+  b.answer(c, std::move(r));
+}
+
+/// Tries to hold what was wished for with the join. Claimed again, the turn gives the same hold.
+void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit, log_index version, bool waited) {
+  if (c->who.intent.empty())
+    return answer_visit(b, c, visit, version, waited, nullptr);
+  std::vector<codec::document_error> mistakes;
+  auto wish = codec::parse_json(c->who.intent);
+  auto parts = wish ? wanted_parts(*c->plan, *wish, mistakes)
+                    : result<std::vector<domain::wanted_part>>{error{errc::bad_json, {}}};
+  if (!parts) { // the plan has changed since
+    domain::reply refused{domain::refusal{parts.why().code, {}, {}}};
+    return answer_visit(b, c, visit, version, waited, &refused);
+  }
+  auto event = c->event->number();
+  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>());
+  auto once = plain_fingerprint("intent-" + std::to_string(visit.ticket.value), c->who.intent);
+  b.partitions().propose(session_of(c), domain::request_hold{std::move(once), visit.id, id, std::move(*parts)},
+                         [&b, c, visit, version, waited](const domain::reply& reply, log_index) {
+                           answer_visit(b, c, visit, version, waited, &reply);
+                         });
+}
+
+/// Claims the turn. If it has not come, waits up to `wait` and claims once more; an empty `wait` answers at once.
+void propose_claim(bridge& b, const call_ptr& c, std::optional<std::chrono::milliseconds> wait, bool waited) {
+  auto id = admission_id{random_bytes<16>()};
+  b.partitions().propose(event_of(c), domain::claim_turn{c->who.user, c->who.ticket, id},
+                         [&b, c, wait, waited](const domain::reply& reply, log_index version) {
+                           if (const auto* why = std::get_if<domain::refusal>(&reply))
+                             return b.fail(c, *why);
+                           if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply)) {
+                             if (!wait)
+                               return answer_not_yet(b, c, combine(*c->event, *ticket, version));
+                             return await_turn(b, c, *wait, [&b, c](const ticket_view& v) {
+                               if (v.state == domain::ticket_state::waiting || domain::is_terminal(v.state))
+                                 return answer_not_yet(b, c, v);
+                               propose_claim(b, c, std::nullopt, true);
+                             });
+                           }
+                           begin_visit(b, c, std::get<domain::visit_reply>(reply), version, waited);
+                         });
+}
+
+/// A claim before the turn asks for the place as a poll does. False: the call was answered.
+bool is_within_poll_limits(bridge& b, const call_ptr& c) {
+  return c->plan->own_poll_limits().empty() || !look_up(*c->event, c->who.ticket) ||
+         b.passes_edge(c, domain::limited_call::poll, c->who.user);
+}
+
+void claim(bridge& b, const call_ptr& c) {
+  if (b.find_event(c) && b.authenticate(c, claims::kind::queue) && b.check_audience(c) && is_within_poll_limits(b, c))
+    b.challenge(c, domain::challenge_policy::on_score, c->who.user,
+                [&b, c] { propose_claim(b, c, preferred_wait(c->req, b.limits().wait_max), false); });
+}
+
+template <class Command>
+void finish_ticket(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c) || !b.authenticate(c, std::nullopt) || !b.check_audience(c))
+    return;
+  b.partitions().propose(event_of(c), Command{c->who.user, c->who.ticket},
+                         [&b, c](const domain::reply& reply, log_index) {
+                           if (const auto* why = std::get_if<domain::refusal>(&reply))
+                             return b.fail(c, *why);
+                           response r;
+                           r.status = 204;
+                           b.answer(c, std::move(r));
+                         });
+}
+
+void complete(bridge& b, const call_ptr& c) {
+  finish_ticket<domain::complete_visit>(b, c);
+}
+
+void leave(bridge& b, const call_ptr& c) {
+  finish_ticket<domain::leave>(b, c);
+}
+
+void status(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  response r;
+  r.body = status_json(*c->event, *c->plan);
+  r.cacheable = true;
+  r.field("Cache-Control", "public, max-age=1");
+  b.answer(c, std::move(r));
+}
+
+void status_stream(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  b.services().pushes.add_status_stream(b, c);
+}
+
+} // namespace
+
+std::vector<route> queue_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {post, "/api/v1/events/{event}/queue", kind::optional_json, {}, join},
+      {get, "/api/v1/events/{event}/queue", kind::none, {}, own_ticket},
+      {delete_, "/api/v1/events/{event}/queue", kind::none, {}, leave},
+      {post, "/api/v1/events/{event}/queue/admission", kind::optional_json, {}, claim},
+      {post, "/api/v1/events/{event}/queue/complete", kind::optional_json, {}, complete},
+      {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat},
+      {get, "/api/v1/events/{event}/queue/stream", kind::none, {}, own_ticket_stream},
+      {get, "/api/v1/events/{event}/queue/ws", kind::none, {}, own_ticket_socket},
+      {get, "/api/v1/events/{event}/status", kind::none, {}, status},
+      {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream},
+  };
+}
+
+} // namespace sluice::http::routes

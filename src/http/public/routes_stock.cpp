@@ -1,0 +1,216 @@
+// Events, availability, seat maps and the ranking, all answered from the read models.
+#include "codec/times.hpp"
+#include "http/push/push_hub.hpp"
+#include "http/routes.hpp"
+#include "views/views.hpp"
+
+#include "core/hash.hpp"
+#include "core/text_id.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Answers with JSON that is the same for everyone: cacheable for 1 s, and 304 if the client's ETag matches.
+void answer_shared(bridge& b, const call_ptr& c, std::string body) {
+  response r;
+  auto tag = "\"" + std::to_string(hash_of(body)) + "\"";
+  r.cacheable = true;
+  r.field("Cache-Control", "public, max-age=1").field("ETag", tag);
+  if (names_tag(c->req.if_none_match, tag))
+    r.status = 304;
+  else
+    r.body = std::move(body);
+  b.answer(c, std::move(r));
+}
+
+bool is_date(std::string_view text) {
+  if (text.size() != 10 || text[4] != '-' || text[7] != '-')
+    return false;
+  return std::all_of(text.begin(), text.end(), [](char x) { return x == '-' || (x >= '0' && x <= '9'); });
+}
+
+void write_rank(codec::json_writer& w, const domain::ranking_entry& entry, std::size_t rank) {
+  w.begin_object().field("concertDate", entry.date).field("soldOutCount", entry.sold).field("rank", rank).end_object();
+}
+
+/// Answers 503 instead of an incomplete list while the node starts, or has no event at all of those that exist. True: the call
+/// was answered.
+bool knows_too_little(bridge& b, const call_ptr& c) {
+  const auto& models = b.services().models;
+  auto shared = models.catalogue();
+  auto missing = models.not_loaded().size();
+  if (shared->founded && (missing == 0 || (missing < shared->events.size() && b.services().node.not_ready().empty())))
+    return false;
+  b.fail(c, errc::node_not_ready, b.why_not_ready());
+  return true;
+}
+
+void list_events(bridge& b, const call_ptr& c) {
+  if (knows_too_little(b, c))
+    return;
+  std::string text;
+  codec::json_writer w{text};
+  auto missing = b.services().models.not_loaded(); // first: an event that loads meanwhile must be in one of the lists
+  w.begin_object().key("events").begin_array();
+  for (const auto& event : b.services().models.all())
+    if (auto plan = event->plan()) {
+      write_event(w, *event, *plan, false);
+      std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
+    }
+  w.end_array();
+  if (!missing.empty()) {
+    w.key("unavailable").begin_array();
+    for (const auto& entry : missing)
+      w.string(entry.slug);
+    w.end_array();
+  }
+  w.end_object();
+  answer_shared(b, c, std::move(text));
+}
+
+void show_event(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  std::string text;
+  codec::json_writer w{text};
+  write_event(w, *c->event, *c->plan, true);
+  answer_shared(b, c, std::move(text));
+}
+
+void availability(bridge& b, const call_ptr& c) {
+  if (b.find_event(c))
+    answer_shared(b, c, availability_json(*c->event, *c->plan));
+}
+
+void show_block(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  const auto* place = is_valid_name(c->parameters[1]) ? c->plan->find_place(c->parameters[1]) : nullptr;
+  if (place == nullptr || place->area)
+    return b.fail(c, errc::block_unknown, "the event has no such block of seats");
+  answer_shared(b, c, block_json(*c->event, *c->plan, *place));
+}
+
+void seats_stream(bridge& b, const call_ptr& c) {
+  if (b.find_event(c))
+    b.services().pushes.add_seats_stream(b, c);
+}
+
+/// The events that sold out, by the time from their opening until everything was paid for.
+std::string fastest_json(const read_models& models, std::size_t limit) {
+  struct sold_out {
+    milliseconds took;
+    wall_time at;
+    std::uint64_t sold = 0;
+    std::shared_ptr<const plan_view> plan;
+  };
+
+  std::vector<sold_out> all;
+  for (const auto& event : models.all())
+    if (auto plan = event->plan())
+      event->with_board([&](const serving_board& board) {
+        if (const auto& f = board.figures(); f.sold_out != wall_time{})
+          all.push_back({f.sold_out - f.opened, f.sold_out, f.sold, plan});
+      });
+  std::sort(all.begin(), all.end(),
+            [](const auto& x, const auto& y) { return std::tie(x.took, x.at) < std::tie(y.took, y.at); });
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_array();
+  for (std::size_t i = 0; i < all.size() && i < limit; ++i) {
+    const auto& d = all[i].plan->definition();
+    w.begin_object().field("concertDate", d.local_date).field("soldOutCount", all[i].sold).field("rank", i + 1);
+    w.field("event", d.id).field("name", d.name).field("soldOutAt", codec::to_text(all[i].at));
+    w.field("secondsToSellOut", std::chrono::ceil<std::chrono::seconds>(all[i].took).count()).end_object();
+  }
+  w.end_array();
+  return text;
+}
+
+void ranking(bridge& b, const call_ptr& c) {
+  std::size_t limit = 10;
+  if (auto text = c->req.parameter("limit")) {
+    const auto* end = text->data() + text->size();
+    auto parsed = std::from_chars(text->data(), end, limit);
+    if (parsed.ec != std::errc{} || parsed.ptr != end || limit < 1 || limit > 100)
+      return b.fail(c, errc::bad_value, "limit must be between 1 and 100");
+  }
+  if (knows_too_little(b, c))
+    return;
+  if (c->req.parameter("by") == "speed")
+    return answer_shared(b, c, fastest_json(b.services().models, limit));
+  auto shared = b.services().models.ranking();
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_array();
+  for (std::size_t i = 0; i < shared->dates.size() && i < limit; ++i)
+    write_rank(w, shared->dates[i], i + 1);
+  w.end_array();
+  answer_shared(b, c, std::move(text));
+}
+
+void date_ranking(bridge& b, const call_ptr& c) {
+  const auto& date = c->parameters.front();
+  if (!is_date(date))
+    return b.fail(c, errc::bad_id, "a date is written YYYY-MM-DD");
+  if (knows_too_little(b, c))
+    return;
+  auto shared = b.services().models.ranking();
+  for (std::size_t i = 0; i < shared->dates.size(); ++i) {
+    if (shared->dates[i].date != date)
+      continue;
+    std::string text;
+    codec::json_writer w{text};
+    write_rank(w, shared->dates[i], i + 1);
+    return answer_shared(b, c, std::move(text));
+  }
+  b.fail(c, errc::not_found, "nothing was sold for that date");
+}
+
+/// The organiser's logo. It may be an SVG, which could have scripts: nothing runs where it is opened by itself.
+void logo(bridge& b, const call_ptr& c) {
+  if (!b.find_event(c))
+    return;
+  std::string_view uri = c->plan->definition().organiser.logo; // data:image/png;base64,...
+  auto comma = uri.find(',');
+  if (comma == std::string_view::npos)
+    return b.fail(c, errc::not_found, "the event has no logo");
+  std::string bytes{uri.substr(comma + 1)};
+  std::replace(bytes.begin(), bytes.end(), '+', '-');
+  std::replace(bytes.begin(), bytes.end(), '/', '_');
+  while (bytes.ends_with('='))
+    bytes.pop_back();
+  auto image = from_base64url(bytes);
+  if (!image)
+    return b.fail(c, errc::not_found, "the event's logo cannot be read");
+  response r;
+  r.content_type = uri.substr(5, uri.find(';') - 5);
+  r.body = std::move(*image);
+  r.cacheable = true;
+  r.field("Cache-Control", "public, max-age=86400").field("X-Content-Type-Options", "nosniff");
+  r.field("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");
+  b.answer(c, std::move(r));
+}
+
+} // namespace
+
+std::vector<route> stock_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  return {
+      {get, "/api/v1/events", kind::none, {}, list_events},
+      {get, "/api/v1/events/{event}", kind::none, {}, show_event},
+      {get, "/api/v1/events/{event}/logo", kind::none, {}, logo},
+      {get, "/api/v1/events/{event}/availability", kind::none, {}, availability},
+      {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block},
+      {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream},
+      {get, "/api/v1/concerts/ranking", kind::none, {}, ranking},
+      {get, "/api/v1/concerts/{date}/ranking", kind::none, {}, date_ranking},
+  };
+}
+
+} // namespace sluice::http::routes

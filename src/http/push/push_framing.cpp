@@ -1,0 +1,67 @@
+#include "http/push/push_framing.hpp"
+
+#include "codec/document.hpp"
+#include "crypto/crypto.hpp"
+#include "net/response.hpp"
+#include "net/web_socket.hpp"
+
+namespace sluice::http {
+
+namespace {
+
+std::string event_stream_head(std::string_view fields, std::string_view) {
+  std::string head = "HTTP/1.1 200 OK\r\nDate: ";
+  head += http_date();
+  head += "\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\nX-Accel-Buffering: no\r\nConnection: "
+          "close\r\n";
+  head += fields;
+  head += "\r\n";
+  // Vary the reconnect delay, so that the clients of a stopped node return over 4 s instead of all at once.
+  std::uint16_t jitter = 0;
+  fill_random(&jitter, sizeof(jitter));
+  return head + "retry: " + std::to_string(1'000 + jitter % 4'000) + "\n\n";
+}
+
+std::string server_sent_event(std::string_view event, std::string_view id, std::string_view json, bool) {
+  std::string bytes = "event: ";
+  bytes += event;
+  if (!id.empty())
+    (bytes += "\nid: ") += id;
+  ((bytes += "\ndata: ") += json) += "\n\n";
+  return bytes;
+}
+
+std::string web_socket_head(std::string_view fields, std::string_view accept) {
+  std::string head =
+      "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: ";
+  ((head += accept) += "\r\n") += fields;
+  return head + "\r\n";
+}
+
+std::string web_socket_event(std::string_view event, std::string_view id, std::string_view json, bool last) {
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("event", event);
+  if (!id.empty())
+    w.field("id", id);
+  w.key("data").raw(json).end_object();
+  std::string frames;
+  web_socket::append(frames, web_socket::frame::text, text);
+  if (last)
+    web_socket::append(frames, web_socket::frame::close, "\x03\xE8"); // 1000: all is said
+  return frames;
+}
+
+std::string ping() {
+  std::string frame;
+  web_socket::append(frame, web_socket::frame::ping);
+  return frame;
+}
+
+} // namespace
+
+const push_framing push_framing::server_sent{event_stream_head, server_sent_event,
+                                             [] { return std::string{": still here\n\n"}; }, false};
+const push_framing push_framing::web_socket{web_socket_head, web_socket_event, ping, true};
+
+} // namespace sluice::http

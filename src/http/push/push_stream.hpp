@@ -1,0 +1,168 @@
+// The kinds of streams in the push hub: which events each one sends, and when. All on the hub's thread.
+#pragma once
+
+#include "http/presence.hpp"
+#include "http/push/push_framing.hpp"
+#include "http/push/push_hub.hpp"
+#include "net/web_socket.hpp"
+#include "views/views.hpp"
+
+#include <map>
+
+namespace sluice::http {
+
+/// Writes events to one client, one write at a time. While a write is pending the hub does not call `look`.
+class push_stream : public std::enable_shared_from_this<push_stream> {
+public:
+  push_stream(push_hub& hub, client_socket socket) : hub_{hub}, socket_{std::move(socket)} {}
+
+  virtual ~push_stream() = default;
+
+  /// Writes the response header and watches for the client to disconnect. `accept`: see push_hub::add.
+  void begin(std::string_view fields, std::string_view accept = {});
+  /// Sends an event if the client's picture has changed. Called about ten times a second.
+  virtual void look(std::chrono::steady_clock::time_point now) = 0;
+
+  /// The user whose reservation changes `changed` receives. Null: none.
+  virtual const claims* listener() const { return nullptr; }
+
+  virtual void changed(const domain::reservation_update&) {}
+
+  bool over() const { return over_; }
+
+  /// Whether a write is pending. Closes the stream if the client has read nothing for `patience`; it can reconnect.
+  bool is_busy(std::chrono::steady_clock::time_point now, std::chrono::milliseconds patience);
+
+  std::string address; // counts towards the connections per address; empty: exempt
+
+  void keep_alive(std::chrono::steady_clock::time_point now);
+  void close();
+
+protected:
+  /// Sends one event; closes the stream after it if it is the `last`.
+  void send(std::string_view event, std::string_view id, std::string_view json, bool last = false);
+  /// Sends one reservation as a `booking` event.
+  void send_booking(std::string_view id, const plan_view& plan, const domain::reservation_reply& r, bool last = false);
+
+  /// Sends events that are in their wire form already.
+  void send_framed(std::string events) {
+    spoken_ = std::chrono::steady_clock::now();
+    write(std::move(events));
+  }
+
+  auto executor() { return socket_.get_executor(); }
+
+  push_hub& hub_;
+
+  requester& partitions();
+
+private:
+  void write(std::string bytes);
+  void write_on();
+  void watch();
+  void heard(web_socket::frame kind, std::string_view payload);
+
+  client_socket socket_;
+  const push_framing* framing_ = &push_framing::server_sent;
+  web_socket::reader frames_;
+  std::string out_;
+  std::size_t done_ = 0;
+  std::string next_; // events sent while a write is pending; bounded
+  std::chrono::steady_clock::time_point spoken_{};
+  std::chrono::steady_clock::time_point taken_{}; // when the client last accepted data
+  bool writing_ = false;
+  bool last_ = false;
+  bool over_ = false;
+  std::array<char, 64> ignored_{};
+};
+
+/// Says when to query a pending reservation. A leader publishes the settlement of a payment once, and that message may
+/// be lost if the leader fails; hence a stream also asks every few seconds.
+class settlement_watch {
+public:
+  /// True on the first call, and every 3 s while `pending`.
+  bool is_due(std::chrono::steady_clock::time_point now, bool pending) {
+    constexpr std::chrono::seconds every{3};
+    if (looked_ != std::chrono::steady_clock::time_point{} && (!pending || now - looked_ < every))
+      return false;
+    looked_ = now;
+    return true;
+  }
+
+private:
+  std::chrono::steady_clock::time_point looked_{};
+};
+
+/// The visitor's place in line: `position`, `admitted`, `expired`, `notice`; and the visitor's reservations: `booking`.
+class ticket_stream final : public push_stream {
+public:
+  ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c);
+  void look(std::chrono::steady_clock::time_point now) override;
+  void changed(const domain::reservation_update& update) override;
+
+  const claims* listener() const override { return &who_; }
+
+private:
+  void say(const ticket_view& v, std::chrono::steady_clock::time_point now);
+  void tell_bookings();
+  void tell_booking(const domain::reservation_reply& r);
+
+  std::shared_ptr<event_view> event_;
+  claims who_;
+  std::string known_;
+  std::string text_;
+  domain::ticket_state state_{};
+  std::uint64_t seen_ = 0;
+  std::chrono::steady_clock::time_point said_{};
+  lasting_presence presence_;
+  std::chrono::steady_clock::time_point ask_again_{};
+  bool asking_ = false;
+  std::map<reservation_id, domain::reservation_reply> told_; // as last sent
+  settlement_watch watch_;
+};
+
+/// The event's public status: `status`.
+class status_stream final : public push_stream {
+public:
+  status_stream(push_hub& hub, client_socket socket, const call_ptr& c);
+  void look(std::chrono::steady_clock::time_point now) override;
+
+private:
+  std::shared_ptr<event_view> event_;
+  std::uint64_t seen_ = ~0ull;
+  std::chrono::steady_clock::time_point said_{};
+};
+
+/// Seats and counts that changed: `seats`. The first event carries every seat that is not available.
+class seats_stream final : public push_stream {
+public:
+  seats_stream(push_hub& hub, client_socket socket, const call_ptr& c);
+  void look(std::chrono::steady_clock::time_point now) override;
+
+private:
+  std::shared_ptr<event_view> event_;
+  std::uint64_t seen_ = ~0ull;
+  std::vector<std::vector<domain::seat_status>> known_; // by block
+  std::vector<domain::stock_counts> counts_;
+};
+
+/// One reservation: `booking`, until it failed, was cancelled or was refunded.
+class reservation_stream final : public push_stream {
+public:
+  reservation_stream(push_hub& hub, client_socket socket, const call_ptr& c, const reservation_id& id);
+  void look(std::chrono::steady_clock::time_point now) override;
+  void changed(const domain::reservation_update& update) override;
+
+  const claims* listener() const override { return &who_; }
+
+private:
+  void say(const domain::reservation_reply& r);
+
+  std::shared_ptr<event_view> event_;
+  claims who_;
+  reservation_id id_;
+  domain::reservation_reply known_;
+  settlement_watch watch_;
+};
+
+} // namespace sluice::http

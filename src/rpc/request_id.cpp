@@ -1,0 +1,11 @@
+#include "rpc/request_id.hpp"
+
+#include "crypto/crypto.hpp"
+
+namespace sluice::rpc {
+
+std::string new_request_id() {
+  return http::hex(http::random_bytes<8>());
+}
+
+} // namespace sluice::rpc

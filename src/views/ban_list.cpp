@@ -1,0 +1,70 @@
+#include "views/ban_list.hpp"
+
+#include "core/text_id.hpp"
+
+namespace sluice::http {
+
+namespace {
+
+constexpr std::string_view of_user = "user:";
+constexpr std::string_view of_device = "device:";
+
+/// "d-" and 16 digits, as `call_limits::name_for` writes it.
+bool is_device(std::string_view text) {
+  return text.size() == 18 && text.starts_with("d-") &&
+         text.find_first_not_of("0123456789abcdef", 2) == std::string_view::npos;
+}
+
+} // namespace
+
+ban_list::ban_list(const std::vector<domain::ban>& bans) : all_{bans} {
+  for (std::size_t i = 0; i < all_.size(); ++i) {
+    const auto& client = all_[i].client;
+    if (client.starts_with(of_user) || client.starts_with(of_device))
+      names_.emplace(client, i);
+    else if (auto range = address_range::from(client))
+      networks_[range->bits].emplace(range->first, i);
+  }
+}
+
+const domain::ban* ban_list::named(const std::string& client, wall_time now) const {
+  auto known = names_.find(client);
+  return known != names_.end() && all_[known->second].until > now ? &all_[known->second] : nullptr;
+}
+
+const domain::ban* ban_list::find(std::string_view identity, std::string_view device,
+                                  const std::optional<client_address>& address, wall_time now) const {
+  if (!identity.empty())
+    if (const auto* b = named(std::string{of_user}.append(identity), now))
+      return b;
+  if (!device.empty())
+    if (const auto* b = named(std::string{of_device}.append(device), now))
+      return b;
+  if (!address)
+    return nullptr;
+  for (const auto& [bits, networks] : networks_) {
+    auto known = networks.find(address->network(bits > 96 ? bits - 96 : 0, bits));
+    if (known != networks.end() && all_[known->second].until > now)
+      return &all_[known->second];
+  }
+  return nullptr;
+}
+
+std::string client_text(std::string_view typed) {
+  if (typed.starts_with(of_user))
+    return is_valid_user(typed.substr(of_user.size())) ? std::string{typed} : std::string{};
+  if (typed.starts_with(of_device))
+    return is_device(typed.substr(of_device.size())) ? std::string{typed} : std::string{};
+  auto range = address_range::from(typed);
+  constexpr unsigned home = 64; // whoever has one address of IPv6 has many
+  if (range && !range->first.is_v4() && typed.find('/') == std::string_view::npos)
+    return range->first.network(32, home).text() + "/64";
+  return range ? range->text() : std::string{};
+}
+
+bool is_wide_network(std::string_view client) {
+  auto range = address_range::from(client);
+  return range && !client.starts_with(of_user) && range->written_bits() < (range->first.is_v4() ? 24 : 48);
+}
+
+} // namespace sluice::http

@@ -1,0 +1,20 @@
+// Tries a new event definition without applying it, against the stock as this node's read models show it.
+#pragma once
+
+#include "core/result.hpp"
+#include "views/read_models.hpp"
+
+#include <string>
+
+namespace sluice::http {
+
+struct tried_definition {
+  bool changes_seats = false; // the seats on sale would differ from the present ones
+  std::string conflicts;      // seats that would stay with their owners, for people; empty: none
+};
+
+/// The outcome, or why the event would refuse `next`.
+result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
+                                        const domain::event_definition& next, bool force, std::uint32_t feature_level);
+
+} // namespace sluice::http

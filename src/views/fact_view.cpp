@@ -1,0 +1,247 @@
+#include "views/fact_view.hpp"
+
+#include "codec/times.hpp"
+#include "core/overloaded.hpp"
+#include "core/text_id.hpp"
+#include "views/views.hpp"
+
+#include <algorithm>
+
+namespace sluice::http {
+
+namespace {
+
+constexpr std::string_view fact_types[] = {"event.changed",         "cluster.changed",
+                                           "ticket.joined",         "ticket.admitted",
+                                           "ticket.called",         "ticket.claimed",
+                                           "ticket.ended",          "ticket.presence",
+                                           "ticket.renewed",        "order.drawn",
+                                           "order.stated",          "stock.defined",
+                                           "stock.named",           "hold.made",
+                                           "hold.released",         "hold.lapsed",
+                                           "hold.pinned",           "hold.confirmed",
+                                           "hold.returned",         "hold.unpinned",
+                                           "payment.step",          "reservation.paying",
+                                           "reservation.confirmed", "reservation.failed",
+                                           "reservation.cancelled", "reservation.refund_pending",
+                                           "reservation.refunded",  "reservation.stuck",
+                                           "check.warmed_up",       "check.warm_up_failed",
+                                           "check.mismatch",        "check.agreed",
+                                           "check.accepted",        "check.repaired",
+                                           unreadable_type,         notice_type};
+
+/// For enums that count from 1.
+template <class Enum, std::size_t Size>
+std::string_view nth_word(Enum value, const std::string_view (&words)[Size]) {
+  return words[static_cast<std::size_t>(value) - 1];
+}
+
+std::string in_small_letters(std::string_view word) {
+  std::string text{word};
+  for (auto& c : text)
+    c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
+  return text;
+}
+
+bool has_seat(const plan_view& plan, block_number block, seat_index seat) {
+  return plan.has(block) && seat < plan.block(block).seats.size();
+}
+
+struct data_writer {
+  codec::json_writer& w;
+  const plan_view* plan;
+
+  void optional(std::string_view name, const std::string& text) const {
+    if (!text.empty())
+      w.field(name, text);
+  }
+
+  void tickets(std::string_view name, const std::vector<ticket_number>& all) const {
+    w.key(name).begin_array();
+    for (auto t : all)
+      w.number(t.value);
+    w.end_array();
+  }
+
+  void block(block_number number) const {
+    w.field("blockNumber", number.value);
+    if (plan != nullptr && plan->has(number))
+      w.field("block", plan->block(number).id);
+  }
+
+  void operator()(const domain::event_changed& f) const {
+    w.field("what", f.what).field("usersPerMinute", f.users_per_minute).field("maxActiveUsers", f.max_active_users);
+    optional("by", f.by);
+    optional("detail", f.detail);
+  }
+
+  void operator()(const domain::cluster_changed& f) const {
+    w.field("what", f.what);
+    optional("subject", f.subject);
+    optional("by", f.by);
+    optional("detail", f.detail);
+  }
+
+  void operator()(const domain::user_joined& f) const {
+    w.field("ticketNumber", f.ticket.value).field("userId", f.user).field("lane", f.lane);
+    if (f.party.empty())
+      return;
+    w.key("party").begin_array();
+    for (const auto& other : f.party)
+      w.string(other);
+    w.end_array();
+  }
+
+  void operator()(const domain::users_admitted& f) const { tickets("ticketNumbers", f.tickets); }
+
+  void operator()(const domain::visits_renewed& f) const { tickets("ticketNumbers", f.tickets); }
+
+  void operator()(const domain::turn_claimed& f) const { w.field("ticketNumber", f.ticket.value); }
+
+  void operator()(const domain::order_stated& f) const { w.field("statement", f.statement); }
+
+  void operator()(const domain::user_called& f) const {
+    w.field("ticketNumber", f.ticket.value)
+        .field("userId", f.user)
+        .field("claimBefore", codec::to_text(f.claim_before));
+  }
+
+  void operator()(const domain::ticket_ended& f) const {
+    w.field("ticketNumber", f.ticket.value).field("state", word_of(f.state));
+  }
+
+  void operator()(const domain::presence_changed& f) const {
+    tickets("away", f.away);
+    tickets("back", f.back);
+  }
+
+  void operator()(const domain::places_drawn& f) const {
+    w.field("seed", f.seed).field("root", f.root).field("value", f.value).field("entrants", f.entrants.value);
+    tickets("ticketNumbers", f.tickets);
+  }
+
+  void operator()(const domain::stock_defined& f) const {
+    block(f.block);
+    w.field("capacity", f.capacity).field("blocked", f.blocked);
+  }
+
+  void operator()(const domain::seats_named& f) const {
+    w.field("blockNumber", f.block.value).field("block", f.id).key("names").begin_array();
+    for (const auto& s : f.seats)
+      w.begin_object()
+          .field("index", s.seat)
+          .field("id", s.id)
+          .field("row", s.row)
+          .field("number", s.number)
+          .end_object();
+    w.end_array();
+  }
+
+  void operator()(const domain::stock_moved& f) const {
+    w.field("holdId", to_text(f.hold));
+    block(f.block);
+    w.field("quantity", f.quantity + f.seats.size()).key("seatIndexes").begin_array();
+    for (auto seat : f.seats)
+      w.number(seat);
+    w.end_array();
+    if (plan == nullptr)
+      return;
+    w.key("seatIds").begin_array();
+    for (auto seat : f.seats)
+      if (has_seat(*plan, f.block, seat))
+        w.string(plan->block(f.block).seats[seat].id);
+    w.end_array();
+  }
+
+  void operator()(const domain::reservation_moved& f) const {
+    w.field("reservationId", to_text(f.reservation)).field("holdId", to_text(f.hold)).field("userId", f.user);
+    w.field("state", word_of(f.state)).field("count", f.seats).field("amount", f.amount);
+    optional("currency", f.currency.empty() && plan != nullptr ? plan->definition().currency : f.currency);
+    optional("reason", f.reason);
+    if (plan != nullptr && !f.parts.empty())
+      write_parts(w, *plan, f.parts);
+  }
+
+  void operator()(const domain::payment_stepped& f) const {
+    w.field("reservationId", to_text(f.reservation)).field("step", step_word(f.step)).field("attempt", f.attempt);
+    w.field("outcome", nth_word(f.outcome, {"DONE", "REFUSED", "UNKNOWN"}));
+    optional("reason", f.reason);
+  }
+
+  void operator()(const domain::sale_checked& f) const {
+    optional("mismatch", f.mismatch);
+    optional("detail", f.detail);
+    optional("by", f.by);
+    if (f.stopped.empty() || plan == nullptr)
+      return;
+    w.key("stopped").begin_array();
+    for (auto number : f.stopped)
+      if (plan->has(number))
+        w.string(plan->block(number).id);
+    w.end_array();
+  }
+};
+
+} // namespace
+
+std::string_view step_word(domain::charge_step step) {
+  return nth_word(step, {"authorise", "capture", "void", "refund"});
+}
+
+std::string type_of(const domain::fact& f) {
+  return std::visit<std::string>(
+      overloaded{
+          [](const domain::event_changed&) { return "event.changed"; },
+          [](const domain::cluster_changed&) { return "cluster.changed"; },
+          [](const domain::user_joined&) { return "ticket.joined"; },
+          [](const domain::users_admitted&) { return "ticket.admitted"; },
+          [](const domain::user_called&) { return "ticket.called"; },
+          [](const domain::turn_claimed&) { return "ticket.claimed"; },
+          [](const domain::ticket_ended&) { return "ticket.ended"; },
+          [](const domain::presence_changed&) { return "ticket.presence"; },
+          [](const domain::visits_renewed&) { return "ticket.renewed"; },
+          [](const domain::places_drawn&) { return "order.drawn"; },
+          [](const domain::order_stated&) { return "order.stated"; },
+          [](const domain::stock_defined&) { return "stock.defined"; },
+          [](const domain::seats_named&) { return "stock.named"; },
+          [](const domain::payment_stepped&) { return "payment.step"; },
+          [](const domain::sale_checked& m) { return "check." + m.what; },
+          [](const domain::reservation_moved& m) { return "reservation." + in_small_letters(word_of(m.state)); },
+          [](const domain::stock_moved& m) {
+            return "hold." + std::string{nth_word(m.move, {"made", "released", "lapsed", "pinned", "confirmed",
+                                                           "returned", "unpinned"})};
+          },
+      },
+      f);
+}
+
+bool names_type(std::string_view word, std::string_view type) {
+  return word == type || word == type.substr(0, type.find('.'));
+}
+
+std::string complaint_about_types(const std::vector<std::string>& words) {
+  for (const auto& word : words) {
+    if (std::any_of(std::begin(fact_types), std::end(fact_types), [&](auto type) { return names_type(word, type); }))
+      continue;
+    std::string text = "names no type of fact; these are known, also by their first word:";
+    for (auto type : fact_types)
+      (text += ' ') += type;
+    return text;
+  }
+  return {};
+}
+
+bool can_name(const plan_view& plan, const domain::fact& f) {
+  if (const auto* defined = std::get_if<domain::stock_defined>(&f))
+    return plan.has(defined->block);
+  const auto* moved = std::get_if<domain::stock_moved>(&f); // a reservation comes behind its hold
+  return moved == nullptr ||
+         (plan.has(moved->block) && std::all_of(moved->seats.begin(), moved->seats.end(),
+                                                [&](auto s) { return has_seat(plan, moved->block, s); }));
+}
+
+void write_fact_data(codec::json_writer& w, const domain::fact& f, const plan_view* plan) {
+  std::visit(data_writer{w, plan}, f);
+}
+
+} // namespace sluice::http

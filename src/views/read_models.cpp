@@ -1,0 +1,289 @@
+#include "views/read_models.hpp"
+
+#include "actors/entity_shell.hpp"
+#include "core/overloaded.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <utility>
+
+namespace sluice::http {
+
+// ---- plan_view -------------------------------------------------------------------------------------------------------
+
+plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed) : placed_{std::move(placed)} {
+  for (const auto& block : placed_->blocks) {
+    if (!block.retired)
+      places_.emplace(block.id, &block);
+    std::uint32_t gone = 0;
+    for (seat_index s = 0; s < block.seats.size(); ++s)
+      if (!block.seats[s].retired)
+        seats_.emplace(block.seats[s].id, std::make_pair(block.number, s));
+      else if (!block.seats[s].kept)
+        ++gone;
+    gone_.push_back(gone);
+  }
+  using enum domain::limit_scope;
+  for (auto scope : {identity, device, address, network, node})
+    for (const auto& limit : definition().limits)
+      if (limit.per == scope)
+        limits_[static_cast<std::size_t>(limit.call)].push_back(limit);
+  // Who never pauses has to, whatever the file says; programs that look several times a second go on.
+  auto& polls = limits_[static_cast<std::size_t>(domain::limited_call::poll)];
+  own_polls_ = polls;
+  if (std::none_of(polls.begin(), polls.end(),
+                   [](const auto& l) { return l.per == domain::limit_scope::identity && !l.dry_run; }))
+    polls.insert(polls.begin(), steady_polls);
+}
+
+domain::stock_counts plan_view::listed(block_number number, domain::stock_counts counts) const {
+  if (has(number))
+    counts.blocked -= std::min(counts.blocked, gone_[number.value - 1]);
+  return counts;
+}
+
+std::optional<std::pair<block_number, seat_index>> plan_view::find_seat(std::string_view id) const {
+  auto known = seats_.find(id);
+  if (known == seats_.end())
+    return std::nullopt;
+  return known->second;
+}
+
+const domain::placed_block* plan_view::find_place(std::string_view id) const {
+  auto known = places_.find(id);
+  return known == places_.end() ? nullptr : known->second;
+}
+
+// ---- event_view ------------------------------------------------------------------------------------------------------
+
+std::shared_ptr<const plan_view> event_view::plan() const {
+  std::lock_guard lock{lock_};
+  return plan_;
+}
+
+void event_view::show_if_loaded() {
+  if (!loading_ || !board_.known() || blocks_.size() < loading_->placed().blocks.size())
+    return;
+  for (const auto& block : loading_->placed().blocks)
+    if (const auto& b = blocks_[block.number.value - 1]; b.version == 0 || b.seats.size() < block.seats.size())
+      return;
+  plan_ = std::exchange(loading_, nullptr);
+}
+
+void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
+  auto made = std::make_shared<const plan_view>(std::move(placed));
+  auto weights = domain::lane_weights(made->definition());
+  std::lock_guard lock{lock_};
+  board_.set_lane_weights(std::move(weights));
+  (plan_ ? plan_ : loading_) = std::move(made);
+  show_if_loaded();
+}
+
+void event_view::end() {
+  {
+    std::lock_guard lock{lock_};
+    plan_.reset();
+    loading_.reset();
+  }
+  board_changes_.fetch_add(1, std::memory_order_release);
+  stock_changes_.fetch_add(1, std::memory_order_release);
+}
+
+bool event_view::heard_of(ticket_number t) {
+  if (!watches_presence_.load(std::memory_order_relaxed))
+    return false;
+  signs_.heard(t, std::chrono::steady_clock::now());
+  return with_board([t](const serving_board& board) { return board.is_away(t); });
+}
+
+ticket_number event_view::current(ticket_number t) const {
+  if (!has_draw_.load(std::memory_order_acquire))
+    return t;
+  std::lock_guard lock{lock_};
+  auto now = t.value >= 1 && t.value <= drawn_.size() ? drawn_[t.value - 1] : t;
+  return now ? now : t;
+}
+
+void event_view::apply(const domain::tickets_drawn& u) {
+  std::lock_guard lock{lock_};
+  drawn_ = u.tickets;
+  has_draw_.store(true, std::memory_order_release);
+}
+
+std::string event_view::silence(ticket_number first, ticket_number last) const {
+  return signs_.silence_of(first, last, std::chrono::steady_clock::now());
+}
+
+void event_view::apply(log_index version, const domain::board_update& u) {
+  {
+    std::lock_guard lock{lock_};
+    auto wall = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
+    auto now = std::chrono::steady_clock::now();
+    board_.apply(version, u, wall, now);
+    bool watches = u.admission.away_after_seconds > 0;
+    if (watches && !watches_presence_)
+      signs_.forget_all(); // nobody listened meanwhile
+    if (watches)
+      signs_.born(board_.figures().last_ticket, now);
+    watches_presence_.store(watches, std::memory_order_relaxed);
+    show_if_loaded();
+  }
+  board_changes_.fetch_add(1, std::memory_order_release);
+}
+
+void event_view::apply(log_index version, const domain::block_update& u) {
+  {
+    std::lock_guard lock{lock_};
+    if (blocks_.size() < u.block.value)
+      blocks_.resize(u.block.value);
+    auto& block = blocks_[u.block.value - 1];
+    if (version < block.version)
+      return; // a delayed update from a former leader
+    block.version = version;
+    block.counts = u.counts;
+    if (u.full)
+      block.seats.clear();
+    for (const auto& [seat, status] : u.seats) {
+      if (seat >= block.seats.size())
+        block.seats.resize(seat + 1);
+      block.seats[seat] = status;
+    }
+    show_if_loaded();
+  }
+  stock_changes_.fetch_add(1, std::memory_order_release);
+}
+
+// ---- read_models -----------------------------------------------------------------------------------------------------
+
+void read_models::take(partition_id, const std::vector<partition::publication_out>& publications) {
+  for (const auto& p : publications)
+    std::visit(overloaded{
+                   [&](const domain::board_update& u) { view_of(u.event)->apply(p.index, u); },
+                   [&](const domain::block_update& u) { view_of(u.event)->apply(p.index, u); },
+                   [&](const domain::tickets_drawn& u) { view_of(u.event)->apply(u); },
+                   [&](const domain::event_placed& u) { view_of(u.event->number)->set_plan(u.event); },
+                   [&](const domain::event_removed& u) {
+                     std::unique_lock lock{lock_};
+                     if (!is_rehearsal(u.event))
+                       removed_.insert(u.event);
+                     if (auto gone = events_.extract(u.event))
+                       gone.mapped()->end();
+                   },
+                   [&](const domain::reservation_update& u) {
+                     auto shared = std::make_shared<const domain::reservation_update>(u);
+                     for (auto* listener : listeners_)
+                       listener->changed(shared);
+                   },
+                   [&](const domain::catalogue_update& u) {
+                     std::unique_lock lock{lock_};
+                     auto before = std::exchange(catalogue_, std::make_shared<const domain::catalogue_update>(u));
+                     if (before->bans != u.bans)
+                       bans_ = std::make_shared<const ban_list>(u.bans);
+                     slugs_.clear();
+                     defined_.clear();
+                     std::set<event_number> listed;
+                     for (const auto& entry : u.events) {
+                       slugs_.emplace(entry.slug, entry.number);
+                       listed.insert(entry.number);
+                       if (entry.defined)
+                         defined_.insert(entry.number);
+                     }
+                     std::erase_if(removed_, [&](event_number e) { return !listed.contains(e); });
+                     // A leader publishes `event_removed` once, and it may be lost: also end unlisted events.
+                     for (const auto& entry : before->events)
+                       if (!listed.contains(entry.number))
+                         if (auto gone = events_.extract(entry.number))
+                           gone.mapped()->end();
+                   },
+                   [&](const domain::ranking_update& u) {
+                     std::unique_lock lock{lock_};
+                     ranking_ = std::make_shared<const domain::ranking_update>(u);
+                   },
+               },
+               actors::unbox(p.body));
+}
+
+std::shared_ptr<event_view> read_models::find(std::string_view slug) const {
+  std::shared_lock lock{lock_};
+  auto known = slugs_.find(slug);
+  if (known == slugs_.end())
+    return nullptr;
+  auto view = events_.find(known->second);
+  return view == events_.end() ? nullptr : view->second;
+}
+
+std::shared_ptr<event_view> read_models::find(event_number number) const {
+  std::shared_lock lock{lock_};
+  auto view = events_.find(number);
+  return view == events_.end() ? nullptr : view->second;
+}
+
+bool read_models::exists(event_number number) const {
+  std::shared_lock lock{lock_};
+  return defined_.contains(number) && !removed_.contains(number);
+}
+
+bool read_models::exists(std::string_view slug) const {
+  std::shared_lock lock{lock_};
+  auto known = slugs_.find(slug);
+  auto number = known == slugs_.end() ? event_number{} : known->second;
+  lock.unlock();
+  return exists(number);
+}
+
+std::vector<domain::catalogue_entry> read_models::not_loaded() const {
+  std::vector<domain::catalogue_entry> missing;
+  for (auto shared = catalogue(); const auto& entry : shared->events)
+    if (auto event = find(entry.number); (!event || !event->plan()) && exists(entry.number))
+      missing.push_back(entry);
+  return missing;
+}
+
+std::vector<std::shared_ptr<event_view>> read_models::all(bool rehearsals) const {
+  std::shared_lock lock{lock_};
+  std::vector<std::shared_ptr<event_view>> views;
+  for (const auto& [number, view] : events_)
+    if (is_rehearsal(number) == rehearsals)
+      views.push_back(view);
+  return views;
+}
+
+std::shared_ptr<const domain::catalogue_update> read_models::catalogue() const {
+  std::shared_lock lock{lock_};
+  return catalogue_;
+}
+
+std::shared_ptr<const ban_list> read_models::bans() const {
+  std::shared_lock lock{lock_};
+  return bans_;
+}
+
+std::shared_ptr<const domain::ranking_update> read_models::ranking() const {
+  std::shared_lock lock{lock_};
+  return ranking_;
+}
+
+std::optional<domain::catalogue_entry> read_models::entry(std::string_view slug) const {
+  auto shared = catalogue();
+  for (const auto& entry : shared->events)
+    if (entry.slug == slug)
+      return entry;
+  return std::nullopt;
+}
+
+std::shared_ptr<event_view> read_models::view_of(event_number number) {
+  {
+    std::shared_lock lock{lock_};
+    auto known = events_.find(number);
+    if (known != events_.end())
+      return known->second;
+  }
+  std::unique_lock lock{lock_};
+  auto& view = events_[number];
+  if (!view)
+    view = std::make_shared<event_view>(number);
+  return view;
+}
+
+} // namespace sluice::http

@@ -1,0 +1,202 @@
+// State that the node's bridges read without asking an actor. Leaders publish it; all I/O threads share it.
+#pragma once
+
+#include "actors/messages.hpp"
+#include "domain/publications.hpp"
+#include "views/ban_list.hpp"
+#include "views/life_signs.hpp"
+#include "views/serving_board.hpp"
+#include "views/site_use.hpp"
+#include "views/unchecked_passes.hpp"
+
+#include <array>
+#include <atomic>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <shared_mutex>
+#include <span>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace sluice::http {
+
+/// The limit of polls where an event's file has none in force for identities.
+inline constexpr domain::call_limit steady_polls{
+    domain::limited_call::poll, domain::limit_scope::identity, 50, 1, domain::limit_method::bucket, false};
+
+/// Answers do not tell of that limit while it is the only one.
+inline bool is_only_built_in(std::span<const domain::call_limit> limits) {
+  return limits.size() == 1 && limits.front() == steady_polls;
+}
+
+/// An event's definition and placement, indexed by the ids that requests use. Immutable.
+class plan_view {
+public:
+  explicit plan_view(std::shared_ptr<const domain::placed_event> placed);
+
+  const domain::placed_event& placed() const { return *placed_; }
+
+  const domain::event_definition& definition() const { return placed_->definition; }
+
+  std::optional<std::pair<block_number, seat_index>> find_seat(std::string_view id) const;
+  /// The block or area on sale with this id, or null.
+  const domain::placed_block* find_place(std::string_view id) const;
+
+  bool has(block_number number) const { return number.value >= 1 && number.value <= placed_->blocks.size(); }
+
+  /// The block `number`, which must exist: see `has`.
+  const domain::placed_block& block(block_number number) const { return placed_->blocks.at(number.value - 1); }
+
+  /// The limits for such a call, the narrowest first.
+  std::span<const domain::call_limit> limits_of(domain::limited_call call) const {
+    return limits_[static_cast<std::size_t>(call)];
+  }
+
+  /// The limits of polls that the event's file names, without `steady_polls`.
+  std::span<const domain::call_limit> own_poll_limits() const { return own_polls_; }
+
+  /// A block's counts without retired seats that nobody owns, which the block counts as blocked.
+  domain::stock_counts listed(block_number number, domain::stock_counts counts) const;
+
+private:
+  std::shared_ptr<const domain::placed_event> placed_;
+  std::unordered_map<std::string_view, std::pair<block_number, seat_index>> seats_;
+  std::unordered_map<std::string_view, const domain::placed_block*> places_;
+  std::vector<std::uint32_t> gone_; // by block: retired seats that nobody owns
+  std::array<std::vector<domain::call_limit>, std::size(domain::limited_call_words)> limits_;
+  std::vector<domain::call_limit> own_polls_;
+};
+
+/// Seat statuses and counts of one block or area, as of log index `version`.
+struct block_view {
+  log_index version = 0;
+  domain::stock_counts counts;
+  std::vector<domain::seat_status> seats;
+};
+
+/// One event as published to this node. Thread-safe.
+class event_view {
+public:
+  explicit event_view(event_number number) : number_{number} {}
+
+  event_number number() const { return number_; }
+
+  /// Null: not defined yet, or removed. Also until the board and every block have arrived: they come one by one, and a part
+  /// of the stock would read as sold out.
+  std::shared_ptr<const plan_view> plan() const;
+
+  /// Returns `look(board)`, run under the lock; keep it short.
+  template <class Look>
+  auto with_board(Look&& look) const {
+    std::lock_guard lock{lock_};
+    return look(std::as_const(board_));
+  }
+
+  /// Runs `look(block)` under the lock; false if the block is not known yet.
+  template <class Look>
+  bool with_block(block_number number, Look&& look) const {
+    std::lock_guard lock{lock_};
+    if (number.value == 0 || number.value > blocks_.size())
+      return false;
+    look(std::as_const(blocks_[number.value - 1]));
+    return true;
+  }
+
+  /// The ticket's owner was heard of. True: they were away until now, and the event has yet to be told.
+  bool heard_of(ticket_number t);
+  /// The ticket its owner has since lots were drawn; itself where none were.
+  ticket_number current(ticket_number t) const;
+
+  /// Who used the site behind the event's gate, through this node.
+  site_use& visits_used() { return visits_used_; }
+
+  unchecked_passes& passed_unchecked() { return passed_unchecked_; }
+
+  /// See life_signs::silence_of.
+  std::string silence(ticket_number first, ticket_number last) const;
+
+  /// A counter that rises with every change of the board, for long polls and streams to watch.
+  std::uint64_t board_changes() const { return board_changes_.load(std::memory_order_acquire); }
+
+  std::uint64_t stock_changes() const { return stock_changes_.load(std::memory_order_acquire); }
+
+  void set_plan(std::shared_ptr<const domain::placed_event> placed);
+  /// Marks the event as removed: drops its plan and raises both counters, which wakes everyone who waits.
+  void end();
+  void apply(log_index version, const domain::board_update& u);
+  void apply(log_index version, const domain::block_update& u);
+  void apply(const domain::tickets_drawn& u);
+
+private:
+  /// With `lock_` held.
+  void show_if_loaded();
+
+  event_number number_;
+  mutable std::mutex lock_;
+  std::shared_ptr<const plan_view> plan_;
+  std::shared_ptr<const plan_view> loading_; // at most one of the two is set
+  serving_board board_;
+  std::vector<block_view> blocks_;
+  life_signs signs_;
+  site_use visits_used_;
+  unchecked_passes passed_unchecked_;
+  std::atomic<bool> watches_presence_{false};
+  std::vector<ticket_number> drawn_; // by the former number; see domain::tickets_drawn
+  std::atomic<bool> has_draw_{false};
+  std::atomic<std::uint64_t> board_changes_{0};
+  std::atomic<std::uint64_t> stock_changes_{0};
+};
+
+/// Receives changed reservations, on actor threads: `changed` must be thread-safe and must not block.
+class reservation_listener {
+public:
+  virtual ~reservation_listener() = default;
+  virtual void changed(const std::shared_ptr<const domain::reservation_update>& update) = 0;
+};
+
+class read_models final : public actors::publication_port {
+public:
+  void take(partition_id partition, const std::vector<partition::publication_out>& publications) override;
+
+  /// Null if the event is unknown. One that is found may have no plan yet.
+  std::shared_ptr<event_view> find(std::string_view slug) const;
+  std::shared_ptr<event_view> find(event_number number) const;
+  /// Whether the event was defined and not deleted, even if this node has nothing of it yet.
+  bool exists(event_number number) const;
+  bool exists(std::string_view slug) const;
+  /// Events that exist, but have no plan here: they are on their way, or their partition has no leader.
+  std::vector<domain::catalogue_entry> not_loaded() const;
+  /// The events, or else their hidden copies.
+  std::vector<std::shared_ptr<event_view>> all(bool rehearsals = false) const;
+
+  std::shared_ptr<const domain::catalogue_update> catalogue() const;
+  std::shared_ptr<const domain::ranking_update> ranking() const;
+  std::shared_ptr<const ban_list> bans() const;
+
+  /// The catalogue's entry for a slug.
+  std::optional<domain::catalogue_entry> entry(std::string_view slug) const;
+
+  /// Not thread-safe: to be called before any publication arrives.
+  void add_listener(reservation_listener& listener) { listeners_.push_back(&listener); }
+
+private:
+  std::shared_ptr<event_view> view_of(event_number number);
+
+  mutable std::shared_mutex lock_;
+  std::map<event_number, std::shared_ptr<event_view>> events_;
+  std::map<std::string, event_number, std::less<>> slugs_;
+  std::set<event_number> defined_; // as the catalogue has it
+  std::set<event_number> removed_; // which the catalogue learns later than the event's partition
+  std::shared_ptr<const domain::catalogue_update> catalogue_ = std::make_shared<domain::catalogue_update>();
+  std::shared_ptr<const domain::ranking_update> ranking_ = std::make_shared<domain::ranking_update>();
+  std::shared_ptr<const ban_list> bans_ = std::make_shared<ban_list>();
+  std::vector<reservation_listener*> listeners_;
+};
+
+} // namespace sluice::http

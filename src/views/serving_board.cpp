@@ -1,0 +1,209 @@
+#include "views/serving_board.hpp"
+
+#include <algorithm>
+#include <bit>
+
+namespace sluice::http {
+
+// ---- ticket_set ----------------------------------------------------------------------------------------------------
+
+void ticket_set::clear() {
+  bits_.clear();
+  tree_.clear();
+}
+
+void ticket_set::add(ticket_number t) {
+  auto word = t.value / 64;
+  if (word >= bits_.size()) {
+    auto runs = t.value / run + 1;
+    bits_.resize(std::size_t{runs} * (run / 64));
+    // A Fenwick tree grows by being rebuilt, which is cheap: a million tickets need about 250 nodes.
+    tree_.assign(runs + 1, 0);
+    for (std::uint32_t r = 0; r < runs; ++r) {
+      std::uint32_t count = 0;
+      for (std::uint32_t w = 0; w < run / 64; ++w)
+        count += static_cast<std::uint32_t>(std::popcount(bits_[std::size_t{r} * (run / 64) + w]));
+      for (auto node = r + 1; node < tree_.size(); node += node & (~node + 1))
+        tree_[node] += count;
+    }
+  }
+  auto bit = 1ull << (t.value % 64);
+  if (bits_[word] & bit)
+    return;
+  bits_[word] |= bit;
+  count(t, 1);
+}
+
+void ticket_set::remove(ticket_number t) {
+  if (!contains(t))
+    return;
+  bits_[t.value / 64] &= ~(1ull << (t.value % 64));
+  count(t, ~0u);
+}
+
+/// `change` is added to unsigned counts: ~0 takes one away.
+void ticket_set::count(ticket_number t, std::uint32_t change) {
+  for (auto node = t.value / run + 1; node < tree_.size(); node += node & (~node + 1))
+    tree_[node] += change;
+}
+
+bool ticket_set::contains(ticket_number t) const {
+  auto word = t.value / 64;
+  return word < bits_.size() && (bits_[word] >> (t.value % 64) & 1);
+}
+
+ticket_number ticket_set::first() const {
+  auto word = std::find_if(bits_.begin(), bits_.end(), [](auto bits) { return bits != 0; });
+  if (word == bits_.end())
+    return {};
+  return {static_cast<std::uint32_t>((word - bits_.begin()) * 64 + std::countr_zero(*word))};
+}
+
+std::uint32_t ticket_set::between(ticket_number after, ticket_number until) const {
+  return until <= after ? 0 : up_to(until.value) - up_to(after.value);
+}
+
+std::uint32_t ticket_set::up_to(std::uint32_t ticket) const {
+  if (bits_.empty())
+    return 0;
+  ticket = std::min<std::uint32_t>(ticket, static_cast<std::uint32_t>(bits_.size() * 64 - 1));
+  std::uint32_t count = 0;
+  for (auto node = ticket / run; node > 0; node -= node & (~node + 1))
+    count += tree_[node];
+  auto last = ticket / 64;
+  for (auto word = ticket / run * (run / 64); word < last; ++word)
+    count += static_cast<std::uint32_t>(std::popcount(bits_[word]));
+  auto mask = ticket % 64 == 63 ? ~0ull : (1ull << (ticket % 64 + 1)) - 1;
+  return count + static_cast<std::uint32_t>(std::popcount(bits_[last] & mask));
+}
+
+// ---- serving_board ---------------------------------------------------------------------------------------------------
+
+void serving_board::apply(log_index version, const domain::board_update& u, wall_time as_of,
+                          std::chrono::steady_clock::time_point now) {
+  if (known_ && version < version_)
+    return; // a delayed update from a former leader
+  if (u.full) {
+    gone_.clear();
+    away_.clear();
+    away_in_lanes_.clear();
+    lanes_.clear();
+    inside_.clear();
+  }
+  for (std::size_t i = 0; i < u.in_lanes.size(); ++i) {
+    for (auto& lane : lanes_)
+      lane.remove(u.in_lanes[i]);
+    if (auto lane = u.lanes[i]; lane > 0) {
+      lanes_.resize(std::max<std::size_t>(lanes_.size(), lane));
+      lanes_[lane - 1].add(u.in_lanes[i]);
+    }
+  }
+  for (auto t : u.gone)
+    gone_.add(t);
+  for (auto t : u.away)
+    (lane_of(t) > 0 ? away_in_lanes_ : away_).add(t);
+  for (auto t : u.not_away) {
+    away_.remove(t);
+    away_in_lanes_.remove(t);
+  }
+  for (auto t : u.entered)
+    inside_.add(t);
+  for (auto t : u.exited)
+    inside_.remove(t);
+  for (auto ms : u.waits_ms) {
+    auto bucket = std::lower_bound(wait_bounds.begin(), wait_bounds.end(), ms) - wait_bounds.begin();
+    ++waits_[static_cast<std::size_t>(bucket)];
+    wait_ms_total_ += ms;
+  }
+  known_ = true;
+  version_ = version;
+  as_of_ = as_of;
+  figures_ = u;
+  figures_.gone.clear();
+  figures_.away.clear();
+  figures_.not_away.clear();
+  figures_.waits_ms.clear();
+  figures_.in_lanes.clear();
+  figures_.lanes.clear();
+  figures_.entered.clear();
+  figures_.exited.clear();
+  sample(now);
+}
+
+std::uint32_t serving_board::lane_of(ticket_number t) const {
+  for (std::size_t i = 0; i < lanes_.size(); ++i)
+    if (lanes_[i].contains(t))
+      return static_cast<std::uint32_t>(i + 1);
+  return 0;
+}
+
+std::uint32_t serving_board::share_of(ticket_number t) const {
+  auto own = lane_of(t);
+  if (weights_.size() < 2 || own >= weights_.size())
+    return 100;
+  std::uint32_t all = 0;
+  for (std::uint32_t lane = 0; lane < weights_.size(); ++lane)
+    all += waiting_in(lane) > 0 ? weights_[lane] : 0;
+  return std::max(all, weights_[own]) * 100 / weights_[own];
+}
+
+ticket_number serving_board::first_in_lanes() const {
+  ticket_number first;
+  for (const auto& lane : lanes_)
+    if (auto t = lane.first(); t && (!first || t < first))
+      first = t;
+  return first;
+}
+
+std::uint32_t serving_board::waiting_in(std::uint32_t lane) const {
+  if (lane > 0)
+    return lane > lanes_.size() ? 0 : lanes_[lane - 1].between({}, figures_.last_ticket);
+  auto others = figures_.waiting;
+  for (std::uint32_t other = 1; other <= lanes_.size(); ++other)
+    others -= std::min(others, waiting_in(other));
+  return others;
+}
+
+std::optional<std::uint32_t> serving_board::users_ahead(ticket_number t) const {
+  if (auto lane = known_ ? lane_of(t) : 0; lane > 0)
+    return lanes_[lane - 1].between({}, t) - 1;
+  if (!known_ || t > figures_.last_ticket || gone_.contains(t))
+    return std::nullopt;
+  auto serving = figures_.now_serving;
+  // Of those the line has gone past, some still wait: who is away, and who came back and is next.
+  const auto& back = figures_.back;
+  auto passed = [&](ticket_number until) {
+    auto first = std::upper_bound(back.begin(), back.end(), until);
+    return away_.between({}, until) + static_cast<std::uint32_t>(first - back.begin());
+  };
+  if (t <= serving) {
+    bool waits = away_.contains(t) || std::binary_search(back.begin(), back.end(), t);
+    return waits ? std::optional{passed(t) - 1} : std::nullopt;
+  }
+  return t.value - serving.value - gone_.between(serving, t) - 1 + passed(serving);
+}
+
+wait_estimate serving_board::estimate(std::uint32_t users_ahead, std::uint32_t share) const {
+  auto rate = std::max<std::uint64_t>(figures_.admission.users_per_minute, 1);
+  auto people = (std::uint64_t{users_ahead} + 1) * share / 100;
+  auto at_best = people * 60 / rate;
+  // When visits last long, the cap on active users slows admission: base the upper bound on the observed rate.
+  auto seen = admitted_last_minute_;
+  auto at_worst = seen == 0 ? at_best * 2 + figures_.admission.claim_window_seconds : people * 60 / seen * 3 / 2;
+  auto clip = [](std::uint64_t s) { return static_cast<std::uint32_t>(std::min<std::uint64_t>(s, 604'800)); };
+  return {clip(at_best), clip(std::max(at_worst, at_best + 1))};
+}
+
+void serving_board::sample(std::chrono::steady_clock::time_point now) {
+  auto second = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count();
+  auto& slot = samples_[static_cast<std::size_t>(second % 60)];
+  if (slot.first != second)
+    slot = {second, figures_.admitted_total};
+  auto oldest = figures_.admitted_total;
+  for (const auto& [at, total] : samples_)
+    if (at > second - 60 && at != 0)
+      oldest = std::min(oldest, total);
+  admitted_last_minute_ = figures_.admitted_total - oldest;
+}
+
+} // namespace sluice::http

@@ -1,0 +1,89 @@
+#include "views/viewer_redaction.hpp"
+
+#include "codec/document.hpp"
+
+#include <algorithm>
+
+namespace sluice::http {
+
+namespace {
+
+/// The text of one field of an audit record, as a viewer sees it.
+std::string redacted_text(std::string_view what, std::string_view field, const std::string& text) {
+  if (what == "client blocked" || what == "client unblocked") {
+    if (field == "subject")
+      return "(hidden)";
+    if (field == "detail")
+      return {}; // the reason is free text about that client
+  }
+  if (field == "detail" && what == "calls kept off")
+    return text.substr(0, text.find(';')); // counts; then the busiest clients
+  if (field == "detail" && what == "the gate let everybody pass")
+    return text.substr(0, text.find(": ")); // counts and times; then the clients' addresses
+  return text;
+}
+
+/// `what` is the kind of the enclosing record, and `field` the name under which `value` stands in it.
+void write_redacted(codec::json_writer& w, const codec::document& value, std::string_view what,
+                    std::string_view field) {
+  using kind = codec::document::kind;
+  switch (value.is) {
+  case kind::null:
+    w.null();
+    break;
+  case kind::boolean:
+    w.boolean(value.boolean);
+    break;
+  case kind::integer:
+    w.integer(value.integer);
+    break;
+  case kind::real:
+    w.raw(value.text);
+    break;
+  case kind::string:
+    w.string(redacted_text(what, field, value.text));
+    break;
+  case kind::array:
+    w.begin_array();
+    for (const auto& item : value.items)
+      write_redacted(w, item, what, field);
+    w.end_array();
+    break;
+  case kind::object:
+    if (const auto* own = value.find("what"))
+      what = own->text;
+    w.begin_object();
+    for (const auto& member : value.fields)
+      write_redacted(w.key(member.name), member.value, what, member.name);
+    w.end_object();
+    break;
+  }
+}
+
+} // namespace
+
+std::string redacted_audit(std::string_view json) {
+  codec::json_limits limits;
+  limits.values_max = json.size(); // a node wrote it, and an audit may be long
+  auto audit = codec::parse_json(json, limits);
+  std::string text;
+  if (audit && audit->find("records") != nullptr) {
+    codec::json_writer w{text};
+    write_redacted(w, *audit, {}, {});
+  }
+  return text;
+}
+
+std::vector<domain::definition_change> redacted_difference(domain::event_definition from, domain::event_definition to) {
+  for (auto* definition : {&from, &to})
+    for (auto& lane : definition->lanes)
+      std::fill(lane.codes.begin(), lane.codes.end(), std::string{});
+  auto changes = domain::difference(from, to);
+  for (auto& change : changes)
+    if (change.pointer.starts_with("/lanes/") && change.pointer.ends_with("/codes"))
+      for (auto* value : {&change.before, &change.after})
+        *value = value->substr(0, value->find(' ')); // "count (digest)"
+  return changes;
+}
+
+} // namespace sluice::http

@@ -1,0 +1,394 @@
+#include "views/views.hpp"
+
+#include "codec/times.hpp"
+#include "core/hash.hpp"
+#include "core/text_id.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace sluice::http {
+
+namespace {
+
+void count(domain::stock_counts& counts, domain::seat_status status) {
+  switch (status) {
+  case domain::seat_status::available:
+    ++counts.available;
+    return;
+  case domain::seat_status::held:
+  case domain::seat_status::pinned:
+    ++counts.held;
+    return;
+  case domain::seat_status::confirmed:
+    ++counts.confirmed;
+    return;
+  case domain::seat_status::blocked:
+    ++counts.blocked;
+    return;
+  }
+}
+
+void write_cancel_deadline(codec::json_writer& w, const domain::event_definition& d) {
+  auto deadline = d.cancel_deadline();
+  w.field("cancelUntil", deadline ? codec::to_text(*deadline) : "never");
+}
+
+} // namespace
+
+domain::stock_counts stock_of(const event_view& event, const plan_view& plan) {
+  domain::stock_counts total;
+  for (const auto& block : plan.placed().blocks)
+    event.with_block(block.number, [&](const block_view& b) { total += plan.listed(block.number, b.counts); });
+  return total;
+}
+
+// ---- tickets ---------------------------------------------------------------------------------------------------------
+
+std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket) {
+  auto found = event.with_board([&](const serving_board& board) -> std::optional<ticket_view> {
+    auto ahead = board.users_ahead(ticket);
+    if (!ahead)
+      return std::nullopt;
+    const auto& f = board.figures();
+    auto state = f.phase == domain::event_phase::closed ? domain::ticket_state::expired : domain::ticket_state::waiting;
+    ticket_view v{ticket, state,           *ahead,  f.waiting, board.estimate(*ahead, board.share_of(ticket)),
+                  {},     board.version(), f.phase, f.text};
+    v.is_away = board.is_away(ticket);
+    v.is_standby = board.is_standby(*ahead);
+    return v;
+  });
+  if (found && found->phase == domain::event_phase::prequeue)
+    if (auto plan = event.plan(); plan && plan->definition().sale_opens_at) {
+      if (plan->definition().raffle) // everybody may be last
+        found->users_ahead = std::max(found->waiting, 1u) - 1;
+      auto now = std::chrono::system_clock::now();
+      auto closed = std::chrono::ceil<std::chrono::seconds>(*plan->definition().sale_opens_at - now).count();
+      auto until = static_cast<std::uint32_t>(std::clamp<std::int64_t>(closed, 0, 604'800));
+      found->wait.min_seconds += until;
+      found->wait.max_seconds += until;
+    }
+  return found;
+}
+
+std::string_view state_word(const ticket_view& v) {
+  if (v.state != domain::ticket_state::waiting)
+    return word_of(v.state);
+  return v.is_away ? "AWAY" : v.is_standby ? "STANDBY" : word_of(v.state);
+}
+
+ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version) {
+  ticket_view v;
+  if (auto known = look_up(event, reply.ticket))
+    v = std::move(*known);
+  else
+    event.with_board([&](const serving_board& board) {
+      v.phase = board.figures().phase;
+      v.waiting = board.figures().waiting;
+      v.text = board.figures().text;
+      v.wait = board.estimate(0);
+    });
+  v.ticket = reply.ticket;
+  v.state = reply.state;
+  v.ends = reply.ends;
+  v.version = std::max(v.version, version);
+  if (v.state != domain::ticket_state::waiting)
+    v.users_ahead = 0;
+  else if (v.phase == domain::event_phase::closed)
+    v.state = domain::ticket_state::expired;
+  return v;
+}
+
+std::uint32_t poll_after_ms(const ticket_view& v) {
+  if (v.state == domain::ticket_state::admitted || v.state == domain::ticket_state::active)
+    return 5'000;
+  if (v.state != domain::ticket_state::waiting)
+    return 30'000;
+  if (v.is_away)
+    return 1'000; // by then it is back
+  auto wait = std::uint64_t{v.wait.min_seconds} * 1000 / 4;
+  auto base = static_cast<std::uint32_t>(std::clamp<std::uint64_t>(wait, 1'000, 20'000));
+  return base + static_cast<std::uint32_t>(mix(v.ticket.value) % (base / 4));
+}
+
+std::string etag_of(const ticket_view& v) {
+  return "\"" + std::to_string(static_cast<unsigned>(v.state)) + "-" + std::to_string(v.users_ahead) + "-" +
+         std::to_string(static_cast<unsigned>(v.phase)) + "-" + std::to_string(hash_of(v.text) & 0xFFFF) +
+         (v.is_away      ? "a"
+          : v.is_standby ? "s"
+                         : "") +
+         "\"";
+}
+
+void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt) {
+  bool waits = v.state == domain::ticket_state::waiting;
+  codec::json_writer w{out};
+  w.begin_object().field("state", state_word(v)).field("ticketNumber", v.ticket.value);
+  w.field("position", waits ? v.users_ahead + 1 : 0).field("usersAhead", v.users_ahead);
+  w.field("waitingUsers", v.waiting);
+  w.key("estimatedWaitSeconds").begin_object();
+  w.field("min", waits ? v.wait.min_seconds : 0).field("max", waits ? v.wait.max_seconds : 0).end_object();
+  w.field("pollAfterMs", poll_after_ms(v)).field("phase", word_of(v.phase));
+  if (v.ends != wall_time{}) {
+    auto ends = codec::to_text(v.ends);
+    if (v.state == domain::ticket_state::admitted)
+      w.field("claimBefore", ends);
+    if (!is_terminal(v.state))
+      w.field("expiresAt", ends);
+  }
+  if (!v.text.empty())
+    w.field("message", v.text);
+  if (!token.empty())
+    w.field("token", token);
+  if (!receipt.empty())
+    w.field("receipt", receipt).field("logIndex", v.joined_in);
+  w.field("version", v.version).end_object();
+}
+
+// ---- events ----------------------------------------------------------------------------------------------------------
+
+/// The logo as an address that changes with it.
+void write_organiser(codec::json_writer& w, const domain::event_definition& d) {
+  const auto& o = d.organiser;
+  if (o == domain::organiser_look{})
+    return;
+  w.key("organiser").begin_object().field("name", o.name);
+  if (!o.colour.empty())
+    w.field("colour", o.colour);
+  if (!o.logo.empty())
+    w.field("logo", "/api/v1/events/" + d.id + "/logo?v=" + std::to_string(hash_of(o.logo) & 0xFFFF'FFFF));
+  w.end_object();
+}
+
+std::string status_json(const event_view& event, const plan_view& plan) {
+  auto total = stock_of(event, plan);
+  std::string text;
+  event.with_board([&](const serving_board& board) {
+    const auto& f = board.figures();
+    codec::json_writer w{text};
+    w.begin_object().field("phase", word_of(f.phase)).field("nowServing", f.now_serving.value);
+    w.field("lastTicket", f.last_ticket.value).field("waitingUsers", f.waiting).field("activeUsers", f.active);
+    w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
+    auto wait = board.estimate(f.waiting);
+    w.key("estimatedWaitSeconds").begin_object();
+    w.field("min", f.waiting > 0 ? wait.min_seconds : 0)
+        .field("max", f.waiting > 0 ? wait.max_seconds : 0)
+        .end_object();
+    if (f.servable > 0)
+      w.field("standbyFrom", f.servable);
+    if (plan.definition().shows_order() && !f.order_statement.empty())
+      w.field("orderStatement", f.order_statement);
+    w.key("availability").begin_object();
+    write_counts(w, total);
+    w.end_object().field("message", f.text).field("asOf", codec::to_text(board.as_of()));
+    w.field("version", board.version()).end_object();
+  });
+  return text;
+}
+
+const std::string& category_id(const plan_view& plan, std::uint32_t number) {
+  static const std::string none; // a hold may refer to a newer definition than this node has
+  const auto& ids = plan.placed().categories;
+  return number < ids.size() ? ids[number] : none;
+}
+
+std::string availability_json(const event_view& event, const plan_view& plan) {
+  std::vector<domain::stock_counts> by_number(plan.placed().categories.size());
+  domain::stock_counts elsewhere; // categories that this node's plan does not have
+  auto counts_of = [&](std::uint32_t category) -> domain::stock_counts& {
+    return category < by_number.size() ? by_number[category] : elsewhere;
+  };
+  std::string blocks;
+  std::string areas;
+  codec::json_writer in_blocks{blocks};
+  codec::json_writer in_areas{areas};
+  in_blocks.begin_array();
+  in_areas.begin_array();
+  log_index version = 0;
+  for (const auto& block : plan.placed().blocks) {
+    domain::stock_counts counts;
+    event.with_block(block.number, [&](const block_view& b) {
+      counts = plan.listed(block.number, b.counts);
+      version = std::max(version, b.version);
+      if (block.area)
+        counts_of(block.category) += b.counts;
+      else
+        for (seat_index s = 0; s < b.seats.size() && s < block.seats.size(); ++s)
+          if (!block.seats[s].retired || is_taken(b.seats[s]))
+            count(counts_of(block.seats[s].category), b.seats[s]);
+    });
+    if (block.retired)
+      continue;
+    auto& w = block.area ? in_areas : in_blocks;
+    w.begin_object().field("id", block.id);
+    write_counts(w, counts);
+    w.end_object();
+  }
+  in_blocks.end_array();
+  in_areas.end_array();
+  std::map<std::string_view, const domain::stock_counts*> by_category;
+  for (std::uint32_t number = 0; number < by_number.size(); ++number)
+    by_category.emplace(category_id(plan, number), &by_number[number]);
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("version", version).key("categories").begin_array();
+  for (const auto& category : plan.definition().categories) {
+    w.begin_object().field("id", category.id);
+    write_counts(w, *by_category.at(category.id));
+    w.end_object();
+  }
+  w.end_array().key("blocks").raw(blocks).key("areas").raw(areas).end_object();
+  return text;
+}
+
+std::string block_json(const event_view& event, const plan_view& plan, const domain::placed_block& block) {
+  std::vector<domain::seat_status> statuses;
+  log_index version = 0;
+  domain::stock_counts counts;
+  event.with_block(block.number, [&](const block_view& b) {
+    statuses = b.seats;
+    version = b.version;
+    counts = plan.listed(block.number, b.counts);
+  });
+  std::string text;
+  text.reserve(block.seats.size() * 96 + 128);
+  codec::json_writer w{text};
+  w.begin_object().field("id", block.id).field("name", block.name).field("section", block.section);
+  w.field("version", version);
+  write_counts(w, counts);
+  w.key("seats").begin_array();
+  for (seat_index s = 0; s < block.seats.size(); ++s) {
+    const auto& seat = block.seats[s];
+    auto status = s < statuses.size() ? statuses[s] : domain::seat_status::available;
+    bool is_kept = seat.kept && is_taken(status);
+    if (seat.retired && !is_kept)
+      continue;
+    w.begin_object().field("id", seat.id).field("row", seat.row).field("number", seat.number);
+    w.field("category", category_id(plan, seat.category)).field("status", word_of(status));
+    if (is_kept || seat.withheld)
+      w.field("conflict", is_kept ? "KEPT" : "WITHHELD");
+    w.end_object();
+  }
+  w.end_array().end_object();
+  return text;
+}
+
+void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full) {
+  const auto& d = plan.definition();
+  w.begin_object().field("id", d.id).field("name", d.name).field("venue", d.venue);
+  w.field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
+  w.field("phase", event.with_board([](const serving_board& b) { return word_of(b.figures().phase); }));
+  w.field("currency", d.currency).field("capacity", d.capacity());
+  if (!in_full) {
+    w.end_object();
+    return;
+  }
+  w.key("saleWindow").begin_object();
+  if (d.sale_opens_at)
+    w.field("opensAt", codec::to_text(*d.sale_opens_at));
+  if (d.sale_opens_at && d.pre_queue_seconds > 0)
+    w.field("lineOpensAt", codec::to_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}));
+  if (d.sale_closes_at)
+    w.field("closesAt", codec::to_text(*d.sale_closes_at));
+  w.end_object();
+  write_cancel_deadline(w, d);
+  w.field("holdTtlSeconds", d.hold_ttl_seconds).field("limitPerUser", d.limit_per_user);
+  w.field("identity", domain::word_of(d.identity));
+  if (d.shows_order())
+    w.field("receipts", true);
+  if (d.raffle)
+    w.field("raffle", true);
+  if (!d.lanes.empty())
+    w.field("accessCodes", true);
+  bool counts_devices =
+      std::any_of(d.limits.begin(), d.limits.end(), [](const auto& l) { return l.per == domain::limit_scope::device; });
+  if (counts_devices || d.challenge != domain::challenge_policy::never)
+    w.field("looksForRobots", true);
+  if (d.gate != domain::gate_mode::off)
+    w.field("gate", true);
+  write_organiser(w, d);
+  w.key("categories").begin_array();
+  for (const auto& c : d.categories)
+    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price).end_object();
+  w.end_array().key("sections").begin_array();
+  for (const auto& section : d.sections) {
+    w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
+    for (const auto& block : section.blocks)
+      w.begin_object()
+          .field("id", block.id)
+          .field("name", block.name)
+          .field("capacity", block.seat_count())
+          .end_object();
+    w.end_array().end_object();
+  }
+  w.end_array().key("blocks").begin_array();
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      w.begin_object()
+          .field("id", block.id)
+          .field("name", block.name)
+          .field("section", section.id)
+          .field("capacity", block.seat_count())
+          .end_object();
+  w.end_array().key("areas").begin_array();
+  for (const auto& area : d.areas)
+    w.begin_object()
+        .field("id", area.id)
+        .field("name", area.name)
+        .field("category", d.categories.at(area.category).id)
+        .field("capacity", area.capacity)
+        .end_object();
+  w.end_array().end_object();
+}
+
+// ---- holds and reservations --------------------------------------------------------------------------------------------
+
+void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts) {
+  w.key("seats").begin_array();
+  for (const auto& part : parts) {
+    if (!plan.has(part.block))
+      continue; // from a newer definition than this node has
+    const auto& block = plan.block(part.block);
+    for (const auto& seat : part.seats) {
+      if (seat.seat >= block.seats.size())
+        continue;
+      const auto& placed = block.seats[seat.seat];
+      w.begin_object().field("id", placed.id).field("block", block.id).field("row", placed.row);
+      w.field("number", placed.number).field("category", category_id(plan, seat.category)).field("price", seat.price);
+      w.end_object();
+    }
+  }
+  w.end_array();
+  for (const auto& part : parts)
+    if (part.area && plan.has(part.block))
+      w.field("area", plan.block(part.block).id).field("quantity", part.quantity);
+}
+
+void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h) {
+  w.begin_object().field("holdId", to_text(h.hold));
+  write_parts(w, plan, h.parts);
+  w.field("amount", h.amount).field("currency", h.currency).field("state", "HELD");
+  w.field("expiresAt", codec::to_text(h.expires)).field("expiresInSeconds", (h.expires_in_ms + 999) / 1000);
+  w.end_object();
+}
+
+void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r) {
+  w.begin_object().field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
+  w.field("event", plan.definition().id).field("state", word_of(r.state));
+  if (!r.reason.empty())
+    w.field("reason", r.reason);
+  if (r.silent_since)
+    w.field("providerSilentSince", codec::to_text(*r.silent_since));
+  if (r.state == domain::reservation_state::confirmed)
+    write_cancel_deadline(w, plan.definition());
+  write_parts(w, plan, r.parts);
+  w.field("amount", r.amount).field("currency", r.currency);
+  w.field("createdAt", codec::to_text(r.created)).field("updatedAt", codec::to_text(r.changed)).end_object();
+}
+
+void write_counts(codec::json_writer& w, const domain::stock_counts& counts) {
+  w.field("available", counts.available).field("held", counts.held).field("confirmed", counts.confirmed);
+  w.field("blocked", counts.blocked).field("capacity", counts.capacity());
+}
+
+} // namespace sluice::http

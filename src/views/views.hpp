@@ -1,0 +1,60 @@
+// Writes tickets, events, seats, holds and reservations as JSON. Each shape is defined only here.
+#pragma once
+
+#include "codec/document.hpp"
+#include "domain/replies.hpp"
+#include "views/read_models.hpp"
+
+#include <string>
+
+namespace sluice::http {
+
+/// A visitor's place in the waiting room, from the serving board or, where that cannot tell, from the leader.
+struct ticket_view {
+  ticket_number ticket;
+  domain::ticket_state state{};
+  std::uint32_t users_ahead = 0; // 0 unless the ticket is waiting
+  std::uint32_t waiting = 0;
+  wait_estimate wait;
+  wall_time ends{};
+  log_index version = 0;
+  domain::event_phase phase{};
+  std::string text;        // the operator's message
+  bool is_away = false;    // was silent; the line has gone past, or will
+  bool is_standby = false; // the stock can serve only those in front
+  log_index joined_in = 0; // beside a receipt: the log entry of the join that is answered
+};
+
+/// The place according to the serving board; empty when only the leader can tell.
+std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket);
+/// The place according to the leader's answer, with the position from the serving board.
+ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version);
+
+/// The ticket's state as clients read it.
+std::string_view state_word(const ticket_view& v);
+
+/// `token` and `receipt` are what a join returns; empty in other answers.
+void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt = {});
+/// When the client should poll again: sooner near the front, and varied by ticket so that clients do not poll in step.
+std::uint32_t poll_after_ms(const ticket_view& v);
+/// Changes with the ticket's state, the users ahead, the phase and the operator's message, and with nothing else.
+std::string etag_of(const ticket_view& v);
+
+/// An event's public status, the same for every visitor.
+std::string status_json(const event_view& event, const plan_view& plan);
+std::string availability_json(const event_view& event, const plan_view& plan);
+std::string block_json(const event_view& event, const plan_view& plan, const domain::placed_block& block);
+/// One event, either `in_full` or with the fields of the event list only.
+void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full);
+
+void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h);
+/// Writes seats with their prices, or area and quantity. Shared by holds and reservations.
+void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts);
+void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r);
+
+/// The counts of all blocks and areas together, each as `plan_view::listed` gives them.
+domain::stock_counts stock_of(const event_view& event, const plan_view& plan);
+
+void write_counts(codec::json_writer& w, const domain::stock_counts& counts);
+
+} // namespace sluice::http

@@ -1,0 +1,17 @@
+// What a request wants to hold: {seats} or {area, quantity}.
+#pragma once
+
+#include "codec/document.hpp"
+#include "core/result.hpp"
+#include "domain/session_messages.hpp"
+#include "views/read_models.hpp"
+
+#include <vector>
+
+namespace sluice::http {
+
+/// The seats or places by block. Mistakes in the body's form are added to `mistakes`; then the result says only that.
+result<std::vector<domain::wanted_part>> wanted_parts(const plan_view& plan, const codec::document& body,
+                                                      std::vector<codec::document_error>& mistakes);
+
+} // namespace sluice::http

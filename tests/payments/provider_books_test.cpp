@@ -1,0 +1,44 @@
+// What reaches the payment provider from a node that has just started.
+#include "payments/provider_books.hpp"
+
+#include <catch2/catch.hpp>
+
+using namespace sluice;
+
+TEST_CASE("node: an authorisation waits until its seats can be named, an inquiry does not", "[node]") {
+  struct counting final : actors::provider_port {
+    void call(actors::provider_request, std::function<void(domain::provider_answer)>) override { ++calls; }
+
+    int calls = 0;
+  } provider;
+
+  http::read_models models;
+  node::provider_front front{provider, models};
+  actors::provider_request request;
+  request.step = domain::charge_step::authorise;
+  request.parts.emplace_back();
+  domain::charge_patience patience;
+  domain::charge_course course{patience, request.step, false};
+  auto first = course.begin();
+  std::optional<domain::charge_move> next;
+  front.call(request, [&](const domain::provider_answer& a) { next = course.on({}, a); });
+  CHECK(provider.calls == 0);
+  REQUIRE(next);
+  CHECK(next->what == first.what);
+  request.inquire = true;
+  front.call(request, {});
+  CHECK(provider.calls == 1);
+}
+
+TEST_CASE("provider_books: only a definite answer means that there is no list", "[node]") {
+  using outcome = node::provider_list::outcome;
+  for (long status : {404, 405, 501}) {
+    CAPTURE(status);
+    CHECK(node::outcome_without_list(status, true) == outcome::not_offered);
+    CHECK(node::outcome_without_list(status, false) == outcome::away);
+  }
+  for (long status : {0, 200, 204, 302, 400, 401, 403, 407, 408, 409, 429, 500, 502, 503}) {
+    CAPTURE(status);
+    CHECK(node::outcome_without_list(status, true) == outcome::away);
+  }
+}
