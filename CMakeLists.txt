@@ -1,10 +1,11 @@
-# The drawing of the house: each room is one target, and links only the rooms it may know.
+# Each folder is one module. tools/lint checks that dependencies between them point one way.
 cmake_minimum_required(VERSION 3.25)
-project(sluice VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A waiting room, seats and payments in one replicated actor system")
+project(sluice VERSION 0.3.0 LANGUAGES CXX DESCRIPTION "A waiting room, seats and payments in one replicated actor system")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/tools/cmake")
 include(SluiceOptions)
 include(SluiceDependencies)
+include(SluiceTargets)
 
 add_subdirectory(src/core)
 add_subdirectory(proto)
@@ -16,9 +17,9 @@ add_subdirectory(src/storage)
 add_subdirectory(src/feed)
 add_subdirectory(src/history)
 if(NOT SLUICE_PURE_ONLY)
-  add_subdirectory(src/http)
-  add_subdirectory(src/gate)
-  add_subdirectory(src/node)
+  foreach(module version crypto net auth views rpc payments abuse delivery audit admission control web http gate node)
+    add_subdirectory(src/${module})
+  endforeach()
 endif()
 add_subdirectory(tools)
 if(NOT SLUICE_PURE_ONLY)

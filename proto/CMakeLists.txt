@@ -1,6 +1,35 @@
-# The nouns and verbs on the wire, in the log and in checkpoints.
-file(GLOB SLUICE_PROTOS CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/sluice/*.proto")
-add_library(sluice_proto STATIC ${SLUICE_PROTOS})
-target_link_libraries(sluice_proto PUBLIC protobuf::libprotobuf)
-target_include_directories(sluice_proto SYSTEM PUBLIC "${CMAKE_CURRENT_BINARY_DIR}")
-protobuf_generate(TARGET sluice_proto LANGUAGE cpp IMPORT_DIRS "${CMAKE_CURRENT_SOURCE_DIR}")
+# proto_library(name SCHEMAS schema...): the classes that protoc generates from sluice/SCHEMA.proto.
+function(proto_library name)
+  cmake_parse_arguments(ARG "" "" "SCHEMAS" ${ARGN})
+  file(GLOB all_schemas "${CMAKE_CURRENT_SOURCE_DIR}/sluice/*.proto")
+  foreach(schema IN LISTS ARG_SCHEMAS)
+    list(APPEND inputs sluice/${schema}.proto)
+    list(APPEND outputs "${CMAKE_CURRENT_BINARY_DIR}/sluice/${schema}.pb.cc" "${CMAKE_CURRENT_BINARY_DIR}/sluice/${schema}.pb.h")
+    string(APPEND headers "#include \"sluice/${schema}.pb.h\"\n")
+    # One translation unit for all of them: every generated file has two static arrays of these names.
+    string(APPEND sources "#define schemas ${schema}_schemas\n#define file_default_instances ${schema}_defaults\n"
+           "#include \"sluice/${schema}.pb.cc\"\n#undef schemas\n#undef file_default_instances\n")
+  endforeach()
+  add_custom_command(OUTPUT ${outputs} DEPENDS ${all_schemas} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+                     COMMAND protobuf::protoc "--cpp_out=${CMAKE_CURRENT_BINARY_DIR}" ${inputs})
+  set_source_files_properties(${outputs} PROPERTIES HEADER_FILE_ONLY ON)
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "${headers}${sources}")
+  add_library(${name} STATIC "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp" ${outputs})
+  target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
+  target_include_directories(${name} SYSTEM PUBLIC "${CMAKE_CURRENT_BINARY_DIR}")
+endfunction()
+
+# Parsed while requests are served.
+proto_library(sluice_proto SCHEMAS fact log_entry peer session)
+
+# Only shown as JSON, by `sluicectl inspect`. Records are written and read by core/wire_format.hpp.
+proto_library(sluice_proto_records SCHEMAS area catalogue consumers event event_definition message ranking reply seat_block)
+target_link_libraries(sluice_proto_records PUBLIC sluice_proto)
+target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_cold})
+
+# Only compared with the records by tests.
+if(SLUICE_TESTS)
+  proto_library(sluice_proto_tests SCHEMAS local_store node_calls publication raft)
+  target_link_libraries(sluice_proto_tests PUBLIC sluice_proto_records)
+  target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_cold})
+endif()

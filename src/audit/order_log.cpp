@@ -9,7 +9,7 @@ namespace sluice::node {
 
 namespace {
 
-constexpr std::size_t page_bytes = 2 * 1024 * 1024;
+constexpr std::size_t order_page_bytes = 2 * 1024 * 1024;
 
 void list(codec::json_writer& w, std::string_view name, const std::vector<ticket_number>& tickets) {
   w.key(name).begin_array();
@@ -65,7 +65,7 @@ std::string order_log_page(const event_feed& feed, const std::string& event, htt
   log_index last = after;
   bool has_more = false;
   feed.each_after(after, [&](const told_fact& f) {
-    if (page.size() > page_bytes && f.index != last) { // all of an entry, or nothing
+    if (page.size() > order_page_bytes && f.index != last) { // all of an entry, or nothing
       has_more = true;
       return false;
     }

@@ -9,14 +9,14 @@ namespace sluice::codec {
 
 namespace {
 
-constexpr std::uint32_t head_piece = 0;
+constexpr std::uint32_t area_head_piece = 0;
 
 constexpr std::uint32_t holds_piece(std::uint32_t chunk) {
   return 1 + chunk;
 }
 
 record_piece head_piece_of(const domain::area& machine) {
-  return piece_of(head_piece, wire::write(written_area<const domain::area_state&>{machine.state(), {}}));
+  return piece_of(area_head_piece, wire::write(written_area<const domain::area_state&>{machine.state(), {}}));
 }
 
 /// Encoded when the piece is written, on another thread: the chunk no longer changes.
@@ -56,7 +56,7 @@ record_pieces save_all(const domain::area& machine) {
 domain::area load(const entity_ref& ref, const loaded_pieces& pieces, const domain::area*) {
   if (pieces.empty())
     return {ref.event, ref.block};
-  SLUICE_ASSERT(pieces.front().first == head_piece, "an area without its first piece");
+  SLUICE_ASSERT(pieces.front().first == area_head_piece, "an area without its first piece");
   auto head = read_piece<written_area<domain::area_state>>(pieces.front().second);
   auto& state = head.state;
   for (auto piece = pieces.begin() + 1; piece != pieces.end(); ++piece)

@@ -9,6 +9,7 @@
 #include "crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
 #include "rpc/cluster_admin.hpp"
+#include "version/version.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -283,7 +284,7 @@ void cluster::found(const std::vector<partition::status>& seen) {
   first.peer_address = peer_address_;
   first.http_address = parts_.http_address;
   first.disk = who.disk;
-  first.version = SLUICE_VERSION;
+  first.version = program_version();
   first.feature_level = domain::feature_level();
   command.first = std::move(first);
   catalogue_->propose(command, std::chrono::seconds{5}, [this](const std::optional<domain::reply>& reply) {
@@ -304,7 +305,7 @@ void cluster::announce() {
   a.http_address = parts_.http_address;
   a.disk = who.disk;
   a.role = settings_.bridge ? domain::node_role::bridge : domain::node_role::member;
-  a.version = SLUICE_VERSION;
+  a.version = program_version();
   a.feature_level = domain::feature_level();
   catalogue_->propose(a, std::chrono::seconds{5}, [this](std::optional<domain::reply> reply) {
     if (reply) {

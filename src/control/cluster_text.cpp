@@ -2,6 +2,7 @@
 #include "codec/document.hpp"
 #include "codec/times.hpp"
 #include "control/cluster.hpp"
+#include "version/version.hpp"
 
 namespace sluice::node {
 
@@ -125,7 +126,7 @@ std::string cluster::describe() const {
   std::string text;
   codec::json_writer w{text};
   w.begin_object().field("clusterId", catalogue->cluster_id).field("epoch", catalogue->epoch);
-  w.field("version", SLUICE_VERSION).field("replication", catalogue->replication);
+  w.field("version", program_version()).field("replication", catalogue->replication);
   w.field("featureLevel", catalogue->feature_level).field("answeredBy", parts_.who->name);
   w.key("nodes").begin_array();
   auto ever = desk_->statuses(); // a new node has sent no status yet; its connection is enough

@@ -6,6 +6,7 @@
 #include "crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
 #include "sluice/peer.pb.h"
+#include "version/version.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -135,7 +136,7 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
   request.http_address = http_address;
   request.disk = id.disk;
   request.role = settings.bridge ? domain::node_role::bridge : domain::node_role::member;
-  request.version = SLUICE_VERSION;
+  request.version = program_version();
   request.feature_level = domain::feature_level();
   proto::Hello hello;
   hello.set_protocol(1);

@@ -9,32 +9,32 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::size_t errors_max = 100;
+constexpr std::size_t text_errors_max = 100;
 
 class text_checker {
 public:
   std::vector<definition_error> errors;
 
   void look(const std::string& pointer, std::string_view text) {
-    if (errors.size() >= errors_max)
+    if (errors.size() >= text_errors_max)
       return;
     if (auto odd = control_in(text))
       errors.push_back({pointer, complaint_about(*odd)});
   }
 };
 
-std::string at(const std::string& pointer, std::size_t index) {
+std::string pointer_to(const std::string& pointer, std::size_t index) {
   return pointer + "/" + std::to_string(index);
 }
 
 void look_at(const block_definition& block, const std::string& here, text_checker& c) {
   c.look(here + "/name", block.name);
   for (std::size_t r = 0; r < block.rows.size(); ++r) {
-    auto row = at(here + "/rows", r);
+    auto row = pointer_to(here + "/rows", r);
     c.look(row + "/id", block.rows[r].id);
     for (std::size_t s = 0; s < block.rows[r].seats.size(); ++s)
       if (control_in(block.rows[r].seats[s].number)) // spares 200 000 pointers
-        c.look(at(row + "/seats", s) + "/number", block.rows[r].seats[s].number);
+        c.look(pointer_to(row + "/seats", s) + "/number", block.rows[r].seats[s].number);
   }
 }
 
@@ -67,15 +67,15 @@ std::vector<definition_error> check_texts(const event_definition& d) {
   c.look("/raffleValue", d.raffle_value);
   c.look("/organiser/name", d.organiser.name);
   for (std::size_t i = 0; i < d.categories.size(); ++i)
-    c.look(at("/categories", i) + "/name", d.categories[i].name);
+    c.look(pointer_to("/categories", i) + "/name", d.categories[i].name);
   for (std::size_t s = 0; s < d.sections.size(); ++s) {
-    auto here = at("/sections", s);
+    auto here = pointer_to("/sections", s);
     c.look(here + "/name", d.sections[s].name);
     for (std::size_t b = 0; b < d.sections[s].blocks.size(); ++b)
-      look_at(d.sections[s].blocks[b], at(here + "/blocks", b), c);
+      look_at(d.sections[s].blocks[b], pointer_to(here + "/blocks", b), c);
   }
   for (std::size_t a = 0; a < d.areas.size(); ++a)
-    c.look(at("/areas", a) + "/name", d.areas[a].name);
+    c.look(pointer_to("/areas", a) + "/name", d.areas[a].name);
   return c.errors;
 }
 
@@ -113,14 +113,14 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back({"/sale/closesAt", "is in the past: nothing is sold"});
   if (auto doubt = doubt_about_cancel_deadline(d, now); !doubt.empty())
     doubts.push_back({"/cancelUntil", std::move(doubt)});
-  for (std::size_t i = 0; i < d.categories.size() && doubts.size() < errors_max; ++i) {
+  for (std::size_t i = 0; i < d.categories.size() && doubts.size() < text_errors_max; ++i) {
     auto price = d.categories[i].price;
     auto units = units_of(d.currency);
     if (price > 0 && price < units)
-      doubts.push_back({at("/categories", i) + "/price", "is " + amount_text(price, d.currency) + " " + d.currency +
-                                                             "; if " + std::to_string(price) + " " + d.currency +
-                                                             " is meant, write " + std::to_string(price * units) +
-                                                             " or \"" + amount_text(price * units, d.currency) + "\""});
+      doubts.push_back({pointer_to("/categories", i) + "/price",
+                        "is " + amount_text(price, d.currency) + " " + d.currency + "; if " + std::to_string(price) +
+                            " " + d.currency + " is meant, write " + std::to_string(price * units) + " or \"" +
+                            amount_text(price * units, d.currency) + "\""});
   }
   return doubts;
 }

@@ -3,6 +3,7 @@
 #include "core/letters.hpp"
 #include "net/client_address.hpp"
 #include "net/curl_handle.hpp"
+#include "version/version.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -113,7 +114,7 @@ void outbound::prepare(const std::string& url, milliseconds patience) {
   host_ = part_of(url, CURLUPART_HOST);
   curl_easy_reset(h);
   net::set_curl_defaults(h, url, "http,https,smtp,smtps", patience);
-  curl_easy_setopt(h, CURLOPT_USERAGENT, "Sluice/" SLUICE_VERSION);
+  curl_easy_setopt(h, CURLOPT_USERAGENT, (std::string{"Sluice/"} + program_version()).c_str());
 }
 
 outbound::outcome outbound::perform(bool keeps_body) {

@@ -3,6 +3,7 @@
 #include "core/host_port.hpp"
 #include "net/health_call.hpp"
 #include "node/config_file.hpp"
+#include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>
@@ -13,10 +14,6 @@
 #include <fstream>
 #include <iostream>
 #include <thread>
-
-#ifndef SLUICE_VERSION
-#define SLUICE_VERSION "dev"
-#endif
 
 namespace sluice::node {
 
@@ -147,7 +144,7 @@ config read_command_line(int argc, char** argv) {
   gate_options gate;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
-  app.set_version_flag("--version", SLUICE_VERSION);
+  app.set_version_flag("--version", version_text());
   app.set_help_all_flag("--help-all", "Print the full help and exit");
   app.set_config("--config", "", "Read options from this TOML file");
   auto file = std::make_shared<config_file>(app);

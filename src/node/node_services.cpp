@@ -8,6 +8,7 @@
 #include "codec/message.hpp"
 #include "control/backup.hpp"
 #include "node/node.hpp"
+#include "version/version.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -153,7 +154,7 @@ void node::make_backup(std::function<void(std::string, std::string)> done) {
     request.cluster = identity_.cluster;
     request.epoch = identity_.epoch;
     request.partitions = identity_.partitions;
-    request.version = SLUICE_VERSION;
+    request.version = program_version();
     request.reader = ++backups_begun_ * 1024 + identity_.self.value; // differs between nodes, too
     request.leaders = questions_.get();
     std::string manifest;
@@ -222,7 +223,7 @@ std::string text_of(const std::optional<facts_seal>& seal) {
 
 http::node_services node::services() {
   http::node_services s;
-  s.version = SLUICE_VERSION;
+  s.version = program_version();
   s.name = identity_.name;
   s.not_ready = [this] { return not_ready(); };
   s.payments_away_since = [this] { return cluster_->payments_away_since(); };

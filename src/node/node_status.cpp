@@ -2,6 +2,7 @@
 #include "node/node.hpp"
 
 #include "domain/feature_level.hpp"
+#include "version/version.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -60,7 +61,7 @@ disk_room node::room_on_disk() const {
 
 proto::NodeStatus node::own_status() const {
   proto::NodeStatus status;
-  status.set_version(SLUICE_VERSION);
+  status.set_version(program_version());
   status.set_feature_level(domain::feature_level());
   status.set_serving(serving_ && !stopping_);
   status.set_memory(memory_in_use());

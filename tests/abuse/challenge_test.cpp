@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace challenge_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 using http::work_office;
@@ -76,3 +78,5 @@ TEST_CASE("robot signs: people are no machines", "[http][challenge]") {
   beat.hear(2, t += 4s);
   CHECK_FALSE(beat.is_steady(2));
 }
+
+} // namespace challenge_test

@@ -6,6 +6,8 @@
 #include <deque>
 #include <random>
 
+namespace spending_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 using domain::limit_method;
@@ -121,3 +123,5 @@ TEST_CASE("spending: a limit that changes counts on with what was spent", "[http
   CHECK(take(s, 1, {100, 60, limit_method::bucket}, 1h, 100) == 50);
   CHECK(take(s, 1, {2, 60, limit_method::bucket}, 1h, 10) == 0);
 }
+
+} // namespace spending_test

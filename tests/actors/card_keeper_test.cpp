@@ -5,6 +5,8 @@
 
 #include <vector>
 
+namespace card_keeper_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 using actors::card_keeper;
@@ -153,3 +155,5 @@ TEST_CASE("card keeper: when the number is gone the provider's word decides, and
   CHECK(domain::judge(charge_step::authorise, *told.payment) == domain::charge_outcome::refused);
   CHECK(p.bank.calls.back().step == charge_step::cancel);
 }
+
+} // namespace card_keeper_test

@@ -6,6 +6,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace fail_stop_test {
+
 using namespace sluice;
 
 namespace {
@@ -73,3 +75,5 @@ TEST_CASE("actors: an actor that throws takes the process with it instead of end
   });
   CHECK(text.find("dropped it") != std::string::npos);
 }
+
+} // namespace fail_stop_test

@@ -9,6 +9,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace log_guard_test {
+
 using namespace sluice;
 using actors::may_enter;
 
@@ -198,3 +200,5 @@ TEST_CASE("log_guard: a part of a slot has nothing of another one", "[actors]") 
   CHECK_FALSE(may_enter(luggage_with([](auto& l) { name(*l.add_roster(), foreign()); })));
   CHECK_FALSE(may_enter(luggage_with([](auto& l) { l.add_ended_groups(foreign().value); })));
 }
+
+} // namespace log_guard_test

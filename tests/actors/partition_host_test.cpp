@@ -1,6 +1,8 @@
 // A partition and its entity actors: who lives when, and that nothing is said before it is durable.
 #include "actors/one_partition.hpp"
 
+namespace partition_host_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -194,3 +196,5 @@ TEST_CASE("partition: open charges are carried out again after a restart", "[act
   p.until([&] { return p.effects.size() == 1; });
   CHECK(p.effects[0].of == alice);
 }
+
+} // namespace partition_host_test

@@ -9,6 +9,8 @@
 #include <optional>
 #include <vector>
 
+namespace payment_desk_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 using domain::charge_outcome;
@@ -275,3 +277,5 @@ TEST_CASE("payment_desk: a flood waits in line", "[actors]") {
   CHECK(d.settled.size() == 10);
   CHECK(d.figures.under_way == 0);
 }
+
+} // namespace payment_desk_test

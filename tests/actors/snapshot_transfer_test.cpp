@@ -13,6 +13,8 @@
 #include <mutex>
 #include <optional>
 
+namespace snapshot_transfer_test {
+
 using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
@@ -244,3 +246,5 @@ TEST_CASE("snapshot_transfer: a reader for whom there is no room hears nothing, 
   CHECK(part.record() == "record-5");
   CHECK_FALSE(part.bytes().empty());
 }
+
+} // namespace snapshot_transfer_test

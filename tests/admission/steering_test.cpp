@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace steering_test {
+
 using namespace sluice::node;
 
 TEST_CASE("steering: halved on trouble, up by a twentieth while people wait and all is well", "[node][steering]") {
@@ -69,3 +71,5 @@ TEST_CASE("steering: no faster while the room is full or buyers are slow to pay"
     CHECK(checkout.note(t0 + 1h, 100, 560) == 0s);
   }
 }
+
+} // namespace steering_test

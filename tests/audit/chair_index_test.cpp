@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace chair_index_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using node::chair_index;
@@ -57,3 +59,5 @@ TEST_CASE("chair_index: a chair has two owners, whatever blocks and ids they hav
     CHECK(chairs.clashes().size() == 1);
   }
 }
+
+} // namespace chair_index_test

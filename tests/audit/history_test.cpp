@@ -14,6 +14,8 @@
 #include <random>
 #include <thread>
 
+namespace history_test {
+
 using namespace sluice;
 using domain::reservation_state;
 
@@ -174,3 +176,5 @@ TEST_CASE_METHOD(disk, "history: a log that a fetched checkpoint is about to rep
   CHECK(copied_to({2, 7}) == 1);
   CHECK(copied_to({2, 0}) == 2);
 }
+
+} // namespace history_test

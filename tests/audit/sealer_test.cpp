@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+namespace sealer_test {
+
 using namespace sluice;
 using namespace sluice::node;
 
@@ -82,3 +84,5 @@ TEST_CASE("sealer: a seal of another event does not hold", "[node]") {
   CHECK_FALSE(holds({}, {1, std::string(64, '0')}));
   CHECK(holds({}, read({}).now));
 }
+
+} // namespace sealer_test

@@ -5,6 +5,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace gate_test {
+
 using namespace sluice;
 using namespace sluice::http;
 
@@ -70,3 +72,5 @@ TEST_CASE("gate: a cookie is found among others by its whole name", "[http]") {
   CHECK(r.cookie_named("d") == "4=5");
   CHECK(r.cookie_named("e").empty());
 }
+
+} // namespace gate_test

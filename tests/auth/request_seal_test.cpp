@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+namespace request_seal_test {
+
 using namespace sluice;
 using http::request_seal;
 
@@ -34,3 +36,5 @@ TEST_CASE("request seal: what was sealed before a change of secrets is still kno
   CHECK(is_known(http::plain_fingerprint("key", "body")));
   CHECK(after.seal("key", "body").secret != before.seal("key", "body").secret);
 }
+
+} // namespace request_seal_test

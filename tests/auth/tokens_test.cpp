@@ -4,6 +4,8 @@
 
 #include <random>
 
+namespace tokens_test {
+
 using namespace sluice;
 using namespace sluice::http;
 using namespace std::chrono_literals;
@@ -169,3 +171,5 @@ TEST_CASE("tokens: the current and the previous keys count, and no others", "[ht
   }
   CHECK_FALSE(office(rings.front()).verify(latest.sign(queue_claims()), now));
 }
+
+} // namespace tokens_test

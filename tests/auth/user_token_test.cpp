@@ -11,6 +11,8 @@
 #include <openssl/pem.h>
 #include <openssl/rsa.h>
 
+namespace user_token_test {
+
 using namespace sluice;
 using namespace sluice::http;
 
@@ -93,3 +95,5 @@ TEST_CASE("user_token: the organiser's site names the user", "[http][user_token]
     CHECK_FALSE(read_user_token(nonsense, made("EdDSA").pem(), "show", now).wrong.empty());
   CHECK_FALSE(complaint_about_key("secret").empty());
 }
+
+} // namespace user_token_test

@@ -1,6 +1,8 @@
 // A cluster begins anew with what single replicas remember, each up to another moment.
 #include "pair_of_partitions.hpp"
 
+namespace anew_test {
+
 using namespace sluice;
 using namespace sluice::partition;
 using namespace sluice::partition::test;
@@ -254,3 +256,5 @@ TEST_CASE("anew: it is done once, and survives a restart from checkpoint or log"
   CHECK(&owner(p) == &p.a());
   CHECK(p.a().core().applied() > applied);
 }
+
+} // namespace anew_test

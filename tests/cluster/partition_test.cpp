@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+namespace partition_test {
+
 using namespace sluice;
 using namespace sluice::partition;
 using namespace sluice::partition::test;
@@ -709,3 +711,5 @@ TEST_CASE("partition: a replica that was moved away gives up what it keeps", "[c
   r.handle(vacate{{9, 99}}); // who leads is a member
   CHECK(r.core().knows(the_number));
 }
+
+} // namespace partition_test

@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 
+namespace placement_test {
+
 using namespace sluice;
 
 namespace {
@@ -147,3 +149,5 @@ TEST_CASE("placement: a node that may not lead leads nothing, and the others sha
     CHECK(preferred_leader({16}, 16, nodes({1}), 1) == node_id{});
   }
 }
+
+} // namespace placement_test

@@ -5,6 +5,8 @@
 
 #include <random>
 
+namespace raft_bounds_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -265,3 +267,5 @@ TEST_CASE("raft: whatever comes, nothing breaks but a replica's own pride", "[cl
   CHECK(stopped > 0);    // two leaders in a term, contradicted commits: a stop is the right answer
   CHECK(stopped < 3000); // and no rule
 }
+
+} // namespace raft_bounds_test

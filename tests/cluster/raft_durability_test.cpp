@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_durability_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -160,3 +162,5 @@ TEST_CASE("raft rule 4: a voter compares with what it is still writing, too", "[
   REQUIRE(sent_to<vote_reply>(r.out, 3).size() == 1);
   CHECK_FALSE(sent_to<vote_reply>(r.out, 3).front().granted);
 }
+
+} // namespace raft_durability_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_election_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -251,3 +253,5 @@ TEST_CASE("raft: no message brings the term near the end of the numbers", "[clus
   r.hear(2, vote_reply{term + 1'000'000, false, false}); // it was away, campaigning
   CHECK(r.status().term == term + 1'000'000);
 }
+
+} // namespace raft_election_test

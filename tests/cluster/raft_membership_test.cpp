@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_membership_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -290,3 +292,5 @@ TEST_CASE("raft rule 7: what the dead said before a pause of the leader does not
   r.wait(50ms);
   CHECK(r.status().members == voters({1, 2}));
 }
+
+} // namespace raft_membership_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_read_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -139,3 +141,5 @@ TEST_CASE("raft rule 9: every read is answered, also when the one who asked take
   REQUIRE(r.out.reads.size() == 1);
   CHECK(r.out.reads.front().index == 0);
 }
+
+} // namespace raft_read_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_rejoin_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -343,3 +345,5 @@ TEST_CASE("raft rule 11: a process numbered 0 ends like any other", "[cluster][r
   r.hear(4, vote_request{.term = term, .pre_vote = true}, 1);
   CHECK(r.status().peers.back().match == 0);
 }
+
+} // namespace raft_rejoin_test

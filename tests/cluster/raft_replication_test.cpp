@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_replication_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -287,3 +289,5 @@ TEST_CASE("raft: leaders of one host beat at the same moments, whenever each was
   CHECK(beats_of(7'001us) == beats);
   CHECK(beats_of(33'333us) == beats);
 }
+
+} // namespace raft_replication_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_single_voter_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -113,3 +115,5 @@ TEST_CASE("raft: a proposal beyond the bounds is refused early", "[cluster][raft
     CHECK(r.propose_text(std::string(5000, 'a')).proposals.front().why == refusal::none);
   }
 }
+
+} // namespace raft_single_voter_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_snapshot_test {
+
 using namespace sluice;
 using namespace sluice::raft;
 using namespace sluice::raft::test;
@@ -224,3 +226,5 @@ TEST_CASE("raft rule 8: a checkpoint of what is in the log already commits it, a
   CHECK(r.status().last_index == 20);
   CHECK(sent_to<snapshot_reply>(r.out, 1).front().installed);
 }
+
+} // namespace raft_snapshot_test

@@ -1,6 +1,8 @@
 // Three replicas of one partition: what changes hands with the leadership, and what a replica does that differs or was away.
 #include "three_replicas.hpp"
 
+namespace replicas_test {
+
 using namespace sluice;
 using namespace sluice::partition;
 using namespace sluice::partition::test;
@@ -156,3 +158,5 @@ TEST_CASE("replicas: a question that waits while a checkpoint is taken over wake
   REQUIRE(former.asked.empty());
   CHECK(former.refusals.at(question) == errc::not_leader);
 }
+
+} // namespace replicas_test

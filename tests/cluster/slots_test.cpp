@@ -1,6 +1,8 @@
 // A slot moves between two partitions.
 #include "pair_of_partitions.hpp"
 
+namespace slots_test {
+
 using namespace sluice;
 using namespace sluice::partition;
 using namespace sluice::partition::test;
@@ -271,3 +273,5 @@ TEST_CASE("slots: once it is announced a move goes its way", "[cluster][partitio
   CHECK(p.b().core().prospect(the_slot, {2}).is == slot_prospect::kind::done);
   CHECK(p.b().get<ticket_reply>(the_event, join{"late"}).ticket.value == 2);
 }
+
+} // namespace slots_test

@@ -4,6 +4,8 @@
 
 #include <random>
 
+namespace document_test {
+
 using namespace sluice;
 using namespace sluice::codec;
 
@@ -89,3 +91,5 @@ TEST_CASE("document: bent JSON never does harm", "[codec][document]") {
     }
   }
 }
+
+} // namespace document_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace event_file_test {
+
 using namespace sluice;
 using namespace sluice::codec;
 
@@ -145,3 +147,5 @@ TEST_CASE("event_file: cancelUntil is a time, a duration or never", "[codec][eve
     CHECK(errors.front().detail.find("never") != std::string::npos);
   }
 }
+
+} // namespace event_file_test

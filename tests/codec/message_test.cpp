@@ -5,6 +5,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace message_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -104,3 +106,5 @@ TEST_CASE("codec: nobody is shown cards, nor hashes of keys and tokens", "[codec
     CHECK(shown.find("4242") == std::string::npos);
   }
 }
+
+} // namespace message_test

@@ -24,6 +24,8 @@
 
 #include <type_traits>
 
+namespace protobuf_test {
+
 using namespace sluice;
 
 namespace {
@@ -68,3 +70,5 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
                                       "sluice::wire::raft_item::addressed",
                                   });
 }
+
+} // namespace protobuf_test

@@ -7,6 +7,8 @@
 
 #include <set>
 
+namespace publication_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -243,3 +245,5 @@ TEST_CASE("codec: a plan written before categories had numbers has those of its 
   plan.categories.clear();
   CHECK(categories_of(plan) == std::vector<std::string>{"front", "back"});
 }
+
+} // namespace publication_test

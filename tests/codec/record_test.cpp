@@ -9,6 +9,8 @@
 
 #include <map>
 
+namespace record_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -228,3 +230,5 @@ TEST_CASE("codec: a catalogue of before nodes were listed still loads", "[codec]
   CHECK(machine.state().nodes.empty());
   CHECK(machine.state().replication == 1);
 }
+
+} // namespace record_test

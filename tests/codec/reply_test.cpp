@@ -6,6 +6,8 @@
 
 #include <set>
 
+namespace reply_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -130,3 +132,5 @@ TEST_CASE("codec: a reply that makes no sense is refused", "[codec][reply]") {
   CHECK(refuses(all[9], [](auto& p) { p.mutable_joined()->set_node(0); }));
   CHECK(refuses(all[0], [](auto& p) { p.Clear(); }));
 }
+
+} // namespace reply_test

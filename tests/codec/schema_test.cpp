@@ -25,6 +25,7 @@
 #include "support/any_message.hpp"
 #include "support/damage.hpp"
 #include "support/scrambled.hpp"
+#include "support/source_tree.hpp"
 
 #include <boost/core/demangle.hpp>
 #include <boost/pfr.hpp>
@@ -35,6 +36,8 @@
 #include <iostream>
 #include <random>
 #include <sstream>
+
+namespace schema_test {
 
 using namespace sluice;
 
@@ -344,7 +347,7 @@ TEST_CASE("codec: no member of a record is forgotten in its fields", "[codec]") 
 /// A line per record: kind and pieces. Lines are added for new fields, none is changed or taken away: they are what
 /// released versions wrote. `codec_tests "[write-samples]"` prints those of today.
 TEST_CASE("codec: what was stored is read, and written as it was", "[codec]") {
-  std::ifstream file{SLUICE_TESTS "/codec/stored_bytes.txt"};
+  std::ifstream file{sluice::test::source_tree() / "tests/codec/stored_bytes.txt"};
   int lines = 0;
   for (std::string line; std::getline(file, line); ++lines) {
     std::istringstream words{line};
@@ -363,3 +366,5 @@ TEST_CASE("codec: prints a sample of every record", "[.][write-samples]") {
   for (const auto& s : all_samples())
     std::cout << s.kind << shown(s.pieces) << '\n';
 }
+
+} // namespace schema_test

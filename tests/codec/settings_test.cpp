@@ -1,6 +1,7 @@
 // What is written about settings for people and programs says what their tables say. A test that fails prints the line to
 // write.
 #include "domain/event_definition.hpp"
+#include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -9,13 +10,15 @@
 #include <set>
 #include <string>
 
+namespace settings_test {
+
 using namespace sluice;
 using domain::setting;
 
 namespace {
 
 std::string text_of(const std::string& file) {
-  std::ifstream in{std::string{SLUICE_TESTS "/../"}.append(file)};
+  std::ifstream in{sluice::test::source_tree() / file};
   std::string text{std::istreambuf_iterator<char>{in}, {}};
   REQUIRE_FALSE(text.empty());
   return text;
@@ -95,3 +98,5 @@ TEST_CASE("settings: names and numbers are told apart", "[codec][settings]") {
   check(domain::admission_table);
   check(domain::limit_table);
 }
+
+} // namespace settings_test

@@ -7,6 +7,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace written_test {
+
 using namespace sluice;
 using namespace sluice::codec;
 
@@ -97,3 +99,5 @@ TEST_CASE("event_file: prices may be money, but a program's 49.9 is refused", "[
   CHECK_FALSE(price("\"89 USD\""));
   CHECK_FALSE(price("-1"));
 }
+
+} // namespace written_test

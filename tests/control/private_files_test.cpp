@@ -7,6 +7,8 @@
 
 #include <sys/stat.h>
 
+namespace private_files_test {
+
 using namespace sluice;
 namespace fs = std::filesystem;
 
@@ -60,3 +62,5 @@ TEST_CASE("private files: a folder of others is not taken from them", "[node]") 
   CHECK(mode_of(folder.path()) == 0755);
   CHECK(mode_of(folder.path() / "notes.txt") == 0644);
 }
+
+} // namespace private_files_test

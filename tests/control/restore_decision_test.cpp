@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace restore_decision_test {
+
 using sluice::node::decide_restore;
 using restore_action = sluice::node::restore_decision::action;
 
@@ -31,3 +33,5 @@ TEST_CASE("restore_decision: a run that only restores may leave `join` in place"
   CHECK(decide_restore({.on_command_line = true, .exits_after = true, .has_data = true}).what ==
         restore_action::refuse);
 }
+
+} // namespace restore_decision_test

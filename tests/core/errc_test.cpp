@@ -5,6 +5,8 @@
 #include <set>
 #include <string>
 
+namespace errc_test {
+
 using namespace sluice;
 
 TEST_CASE("errc: every code has its own word, and the word leads back", "[core]") {
@@ -20,3 +22,5 @@ TEST_CASE("errc: every code has its own word, and the word leads back", "[core]"
   CHECK(words.size() > 50);
   CHECK(errc_from_code("NO_SUCH_WORD") == errc::internal);
 }
+
+} // namespace errc_test

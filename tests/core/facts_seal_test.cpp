@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace facts_seal_test {
+
 using namespace sluice;
 
 TEST_CASE("facts_seal: one has one text", "[core]") {
@@ -17,3 +19,5 @@ TEST_CASE("facts_seal: one has one text", "[core]") {
         "1-" + std::string(64, 'A'), "1-" + std::string(64, 'g'), "1-" + s.digest.substr(1)})
     CHECK_FALSE(facts_seal_from(text).has_value());
 }
+
+} // namespace facts_seal_test

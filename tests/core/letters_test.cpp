@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace letters_test {
+
 using namespace sluice;
 
 namespace {
@@ -82,3 +84,5 @@ TEST_CASE("letters: a line of a log stays one line and commands no terminal", "[
   CHECK(on_lines("a\nb\x1b") == "a\nb\\u001b");
   CHECK(on_one_line("") == "");
 }
+
+} // namespace letters_test

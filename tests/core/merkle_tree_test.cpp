@@ -5,6 +5,8 @@
 
 #include <string>
 
+namespace merkle_tree_test {
+
 using namespace sluice;
 
 namespace {
@@ -53,3 +55,5 @@ TEST_CASE("merkle tree: every entry proves itself in every longer list, and no o
     }
   CHECK_FALSE(merkle_tree::root_from("0", 1, 1, {}));
 }
+
+} // namespace merkle_tree_test

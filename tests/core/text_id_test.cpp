@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace text_id_test {
+
 using namespace sluice;
 
 TEST_CASE("text_id: an id's text leads back to it, and no other text does", "[core]") {
@@ -43,3 +45,5 @@ TEST_CASE("text_id: hex goes both ways", "[core]") {
   CHECK_FALSE(from_hex("abc"));
   CHECK_FALSE(from_hex("zz"));
 }
+
+} // namespace text_id_test

@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+namespace wire_format_test {
+
 using namespace sluice;
 
 namespace {
@@ -174,3 +176,5 @@ TEST_CASE("wire format: lengths are minimal, whatever size was expected", "[core
     }
   CHECK(wire_field(65, wire_leaf{300}) == "\x8a\x04\x03\x08\xac\x02");
 }
+
+} // namespace wire_format_test

@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace feed_test {
+
 using namespace sluice;
 using namespace sluice::http;
 
@@ -54,3 +56,5 @@ TEST_CASE("webhook: secrets and mail addresses", "[http][webhook]") {
   for (const auto* wrong : {"ann", "@x", "a@", "a@b@c", "a b@c", "a@b>\r\nBcc: c", "a@b,c"})
     CHECK_FALSE(is_mail_address(wrong));
 }
+
+} // namespace feed_test

@@ -2,6 +2,8 @@
 #include "domain/cancel_policy.hpp"
 #include "support/group.hpp"
 
+namespace cancellation_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -184,3 +186,5 @@ TEST_CASE("cancellation: mistakes and doubtful deadlines are reported", "[domain
   CHECK(difference(usual, with({.seconds_before = 7'200})) ==
         std::vector<definition_change>{{"/cancelUntil", "startsAt", "2h"}});
 }
+
+} // namespace cancellation_test

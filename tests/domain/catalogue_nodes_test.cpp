@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace catalogue_nodes_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -421,3 +423,5 @@ TEST_CASE("catalogue: whoever asks to be let in again shows the token that let i
     c.does(cluster::announcing(2, "b", 22)); // and who was let in goes on
   }
 }
+
+} // namespace catalogue_nodes_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace catalogue_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -228,3 +230,5 @@ TEST_CASE("ranking: a date goes 30 days after its last counted sale", "[domain][
   CHECK(std::get<ranking_update>(std::get<publish>(told[0]).body).dates.empty());
   CHECK_FALSE(r.next_deadline({log_time{}, day(50)}));
 }
+
+} // namespace catalogue_test

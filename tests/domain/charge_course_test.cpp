@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace charge_course_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -189,3 +191,5 @@ TEST_CASE("charge_course: a provider that answers and does not act is left after
   CHECK(j.next.payment == s::authorised);
   CHECK(acts == 4);
 }
+
+} // namespace charge_course_test

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace consumers_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -182,3 +184,5 @@ TEST_CASE("consumers: addresses that do not exist are dead letters at once, and 
   CHECK(r.it().letters.size() == 3);
   CHECK(standing_of(r.it(), true) == "ACTIVE");
 }
+
+} // namespace consumers_test

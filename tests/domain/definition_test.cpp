@@ -1,6 +1,8 @@
 #include "domain/event_definition.hpp"
 #include "support/group.hpp"
 
+namespace definition_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -89,3 +91,5 @@ TEST_CASE("definition: a limit and a dry run beside it differ on their own", "[d
                                    "50 in 60 s, in any such time"};
   CHECK(difference(from, to) == std::vector{stricter});
 }
+
+} // namespace definition_test

@@ -1,6 +1,8 @@
 // A chair has one owner, whatever the next version of the event file says about it.
 #include "support/group.hpp"
 
+namespace edited_seats_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using test::group;
@@ -523,3 +525,5 @@ TEST_CASE("edited seats: below feature level 4 all is as it was", "[domain][even
     CHECK(std::get<refusal>(*g.hold("alice", id, 4, {group::seats(2, {10})})).why == errc::seat_not_available);
   }
 }
+
+} // namespace edited_seats_test

@@ -1,6 +1,8 @@
 // What an event makes of a warm-up, of mismatches, and of payments that are stuck.
 #include "support/group.hpp"
 
+namespace event_checks_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -105,3 +107,5 @@ TEST_CASE("event: a stuck payment keeps its seats, is counted, and can be tried 
   g.settle("alice", charge_step::capture, charge_outcome::done);
   CHECK(g.the_event().head().payments_stuck == 0);
 }
+
+} // namespace event_checks_test

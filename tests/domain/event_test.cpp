@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+namespace event_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -312,3 +314,5 @@ TEST_CASE("event: a name that nobody had to prove never leads to a place that wa
     g.get<event_reply>(the_event, as(identity_mode::trusted));
   }
 }
+
+} // namespace event_test

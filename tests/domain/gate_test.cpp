@@ -1,5 +1,7 @@
 #include "support/group.hpp"
 
+namespace gate_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -88,3 +90,5 @@ TEST_CASE("gate: seats can be held for as long as the visit is renewed", "[domai
   g.get<hold_reply>(entity_ref::of_session(group::number, "alice"),
                     request_hold{{"key", {1, 1}}, visit.id, group::hold_named(1), {group::seats(1, {0})}});
 }
+
+} // namespace gate_test

@@ -3,6 +3,8 @@
 
 #include <map>
 
+namespace hold_book_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -85,3 +87,5 @@ TEST_CASE("hold_book: the last hold of a chunk leaves it empty, which is told", 
   CHECK(taken[0].second->empty());
   CHECK(book == hold_book{});
 }
+
+} // namespace hold_book_test

@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace money_test {
+
 using namespace sluice::domain;
 
 TEST_CASE("money: amounts are read as people write them, and only if they can mean one thing", "[domain][money]") {
@@ -58,3 +60,5 @@ TEST_CASE("money: currencies are those of ISO 4217", "[domain][money]") {
   CHECK(currency_meant("eur") == "EUR");
   CHECK(currency_meant("ZZZ").empty());
 }
+
+} // namespace money_test

@@ -3,6 +3,8 @@
 
 #include <deque>
 
+namespace outflow_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -83,3 +85,5 @@ TEST_CASE("outflow: in any window at most rate times window plus one batch", "[d
       },
       [](const step& s) { return "wait " + std::to_string(s.wait_ms) + " ms, want " + std::to_string(s.want); });
 }
+
+} // namespace outflow_test

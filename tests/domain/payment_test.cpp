@@ -2,6 +2,8 @@
 // up is looked after.
 #include "support/group.hpp"
 
+namespace payment_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -294,3 +296,5 @@ TEST_CASE("payment: what began at an older level ends as it did then", "[domain]
   CHECK(g.state_of("alice", 1) == reservation_state::failed);
   CHECK(g.block(1).counts().available == 10);
 }
+
+} // namespace payment_test

@@ -4,6 +4,8 @@
 
 #include <set>
 
+namespace raffle_test {
+
 using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
@@ -151,3 +153,5 @@ TEST_CASE("raffle: what decides it cannot be changed for those who joined", "[do
   d.raffle_value = "the weather";
   CHECK(g.refused(line, define_event{d, 1, ""}) == errc::event_in_sale);
 }
+
+} // namespace raffle_test

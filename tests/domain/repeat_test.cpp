@@ -5,6 +5,8 @@
 
 #include <functional>
 
+namespace repeat_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -506,3 +508,5 @@ TEST_CASE("repeat: the catalogue", "[domain][repeat]") {
   CHECK(std::get<refusal>(*run(add_key{"ops", "third", key_role::viewer, "r6"})).why == errc::action_not_allowed);
   CHECK(std::get<refusal>(*run(remove_key{"none", "r7"})).why == errc::key_unknown);
 }
+
+} // namespace repeat_test

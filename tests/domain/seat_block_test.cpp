@@ -4,6 +4,8 @@
 
 #include <map>
 
+namespace seat_block_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -272,3 +274,5 @@ TEST_CASE("seat_block: agrees with a map from seat to holder", "[domain][seat_bl
         return std::string{words[s.what]} + " hold=" + std::to_string(s.hold) + " " + std::to_string(s.seats);
       });
 }
+
+} // namespace seat_block_test

@@ -1,5 +1,7 @@
 #include "support/group.hpp"
 
+namespace session_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -508,3 +510,5 @@ TEST_CASE("session: leaving releases what is not being paid for", "[domain][sess
   g.settle("alice", charge_step::capture, charge_outcome::done);
   CHECK(g.state_of("alice", 1) == reservation_state::confirmed);
 }
+
+} // namespace session_test

@@ -3,6 +3,8 @@
 
 #include <map>
 
+namespace ticket_book_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 
@@ -109,3 +111,5 @@ TEST_CASE("ticket_book: agrees with a map", "[domain][waiting_room][property]") 
       },
       [](const step& s) { return s.user + (s.end ? " ends" : " joins"); });
 }
+
+} // namespace ticket_book_test

@@ -4,6 +4,8 @@
 #include <deque>
 #include <map>
 
+namespace waiting_room_test {
+
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
@@ -465,3 +467,5 @@ TEST_CASE("waiting_room: friends come with the same person again, and not alone 
     CHECK(room.together().others_with(first) == 0);
   }
 }
+
+} // namespace waiting_room_test

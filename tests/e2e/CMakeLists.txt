@@ -25,7 +25,7 @@ function(e2e_test file)
 endfunction()
 
 # The node as it was at the first feature level, for upgrade_test.
-sluice_program(sluiced-level-1 SOURCES "${PROJECT_SOURCE_DIR}/src/node/main.cpp" level_1.cpp LINKS sluice_node sluice_gate)
+sluice_program(sluiced-level-1 SOURCES level_1.cpp LINKS sluiced_main)
 set_target_properties(sluiced-level-1 PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/level-1")
 
 # For untrue_test.

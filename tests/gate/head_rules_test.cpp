@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace head_rules_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 namespace web = boost::beast::http;
@@ -95,3 +97,5 @@ TEST_CASE("used keys: the latest are kept for a day, in bounded memory", "[gate]
   CHECK(keys.add(952, now + 24h));
   CHECK_FALSE(keys.add(952, now + 25h));
 }
+
+} // namespace head_rules_test

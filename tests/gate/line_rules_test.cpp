@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace line_rules_test {
+
 using namespace sluice;
 using namespace std::chrono_literals;
 
@@ -169,3 +171,5 @@ TEST_CASE("breaker: spares a site after five failures, and lets one try at a tim
   CHECK(b.may_try(now + 11s));
   CHECK_FALSE(b.answered());
 }
+
+} // namespace line_rules_test

@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace public_routes_test {
+
 using sluice::gate::is_public_route;
 
 TEST_CASE("public routes: visitors' routes pass", "[gate]") {
@@ -22,3 +24,5 @@ TEST_CASE("public routes: operators' routes and unknown ones do not pass, in any
     CHECK_FALSE(is_public_route(target));
   }
 }
+
+} // namespace public_routes_test

@@ -10,6 +10,8 @@
 #include <set>
 #include <string>
 
+namespace openapi_test {
+
 using namespace sluice;
 using codec::document;
 
@@ -253,3 +255,5 @@ TEST_CASE("openapi: every body and every JSON answer has an example", "[http][op
     CHECK((content.find("example") != nullptr || !type.ends_with("json") || is_itself));
   });
 }
+
+} // namespace openapi_test

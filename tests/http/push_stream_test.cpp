@@ -9,6 +9,8 @@
 #include <memory>
 #include <string>
 
+namespace push_stream_test {
+
 using namespace sluice;
 using namespace sluice::http;
 using namespace std::chrono_literals;
@@ -81,3 +83,5 @@ TEST_CASE("stream: a client that takes a little now and then is not", "[http][st
   c.stream->is_busy(began + gained + 11s, 10s);
   CHECK(c.stream->over());
 }
+
+} // namespace push_stream_test

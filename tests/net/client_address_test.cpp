@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace client_address_test {
+
 using namespace sluice;
 using http::address_range;
 using http::ban_list;
@@ -83,3 +85,5 @@ TEST_CASE("ban list: addresses, networks, people and devices", "[http][limits]")
   CHECK_FALSE(http::is_wide_network("203.0.113.0/24"));
   CHECK_FALSE(http::is_wide_network("user:10.0.0.0/8"));
 }
+
+} // namespace client_address_test

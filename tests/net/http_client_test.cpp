@@ -16,6 +16,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+namespace http_client_test {
+
 namespace {
 
 using sluice::net::async_http_client;
@@ -218,3 +220,5 @@ TEST_CASE("async_http_client: a stalled request blocks no other, and the limit h
   CHECK(client.send(slow, ignore));
   CHECK_FALSE(client.send(slow, ignore));
 }
+
+} // namespace http_client_test

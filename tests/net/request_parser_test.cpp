@@ -10,6 +10,8 @@
 #include <random>
 #include <tuple>
 
+namespace request_parser_test {
+
 using namespace sluice;
 using namespace sluice::http;
 
@@ -256,3 +258,5 @@ TEST_CASE("request_parser: whatever comes, in whatever pieces, it is read one wa
   CHECK(taken > 10'000);
   CHECK(refused > 10'000);
 }
+
+} // namespace request_parser_test

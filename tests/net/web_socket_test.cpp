@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+namespace web_socket_test {
+
 using namespace sluice::http;
 using web_socket::frame;
 
@@ -89,3 +91,5 @@ TEST_CASE("web_socket: whoever breaks the protocol is cut off", "[http][web_sock
     read(noise, 1 + r() % 8);
   }
 }
+
+} // namespace web_socket_test

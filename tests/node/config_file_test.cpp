@@ -4,6 +4,8 @@
 
 #include <sstream>
 
+namespace config_file_test {
+
 using namespace sluice::node;
 
 namespace {
@@ -79,3 +81,5 @@ TEST_CASE("config_file: what is no option, or stands twice, is refused by name",
   CHECK_THAT(p.read("colour = 5\n"), Catch::Contains("line 1: 'colour' is not known"));
   CHECK_THAT(p.read("data = \"a\"\n\ndata = \"b\"\n"), Catch::Contains("line 3: 'data' stands in line 1 already"));
 }
+
+} // namespace config_file_test

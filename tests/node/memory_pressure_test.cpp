@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace memory_pressure_test {
+
 using namespace sluice::node;
 
 namespace {
@@ -35,3 +37,5 @@ TEST_CASE("node: without a limit there is no pressure", "[node]") {
   CHECK_FALSE(none.sleep);
   CHECK_FALSE(none.crowded);
 }
+
+} // namespace memory_pressure_test

@@ -13,6 +13,8 @@
 #include <string>
 #include <vector>
 
+namespace protobuf_test {
+
 using namespace sluice;
 
 namespace {
@@ -55,3 +57,5 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
                                                 "sluice::feed::record_head",       // reads one field of a FeedRecord
                                             });
 }
+
+} // namespace protobuf_test

@@ -8,6 +8,8 @@
 
 #include <cstdlib>
 
+namespace watching_test {
+
 using namespace sluice;
 using namespace sluice::node;
 using namespace std::chrono_literals;
@@ -65,3 +67,5 @@ TEST_CASE("node: a certificate's end is told weeks ahead, and a new file is read
   watch.look(now);
   CHECK(read == 2);
 }
+
+} // namespace watching_test

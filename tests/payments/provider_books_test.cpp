@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace provider_books_test {
+
 using namespace sluice;
 
 TEST_CASE("node: an authorisation waits until its seats can be named, an inquiry does not", "[node]") {
@@ -42,3 +44,5 @@ TEST_CASE("provider_books: only a definite answer means that there is no list", 
     CHECK(node::outcome_without_list(status, true) == outcome::away);
   }
 }
+
+} // namespace provider_books_test

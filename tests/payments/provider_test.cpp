@@ -11,6 +11,8 @@
 
 #include <future>
 
+namespace provider_test {
+
 using namespace sluice;
 using namespace sluice::http;
 using namespace std::chrono_literals;
@@ -146,3 +148,5 @@ TEST_CASE("provider: a token is asked for by a call of its own, and nothing else
   CHECK(token(200, R"({"state":"AUTHORISED"})").empty());
   CHECK(token(200, "<html>").empty());
 }
+
+} // namespace provider_test

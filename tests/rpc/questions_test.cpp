@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace questions_test {
+
 using namespace sluice;
 using namespace sluice::node;
 
@@ -62,3 +64,5 @@ TEST_CASE("host_port: a name or an address, and a port", "[core]") {
   for (const char* wrong : {"", "127.0.0.1", ":8090", "host:", "host:65536", "host:80a", "a b:80", "http://a:80"})
     CHECK_FALSE(host_port_from(wrong));
 }
+
+} // namespace questions_test

@@ -4,6 +4,8 @@
 
 #include <vector>
 
+namespace payment_desk_test {
+
 using namespace sluice;
 using namespace sluice::simulation;
 using domain::charge_step;
@@ -37,3 +39,5 @@ TEST_CASE("sim: what an event that moved asks its desk for again outlives the pa
   CHECK_FALSE(run.failed());
   CHECK(settled == std::vector{charge_step::authorise, charge_step::capture});
 }
+
+} // namespace payment_desk_test

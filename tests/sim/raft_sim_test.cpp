@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace raft_sim_test {
+
 using namespace sluice;
 using namespace sluice::sim;
 
@@ -70,3 +72,5 @@ TEST_CASE("raft sim: every planted bug is caught", "[sim][raft]") {
   }
 }
 #endif
+
+} // namespace raft_sim_test

@@ -2,12 +2,15 @@
 #include "run_apart.hpp"
 #include "run_text.hpp"
 #include "simulation.hpp"
+#include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>
 
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+
+namespace sim_test {
 
 using namespace sluice;
 using namespace sluice::simulation;
@@ -105,7 +108,7 @@ TEST_CASE("sim: a seed is a run, and always the same run", "[sim]") {
 
 TEST_CASE("sim: what once failed holds", "[sim]") {
   std::size_t files = 0;
-  for (const auto& entry : std::filesystem::directory_iterator{SLUICE_SEEDS}) {
+  for (const auto& entry : std::filesystem::directory_iterator{sluice::test::source_tree() / "tests/sim/seeds"}) {
     if (entry.path().extension() != ".seed")
       continue;
     INFO(entry.path().filename());
@@ -159,3 +162,5 @@ TEST_CASE("sim: a failure shrinks to a smaller one", "[sim]") {
   CHECK(plan::of(smallest).faults.none());
 }
 #endif
+
+} // namespace sim_test

@@ -10,6 +10,8 @@
 #include <future>
 #include <thread>
 
+namespace install_test {
+
 using namespace sluice;
 using namespace sluice::test;
 
@@ -433,3 +435,5 @@ TEST_CASE("storage: a number that goes back stops the process", "[storage]") {
   CHECK(aborted);
   CHECK(text.find("comes after 2") != std::string::npos);
 }
+
+} // namespace install_test

@@ -8,6 +8,8 @@
 #include <fstream>
 #include <future>
 
+namespace rocks_store_test {
+
 using namespace sluice;
 using namespace sluice::test;
 
@@ -305,3 +307,5 @@ TEST_CASE("storage: keys sort as their numbers do, and parts do not run into eac
   CHECK(checkpoint_of(piece_key(prefix, 3, 9)) == 9);
   CHECK(piece_of(piece_key(prefix, 3, 9)) == 3);
 }
+
+} // namespace rocks_store_test

@@ -16,6 +16,8 @@
 
 #include <time.h>
 
+namespace snapshot_measure {
+
 using namespace sluice;
 using namespace sluice::test;
 
@@ -212,3 +214,5 @@ TEST_CASE("measure: a checkpoint of 1 GiB moves from one store to another", "[.]
   WARN("log of another partition beside it: " << beside.stop());
   CHECK(all < 30);
 }
+
+} // namespace snapshot_measure

@@ -10,6 +10,8 @@
 #include <map>
 #include <set>
 
+namespace snapshot_test {
+
 using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
@@ -503,3 +505,5 @@ TEST_CASE("snapshot: few are served at a time, each its own", "[storage]") {
   CHECK(last->next.empty());
   CHECK(unpack(last->bytes, chunk_unpacked_max) == "");
 }
+
+} // namespace snapshot_test

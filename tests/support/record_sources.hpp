@@ -1,6 +1,8 @@
 // Finds the records in the source tree: the structs that declare `static void fields(`.
 #pragma once
 
+#include "support/source_tree.hpp"
+
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -18,7 +20,7 @@ struct declared_record {
 };
 
 inline std::string source_text(const std::string& file) {
-  std::ifstream in{SLUICE_TESTS "/../" + file};
+  std::ifstream in{source_tree() / file};
   return {std::istreambuf_iterator<char>{in}, {}};
 }
 
@@ -57,7 +59,7 @@ inline void add_records_of(const std::string& file, std::vector<declared_record>
 }
 
 inline std::vector<declared_record> records_under(const std::vector<std::string>& folders) {
-  const std::filesystem::path root{SLUICE_TESTS "/.."};
+  const auto root = source_tree();
   std::vector<declared_record> all;
   for (const auto& folder : folders)
     for (const auto& entry : std::filesystem::recursive_directory_iterator{root / folder})

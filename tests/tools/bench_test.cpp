@@ -11,6 +11,8 @@
 
 #include <array>
 
+namespace bench_test {
+
 using namespace sluice::bench;
 using namespace std::chrono_literals;
 
@@ -220,3 +222,5 @@ TEST_CASE("seat book: a seat told to two users is noticed", "[tools][bench]") {
   book.add({"A-1-2"}, "bob");
   CHECK(book.sold_twice() == std::vector<std::string>{"A-1-2"});
 }
+
+} // namespace bench_test

@@ -18,6 +18,8 @@
 
 #include <sys/stat.h>
 
+namespace cluster_certs_test {
+
 using namespace sluice;
 using namespace sluice::ctl;
 
@@ -174,3 +176,5 @@ TEST_CASE("cluster certs: nothing is overwritten, and nothing half made", "[tool
   }
   CHECK_FALSE(fs::exists(folder / "n2.key"));
 }
+
+} // namespace cluster_certs_test

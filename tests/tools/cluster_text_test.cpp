@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+namespace cluster_text_test {
+
 using namespace sluice;
 using namespace sluice::ctl;
 
@@ -243,3 +245,5 @@ TEST_CASE("cluster token: the command for the new node is complete", "[tools][cl
   CHECK(join_command("slj_x", {}, "b").find("--name b --data DIR") != std::string::npos);
   CHECK(join_command("slj_x", {}, "b").find("--join PEER-ADDRESS ") != std::string::npos);
 }
+
+} // namespace cluster_text_test

@@ -14,6 +14,8 @@
 
 #include <sys/stat.h>
 
+namespace ctl_test {
+
 using namespace sluice;
 using namespace sluice::ctl;
 using kind = codec::document::kind;
@@ -368,3 +370,5 @@ TEST_CASE("ctl: figures for people", "[tools][ctl]") {
   t.add({"a", "7"}).add({"longer", "1234"});
   CHECK(t.lines() == std::vector<std::string>{"NAME    COUNT", "a           7", "longer   1234"});
 }
+
+} // namespace ctl_test

@@ -9,6 +9,8 @@
 #include <ctime>
 #include <set>
 
+namespace plan_test {
+
 using namespace sluice;
 using namespace sluice::ctl;
 
@@ -232,3 +234,5 @@ TEST_CASE("plan: 20 000 seats take less than two seconds, to the text of the eve
   CHECK(errors.empty());
   CHECK(again == made.definition);
 }
+
+} // namespace plan_test

@@ -12,6 +12,8 @@
 
 #include <sys/socket.h>
 
+namespace sandbox_test {
+
 using namespace sluice;
 using namespace sluice::sandbox;
 using namespace std::chrono_literals;
@@ -387,3 +389,5 @@ TEST_CASE("sandbox: control calls make the whole provider misbehave, and behave 
     CHECK(p.authorise("r", "4242424242424242").status == 200);
   }
 }
+
+} // namespace sandbox_test

@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+namespace seat_list_test {
+
 using namespace sluice;
 using namespace sluice::ctl;
 
@@ -110,3 +112,5 @@ TEST_CASE("seat_list: what is missing is said with its line", "[tools][seats]") 
 TEST_CASE("seat_list: a Korean list with floors and zones keeps both", "[tools][seats]") {
   CHECK(seats_in("층,구역,열,번호,등급\n1층,A,1,1,R\n1층,B,1,1,R\n") == "1층 A/1/1 R\n1층 B/1/1 R\n");
 }
+
+} // namespace seat_list_test

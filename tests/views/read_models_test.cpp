@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <functional>
 
+namespace read_models_test {
+
 using namespace sluice;
 
 namespace {
@@ -94,3 +96,5 @@ TEST_CASE("read models: an event exists from its definition to its removal, what
   CHECK_FALSE(models.exists("show"));
   CHECK(models.not_loaded().empty());
 }
+
+} // namespace read_models_test

@@ -4,6 +4,8 @@
 
 #include <set>
 
+namespace serving_board_test {
+
 using namespace sluice;
 using namespace sluice::http;
 
@@ -152,3 +154,5 @@ TEST_CASE("serving_board: who is near the front asks more often, and nobody in s
     CHECK(times.size() > 50);
   }
 }
+
+} // namespace serving_board_test

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+namespace viewer_redaction_test {
+
 using namespace sluice;
 
 namespace {
@@ -75,3 +77,5 @@ TEST_CASE("viewer redaction: a file with hidden codes can be shown, but not appl
   text.replace(text.find(no_codes), no_codes.size(), R"("codes":["NEW"])");
   CHECK(errors_in(text, codec::file_of::people) == "/lanes/0/codesHidden");
 }
+
+} // namespace viewer_redaction_test

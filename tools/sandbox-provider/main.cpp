@@ -1,6 +1,7 @@
 // sandbox-provider: a payment provider to test against. A process of its own, so that tests and demos meet real sockets.
 #include "core/host_port.hpp"
 #include "sandbox-provider/service.hpp"
+#include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -90,7 +91,7 @@ int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& 
 int main(int argc, char** argv) {
   CLI::App app{"sandbox-provider: a mock payment provider that approves, declines, times out or crashes on demand."};
   app.set_help_all_flag("--help-all", "Print the full help and exit");
-  app.set_version_flag("--version", SLUICE_VERSION);
+  app.set_version_flag("--version", sluice::version_text());
   std::string listen = "127.0.0.1:8090";
   std::filesystem::path data = "var/provider";
   app.add_option("--listen", listen, "Address and port to listen on; port 0 picks a free port")->capture_default_str();

@@ -1,13 +1,10 @@
-# The load client. A library, so that tests reach its parts, and a thin program.
-sluice_room(sluice_bench
-  SOURCES answer.cpp child_process.cpp engine.cpp histogram.cpp in_process.cpp journey_script.cpp node_under_test.cpp open_streams.cpp
-          options.cpp plain_client.cpp report.cpp scenario_cluster.cpp scenario_compare.cpp scenario_in_process.cpp scenario_journey.cpp scenario_limits.cpp
-          scenario_poll.cpp scenario_profile.cpp scenario_restart.cpp scenario_sellout.cpp scenario_simple.cpp scenario_streams.cpp
-          schedule.cpp seat_book.cpp server_figures.cpp setup.cpp sockets.cpp stage.cpp stages.cpp token_loads.cpp
-          visitor.cpp yardstick.cpp
-  LINKS sluice_core sluice_documents sluice_node
-  PRIVATE_LINKS sluice_ctl Threads::Threads
-  PCH <CLI/CLI.hpp> ${SLUICE_STANDARD_HEADERS})
+# The load client: a library, so that tests reach its parts, and a thin program.
+set(scenarios "scenario_.*|options|report|setup|stages?|node_under_test|child_process|server_figures|yardstick")
+sluice_library(sluice_bench EXCEPT "main|${scenarios}" HEADERS asio LINKS sluice_node sluice_ctl sluice_bench_scenarios)
 target_include_directories(sluice_bench PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}/..")
+
+# What prepares a measurement and reports it.
+sluice_library(sluice_bench_scenarios SOURCES scenario_*.cpp options.cpp report.cpp setup.cpp stage*.cpp node_under_test.cpp
+  child_process.cpp server_figures.cpp yardstick.cpp SPEED background HEADERS asio LINKS sluice_bench)
 
 sluice_program(sluice-bench SOURCES main.cpp LINKS sluice_bench)

@@ -6,6 +6,7 @@
 #include "core/text_id.hpp"
 #include "domain/event_definition.hpp"
 #include "feed_options.hpp"
+#include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -15,10 +16,6 @@
 #include <iostream>
 #include <memory>
 #include <optional>
-
-#ifndef SLUICE_VERSION
-#define SLUICE_VERSION "dev"
-#endif
 
 namespace sluice::ctl {
 
@@ -557,7 +554,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   CLI::App app{about};
   app.footer(footer);
   app.fallthrough();
-  app.set_version_flag("--version", SLUICE_VERSION);
+  app.set_version_flag("--version", version_text());
   app.set_help_all_flag("--help-all", "Print help for all subcommands and exit");
   app.require_subcommand(1);
   app.add_option("--url", a.common.url, "URL of the node")

@@ -38,7 +38,7 @@ readiness ask_ready(admin_api& api) {
   return r;
 }
 
-std::string joined(const std::vector<std::string>& parts) {
+std::string joined_parts(const std::vector<std::string>& parts) {
   constexpr std::size_t shown_max = 5;
   std::string text;
   for (std::size_t i = 0; i < parts.size() && i < shown_max; ++i)
@@ -123,7 +123,7 @@ void show_status(const settings& s, unsigned wait_seconds) {
     }
   }
   if (!now.ready)
-    throw failure{exit_code::not_ready, "the node is not ready: " + joined(now.reasons)};
+    throw failure{exit_code::not_ready, "the node is not ready: " + joined_parts(now.reasons)};
 }
 
 namespace {
@@ -212,8 +212,8 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     show_seal(p, seal);
   }
   if (!wrong.empty())
-    throw failure{exit_code::refused,
-                  "the log and the current state disagree about " + joined(wrong) + "; see above for what differs"};
+    throw failure{exit_code::refused, "the log and the current state disagree about " + joined_parts(wrong) +
+                                          "; see above for what differs"};
 }
 
 void show_fairness(const settings& s, const std::string& event) {

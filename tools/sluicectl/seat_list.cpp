@@ -65,7 +65,7 @@ std::string convert_to_utf8(const char* encoding, std::string_view bytes, on_inv
   return text.starts_with("\uFEFF") ? text.substr(3) : text;
 }
 
-std::string plain(std::string_view text) {
+std::string plain_header(std::string_view text) {
   auto first = text.find_first_not_of(" \t\r");
   if (first == std::string_view::npos)
     return {};
@@ -78,7 +78,7 @@ std::string plain(std::string_view text) {
 
 /// Whatever the capitals, the number of spaces, and a full stop at the end.
 std::string letters_of(std::string_view name) {
-  auto word = plain(name.substr(0, name.find_last_not_of('.') + 1));
+  auto word = plain_header(name.substr(0, name.find_last_not_of('.') + 1));
   word.erase(std::unique(word.begin(), word.end(), [](char a, char b) { return a == ' ' && b == ' '; }), word.end());
   return word;
 }
@@ -137,12 +137,12 @@ constexpr column_name names[] = {{"section", column::section},
 /// "Platz-Nr." is "platz", "Preis (€)" is "preis".
 std::string heading(std::string_view text) {
   std::string word;
-  for (char c : plain(text.substr(0, text.find('('))))
+  for (char c : plain_header(text.substr(0, text.find('('))))
     word += c == '.' || c == '-' || c == '_' ? ' ' : c;
-  word = plain(word);
+  word = plain_header(word);
   for (std::string_view end : {" nr", " no", " number", " nummer", " in eur", " eur", " in euro", " €"})
     if (word.ends_with(end) && word.size() > end.size())
-      word = plain(word.substr(0, word.size() - end.size()));
+      word = plain_header(word.substr(0, word.size() - end.size()));
   return word;
 }
 
@@ -153,7 +153,7 @@ std::map<column, std::size_t> columns_of(const table_row& row) {
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     auto word = heading(row.cells[i]);
     for (const auto& known : names)
-      if (word == known.name || plain(row.cells[i]) == known.name)
+      if (word == known.name || plain_header(row.cells[i]) == known.name)
         found.try_emplace(known.is, i);
     if (word == "rang")
       rang = i;
@@ -181,14 +181,14 @@ bool is_made_a_date(std::string_view text) {
   auto letters = text.find_first_not_of("0123456789");
   if (letters == 0 || letters == std::string_view::npos || (text[letters] != '-' && text[letters] != '.'))
     return false;
-  auto month = plain(text.substr(letters + 1));
+  auto month = plain_header(text.substr(letters + 1));
   return month.size() >= 3 && months.find(month.substr(0, 3)) != std::string_view::npos && month.size() <= 4;
 }
 
 /// The first cell of a line that sums up the others.
 bool is_total(const table_row& row) {
   for (const auto& cell : row.cells)
-    if (auto word = plain(cell); !word.empty())
+    if (auto word = plain_header(cell); !word.empty())
       return word == "total" || word == "sum" || word == "summe" || word == "gesamt" || word == "somme" ||
              word == "합계" || word == "총계";
   return false;
@@ -310,7 +310,7 @@ std::vector<table_row> read_table(std::string_view file, int* open_quote) {
     *open_quote = is_quoted ? row.line : 0;
   rows.push_back(std::move(row));
   std::erase_if(rows, [](const table_row& r) {
-    return std::all_of(r.cells.begin(), r.cells.end(), [](const auto& cell) { return plain(cell).empty(); });
+    return std::all_of(r.cells.begin(), r.cells.end(), [](const auto& cell) { return plain_header(cell).empty(); });
   });
   return rows;
 }
@@ -336,7 +336,7 @@ seat_list read_seat_list(std::string_view text) {
     return list;
   }
   for (std::size_t i = 0; i < rows[header].cells.size(); ++i)
-    if (!plain(rows[header].cells[i]).empty() &&
+    if (!plain_header(rows[header].cells[i]).empty() &&
         std::none_of(columns.begin(), columns.end(), [i](const auto& c) { return c.second == i; }))
       list.unused.push_back(trimmed(rows[header].cells[i]));
   auto zones = list_node();
@@ -351,7 +351,7 @@ seat_list read_seat_list(std::string_view text) {
   for (std::size_t i = header + 1; i < rows.size(); ++i) {
     const auto& row = rows[i];
     if (std::any_of(row.cells.begin() + static_cast<std::ptrdiff_t>(std::min(wide, row.cells.size())), row.cells.end(),
-                    [](const auto& cell) { return !plain(cell).empty(); })) {
+                    [](const auto& cell) { return !plain_header(cell).empty(); })) {
       fail(row.line, "has more cells than the header: put numbers with a comma in quotes, or save with semicolons");
       continue;
     }

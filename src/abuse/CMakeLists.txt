@@ -1,0 +1,1 @@
+sluice_library(sluice_abuse HEADERS asio LINKS sluice_views sluice_rpc)

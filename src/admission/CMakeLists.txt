@@ -1,0 +1,1 @@
+sluice_library(sluice_admission SPEED background HEADERS asio LINKS sluice_audit)

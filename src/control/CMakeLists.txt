@@ -1,0 +1,1 @@
+sluice_library(sluice_control SPEED background HEADERS asio LINKS sluice_auth sluice_views sluice_rpc spdlog::spdlog)

@@ -1,0 +1,1 @@
+sluice_library(sluice_crypto LINKS sluice_core PRIVATE_LINKS OpenSSL::Crypto)

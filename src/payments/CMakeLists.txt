@@ -1,0 +1,1 @@
+sluice_library(sluice_payments HEADERS asio LINKS sluice_views PRIVATE_LINKS spdlog::spdlog)

@@ -1,0 +1,1 @@
+sluice_library(sluice_rpc HEADERS asio LINKS sluice_crypto sluice_actors)

@@ -1,0 +1,16 @@
+#include "version/version.hpp"
+
+#include "domain/feature_level.hpp"
+
+namespace sluice {
+
+const char* program_version() {
+  return SLUICE_VERSION;
+}
+
+std::string version_text() {
+  return std::string{program_version()} + " (commit " + program_commit() + ", feature level " +
+         std::to_string(domain::feature_level()) + ")";
+}
+
+} // namespace sluice

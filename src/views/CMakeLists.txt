@@ -1,0 +1,1 @@
+sluice_library(sluice_views LINKS sluice_net sluice_entity sluice_event_files)

@@ -1,0 +1,8 @@
+# cmake -DSOURCE=… -DOUTPUT=… -P commit.cmake: the commit that is checked out in SOURCE, as a C++ function.
+if(EXISTS "${SOURCE}/.git")
+  execute_process(COMMAND git -C "${SOURCE}" rev-parse --short=7 HEAD OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+endif()
+if(NOT commit)
+  set(commit unknown)
+endif()
+file(CONFIGURE OUTPUT "${OUTPUT}" CONTENT "#include \"version/version.hpp\"\n\nconst char* sluice::program_commit() {\n  return \"${commit}\";\n}\n")
