@@ -83,13 +83,40 @@ configure() {
   printf '%s\n' "$wanted" >"$folder/.configured"
 }
 
-# One job per core, fewer where memory is short: the largest files take about 1.5 GB each.
+# One job per core, fewer where memory is short: the largest translation units take about 2.5 GB each.
 build_jobs() {
   local cores memory_mb jobs
   cores=$(nproc)
   memory_mb=$(($(awk '/^MemAvailable/ {print $2}' /proc/meminfo) / 1024))
-  jobs=$((memory_mb / 1500))
+  jobs=$((memory_mb / 2500))
   ((jobs >= 1)) || jobs=1
   ((jobs <= cores)) || jobs=$cores
   printf '%s\n' "$jobs"
+}
+
+# Copies ninja's output to the file LOG, and says every 15 seconds how far it is.
+show_progress() {
+  local line shown=$SECONDS
+  tee "$1" | while IFS= read -r line; do
+    if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] && ((SECONDS - shown >= 15)); then
+      say "  ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]} steps done"
+      shown=$SECONDS
+    fi
+  done
+}
+
+# compile FOLDER [TARGET...]: builds, with progress also where the output is not a terminal. Call it in a subshell: ninja replaces
+# the shell, so that a signal reaches it.
+compile() {
+  local folder=$1
+  shift
+  [[ -t 1 ]] || exec > >(show_progress "$folder/build.log") 2>&1
+  exec ninja -C "$folder" -j "$(build_jobs)" "$@"
+}
+
+# compile_failed FOLDER: shows the errors of `compile`, and exits.
+compile_failed() {
+  [[ ! -t 1 ]] || die "the build in $1/ failed"
+  grep -E 'FAILED|error' -A 5 "$1/build.log" | head -n 80 >&2 || true
+  die "the build failed; its whole output is in $1/build.log"
 }

@@ -8,4 +8,4 @@ set_tests_properties(browser_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77
 add_test(NAME words_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/words_test.py")
 set_tests_properties(words_tests PROPERTIES LABELS browser TIMEOUT 30)
 add_test(NAME openapi_live_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/openapi_live_test.py")
-set_tests_properties(openapi_live_tests PROPERTIES LABELS http TIMEOUT 120 ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+set_tests_properties(openapi_live_tests PROPERTIES LABELS e2e TIMEOUT 120 ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")

@@ -138,7 +138,7 @@
 
     /// Answers a challenge of the node.
     async solve(challenge) {
-      const load = (name) => import(new URL(`pages/${name}.js`, home));
+      const load = (name) => import(new URL(`pages/${name}.js`, home).href);
       if (challenge.kind === 'work') return (await load('work')).solve(challenge, this.left.signal);
       const { ask } = await load('widget');
       while (!this.left.signal.aborted) {

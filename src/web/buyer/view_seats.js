@@ -31,7 +31,7 @@ export async function mount(root, context) {
   const category = (seat) => event.categories.find((c) => c.id === seat.category);
   const describe = (seat) =>
     `${category(seat)?.name ?? seat.category}, ${money(category(seat)?.price ?? 0, event.currency)}`;
-  let map = null;
+  let map = /** @type {SeatMap | null} */ (null);
   let open = null; // the block on show
   let sending = false;
   let dropped = 0; // when somebody else took what was chosen
