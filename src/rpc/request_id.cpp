@@ -1,11 +1,12 @@
 #include "rpc/request_id.hpp"
 
+#include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 
 namespace sluice::rpc {
 
 std::string new_request_id() {
-  return http::hex(http::random_bytes<8>());
+  return hex(http::random_bytes<8>());
 }
 
 } // namespace sluice::rpc

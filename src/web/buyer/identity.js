@@ -21,7 +21,7 @@ function claimsOf(token) {
  * @returns {string | undefined} the user id of the current visit or, after it, of the latest booking
  */
 function currentUser(event) {
-  return claimsOf(store.journey(event).token ?? store.bookings().find((b) => b.event?.id === event)?.token).sub;
+  return claimsOf(store.journey(event).token ?? store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token).sub;
 }
 
 /**
