@@ -4,8 +4,8 @@ sluice_compile(sluice_test_main test none)
 target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
 
 # The only file that knows where the checkout is; all others compile alike in every checkout.
-target_sources(sluice_test_main PRIVATE support/source_tree.cpp)
-set_source_files_properties(support/source_tree.cpp PROPERTIES COMPILE_DEFINITIONS SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
+sluice_library(sluice_source_tree SOURCES support/source_tree.cpp SPEED test HEADERS none)
+target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
 
 # sluice_test(name MODULE module [SOURCES glob...] [EXCEPT regex] [UNITS count] [TIMEOUT seconds] LINKS library...):
 # one test program, by default of all files in the module's test folder. Each file has a namespace of its own, since they are
@@ -20,7 +20,7 @@ function(sluice_test name)
   sluice_add_units(${name} ${ARG_UNITS} ${files})
   sluice_compile(${name} test catch)
   target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}/tests")
-  target_link_libraries(${name} PRIVATE sluice_test_main ${ARG_LINKS})
+  target_link_libraries(${name} PRIVATE sluice_test_main sluice_source_tree ${ARG_LINKS})
   if(NOT TARGET ${ARG_MODULE}_module)
     add_custom_target(${ARG_MODULE}_module)
   endif()
@@ -61,6 +61,7 @@ if(NOT SLUICE_PURE_ONLY)
   sluice_test(bench_tests MODULE tools SOURCES tools/bench_test.cpp LINKS sluice_bench)
   sluice_test(sandbox_tests MODULE tools SOURCES tools/sandbox_test.cpp LINKS sluice_sandbox)
   sluice_test(ctl_tests MODULE tools EXCEPT "bench_test|sandbox_test" LINKS sluice_ctl OpenSSL::Crypto)
+  add_subdirectory(fuzz)
   add_subdirectory(e2e)
   add_subdirectory(browser)
 endif()

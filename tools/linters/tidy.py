@@ -52,7 +52,7 @@ def changed_lines(base: str) -> dict[str, Lines]:
 
 def group_of(file: str) -> str:
     """Files that define main() or replace a library's function cannot share a translation unit."""
-    alone = re.search(r"main\.cpp$|^tests/(e2e|fuzz)/", file)
+    alone = re.search(r"main\.cpp$|^tests/e2e/", file)
     return file if alone else str(pathlib.PurePath(file).parent)
 
 

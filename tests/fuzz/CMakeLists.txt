@@ -1,0 +1,14 @@
+# Fuzz targets. The parsers of the gate, the server and sluicectl are compiled again here, since their libraries are large.
+sluice_library(sluice_fuzz_targets SPEED cold
+  SOURCES targets.cpp ../../src/gate/request_path.cpp ../../src/net/web_socket.cpp ../../tools/sluicectl/seat_list.cpp
+  LINKS sluice_auth sluice_codec sluice_event_files
+  PRIVATE_LINKS OpenSSL::Crypto)
+target_include_directories(sluice_fuzz_targets PUBLIC "${PROJECT_SOURCE_DIR}/tests" "${PROJECT_SOURCE_DIR}/tools")
+
+sluice_test(fuzz_tests MODULE fuzz SOURCES *_test.cpp LINKS sluice_fuzz_targets)
+
+if(SLUICE_SANITIZE MATCHES "fuzzer-no-link")
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-runtime-dir OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+  sluice_program(sluice-fuzz SOURCES main.cpp
+    LINKS sluice_fuzz_targets sluice_source_tree "${runtime}/libclang_rt.fuzzer_no_main-${CMAKE_SYSTEM_PROCESSOR}.a")
+endif()

@@ -1,0 +1,173 @@
+#include "fuzz/targets.hpp"
+
+#include "auth/tokens.hpp"
+#include "auth/user_token.hpp"
+#include "codec/fact.hpp"
+#include "codec/message.hpp"
+#include "codec/publication.hpp"
+#include "codec/reply.hpp"
+#include "core/assert.hpp"
+#include "core/text_id.hpp"
+#include "gate/request_path.hpp"
+#include "net/web_socket.hpp"
+#include "sluicectl/seat_list.hpp"
+#include "support/source_tree.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <utility>
+
+namespace sluice::fuzz {
+
+namespace {
+
+using namespace std::string_literals;
+
+/// Whatever is accepted is written in a form that is accepted too, and that form is stable.
+template <class Value>
+void check_rewriting(std::string_view input, std::optional<Value> (*decode)(std::string_view)) {
+  auto first = decode(input);
+  if (!first)
+    return;
+  auto written = codec::encode(*first);
+  auto second = decode(written);
+  SLUICE_ASSERT(second && codec::encode(*second) == written, "a record changes when it is written again");
+}
+
+void check_wire_format(std::string_view input) {
+  check_rewriting(input, codec::decode_reply);
+  check_rewriting(input, codec::decode_publication);
+  check_rewriting(input, codec::decode_fact);
+  check_rewriting(input, codec::decode_charge);
+  auto is_known = false;
+  for (auto kind :
+       {entity_kind::event, entity_kind::session, entity_kind::catalogue, entity_kind::ranking, entity_kind::consumers})
+    is_known = codec::is_message_for(kind, input) || codec::is_query_for(kind, input) || is_known;
+  SLUICE_ASSERT(!is_known || !codec::is_from_newer_version(input), "a known message counts as one of a newer version");
+}
+
+/// The golden bytes: each line ends with a colon and a record in hexadecimal.
+std::vector<std::string> wire_format_samples() {
+  std::vector<std::string> samples;
+  std::ifstream file{test::source_tree() / "tests/codec/stored_bytes.txt"};
+  for (std::string line; std::getline(file, line);)
+    if (auto bytes = from_hex(line.substr(line.rfind(':') + 1)))
+      samples.push_back(*bytes);
+  return samples;
+}
+
+/// The verdict and the control frames do not depend on how TCP cuts the stream.
+void check_web_socket(std::string_view input) {
+  auto read_in_pieces = [input](std::size_t piece) {
+    http::web_socket::reader reader;
+    std::vector<std::pair<http::web_socket::frame, std::string>> frames;
+    auto is_valid = true;
+    for (std::size_t at = 0; is_valid && at < input.size(); at += piece)
+      is_valid = reader.take(input.substr(at, piece), [&](auto kind, std::string payload) {
+        SLUICE_ASSERT(payload.size() <= 125, "a control frame is too long");
+        frames.emplace_back(kind, std::move(payload));
+      });
+    return std::pair{is_valid, frames};
+  };
+  auto whole = read_in_pieces(input.size());
+  SLUICE_ASSERT(whole == read_in_pieces(1) && whole == read_in_pieces(7), "the frames depend on how the stream is cut");
+}
+
+std::vector<std::string> web_socket_samples() {
+  return {"\x89\x82mask\x05\x08"s, "\x81\x83maskabc\x8a\x80mask\x88\x82mask\x6e\x89"s,
+          "\x82\xfe\x00\x80mask"s + std::string(128, 'x') + "\x89\x80mask"};
+}
+
+/// No path that the gate accepts can be read as one with a NUL or a dot segment.
+void check_gate_path(std::string_view input) {
+  auto target = gate::parse_target(input);
+  if (!target || target->origin_form == "*")
+    return;
+  SLUICE_ASSERT(target->origin_form.starts_with('/'), "the path is not absolute");
+  for (const auto& path : gate::path_readings(target->origin_form)) {
+    auto segments = gate::folded_path(path) + "/";
+    for (const auto& forbidden : {"/../"s, "/./"s, "\0"s})
+      SLUICE_ASSERT(segments.find(forbidden) == std::string::npos, "an ambiguous path is accepted");
+  }
+}
+
+std::vector<std::string> gate_path_samples() {
+  return {"/tickets/buy.html?seat=1", "/a\\b/../tickets/", "http://shop.example:8080/a;b=c/%2e%2E%2f/d",
+          "//a/%252e./%5c/%ED%91%9C"};
+}
+
+constexpr auto token_time = wall_time{milliseconds{1'800'000'000'000}};
+
+struct token_issuer {
+  http::token_office office{std::make_shared<const http::key_ring>(*http::key_ring::parse(http::key_ring::generate())),
+                            "cluster", 1, std::make_shared<http::verified_tokens>()};
+  std::vector<std::string> issued;
+
+  token_issuer() {
+    http::claims claims;
+    claims.audience = "show";
+    claims.user = "ann";
+    claims.ticket = {42};
+    claims.event = {7};
+    claims.issued = token_time;
+    claims.expires = token_time + std::chrono::hours{1};
+    for (auto kind : {http::claims::kind::queue, http::claims::kind::admission}) {
+      claims.is = kind;
+      issued.push_back(office.sign(claims));
+    }
+  }
+};
+
+token_issuer& issuer() {
+  static token_issuer only;
+  return only;
+}
+
+/// Only the very tokens that were issued are accepted.
+void check_token(std::string_view input) {
+  static const auto unrelated_key = "-----BEGIN PUBLIC KEY-----\n"
+                                    "MCowBQYDK2VwAyEA11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=\n"
+                                    "-----END PUBLIC KEY-----\n"s;
+  auto was_issued = std::count(issuer().issued.begin(), issuer().issued.end(), input) > 0;
+  SLUICE_ASSERT(static_cast<bool>(issuer().office.verify(input, token_time)) == was_issued,
+                "the wrong tokens are accepted");
+  SLUICE_ASSERT(!http::read_user_token(input, unrelated_key, "show", token_time).wrong.empty(),
+                "a token is accepted without its key");
+}
+
+std::vector<std::string> token_samples() {
+  return issuer().issued;
+}
+
+/// Any file becomes UTF-8, and its rows and errors name lines that exist.
+void check_seat_list(std::string_view input) {
+  auto text = ctl::as_utf8(input);
+  SLUICE_ASSERT(is_utf8(text), "the text is not UTF-8");
+  auto last_line = 1 + std::count_if(text.begin(), text.end(), [](char c) { return c == '\n' || c == '\r'; });
+  auto previous = 0;
+  for (const auto& row : ctl::read_table(text)) {
+    SLUICE_ASSERT(row.line > previous && row.line <= last_line, "a row has a wrong line number");
+    previous = row.line;
+  }
+  for (const auto& error : ctl::read_seat_list(text).errors)
+    SLUICE_ASSERT(!error.detail.empty() && std::cmp_less_equal(error.line, last_line),
+                  "an error has no text, or a wrong line number");
+}
+
+std::vector<std::string> seat_list_samples() {
+  return {"Block,Row,Seat,Category,Price,x,y\r\nA,1,1,Stalls,\"25,00\",10,20\r\nA,1,2-8,Stalls,25.00,,\r\n",
+          "sep=;\nHall\n\n구역;열;좌석;등급\n가;\"1\"\"\";3;VIP\n", "\xFF\xFER\0o\0w\0\t\0S\0e\0a\0t\0\n\0A\0\t\0B\0"s};
+}
+
+} // namespace
+
+std::span<const target> targets() {
+  static constexpr target all[] = {{"wire_format", check_wire_format, wire_format_samples},
+                                   {"web_socket", check_web_socket, web_socket_samples},
+                                   {"gate_path", check_gate_path, gate_path_samples},
+                                   {"token", check_token, token_samples},
+                                   {"seat_list", check_seat_list, seat_list_samples}};
+  return all;
+}
+
+} // namespace sluice::fuzz
