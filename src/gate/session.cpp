@@ -2,6 +2,7 @@
 
 #include "gate/answers.hpp"
 #include "gate/head_rules.hpp"
+#include "gate/public_routes.hpp"
 #include "gate/relay.hpp"
 #include "http/client_address.hpp"
 
@@ -45,12 +46,6 @@ bool has_refused(beast::tcp_stream& site) {
   std::array<char, 10> begin{}; // "HTTP/1.1 4"
   auto got = recv(site.socket().native_handle(), begin.data(), begin.size(), MSG_PEEK | MSG_DONTWAIT);
   return got == static_cast<ssize_t>(begin.size()) && (begin.back() == '4' || begin.back() == '5');
-}
-
-/// Nodes show those to whoever is near them; the gate stands before everybody.
-bool is_for_operators(std::string_view target) {
-  auto plain = plain_path(target, spelling::any_case);
-  return plain.starts_with("/line/admin") || plain == "/line/metrics";
 }
 
 /// Who sends a request, by the token or cookie it shows; else `otherwise`.
@@ -133,7 +128,7 @@ private:
     if (failed == web::error::end_of_stream || failed == asio::error::connection_reset ||
         failed == beast::error::timeout || failed == asio::error::eof || failed == asio::error::operation_aborted)
       co_return false;
-    if (failed || !is_end_clear(in.get())) {
+    if (failed || !is_end_clear(in.get()) || !to_origin_form(in.get())) {
       is_unread_ = true;
       co_await write(answer_for(trouble::wrong_request, in.get()), in);
       co_return false;
@@ -161,13 +156,16 @@ private:
     forwarded_for_ = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     errand e;
     if (target.starts_with(line_path)) {
-      if (is_for_operators(target))
+      if (!is_public_route(target.substr(line_path.size() - 1)))
         co_return co_await write(answer_for(trouble::not_here, h), in);
       h.target(target.substr(line_path.size() - 1));
       e.patience = node_patience;
       co_return co_await forward(in, e);
     }
-    const auto* rule = rule_for(how_.rules, target);
+    auto match = rule_for(how_.rules, target);
+    if (match.is_ambiguous)
+      co_return co_await write(answer_for(trouble::ambiguous_path, h), in);
+    const auto* rule = match.rule;
     e.to = rule == nullptr ? &how_.site.at : &rule->site.at;
     e.site = &thread_.shared.sites.at(e.to->text());
     e.patience = how_.site_patience;

@@ -92,6 +92,8 @@ public:
       if (d_.sale_closes_at)
         line(1, "closesAt: " + when(*d_.sale_closes_at));
     }
+    if (const auto& policy = d_.cancel_until; !policy.is_default())
+      line(0, "cancelUntil: " + (policy.at ? when(*policy.at) : domain::relative_text(policy)));
     line(0, "currency: " + scalar(d_.currency));
     if (!d_.categories.empty())
       line(0, "categories:");
@@ -106,7 +108,8 @@ public:
       for (const auto& code : lane.codes)
         codes += (codes.empty() ? "" : ", ") + scalar(code);
       line(1, "- {id: " + scalar(lane.id) + name_beside(lane.id, lane.name) +
-                  ", weight: " + std::to_string(lane.weight) + ", codes: [" + codes + "]}");
+                  ", weight: " + std::to_string(lane.weight) + ", codes: [" + codes +
+                  (lane.codes.empty() ? "], codesHidden: true}" : "]}"));
     }
     line(0, "admission:");
     for (const auto& row : domain::admission_table)
