@@ -88,8 +88,8 @@ std::string tidy_pem(std::string_view text) {
 /// Walks an event file. Ranges and uniqueness are checked by domain::check afterwards, on the finished definition.
 class event_reader {
 public:
-  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>* doubts)
-      : errors_{errors}, doubts_{doubts} {}
+  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>* doubts, file_of from)
+      : errors_{errors}, doubts_{doubts}, from_{from} {}
 
   event_definition read(const document& file) {
     object_reader r{file, "", errors_};
@@ -141,6 +141,7 @@ public:
       d_.sale_closes_at = time(s, "closesAt", false);
       s.finish();
     }
+    read_cancel_policy(r);
     read_categories(r);
     read_places(r);
     read_settings(r);
@@ -163,12 +164,32 @@ private:
                        "a time such as 2026-12-24T19:30:00+01:00, or 2026-12-24T19:30 in the event's time zone");
       return std::nullopt;
     }
-    if (at->is_skipped)
-      doubt(r.pointer_to(name),
-            "is a time that the clocks skip that night: " + local_text(at->at, d_.time_zone) + " is taken instead");
-    else if (at->is_local && !has_zone_)
-      doubt(r.pointer_to(name), "is taken as UTC, since the file has no timeZone");
+    warn_about_time(r.pointer_to(name), *at);
     return at->at;
+  }
+
+  void warn_about_time(std::string pointer, const written_time& t) {
+    if (t.is_skipped)
+      doubt(std::move(pointer),
+            "is a time that the clocks skip that night: " + local_text(t.at, d_.time_zone) + " is taken instead");
+    else if (t.is_local && !has_zone_)
+      doubt(std::move(pointer), "is taken as UTC, since the file has no timeZone");
+  }
+
+  void read_cancel_policy(object_reader& r) {
+    constexpr std::string_view name = "cancelUntil";
+    const auto* value = r.take(name);
+    if (value == nullptr || value->is == kind::null)
+      return;
+    if (auto policy = domain::relative_cancel_policy(value->text)) {
+      d_.cancel_until = *policy;
+    } else if (auto written = read_time(value->text, d_.time_zone)) {
+      warn_about_time(r.pointer_to(name), *written);
+      d_.cancel_until.at = written->at;
+    } else {
+      r.fail(name, "must be a time such as 2026-12-24T19:30, a duration before the start such as 48h (whole numbers "
+                   "of d, h, m or s), startsAt, or never if buyers cannot cancel");
+    }
   }
 
   /// Names and ids that are numbers need no quotes: `id: 7` is "7".
@@ -192,6 +213,12 @@ private:
       for (const auto& item : codes->items)
         add_codes(r, item, lane.codes);
     }
+    // Rejected even if codes were added: applying the file would drop the hidden ones.
+    bool are_hidden = false;
+    r.read("codesHidden", are_hidden);
+    if (are_hidden && from_ == file_of::people)
+      r.fail("codesHidden", "says that this file was read with a key of role viewer, and lacks the lane's access "
+                            "codes: read the event again with a key of role operator");
     r.finish();
     d_.lanes.push_back(std::move(lane));
   }
@@ -620,6 +647,7 @@ private:
 
   std::vector<document_error>& errors_;
   std::vector<domain::definition_error>* doubts_;
+  file_of from_;
   bool is_gate_ = false;
   bool has_zone_ = true;
   std::vector<std::pair<std::string, std::int64_t>> whole_prices_; // by pointer
@@ -670,11 +698,14 @@ std::string access_code(std::string_view typed) {
 
 event_definition read_event_file(const document& file, std::vector<document_error>& errors, file_of from,
                                  std::vector<domain::definition_error>* doubts) {
-  event_reader reader{errors, doubts};
+  event_reader reader{errors, doubts, from};
   auto definition = reader.read(file);
   if (!errors.empty())
     return definition;
   auto mistakes = domain::check(definition);
+  if (from == file_of::node) // it hides access codes from viewers
+    std::erase_if(mistakes,
+                  [](const auto& m) { return m.pointer.starts_with("/lanes/") && m.pointer.ends_with("/codes"); });
   if (from == file_of::people)
     for (auto& mistake : domain::check_texts(definition))
       mistakes.push_back(std::move(mistake));

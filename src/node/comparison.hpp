@@ -26,6 +26,7 @@ struct mismatch {
 struct comparison {
   std::vector<mismatch> mismatches; // without those that an operator accepted
   provider_list::outcome provider{};
+  std::string provider_failure; // see provider_list::failure
   sale_book book;
   verified recount;
   log_index first = 0; // of the event's first fact
@@ -35,6 +36,10 @@ struct comparison {
     return provider == provider_list::outcome::away || provider == provider_list::outcome::not_offered;
   }
 };
+
+/// The mismatch of an event that was restored from a cluster whose payments are in no list. It stops every block until an
+/// operator accepts it.
+mismatch unlisted_payments(const http::plan_view& plan);
 
 /// Blocks, and throws as `event_feed::each` does.
 comparison compare_sale(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,

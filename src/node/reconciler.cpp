@@ -63,6 +63,7 @@ domain::mismatches all_in_doubt(const http::plan_view& plan) {
 }
 
 constexpr const char* unchecked = "unchecked";
+constexpr milliseconds restored_retry_delay{500};
 
 /// Lists what stands from an earlier comparison, so that an operator can accept it although the provider is gone.
 void add_unchecked(comparison& to, const http::event_view& event) {
@@ -73,9 +74,11 @@ void add_unchecked(comparison& to, const http::event_view& event) {
          "wait for the provider; or take the seats in doubt out of the event's file, and accept the mismatch"});
 }
 
-std::string_view provider_word(provider_list::outcome o) {
+std::string_view provider_word(const comparison& c) {
+  if (c.provider == provider_list::outcome::listed && c.book.has_unlisted)
+    return "PARTIAL";
   constexpr std::string_view words[] = {"COMPARED", "NO_LIST", "AWAY", "NOT_NEEDED"};
-  return words[static_cast<std::size_t>(o)];
+  return words[static_cast<std::size_t>(c.provider)];
 }
 
 void write_mismatches(codec::json_writer& w, const std::vector<mismatch>& all) {
@@ -176,33 +179,59 @@ void reconciler::check_due(bool closed) {
   rests_until_[closed] = clock::now() + (thread_cpu() - used) * rest_factor;
 }
 
-void reconciler::check_restored(const http::event_view& event, clock::time_point until) {
+bool reconciler::check_restored(const http::event_view& event, bool has_unlisted, clock::time_point until) {
+  using outcome = provider_list::outcome;
   auto plan = event.plan();
-  if (!plan || !has_payments(event, *plan) || figures_of(event).phase == domain::event_phase::closed)
-    return;
-  auto made = check(event.number());
-  auto is_away = [&] { return !made || made->provider == provider_list::outcome::away; };
-  while (is_away() && clock::now() < until && !stopping_) {
-    std::this_thread::sleep_for(milliseconds{500});
-    made = check(event.number());
+  // A closed event can wait for the periodic comparison, unless that cannot see what is missing.
+  if (!plan || !has_payments(event, *plan) || (figures_of(event).phase == domain::event_phase::closed && !has_unlisted))
+    return true;
+  const auto& id = plan->definition().id;
+  auto ask = [&]() -> std::pair<outcome, std::string> {
+    auto made = check(event.number());
+    if (!made)
+      return {outcome::away, made.why().detail};
+    // A proxy also answers 404 while the provider behind it is down.
+    if (made->provider == outcome::not_offered && !provider_.answers_inquiries(event.number()))
+      return {outcome::away, "it answers neither for its list nor for a single payment"};
+    return {made->provider, made->provider_failure};
+  };
+  auto answer = ask();
+  while (answer.first == outcome::away && clock::now() < until && !stopping_) {
+    std::this_thread::sleep_for(restored_retry_delay);
+    answer = ask();
   }
-  if (is_away() && !tell(event.number(), all_in_doubt(*plan)))
-    spdlog::error(
-        "sale.stopped event={0}: nothing is sold until the payment provider has told what was paid after the backup; "
-        "see `sluicectl reconcile {0}`",
-        plan->definition().id);
-  else if (!made || made->is_blind())
+  if (answer.first == outcome::not_offered)
     spdlog::warn(
         "sale.not-compared event={0}: the payment provider did not list its payments, so seats that were sold after the backup "
         "are on sale again; close the event until you have compared them",
-        plan->definition().id);
+        id);
+  if (answer.first == outcome::not_offered || (answer.first != outcome::away && !has_unlisted))
+    return true;
+  auto doubt = all_in_doubt(*plan);
+  if (has_unlisted)
+    doubt.first = unlisted_payments(*plan).detail; // every later comparison finds it in the event's facts
+  if (auto failed = tell(event.number(), doubt)) {
+    spdlog::warn("sale.stop-failed event={}: {}; the node retries, and is not ready until then", id, failed->detail);
+    return false;
+  }
+  if (has_unlisted)
+    spdlog::error("sale.stopped event={0}: {1}; see `sluicectl reconcile {0}`", id, doubt.first);
+  else
+    spdlog::error("sale.stopped event={0}: nothing is sold until the payment provider has listed what was paid after "
+                  "the backup ({1}); see `sluicectl reconcile {0}`",
+                  id, answer.second);
+  return true;
 }
 
-bool reconciler::has_compared_all() {
-  auto compare_all = [this] {
+bool reconciler::has_compared_all(bool has_unlisted) {
+  auto compare_all = [this, has_unlisted] {
     auto until = clock::now() + std::chrono::seconds{5}; // an operator must get at a node whose provider is gone
     for (const auto& event : parts_.models->all())
-      check_restored(*event, until);
+      while (!check_restored(*event, has_unlisted, until) && parts_.models->find(event->number())) {
+        if (stopping_)
+          return;
+        std::this_thread::sleep_for(restored_retry_delay);
+      }
     has_compared_all_ = true;
   };
   if (!has_begun_all_.exchange(true))
@@ -233,7 +262,8 @@ std::optional<error> reconciler::settle(const http::sale_request& asked, const m
   if (failed || !repairs || m.mend != mismatch::repair::cancel)
     return failed;
   return error_in(
-      parts_.commands->send(entity_ref::of_session(asked.event, m.user), domain::cancel_reservation{*m.reservation}));
+      parts_.commands->send(entity_ref::of_session(asked.event, m.user),
+                            domain::cancel_reservation{.reservation = *m.reservation, .by_operator = true}));
 }
 
 result<std::string> reconciler::reconcile(const http::sale_request& asked) {
@@ -277,7 +307,7 @@ result<std::string> reconciler::reconcile(const http::sale_request& asked) {
       .field("event", plan->definition().id)
       .field("ok", found.count == 0 && made->provider != provider_list::outcome::away);
   w.field("reservations", made->book.all().size())
-      .field("provider", provider_word(made->provider))
+      .field("provider", provider_word(*made))
       .field("settled", settled)
       .key("stopped")
       .begin_array();
@@ -325,7 +355,7 @@ result<std::string> reconciler::certify(event_number event) {
   w.field("refunded", refunded.first).field("oversold", made->recount.oversold).field("revenue", made->book.revenue);
   w.field("refundedAmount", refunded.second)
       .field("currency", plan->definition().currency)
-      .field("provider", provider_word(made->provider));
+      .field("provider", provider_word(*made));
   w.field("acceptedMismatches", made->book.accepted.size()).field("seal", to_text(made->recount.seal)).end_object();
   std::string text;
   codec::json_writer{text}
