@@ -92,13 +92,13 @@ bool call_limits::sense(const domain::call_limit& limit, const caller& who, bool
   if (client == 0)
     return true;
   spending::terms terms{limit.most, limit.seconds, limit.method};
-  auto now = std::chrono::steady_clock::now().time_since_epoch();
+  auto now = clock_.steady().time_since_epoch();
   return (takes ? spent_.take(client, terms, now) : spent_.ask(client, terms, now)).fits;
 }
 
 std::uint32_t call_limits::left_of(const domain::call_limit& limit, const caller& who) {
   auto client = client_of(limit, who, count_for::sense);
-  auto now = std::chrono::steady_clock::now().time_since_epoch();
+  auto now = clock_.steady().time_since_epoch();
   return client == 0 ? limit.most : spent_.ask(client, {limit.most, limit.seconds, limit.method}, now).left;
 }
 
@@ -147,7 +147,7 @@ call_limits::count_for call_limits::purpose_of(std::span<const domain::call_limi
 }
 
 void call_limits::give_back(std::span<const domain::call_limit> limits, const caller& who, std::uint64_t counted) {
-  auto now = std::chrono::steady_clock::now().time_since_epoch();
+  auto now = clock_.steady().time_since_epoch();
   for (std::size_t i = 0; i < limits.size(); ++i)
     if (auto client = counted >> i & 1 ? client_of(limits[i], who, purpose_of(limits, limits[i])) : 0; client != 0)
       spent_.give_back(client, {limits[i].most, limits[i].seconds, limits[i].method}, now);
@@ -157,7 +157,7 @@ call_limits::verdict call_limits::count(std::span<const domain::call_limit> limi
   verdict v;
   thread_local std::vector<limit_state> states;
   states.clear();
-  auto now = std::chrono::steady_clock::now().time_since_epoch();
+  auto now = clock_.steady().time_since_epoch();
   for (const auto& limit : limits) {
     auto client = client_of(limit, who, purpose_of(limits, limit));
     if (client == 0)
@@ -168,7 +168,7 @@ call_limits::verdict call_limits::count(std::span<const domain::call_limit> limi
       v.counted |= std::uint64_t{1} << (&limit - limits.data());
     if (!told.fits && (takes || !limit.dry_run))
       book_.note(client, who.event, limit.dry_run ? edge_deed::counted : edge_deed::limited, limit.name(),
-                 std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()), [&] {
+                 clock_.wall(), [&] {
                    bool is_key = limit.call == domain::limited_call::admin && limit.per == limit_scope::identity;
                    return std::pair{is_key ? "key:" + std::string{who.identity} : who.named_by(limit.per), who.from()};
                  });

@@ -6,6 +6,7 @@
 #include "core/ids.hpp"
 #include "crypto/crypto.hpp"
 #include "net/client_address.hpp"
+#include "rpc/clock_source.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -33,7 +34,8 @@ struct caller {
 class call_limits {
 public:
   /// The same `secret` on all nodes.
-  call_limits(std::string_view secret, spending& spent, edge_book& book) : hash_{secret}, spent_{spent}, book_{book} {}
+  call_limits(std::string_view secret, spending& spent, edge_book& book, const clock_source& clock)
+      : hash_{secret}, spent_{spent}, book_{book}, clock_{clock} {}
 
   struct verdict {
     const domain::call_limit* beyond = nullptr; // the limit that refuses; null: none does
@@ -72,6 +74,7 @@ private:
   keyed_hash hash_;
   spending& spent_;
   edge_book& book_;
+  const clock_source& clock_;
 };
 
 } // namespace sluice::http

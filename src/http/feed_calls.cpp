@@ -18,7 +18,7 @@ requester::on_reply or_refuse(bridge& b, const call_ptr& c,
 }
 
 bool has_feed(bridge& b, const call_ptr& c) {
-  return b.tokens(c) != nullptr && b.is_active(c, domain::consumers_level);
+  return b.has_secrets(c) && b.is_active(c, domain::consumers_level);
 }
 
 std::string cluster_of(bridge& b) {
@@ -69,11 +69,11 @@ std::optional<wall_time> moment_from(const std::string& text, const std::string&
 
 bool has_passed(bridge& b, const call_ptr& c, const std::string& name, wall_time at, const std::string& time_zone) {
   constexpr std::chrono::minutes clocks_differ{1};
-  if (at <= wall_now() + clocks_differ)
+  if (at <= b.clock().wall() + clocks_differ)
     return true;
   b.fail(c, errc::bad_value,
          name + " is in the future: a time without an offset is read in " + time_zone + ", where it is now " +
-             codec::zoned_text(wall_now(), time_zone));
+             codec::zoned_text(b.clock().wall(), time_zone));
   return false;
 }
 

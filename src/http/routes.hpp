@@ -12,7 +12,10 @@ std::vector<route> gate_routes();
 std::vector<route> stock_routes();
 std::vector<route> hold_routes();
 std::vector<route> payment_routes();
-std::vector<route> admin_routes();
+std::vector<route> event_routes();
+std::vector<route> report_routes();
+std::vector<route> key_routes();
+std::vector<route> inspect_routes();
 std::vector<route> cluster_routes();
 std::vector<route> backup_routes();
 std::vector<route> node_routes();
@@ -21,11 +24,29 @@ std::vector<route> plain_routes();
 std::vector<route> feed_routes();
 std::vector<route> consumer_routes();
 std::vector<route> letter_routes();
-std::vector<route> sale_routes(); // before admin_routes, whose actions/{action} matches any word
+std::vector<route> sale_routes(); // before event_routes, whose actions/{action} matches any word
 
-// What several of them use:
+// Shared by several files:
 
-/// The event in the path, after `find_event`.
+/// For a route whose first path parameter names an event.
+inline constexpr preconditions an_event{.event = true};
+
+/// For an admitted visitor's command with an Idempotency-Key. An expired token is accepted, so that a retry still gets
+/// the first answer.
+constexpr preconditions idempotent_step(domain::limited_call limit) {
+  return {.event = true, .token = token_need::admission, .may_be_expired = true, .limit = limit};
+}
+
+/// Fails the call, in a function whose empty result means that the call was answered.
+inline std::nullopt_t reject(bridge& b, const call_ptr& c, const error& why) {
+  b.fail(c, why);
+  return std::nullopt;
+}
+
+/// The hold in the second path parameter, if it is one of c.event.
+result<hold_id> hold_in_path(const call& c);
+
+/// The event in the path.
 inline entity_at<entity_kind::event> event_of(const call_ptr& c) {
   return entity_ref::of_event(c->event->number());
 }

@@ -42,7 +42,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
     s->over = true;
     answer_ticket(b, c, v, 200, {});
   };
-  b.add_poller({[&b, c, s, known = std::move(known), until, finish](std::chrono::steady_clock::time_point now) {
+  b.polls().add([&b, c, s, known = std::move(known), until, finish](std::chrono::steady_clock::time_point now) {
     if (s->over || !c->reply.alive())
       return true;
     s->presence.note(b.partitions(), *c->event, c->who, now);
@@ -66,14 +66,14 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
     s->seen = changes;
     s->ask_again = now + std::chrono::milliseconds{500};
     s->asking = true;
-    ask_leader(b, c, [s, known, until, finish](const ticket_view& v) {
+    ask_leader(b, c, [&b, s, known, until, finish](const ticket_view& v) {
       s->asking = false;
-      if (!s->over && (etag_of(v) != known || std::chrono::steady_clock::now() >= until))
+      if (!s->over && (etag_of(v) != known || b.clock().steady() >= until))
         finish(v);
       return s->over;
     });
     return false;
-  }});
+  });
 }
 
 void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
@@ -86,8 +86,8 @@ void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
   };
 
   auto s = std::make_shared<state>();
-  auto until = std::chrono::steady_clock::now() + wait;
-  b.add_poller({[&b, c, s, until, done = std::move(done)](std::chrono::steady_clock::time_point now) {
+  auto until = b.clock().steady() + wait;
+  b.polls().add([&b, c, s, until, done = std::move(done)](std::chrono::steady_clock::time_point now) {
     if (s->over || !c->reply.alive())
       return true;
     s->presence.note(b.partitions(), *c->event, c->who, now);
@@ -97,15 +97,15 @@ void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
       return false;
     s->asking = true;
     s->ask_again = now + std::chrono::milliseconds{500};
-    ask_leader(b, c, [s, until, done](const ticket_view& told) {
+    ask_leader(b, c, [&b, s, until, done](const ticket_view& told) {
       s->asking = false;
-      s->over = told.state != domain::ticket_state::waiting || std::chrono::steady_clock::now() >= until;
+      s->over = told.state != domain::ticket_state::waiting || b.clock().steady() >= until;
       if (s->over)
         done(told);
       return s->over;
     });
     return false;
-  }});
+  });
 }
 
 } // namespace sluice::http

@@ -11,7 +11,8 @@ namespace sluice::http {
 namespace {
 
 constexpr unsigned index_bits = 20;
-constexpr std::chrono::milliseconds retry_after{15};
+// The requester reads no clock: all its times come from `tick`.
+constexpr auto next_tick = std::chrono::steady_clock::time_point::min();
 constexpr auto never = std::chrono::steady_clock::time_point::max();
 
 } // namespace
@@ -37,7 +38,7 @@ requester::waiting* requester::enter(const entity_ref& to, on_reply done) {
   auto& w = requests_[index];
   w.number = ++generation_ << index_bits | index;
   w.done = std::move(done);
-  w.deadline = std::chrono::steady_clock::now() + settings_.answer_timeout;
+  w.deadline = never; // until the next tick starts the timeout
   w.retry_at = never;
   w.to = to;
   return &w;
@@ -131,7 +132,7 @@ void requester::drain() {
     if (w == nullptr)
       continue;
     if (r.why == errc::not_leader) // the leader changed or the event moved: retry
-      w->retry_at = std::chrono::steady_clock::now() + retry_after;
+      w->retry_at = next_tick;
     else
       finish(*w, domain::refusal{r.why, {}, {}}, 0);
   }
@@ -150,6 +151,8 @@ void requester::tick(std::chrono::steady_clock::time_point now) {
     auto& w = requests_[i];
     if (w.number == 0)
       continue;
+    if (w.deadline == never)
+      w.deadline = now + settings_.answer_timeout;
     if (w.deadline <= now) {
       finish(w, domain::refusal{errc::timed_out, "no answer in time; try again with the same ids", {}}, 0);
     } else if (w.retry_at <= now || (w.retry_at == never && is_astray(w))) {

@@ -20,9 +20,11 @@ constexpr std::int64_t token_ttl_most = 7 * 24 * 3'600; // seconds
 /// Reads a JSON body with `fields`, and refuses unknown members. False: the call was answered.
 bool read_body(bridge& b, const call_ptr& c, bool may_be_absent,
                const std::function<void(codec::object_reader&)>& fields) {
-  auto body = b.json_body(c, may_be_absent);
-  if (!body)
+  auto body = may_be_absent ? optional_json_body(c->req, b.limits()) : json_body(c->req, b.limits());
+  if (!body) {
+    b.fail(c, body.why());
     return false;
+  }
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   fields(r);
@@ -63,8 +65,7 @@ std::vector<std::string> peer_addresses(bridge& b, const std::string& replaces) 
 /// Creates a join token and answers with it once the log has its hash. The token itself is not stored.
 void make_token(bridge& b, const call_ptr& c, std::int64_t ttl_seconds, const std::string& replaces) {
   auto token = "slj_" + base32(random_bytes<16>());
-  auto expires =
-      std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()) + std::chrono::seconds{ttl_seconds};
+  auto expires = b.clock().wall() + std::chrono::seconds{ttl_seconds};
   b.partitions().propose(
       entity_ref::of_catalogue(),
       domain::add_join_token{sha256_hex(token), expires, replaces, c->key_name, rpc::new_request_id()},
@@ -268,7 +269,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
   auto before = b.services().models.catalogue()->wrapped_keys;
   auto renewed = b.services().node.renew_keys ? b.services().node.renew_keys(before) : std::string{};
   if (renewed.empty())
-    return b.fail(c, errc::node_not_ready, b.why_not_ready());
+    return b.fail(c, errc::node_not_ready, b.services().why_not_ready());
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::renew_keys{renewed, before, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });

@@ -157,9 +157,11 @@ std::string receiver_of(const domain::consumer_terms& terms) {
 }
 
 void add_consumer(bridge& b, const call_ptr& c) {
-  auto body = has_feed(b, c) ? b.json_body(c) : std::nullopt;
-  if (!body)
+  if (!has_feed(b, c))
     return;
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
   domain::add_consumer command{{}, {}, {}, rpc::new_request_id()};
   if (is_about_webhooks(c))
     command.terms.retry_seconds = 3 * 86'400;
@@ -199,9 +201,9 @@ void control(bridge& b, const call_ptr& c, domain::consumer_action action,
 
 void change_consumer(bridge& b, const call_ptr& c) {
   control(b, c, domain::consumer_action::change, [&b, c](domain::control_consumer& command) {
-    auto body = b.json_body(c);
+    auto body = json_body(c->req, b.limits());
     if (!body)
-      return;
+      return b.fail(c, body.why());
     std::vector<codec::document_error> mistakes;
     codec::object_reader r{*body, "", mistakes};
     auto secret = read_terms(b, c, r, command.terms);
@@ -213,9 +215,9 @@ void change_consumer(bridge& b, const call_ptr& c) {
 }
 
 void rewind_consumer(bridge& b, const call_ptr& c) {
-  auto body = b.json_body(c);
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   std::string from;
   std::vector<codec::document_error> mistakes;
   codec::object_reader{*body, "", mistakes}.read("from", from, true).finish();

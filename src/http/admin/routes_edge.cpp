@@ -15,9 +15,9 @@ namespace {
 void reports(bridge& b, const call_ptr& c) {
   constexpr std::uint64_t usual = 20;
   constexpr std::uint64_t most = 100;
-  auto limit = b.number_of(c, "limit", usual);
+  auto limit = query_number(c->req, "limit", usual);
   if (!limit)
-    return;
+    return b.fail(c, limit.why());
   b.services().node.edge_reports(std::min(*limit, most), [&b, c](const std::vector<std::string>& all) {
     std::string text;
     codec::json_writer w{text};
@@ -38,7 +38,7 @@ void write_fields(codec::json_writer& w, const domain::ban& ban) {
 std::optional<domain::ban> entry_of(bridge& b, const std::string& client) {
   auto bans = b.services().models.bans();
   for (const auto& ban : bans->all())
-    if (ban.client == client && ban.until > wall_now())
+    if (ban.client == client && ban.until > b.clock().wall())
       return ban;
   return std::nullopt;
 }
@@ -48,7 +48,7 @@ void list_blocked(bridge& b, const call_ptr& c) {
   codec::json_writer w{text};
   w.begin_object().key("blocked").begin_array();
   for (auto bans = b.services().models.bans(); const auto& ban : bans->all())
-    if (ban.until > wall_now()) {
+    if (ban.until > b.clock().wall()) {
       w.begin_object();
       write_fields(w, ban);
       w.end_object();
@@ -61,9 +61,9 @@ void list_blocked(bridge& b, const call_ptr& c) {
 std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
   constexpr std::int64_t usual = 3'600;
   constexpr std::int64_t longest = 366 * 86'400;
-  auto body = b.json_body(c);
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return std::nullopt;
+    return reject(b, c, body.why());
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   domain::ban ban;
@@ -86,7 +86,7 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
     r.fail("reason", "must be at most 200 bytes of text");
   if (!b.accept(c, mistakes))
     return std::nullopt;
-  ban.until = wall_now() + std::chrono::seconds{seconds};
+  ban.until = b.clock().wall() + std::chrono::seconds{seconds};
   ban.by = c->key_name;
   return ban;
 }
@@ -132,7 +132,7 @@ void unblock(bridge& b, const call_ptr& c) {
     return;
   auto range = address_range::from(client);
   auto bans = b.services().models.bans();
-  const auto* wider = range ? bans->find({}, {}, range->first, wall_now()) : nullptr;
+  const auto* wider = range ? bans->find({}, {}, range->first, b.clock().wall()) : nullptr;
   if (wider != nullptr && !entry_of(b, client))
     return b.fail(c, errc::not_found, "this client is blocked as part of " + wider->client);
   b.partitions().propose(entity_ref::of_catalogue(), domain::lift_ban{client, c->key_name, rpc::new_request_id()},

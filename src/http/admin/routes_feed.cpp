@@ -24,10 +24,14 @@ std::vector<std::string> listed_in(const call_ptr& c, std::string_view name) {
 std::optional<feed_request> feed_request_of(bridge& b, const call_ptr& c) {
   constexpr std::uint64_t limit_max = 10'000;
   feed_request r;
-  auto limit = has_feed(b, c) ? b.number_of(c, "limit", r.limit) : std::nullopt;
-  auto wait = limit ? b.wait_of(c) : std::nullopt;
-  if (!wait)
+  if (!has_feed(b, c))
     return std::nullopt;
+  auto limit = query_number(c->req, "limit", r.limit);
+  if (!limit)
+    return reject(b, c, limit.why());
+  auto wait = query_wait(c->req, b.limits().wait_max);
+  if (!wait)
+    return reject(b, c, wait.why());
   r.limit = std::clamp<std::uint64_t>(*limit, 1, limit_max);
   r.wait = *wait;
   return r;
@@ -142,9 +146,11 @@ void read_share(bridge& b, const call_ptr& c) {
   if (!names_member(b, c) || !has_only(b, c, {"generation", "after", "limit", "waitMs"}))
     return;
   auto request = feed_request_of(b, c);
-  auto generation = request ? b.number_of(c, "generation", 0) : std::nullopt;
-  if (!generation)
+  if (!request)
     return;
+  auto generation = query_number(c->req, "generation", 0);
+  if (!generation)
+    return b.fail(c, generation.why());
   if (*generation == 0)
     return b.fail(c, errc::missing_field, "generation is required: joining tells it");
   auto after = c->req.parameter("after").value_or("");
@@ -216,9 +222,11 @@ void describe_and_commit(bridge& b, const call_ptr& c, const std::shared_ptr<dom
 }
 
 void commit(bridge& b, const call_ptr& c) {
-  auto body = names_member(b, c) ? b.json_body(c) : std::nullopt;
-  if (!body)
+  if (!names_member(b, c))
     return;
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
   domain::commit_offset command{c->parameters[0], c->parameters[1], 0, {}, {}, rpc::new_request_id()};
   std::string text;
   std::vector<codec::document_error> mistakes;

@@ -42,7 +42,7 @@ struct letter_round {
   std::vector<event_number> to_ask = {};
 };
 
-void add_payments(letter_round& round, const std::string& json) {
+void add_payments(letter_round& round, const std::string& json, wall_time now) {
   auto told = codec::parse_json(json, {.values_max = json.size()});
   const auto* all = told ? told->find("reservations") : nullptr;
   for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
@@ -56,7 +56,7 @@ void add_payments(letter_round& round, const std::string& json) {
     r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner).read("reason", last.reason);
     r.read("step", step).read("attempts", l.what.attempts, 0, UINT32_MAX).read("updatedAt", since);
     last.type = "payment." + step;
-    l.what.since = codec::time_from(since, "UTC").value_or(wall_now());
+    l.what.since = codec::time_from(since, "UTC").value_or(now);
     round.found.push_back(std::move(l));
   }
 }
@@ -74,7 +74,7 @@ void ask_next_event(bridge& b, const call_ptr& c, const std::shared_ptr<letter_r
   stuck.count = 10'000;
   round->to_ask.pop_back();
   b.services().node.ask_sale(stuck, or_fail<std::string>(b, c, [&b, c, round](const std::string& json) {
-                               add_payments(*round, json);
+                               add_payments(*round, json, b.clock().wall());
                                ask_next_event(b, c, round);
                              }));
 }
@@ -98,7 +98,7 @@ void collect_letters(bridge& b, const call_ptr& c, letter_round wanted) {
                      or_refuse(b, c, take));
 }
 
-void write_letter(codec::json_writer& w, const listed_letter& l) {
+void write_letter(codec::json_writer& w, const listed_letter& l, wall_time now) {
   const auto& last = l.what.last;
   w.begin_object()
       .field("id", l.id())
@@ -107,7 +107,7 @@ void write_letter(codec::json_writer& w, const listed_letter& l) {
   w.field(l.is_payment() ? "userId" : "consumer", l.owner).field(l.is_payment() ? "reservationId" : "fact", last.fact);
   w.field("event", last.event).field("type", last.type).field("reason", last.reason).field("attempts", l.what.attempts);
   w.field("since", codec::to_text(l.what.since))
-      .field("ageSeconds", std::max<std::int64_t>((wall_now() - l.what.since).count() / 1'000, 0));
+      .field("ageSeconds", std::max<std::int64_t>((now - l.what.since).count() / 1'000, 0));
   if (!l.what.is_dead())
     w.field("retryAt", codec::to_text(l.what.retry_at));
   w.end_object();
@@ -122,7 +122,7 @@ void list_letters(bridge& b, const call_ptr& c) {
     codec::json_writer w{text};
     w.begin_object().key("letters").begin_array();
     for (const auto& l : all)
-      write_letter(w, l);
+      write_letter(w, l, b.clock().wall());
     w.end_array().end_object();
     b.answer_json(c, 200, std::move(text));
   };
@@ -155,9 +155,11 @@ void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_lette
 }
 
 void act_on_letters(bridge& b, const call_ptr& c) {
-  auto body = has_feed(b, c) ? b.json_body(c) : std::nullopt;
-  if (!body)
+  if (!has_feed(b, c))
     return;
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
   letter_filter f;
   std::string action;
   bool all = false;

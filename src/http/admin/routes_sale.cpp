@@ -42,10 +42,12 @@ void search_reservations(bridge& b, const call_ptr& c) {
   if (!r || !has_only(b, c, {"user", "seat", "state", "from", "before", "after", "limit"}) ||
       !read_moment(b, c, "from", r->from) || !read_moment(b, c, "before", r->until))
     return;
-  auto after = b.number_of(c, "after", 0);
-  auto limit = after ? b.number_of(c, "limit", 100) : std::nullopt;
+  auto after = query_number(c->req, "after", 0);
+  if (!after)
+    return b.fail(c, after.why());
+  auto limit = query_number(c->req, "limit", 100);
   if (!limit)
-    return;
+    return b.fail(c, limit.why());
   r->after = *after;
   r->count = std::clamp<std::uint64_t>(*limit, 1, 10'000);
   r->user = c->req.parameter("user").value_or("");
@@ -79,9 +81,11 @@ void certificate(bridge& b, const call_ptr& c) {
 template <sale_task Task>
 void check_sale(bridge& b, const call_ptr& c) {
   auto request = request_for(b, c, Task);
-  auto body = request ? b.json_body(c, true) : std::nullopt;
-  if (!body)
+  if (!request)
     return;
+  auto body = optional_json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   if (Task == sale_task::rehearse) {

@@ -16,9 +16,9 @@ constexpr std::chrono::seconds news_takes{5};
 gate_pass pass_of(bridge& b, const call_ptr& c) {
   auto event = c->event->number();
   if (auto cookie = c->req.cookie_named(gate_cookie(c->plan->definition().id)); !cookie.empty())
-    if (auto pass = b.gate().verify(cookie, event))
+    if (auto pass = b.auth().gate().verify(cookie, event))
       return {event, c->event->current(pass->ticket), pass->given};
-  if (auto who = b.recognise(c))
+  if (auto who = b.auth().recognise(*c))
     return {event, c->event->current(who->ticket), who->is == claims::kind::admission ? who->issued : wall_time{}};
   return {event, {}, {}};
 }
@@ -53,7 +53,7 @@ void let_pass(bridge& b, const call_ptr& c, ticket_number t) {
 }
 
 void gate(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || b.tokens(c) == nullptr)
+  if (!b.has_secrets(c))
     return;
   const auto& d = c->plan->definition();
   if (d.gate == domain::gate_mode::off)
@@ -61,27 +61,27 @@ void gate(bridge& b, const call_ptr& c) {
   if (d.gate_when_down == domain::gate_failure::open) // for a gate that finds no node at all
     c->limit_fields = "X-Gate-When-Down: open\r\n";
   if (!b.services().models.bans()->empty())
-    if (auto blocked = b.refused_as_blocked(c, b.caller_of(c, {})))
+    if (auto blocked = b.filter().check_block_list(*c, b.filter().caller_of(*c, {})))
       return turn_away(b, c, errc::client_blocked, "blocked for a while", nullptr);
   if (d.admission.mode == domain::admission_mode::off)
     return let_pass(b, c, {}); // nobody has to queue
   auto pass = pass_of(b, c);
   bool is_inside = pass.ticket && c->event->with_board([&](const auto& board) { return board.is_inside(pass.ticket); });
-  if (is_inside || (pass.ticket && pass.given + news_takes > wall_now())) {
+  if (is_inside || (pass.ticket && pass.given + news_takes > b.clock().wall())) {
     if (d.gate == domain::gate_mode::renewed)
       c->event->visits_used().used(pass.ticket);
     return let_pass(b, c, pass.ticket);
   }
   if (d.gate_when_down == domain::gate_failure::open && b.services().node.stands_still(c->event->number())) {
-    auto who = b.caller_of(c, {});
+    auto who = b.filter().caller_of(*c, {});
     auto client =
         pass.ticket ? "ticket " + std::to_string(pass.ticket.value) : who.named_by(domain::limit_scope::address);
-    c->event->passed_unchecked().note(client, wall_now());
+    c->event->passed_unchecked().note(client, b.clock().wall());
     return let_pass(b, c, pass.ticket);
   }
   auto place = pass.ticket ? look_up(*c->event, pass.ticket) : std::nullopt;
   if (place && place->state == domain::ticket_state::waiting) {
-    if (auto who = b.recognise(c)) {
+    if (auto who = b.auth().recognise(*c)) {
       who->ticket = c->event->current(who->ticket);
       note_presence(b.partitions(), *c->event, *who);
     }
@@ -95,7 +95,7 @@ void gate(bridge& b, const call_ptr& c) {
 
 std::vector<route> gate_routes() {
   using enum boost::beast::http::verb;
-  return {{get, "/api/v1/events/{event}/gate", body_kind::none, {}, gate}};
+  return {{get, "/api/v1/events/{event}/gate", body_kind::none, {}, gate, an_event}};
 }
 
 } // namespace sluice::http::routes

@@ -8,18 +8,6 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// Checks event, token and hold id of the routes under /holds/{hold}. Empty: the call was answered.
-std::optional<hold_id> hold_of(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || !b.authenticate(c, claims::kind::admission) || !b.check_audience(c))
-    return std::nullopt;
-  auto id = hold_id_from(c->parameters[1]);
-  if (!id || id->event() != c->event->number()) {
-    b.fail(c, errc::hold_unknown, "there is no such hold");
-    return std::nullopt;
-  }
-  return id;
-}
-
 void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsigned status) {
   if (const auto* why = std::get_if<domain::refusal>(&reply))
     return b.fail(c, *why);
@@ -36,16 +24,12 @@ void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsig
 }
 
 void make_hold(bridge& b, const call_ptr& c) {
-  // Accept an expired token: a repeat with the same Idempotency-Key gets the first answer even then.
-  if (!b.find_event(c) || !b.authenticate(c, claims::kind::admission, true) || !b.check_audience(c) ||
-      !b.passes_edge(c, domain::limited_call::hold, c->who.user))
-    return;
-  auto body = b.json_body(c);
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   auto once = b.once(c, *body);
   if (!once)
-    return;
+    return b.fail(c, once.why());
   std::vector<codec::document_error> mistakes;
   auto parts = wanted_parts(*c->plan, *body, mistakes);
   if (!b.accept(c, mistakes))
@@ -63,34 +47,38 @@ void make_hold(bridge& b, const call_ptr& c) {
 }
 
 void show_hold(bridge& b, const call_ptr& c) {
-  if (auto id = hold_of(b, c))
-    b.partitions().ask(session_of(c), domain::ask_hold{*id},
-                       [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
+  auto id = hold_in_path(*c);
+  if (!id)
+    return b.fail(c, id.why());
+  b.partitions().ask(session_of(c), domain::ask_hold{*id},
+                     [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
 }
 
 void extend_hold(bridge& b, const call_ptr& c) {
-  auto id = hold_of(b, c);
-  if (!id || !b.passes_edge(c, domain::limited_call::hold, c->who.user))
+  auto id = hold_in_path(*c);
+  if (!id)
+    return b.fail(c, id.why());
+  if (!b.passes_limits(c, domain::limited_call::hold, c->who.user))
     return;
-  auto body = b.json_body(c, true);
+  auto body = optional_json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   std::vector<codec::document_error> mistakes;
   codec::object_reader{*body, "", mistakes}.finish();
   if (!b.accept(c, mistakes))
     return;
   // Requests with the same Idempotency-Key extend the hold once; without a key, each request extends it.
-  auto request = c->req.has_idempotency_key ? b.idempotency_key(c) : hex(random_bytes<8>());
+  auto request = c->req.has_idempotency_key ? idempotency_key(c->req) : hex(random_bytes<8>());
   if (!request)
-    return;
+    return b.fail(c, request.why());
   b.partitions().propose(session_of(c), domain::extend_hold{c->who.id, *id, std::move(*request)},
                          [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
 }
 
 void release_hold(bridge& b, const call_ptr& c) {
-  auto id = hold_of(b, c);
+  auto id = hold_in_path(*c);
   if (!id)
-    return;
+    return b.fail(c, id.why());
   b.partitions().propose(session_of(c), domain::release_hold{c->who.id, *id},
                          [&b, c](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
@@ -103,14 +91,22 @@ void release_hold(bridge& b, const call_ptr& c) {
 
 } // namespace
 
+result<hold_id> hold_in_path(const call& c) {
+  auto id = hold_id_from(c.parameters[1]);
+  if (!id || id->event() != c.event->number())
+    return error{errc::hold_unknown, "there is no such hold"};
+  return *id;
+}
+
 std::vector<route> hold_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
+  constexpr preconditions admitted{.event = true, .token = token_need::admission};
   return {
-      {post, "/api/v1/events/{event}/holds", kind::json, {}, make_hold},
-      {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold},
-      {post, "/api/v1/events/{event}/holds/{hold}/extend", kind::optional_json, {}, extend_hold},
-      {delete_, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, release_hold},
+      {post, "/api/v1/events/{event}/holds", kind::json, {}, make_hold, idempotent_step(domain::limited_call::hold)},
+      {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold, admitted},
+      {post, "/api/v1/events/{event}/holds/{hold}/extend", kind::optional_json, {}, extend_hold, admitted},
+      {delete_, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, release_hold, admitted},
   };
 }
 

@@ -16,21 +16,18 @@ namespace {
 
 /// The user id for an event with anonymous visitors. A valid token for this event identifies the visitor; else an
 /// Idempotency-Key does, so that a join can be repeated if its answer was lost; else the visitor gets a new random id.
-/// Empty: the call was answered.
-std::optional<std::string> visitor_of(bridge& b, const call_ptr& c) {
+result<std::string> visitor_of(bridge& b, const call_ptr& c) {
   constexpr std::size_t key_bytes_min = 16; // a guessed key would give someone else the same place
-  if (auto known = b.recognise(c))
+  if (auto known = b.auth().recognise(*c))
     return known->user;
   if (!c->req.has_idempotency_key)
     return "v-" + base32(random_bytes<15>());
-  auto key = b.idempotency_key(c);
+  auto key = idempotency_key(c->req);
   if (!key)
-    return std::nullopt;
-  if (key->size() < key_bytes_min) {
-    b.fail(c, errc::idempotency_key_invalid,
-           "the Idempotency-Key identifies who joins: use at least 16 random characters");
-    return std::nullopt;
-  }
+    return key;
+  if (key->size() < key_bytes_min)
+    return error{errc::idempotency_key_invalid,
+                 "the Idempotency-Key identifies who joins: use at least 16 random characters"};
   return "v-" + sha256_hex(std::to_string(c->event->number().value) + '/' + *key).substr(0, 32);
 }
 
@@ -77,13 +74,14 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::
 
 /// Who joins, according to the event's identity mode. Empty: the call was answered.
 std::optional<joiner> joiner_of(bridge& b, const call_ptr& c) {
-  auto body = b.json_body(c, true);
+  auto body = optional_json_body(c->req, b.limits());
   if (!body)
-    return std::nullopt;
+    return reject(b, c, body.why());
   using enum domain::identity_mode;
   const auto& d = c->plan->definition();
-  if (d.identity == keyed && !b.authorise(c, domain::key_role::caller))
-    return std::nullopt;
+  if (d.identity == keyed)
+    if (auto why = b.auth().authorise(*c, domain::key_role::caller))
+      return reject(b, c, *why);
   joiner j;
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
@@ -103,12 +101,12 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c) {
   if (d.identity == anonymous) {
     auto visitor = visitor_of(b, c);
     if (!visitor)
-      return std::nullopt;
+      return reject(b, c, visitor.why());
     j.user = std::move(*visitor);
     return j;
   }
   if (d.identity == signed_) {
-    auto claim = read_user_token(c->req.user_token, d.identity_key, d.id, wall_now());
+    auto claim = read_user_token(c->req.user_token, d.identity_key, d.id, b.clock().wall());
     if (!claim.wrong.empty()) {
       b.fail(c, errc::token_invalid, claim.wrong);
       return std::nullopt;
@@ -140,7 +138,7 @@ std::string receipt_of(bridge& b, const call_ptr& c, const std::string& user, ti
     return {};
   auto raffle = c->event->with_board([](const serving_board& board) { return board.figures().raffle; });
   bool was_drawn = ticket > raffle.replaced && ticket <= raffle.given;
-  return was_drawn ? std::string{} : b.order().receipt_for(c->event->number(), ticket, user).text();
+  return was_drawn ? std::string{} : b.auth().order().receipt_for(c->event->number(), ticket, user).text();
 }
 
 /// At once, or with `Prefer: wait` when the turn comes.
@@ -173,7 +171,7 @@ void join_again(bridge& b, const call_ptr& c, const claims& known, const std::fu
                        const auto* told = std::get_if<domain::ticket_reply>(&reply);
                        if (told != nullptr && !domain::is_terminal(told->state))
                          return go_on();
-                       b.challenge(c, domain::challenge_policy::at_join, user, go_on);
+                       b.filter().challenge(c, domain::challenge_policy::at_join, user, go_on);
                      });
 }
 
@@ -188,28 +186,29 @@ std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_nu
   who.intent = j.intent;
   who.ticket = ticket;
   who.event = c->event->number();
-  who.issued = std::max(wall_now(), c->plan->placed().names_from);
+  who.issued = std::max(b.clock().wall(), c->plan->placed().names_from);
   who.expires =
       who.issued + std::chrono::seconds{c->plan->definition().admission.waiting_ttl_seconds} + std::chrono::hours{24};
-  return b.tokens(c)->sign(who);
+  return b.auth().tokens().sign(who);
 }
 
 void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_reply done) {
   if (const auto* whose = who_is_full(b, event_of(c)))
-    if (auto known = b.recognise(c); !known || known->user != j.user) // a visitor already in line needs no more memory
+    if (auto known = b.auth().recognise(*c);
+        !known || known->user != j.user) // a visitor already in line needs no more memory
       return done(domain::refusal{errc::overloaded, std::string{whose} + " is nearly used up; try again later", {}}, 0);
   bool is_proven = c->plan->definition().identity != domain::identity_mode::trusted;
   b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code}, std::move(done));
 }
 
 void join(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || b.tokens(c) == nullptr)
+  if (!b.has_secrets(c))
     return;
   if (c->plan->definition().identity != domain::identity_mode::keyed) // there, servers call for many
-    if (auto refused = b.refused_at_edge(c, domain::limited_call::join, {}, false))
+    if (auto refused = b.filter().check(*c, domain::limited_call::join, {}, false))
       return b.answer(c, std::move(*refused));
   auto who = joiner_of(b, c);
-  if (!who || !b.passes_edge(c, domain::limited_call::join, who->user))
+  if (!who || !b.passes_limits(c, domain::limited_call::join, who->user))
     return;
   auto go_on = [&b, c, who] {
     propose_join(b, c, *who, [&b, c, j = *who](const domain::reply& reply, log_index version) {
@@ -219,16 +218,16 @@ void join(bridge& b, const call_ptr& c) {
     });
   };
   using policy = domain::challenge_policy;
-  auto known = b.recognise(c);
+  auto known = b.auth().recognise(*c);
   if (known && known->user == who->user)
     return join_again(b, c, *known, go_on);
   bool is_nobody = c->plan->definition().identity == domain::identity_mode::anonymous && !c->req.has_idempotency_key;
-  if (is_nobody && b.must_show(c, policy::at_join, who->user))
+  if (is_nobody && b.filter().needs_challenge(*c, policy::at_join, who->user))
     return b.fail(
         c, errc::idempotency_key_missing,
         "this event asks for a challenge, which is for whoever the Idempotency-Key identifies: send at least 16 random "
         "characters");
-  b.challenge(c, policy::at_join, who->user, go_on);
+  b.filter().challenge(c, policy::at_join, who->user, go_on);
 }
 
 } // namespace sluice::http::routes

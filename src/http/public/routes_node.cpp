@@ -83,7 +83,8 @@ void readyz(bridge& b, const call_ptr& c) {
 void metrics(bridge& b, const call_ptr& c) {
   response r;
   r.content_type = "text/plain; version=0.0.4";
-  r.body = b.services().node.metrics(b.shows_key(c, domain::key_role::viewer));
+  bool has_key = !c->req.authorization.empty() && b.auth().key_of(c->req, domain::key_role::viewer);
+  r.body = b.services().node.metrics(has_key);
   b.answer(c, std::move(r));
 }
 
@@ -98,7 +99,7 @@ void docs(bridge& b, const call_ptr& c) {
 void jwks(bridge& b, const call_ptr& c) {
   auto secrets = b.services().secrets();
   if (!secrets)
-    return b.fail(c, errc::node_not_ready, b.why_not_ready());
+    return b.fail(c, errc::node_not_ready, b.services().why_not_ready());
   response r;
   r.body = secrets->keys->jwks();
   r.cacheable = true;

@@ -11,10 +11,8 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// The event of the path, if its line can be checked. False: the call was answered.
-bool find_open_order(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return false;
+/// Whether the event's queue order can be checked. False: the call was answered.
+bool shows_order(bridge& b, const call_ptr& c) {
   if (c->plan->definition().shows_order())
     return true;
   b.fail(c, errc::not_found,
@@ -25,7 +23,7 @@ bool find_open_order(bridge& b, const call_ptr& c) {
 void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const domain::raffle_state& r) {
   const auto& d = c->plan->definition();
   using enum domain::raffle_state::stage;
-  auto secret = b.order().raffle_secret(c->event->number());
+  auto secret = b.auth().order().raffle_secret(c->event->number());
   w.key("raffle").begin_object().field("commitment", hex_of(sha256(secret)));
   w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : r.replaced ? "DRAWN" : "EMPTY");
   if (!d.raffle_value.empty())
@@ -40,7 +38,7 @@ void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const dom
 }
 
 void order(bridge& b, const call_ptr& c) {
-  if (!find_open_order(b, c) || b.tokens(c) == nullptr)
+  if (!shows_order(b, c) || !b.has_secrets(c))
     return;
   auto [phase, raffle, statement] = c->event->with_board([](const serving_board& board) {
     const auto& f = board.figures();
@@ -76,11 +74,11 @@ std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c
 }
 
 void order_log(bridge& b, const call_ptr& c) {
-  if (!find_open_order(b, c))
+  if (!shows_order(b, c))
     return;
-  auto after = b.number_of(c, "after", 0);
+  auto after = query_number(c->req, "after", 0);
   if (!after)
-    return;
+    return b.fail(c, after.why());
   auto phase = c->event->with_board([](const serving_board& board) { return board.figures().phase; });
   if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
     return b.fail(c, errc::action_not_allowed, "the log of a line is open once the sale is over");
@@ -88,11 +86,11 @@ void order_log(bridge& b, const call_ptr& c) {
 }
 
 void order_proof(bridge& b, const call_ptr& c) {
-  if (!find_open_order(b, c))
+  if (!shows_order(b, c))
     return;
-  auto ticket = b.number_of(c, "ticket", 0);
+  auto ticket = query_number(c->req, "ticket", 0);
   if (!ticket)
-    return;
+    return b.fail(c, ticket.why());
   if (*ticket == 0 || *ticket > 0xFFFF'FFFF)
     return b.fail(c, errc::bad_value, "ticket must be the number of a ticket");
   b.services().node.order_proof(c->event->number(), {static_cast<std::uint32_t>(*ticket)},
@@ -105,9 +103,9 @@ std::vector<route> order_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   return {
-      {get, "/api/v1/events/{event}/order", kind::none, {}, order},
-      {get, "/api/v1/events/{event}/order/log", kind::none, {}, order_log},
-      {get, "/api/v1/events/{event}/order/proof", kind::none, {}, order_proof},
+      {get, "/api/v1/events/{event}/order", kind::none, {}, order, an_event},
+      {get, "/api/v1/events/{event}/order/log", kind::none, {}, order_log, an_event},
+      {get, "/api/v1/events/{event}/order/proof", kind::none, {}, order_proof, an_event},
   };
 }
 

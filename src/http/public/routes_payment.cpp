@@ -13,11 +13,8 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// Checks the token and finds the event of the routes under /reservations by the id. Empty: the call was answered.
+/// Finds the event of the routes under /reservations by the id. Empty: the call was answered.
 std::optional<reservation_id> reservation_of(bridge& b, const call_ptr& c) {
-  // Visitors can read and cancel their reservations with either kind of token, even an expired one.
-  if (!b.authenticate(c, std::nullopt, true))
-    return std::nullopt;
   auto id = reservation_id_from(c->parameters.front());
   c->event = id ? b.services().models.find(id->event()) : nullptr;
   c->plan = c->event ? c->event->plan() : nullptr;
@@ -76,7 +73,7 @@ void answer_when_settled(bridge& b, const call_ptr& c, const reservation_id& id,
                        });
   };
   // Register the waiter before asking for the state, so that no change in between is missed.
-  b.await_reservation(c, id, until, [finish, ask, answered](const domain::reservation_reply* r) {
+  b.polls().await_reservation(*c, id, until, [finish, ask, answered](const domain::reservation_reply* r) {
     if (*answered)
       return;
     if (r != nullptr)
@@ -131,7 +128,7 @@ void begin_payment(bridge& b, const call_ptr& c, const domain::pay_hold& command
       return b.fail_with_token(c, *why);
     const auto& r = std::get<domain::reservation_reply>(reply);
     if (auto wait = preferred_wait(c->req, b.limits().wait_max))
-      return answer_when_settled(b, c, r.reservation, std::chrono::steady_clock::now() + *wait, 202, true);
+      return answer_when_settled(b, c, r.reservation, b.clock().steady() + *wait, 202, true);
     response out;
     out.status = 202;
     codec::json_writer w{out.body};
@@ -142,19 +139,15 @@ void begin_payment(bridge& b, const call_ptr& c, const domain::pay_hold& command
 }
 
 void pay(bridge& b, const call_ptr& c) {
-  // Accept an expired token: a repeat with the same Idempotency-Key gets the first answer even then.
-  if (!b.find_event(c) || !b.authenticate(c, claims::kind::admission, true) || !b.check_audience(c) ||
-      !b.passes_edge(c, domain::limited_call::pay, c->who.user))
-    return;
-  auto hold = hold_id_from(c->parameters[1]);
-  if (!hold || hold->event() != c->event->number())
-    return b.fail(c, errc::hold_unknown, "there is no such hold");
-  auto body = b.json_body(c);
+  auto hold = hold_in_path(*c);
+  if (!hold)
+    return b.fail(c, hold.why());
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   auto once = b.once(c, *body);
   if (!once)
-    return;
+    return b.fail(c, once.why());
   auto wish = read_payment(b, c, *body);
   if (!wish)
     return;
@@ -181,8 +174,6 @@ void pay(bridge& b, const call_ptr& c) {
 }
 
 void list_reservations(bridge& b, const call_ptr& c) {
-  if (!b.authenticate(c, std::nullopt, true))
-    return;
   c->event = b.services().models.find(c->who.event);
   c->plan = c->event ? c->event->plan() : nullptr;
   if (!c->plan && b.is_loading(c, b.services().models.exists(c->who.event)))
@@ -207,11 +198,11 @@ void show_reservation(bridge& b, const call_ptr& c) {
   auto id = reservation_of(b, c);
   if (!id)
     return;
-  auto wait = b.wait_of(c);
+  auto wait = query_wait(c->req, b.limits().wait_max);
   if (!wait)
-    return;
+    return b.fail(c, wait.why());
   if (wait->count() > 0)
-    return answer_when_settled(b, c, *id, std::chrono::steady_clock::now() + *wait, 200, false);
+    return answer_when_settled(b, c, *id, b.clock().steady() + *wait, 200, false);
   b.partitions().ask(session_of(c), domain::ask_reservation{*id}, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -248,12 +239,19 @@ void cancel_reservation(bridge& b, const call_ptr& c) {
 std::vector<route> payment_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
+  // Visitors can read and cancel their reservations with either kind of token, even an expired one.
+  constexpr preconditions owner{.token = token_need::any, .may_be_expired = true};
   return {
-      {post, "/api/v1/events/{event}/holds/{hold}/payment", kind::json, {}, pay},
-      {get, "/api/v1/reservations", kind::none, {}, list_reservations},
-      {get, "/api/v1/reservations/{reservation}", kind::none, {}, show_reservation},
-      {get, "/api/v1/reservations/{reservation}/stream", kind::none, {}, reservation_stream},
-      {delete_, "/api/v1/reservations/{reservation}", kind::none, {}, cancel_reservation},
+      {post,
+       "/api/v1/events/{event}/holds/{hold}/payment",
+       kind::json,
+       {},
+       pay,
+       idempotent_step(domain::limited_call::pay)},
+      {get, "/api/v1/reservations", kind::none, {}, list_reservations, owner},
+      {get, "/api/v1/reservations/{reservation}", kind::none, {}, show_reservation, owner},
+      {get, "/api/v1/reservations/{reservation}/stream", kind::none, {}, reservation_stream, owner},
+      {delete_, "/api/v1/reservations/{reservation}", kind::none, {}, cancel_reservation, owner},
   };
 }
 

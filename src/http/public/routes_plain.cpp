@@ -72,7 +72,7 @@ public:
   }
 
   /// `r`: a refusal whose status and header fields the page keeps.
-  void answer(const bridge& b, std::string_view title, unsigned refresh_seconds = 0, response r = {}) const {
+  void answer(bridge& b, std::string_view title, unsigned refresh_seconds = 0, response r = {}) const {
     r.content_type = "text/html; charset=utf-8";
     r.body = "<!doctype html><html lang=\"" + std::string{say("en", "ko")} +
              "\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
@@ -121,10 +121,10 @@ void go_to_line(bridge& b, const call_ptr& c, const std::string& token) {
 /// Fills c->who from the cookie. False: this browser has no place in the line.
 bool has_place(bridge& b, const call_ptr& c) {
   auto token = c->req.cookie_named(cookie_for(c));
-  if (token.empty() || b.tokens(c) == nullptr)
+  if (token.empty() || !b.has_secrets(c))
     return false;
-  auto who = b.tokens(c)->verify(token, wall_now(), true);
-  if (!who || who->event != c->event->number() || b.is_outdated(c, *who))
+  auto who = b.auth().tokens().verify(token, b.clock().wall(), true);
+  if (!who || who->event != c->event->number() || b.auth().is_outdated(*c, *who))
     return false;
   c->token = std::string{token};
   c->who = std::move(*who);
@@ -133,7 +133,7 @@ bool has_place(bridge& b, const call_ptr& c) {
 }
 
 /// What shows that somebody is no robot needs JavaScript.
-void ask_for_script(const bridge& b, const call_ptr& c) {
+void ask_for_script(bridge& b, const call_ptr& c) {
   plain_page page{c};
   page.paragraph(
       page.say("This event asks browsers to show that they are no robots, which needs JavaScript. Turn it on, or "
@@ -143,14 +143,14 @@ void ask_for_script(const bridge& b, const call_ptr& c) {
   page.answer(b, page.say("JavaScript is needed", "자바스크립트가 필요합니다"));
 }
 
-void tell_of_block(const bridge& b, const call_ptr& c) {
+void tell_of_block(bridge& b, const call_ptr& c) {
   plain_page page{c};
   page.paragraph(page.say("The organiser has blocked this device or account for a while.",
                           "주최자가 이 기기 또는 계정의 이용을 잠시 제한했습니다."));
   page.answer(b, page.say("Not at the moment", "지금은 이용할 수 없습니다"), 60);
 }
 
-void ask_for_patience(const bridge& b, const call_ptr& c, response refused) {
+void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
   plain_page page{c};
   page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page refreshes itself.",
                           "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
@@ -159,9 +159,9 @@ void ask_for_patience(const bridge& b, const call_ptr& c, response refused) {
 
 /// The turn has come: back to the site, with the cookie that opens its gate.
 void enter_site(bridge& b, const call_ptr& c) {
-  if (b.refused_as_blocked(c, b.caller_of(c, c->who.user)))
+  if (b.filter().check_block_list(*c, b.filter().caller_of(*c, c->who.user)))
     return tell_of_block(b, c);
-  if (b.must_show(c, domain::challenge_policy::on_score, c->who.user))
+  if (b.filter().needs_challenge(*c, domain::challenge_policy::on_score, c->who.user))
     return ask_for_script(b, c);
   domain::claim_turn claim{c->who.user, c->who.ticket, admission_id{random_bytes<16>()}};
   b.partitions().propose(event_of(c), claim, [&b, c](const domain::reply& reply, log_index) {
@@ -176,7 +176,8 @@ void enter_site(bridge& b, const call_ptr& c) {
     response r;
     r.status = 303;
     r.field("Location", back.empty() ? "/" : back);
-    r.field("Set-Cookie", b.gate().cookie(c->plan->definition().id, {c->event->number(), visit->ticket, wall_now()}));
+    r.field("Set-Cookie",
+            b.auth().gate().cookie(c->plan->definition().id, {c->event->number(), visit->ticket, b.clock().wall()}));
     b.answer(c, std::move(r));
   });
 }
@@ -267,11 +268,9 @@ std::string_view reason_for(const plain_page& page, errc why) {
 }
 
 void line(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   if (has_place(b, c)) {
     note_presence(b.partitions(), *c->event, c->who);
-    if (auto refused = b.refused_at_edge(c, domain::limited_call::poll, c->who.user))
+    if (auto refused = b.filter().check(*c, domain::limited_call::poll, c->who.user))
       return ask_for_patience(b, c, std::move(*refused));
     if (auto v = look_up(*c->event, c->who.ticket))
       return show_place(b, c, *v);
@@ -297,7 +296,7 @@ void line(bridge& b, const call_ptr& c) {
 }
 
 void join_line(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || b.tokens(c) == nullptr)
+  if (!b.has_secrets(c))
     return;
   using enum domain::identity_mode;
   auto identity = c->plan->definition().identity;
@@ -305,7 +304,7 @@ void join_line(bridge& b, const call_ptr& c) {
     return go_to_line(b, c, {});
   joiner j;
   j.user = (identity == anonymous ? "v-" : "guest-") + base32(random_bytes<15>());
-  if (auto refused = b.refused_at_edge(c, domain::limited_call::join, j.user)) {
+  if (auto refused = b.filter().check(*c, domain::limited_call::join, j.user)) {
     if (refused->status == status_of(errc::client_blocked))
       return tell_of_block(b, c);
     plain_page page{c};
@@ -314,7 +313,7 @@ void join_line(bridge& b, const call_ptr& c) {
                  "같은 네트워크에서 한꺼번에 너무 많이 접속했습니다. 잠시 후 뒤로 가서 다시 눌러 주세요."));
     return page.answer(b, page.say("One moment", "잠시만 기다려 주세요"));
   }
-  if (b.must_show(c, domain::challenge_policy::at_join, j.user))
+  if (b.filter().needs_challenge(*c, domain::challenge_policy::at_join, j.user))
     return ask_for_script(b, c);
   propose_join(b, c, j, [&b, c, j](const domain::reply& reply, log_index) {
     if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
@@ -343,8 +342,8 @@ std::vector<route> plain_routes() {
   using kind = body_kind;
   return {
       {get, "/plain", kind::none, {}, events},
-      {get, "/plain/{event}", kind::none, {}, line},
-      {post, "/plain/{event}", kind::optional_json, {}, join_line},
+      {get, "/plain/{event}", kind::none, {}, line, an_event},
+      {post, "/plain/{event}", kind::optional_json, {}, join_line, an_event},
   };
 }
 

@@ -15,20 +15,12 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// Whoever asks for their own place. False: the call was answered.
-bool has_own_ticket(bridge& b, const call_ptr& c) {
-  return b.find_event(c) && b.authenticate(c, std::nullopt) && b.check_audience(c) &&
-         b.passes_edge(c, domain::limited_call::poll, c->who.user);
-}
-
 void own_ticket(bridge& b, const call_ptr& c) {
-  if (!has_own_ticket(b, c))
-    return;
-  auto wait = b.wait_of(c);
+  auto wait = query_wait(c->req, b.limits().wait_max);
   if (!wait)
-    return;
+    return b.fail(c, wait.why());
   note_presence(b.partitions(), *c->event, c->who);
-  auto until = std::chrono::steady_clock::now() + *wait;
+  auto until = b.clock().steady() + *wait;
   auto first = [&b, c, wait = *wait, until](const ticket_view& v) {
     auto tag = etag_of(v);
     bool same = names_tag(c->req.if_none_match, tag);
@@ -51,13 +43,10 @@ void own_ticket(bridge& b, const call_ptr& c) {
 }
 
 void own_ticket_stream(bridge& b, const call_ptr& c) {
-  if (has_own_ticket(b, c))
-    b.services().pushes.add_ticket_stream(b, c);
+  b.services().pushes.add_ticket_stream(b, c);
 }
 
 void own_ticket_socket(bridge& b, const call_ptr& c) {
-  if (!has_own_ticket(b, c))
-    return;
   if (!boost::beast::iequals(c->req.upgrade, "websocket") || c->req.websocket_version != "13" ||
       c->req.websocket_key.empty())
     return b.fail(c, errc::bad_request,
@@ -66,8 +55,6 @@ void own_ticket_socket(bridge& b, const call_ptr& c) {
 }
 
 void heartbeat(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || !b.authenticate(c, std::nullopt) || !b.check_audience(c))
-    return;
   note_presence(b.partitions(), *c->event, c->who);
   response r;
   r.status = 204;
@@ -94,7 +81,7 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   who.expires = visit.expires;
   response r;
   codec::json_writer w{r.body};
-  w.begin_object().field("admissionToken", b.tokens(c)->sign(who)).field("state", "ACTIVE");
+  w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
   w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(visit.expires));
   if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr)
     w.field("intentRefused", code_of(why->why));
@@ -104,7 +91,7 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   if (waited)
     r.field("Preference-Applied", "wait");
   if (c->plan->definition().gate != domain::gate_mode::off)
-    r.field("Set-Cookie", b.gate().cookie(c->who.audience, {c->who.event, visit.ticket, wall_now()}));
+    r.field("Set-Cookie", b.auth().gate().cookie(c->who.audience, {c->who.event, visit.ticket, b.clock().wall()}));
   b.answer(c, std::move(r));
 }
 
@@ -152,19 +139,17 @@ void propose_claim(bridge& b, const call_ptr& c, std::optional<std::chrono::mill
 /// A claim before the turn asks for the place as a poll does. False: the call was answered.
 bool is_within_poll_limits(bridge& b, const call_ptr& c) {
   return c->plan->own_poll_limits().empty() || !look_up(*c->event, c->who.ticket) ||
-         b.passes_edge(c, domain::limited_call::poll, c->who.user);
+         b.passes_limits(c, domain::limited_call::poll, c->who.user);
 }
 
 void claim(bridge& b, const call_ptr& c) {
-  if (b.find_event(c) && b.authenticate(c, claims::kind::queue) && b.check_audience(c) && is_within_poll_limits(b, c))
-    b.challenge(c, domain::challenge_policy::on_score, c->who.user,
-                [&b, c] { propose_claim(b, c, preferred_wait(c->req, b.limits().wait_max), false); });
+  if (is_within_poll_limits(b, c))
+    b.filter().challenge(c, domain::challenge_policy::on_score, c->who.user,
+                         [&b, c] { propose_claim(b, c, preferred_wait(c->req, b.limits().wait_max), false); });
 }
 
 template <class Command>
 void finish_ticket(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c) || !b.authenticate(c, std::nullopt) || !b.check_audience(c))
-    return;
   b.partitions().propose(event_of(c), Command{c->who.user, c->who.ticket},
                          [&b, c](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
@@ -184,8 +169,6 @@ void leave(bridge& b, const call_ptr& c) {
 }
 
 void status(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   response r;
   r.body = status_json(*c->event, *c->plan);
   r.cacheable = true;
@@ -194,8 +177,6 @@ void status(bridge& b, const call_ptr& c) {
 }
 
 void status_stream(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   b.services().pushes.add_status_stream(b, c);
 }
 
@@ -204,17 +185,20 @@ void status_stream(bridge& b, const call_ptr& c) {
 std::vector<route> queue_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
+  constexpr preconditions visitor{.event = true, .token = token_need::any};
+  constexpr preconditions queued{.event = true, .token = token_need::queue};
+  constexpr preconditions poll{.event = true, .token = token_need::any, .limit = domain::limited_call::poll};
   return {
-      {post, "/api/v1/events/{event}/queue", kind::optional_json, {}, join},
-      {get, "/api/v1/events/{event}/queue", kind::none, {}, own_ticket},
-      {delete_, "/api/v1/events/{event}/queue", kind::none, {}, leave},
-      {post, "/api/v1/events/{event}/queue/admission", kind::optional_json, {}, claim},
-      {post, "/api/v1/events/{event}/queue/complete", kind::optional_json, {}, complete},
-      {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat},
-      {get, "/api/v1/events/{event}/queue/stream", kind::none, {}, own_ticket_stream},
-      {get, "/api/v1/events/{event}/queue/ws", kind::none, {}, own_ticket_socket},
-      {get, "/api/v1/events/{event}/status", kind::none, {}, status},
-      {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream},
+      {post, "/api/v1/events/{event}/queue", kind::optional_json, {}, join, an_event},
+      {get, "/api/v1/events/{event}/queue", kind::none, {}, own_ticket, poll},
+      {delete_, "/api/v1/events/{event}/queue", kind::none, {}, leave, visitor},
+      {post, "/api/v1/events/{event}/queue/admission", kind::optional_json, {}, claim, queued},
+      {post, "/api/v1/events/{event}/queue/complete", kind::optional_json, {}, complete, visitor},
+      {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat, visitor},
+      {get, "/api/v1/events/{event}/queue/stream", kind::none, {}, own_ticket_stream, poll},
+      {get, "/api/v1/events/{event}/queue/ws", kind::none, {}, own_ticket_socket, poll},
+      {get, "/api/v1/events/{event}/status", kind::none, {}, status, an_event},
+      {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream, an_event},
   };
 }
 

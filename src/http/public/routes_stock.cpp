@@ -45,7 +45,7 @@ bool knows_too_little(bridge& b, const call_ptr& c) {
   auto missing = models.not_loaded().size();
   if (shared->founded && (missing == 0 || (missing < shared->events.size() && b.services().node.not_ready().empty())))
     return false;
-  b.fail(c, errc::node_not_ready, b.why_not_ready());
+  b.fail(c, errc::node_not_ready, b.services().why_not_ready());
   return true;
 }
 
@@ -73,8 +73,6 @@ void list_events(bridge& b, const call_ptr& c) {
 }
 
 void show_event(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   std::string text;
   codec::json_writer w{text};
   write_event(w, *c->event, *c->plan, true);
@@ -82,13 +80,10 @@ void show_event(bridge& b, const call_ptr& c) {
 }
 
 void availability(bridge& b, const call_ptr& c) {
-  if (b.find_event(c))
-    answer_shared(b, c, availability_json(*c->event, *c->plan));
+  answer_shared(b, c, availability_json(*c->event, *c->plan));
 }
 
 void show_block(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   const auto* place = is_valid_name(c->parameters[1]) ? c->plan->find_place(c->parameters[1]) : nullptr;
   if (place == nullptr || place->area)
     return b.fail(c, errc::block_unknown, "the event has no such block of seats");
@@ -96,8 +91,7 @@ void show_block(bridge& b, const call_ptr& c) {
 }
 
 void seats_stream(bridge& b, const call_ptr& c) {
-  if (b.find_event(c))
-    b.services().pushes.add_seats_stream(b, c);
+  b.services().pushes.add_seats_stream(b, c);
 }
 
 /// The events that sold out, by the time from their opening until everything was paid for.
@@ -173,8 +167,6 @@ void date_ranking(bridge& b, const call_ptr& c) {
 
 /// The organiser's logo. It may be an SVG, which could have scripts: nothing runs where it is opened by itself.
 void logo(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   std::string_view uri = c->plan->definition().organiser.logo; // data:image/png;base64,...
   auto comma = uri.find(',');
   if (comma == std::string_view::npos)
@@ -203,11 +195,11 @@ std::vector<route> stock_routes() {
   using kind = body_kind;
   return {
       {get, "/api/v1/events", kind::none, {}, list_events},
-      {get, "/api/v1/events/{event}", kind::none, {}, show_event},
-      {get, "/api/v1/events/{event}/logo", kind::none, {}, logo},
-      {get, "/api/v1/events/{event}/availability", kind::none, {}, availability},
-      {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block},
-      {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream},
+      {get, "/api/v1/events/{event}", kind::none, {}, show_event, an_event},
+      {get, "/api/v1/events/{event}/logo", kind::none, {}, logo, an_event},
+      {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, an_event},
+      {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, an_event},
+      {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream, an_event},
       {get, "/api/v1/concerts/ranking", kind::none, {}, ranking},
       {get, "/api/v1/concerts/{date}/ranking", kind::none, {}, date_ranking},
   };

@@ -40,7 +40,7 @@ void feed_stream::take(result<feed_batch>& batch) {
     events = "id: " + offset_text(batch->offset, services_.models.catalogue()->cluster_id) + "\n\n";
   request_.after = std::move(batch->offset);
   send_framed(std::move(events));
-  if (auto now = std::chrono::steady_clock::now(); !over() && !is_busy(now, services_.shared.limits.write_timeout))
+  if (auto now = steady_now(); !over() && !is_busy(now, services_.shared.limits.write_timeout))
     look(now);
 }
 

@@ -14,7 +14,6 @@ namespace sluice::http {
 
 namespace {
 
-constexpr std::chrono::milliseconds look_every{100};
 constexpr std::size_t slice = 500; // streams per event loop turn
 
 std::string key_of(event_number event, const std::string& user) {
@@ -23,7 +22,8 @@ std::string key_of(event_number event, const std::string& user) {
 
 } // namespace
 
-push_hub::push_hub(edge& shared, read_models& models) : shared_{shared}, models_{models}, tick_{context_} {
+push_hub::push_hub(edge& shared, read_models& models, const clock_source& clock)
+    : shared_{shared}, models_{models}, clock_{clock}, tick_{context_} {
   models_.add_listener(*this);
 }
 
@@ -31,9 +31,13 @@ push_hub::~push_hub() {
   stop();
 }
 
-void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
+void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
   requester_ = std::make_unique<requester>(
       context_, routes, requester::limits{shared_.limits.in_flight_max, shared_.limits.answer_timeout}, in_flight);
+}
+
+void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
+  connect(routes, in_flight);
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "push");
     on_tick();
@@ -102,7 +106,7 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
                  reservation_streams_ = by_user_.size();
                }
                stream->begin(fields, accept);
-               stream->look(std::chrono::steady_clock::now());
+               stream->look(clock_.steady());
              });
 }
 
@@ -153,8 +157,8 @@ void push_hub::forget(const push_stream& s) {
   reservation_streams_ = by_user_.size();
 }
 
-void push_hub::on_tick() {
-  auto now = std::chrono::steady_clock::now();
+void push_hub::tick() {
+  auto now = clock_.steady();
   requester_->tick(now);
   std::erase_if(streams_, [&](const auto& s) {
     if (s->over())
@@ -163,7 +167,11 @@ void push_hub::on_tick() {
   });
   if (!looking_)
     look_at(0);
-  tick_.expires_after(look_every);
+}
+
+void push_hub::on_tick() {
+  tick();
+  tick_.expires_after(tick_every);
   tick_.async_wait([this](const boost::system::error_code& cancelled) {
     if (!cancelled && !stopping_)
       on_tick();
@@ -171,7 +179,7 @@ void push_hub::on_tick() {
 }
 
 void push_hub::look_at(std::size_t from) {
-  auto now = std::chrono::steady_clock::now();
+  auto now = clock_.steady();
   auto to = std::min(streams_.size(), from + slice);
   for (auto i = from; i < to; ++i) {
     if (streams_[i]->over() || streams_[i]->is_busy(now, shared_.limits.write_timeout))

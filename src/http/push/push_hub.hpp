@@ -25,12 +25,20 @@ class push_stream;
 class push_hub final : public reservation_listener {
 public:
   /// Registers with `models`. Streams need `start` first, which takes the router.
-  push_hub(edge& shared, read_models& models);
+  push_hub(edge& shared, read_models& models, const clock_source& clock = machine_clock());
   ~push_hub() override;
 
   /// Starts the thread. To be called before the first request.
   void start(actors::router& routes, std::atomic<std::uint64_t>& in_flight);
   void stop();
+
+  // For a host that runs the hub on its own thread, in place of `start`: it calls `connect` once, then runs `context`
+  // and calls `tick` every `tick_every`.
+  static constexpr std::chrono::milliseconds tick_every{100};
+  void connect(actors::router& routes, std::atomic<std::uint64_t>& in_flight);
+  void tick();
+
+  asio::io_context& context() { return context_; }
 
   // Called on a bridge's thread: move the call's socket to the hub, or answer 503 if too many streams are open.
   void add_ticket_stream(bridge& b, const call_ptr& c);
@@ -56,6 +64,7 @@ private:
 
   edge& shared_;
   read_models& models_;
+  const clock_source& clock_;
   asio::io_context context_{1};
   asio::steady_timer tick_;
   std::unique_ptr<requester> requester_;

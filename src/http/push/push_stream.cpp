@@ -27,9 +27,13 @@ requester& push_stream::partitions() {
   return *hub_.requester_;
 }
 
+steady_time push_stream::steady_now() const {
+  return hub_.clock_.steady();
+}
+
 void push_stream::begin(std::string_view fields, std::string_view accept) {
   framing_ = accept.empty() ? &push_framing::server_sent : &push_framing::web_socket;
-  spoken_ = std::chrono::steady_clock::now();
+  spoken_ = steady_now();
   write(framing_->head(fields, accept));
   if (!over_)
     watch();
@@ -50,7 +54,7 @@ void push_stream::keep_alive(std::chrono::steady_clock::time_point now) {
 
 void push_stream::send(std::string_view event, std::string_view id, std::string_view json, bool last) {
   last_ = last_ || last;
-  spoken_ = std::chrono::steady_clock::now();
+  spoken_ = steady_now();
   write(framing_->event(event, id, json, last));
 }
 
@@ -87,7 +91,7 @@ void push_stream::write_on() {
       socket_.async_wait_writable([self = shared_from_this()](const boost::system::error_code& failed) {
         if (failed || self->over_)
           return self->close();
-        self->taken_ = std::chrono::steady_clock::now();
+        self->taken_ = self->steady_now();
         self->write_on();
       });
       return;
@@ -176,7 +180,7 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
                    [self](const domain::reply& reply, log_index version) {
                      self->asking_ = false;
                      if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
-                       self->say(combine(*self->event_, *ticket, version), std::chrono::steady_clock::now());
+                       self->say(combine(*self->event_, *ticket, version), self->steady_now());
                      else
                        self->seen_ = 0; // the leader did not answer: ask again
                    });

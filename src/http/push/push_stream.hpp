@@ -46,7 +46,7 @@ protected:
 
   /// Sends events that are in their wire form already.
   void send_framed(std::string events) {
-    spoken_ = std::chrono::steady_clock::now();
+    spoken_ = steady_now();
     write(std::move(events));
   }
 
@@ -55,6 +55,7 @@ protected:
   push_hub& hub_;
 
   requester& partitions();
+  steady_time steady_now() const;
 
 private:
   void write(std::string bytes);

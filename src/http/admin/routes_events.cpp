@@ -1,45 +1,23 @@
-// Admin routes for events, statistics, API keys and inspection.
+// Admin routes that define, control and delete events.
 #include "auth/user_token.hpp"
 #include "codec/event_file.hpp"
 #include "codec/times.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "domain/catalogue.hpp"
-#include "http/routes.hpp"
+#include "http/admin/admin_calls.hpp"
 #include "rpc/request_id.hpp"
 #include "views/dry_run.hpp"
 #include "views/viewer_redaction.hpp"
 #include "views/views.hpp"
 
-#include <algorithm>
 #include <boost/asio/post.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <limits>
+
+#include <algorithm>
 
 namespace sluice::http::routes {
 
 namespace {
-
-/// A callback for any thread that answers the call with JSON. An empty text fails the call with `why`.
-std::function<void(std::string)> answer_from_elsewhere(bridge& b, const call_ptr& c, errc why = errc::not_found,
-                                                       std::string detail = "it is not active on this node") {
-  return [&b, c, why, detail = std::move(detail)](std::string text) {
-    asio::post(b.context(), [&b, c, why, detail, text = std::move(text)]() mutable {
-      if (!text.empty())
-        b.answer_json(c, 200, std::move(text));
-      else if (why != errc::node_not_ready || !b.repeats(c))
-        b.fail(c, why, detail);
-    });
-  };
-}
-
-/// The same for JSON from the partition's leader.
-std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c) {
-  auto still = b.services().node.standing_still();
-  return answer_from_elsewhere(b, c, errc::node_not_ready,
-                               still.empty() ? "the node that leads this event's partition does not answer; try again"
-                                             : still);
-}
 
 void write_warnings(codec::json_writer& w, const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
@@ -48,7 +26,7 @@ void write_warnings(codec::json_writer& w, const std::vector<domain::definition_
   w.end_array();
 }
 
-/// An event file that was handed in, with what may be meant otherwise.
+/// An uploaded event file, with warnings about probable mistakes.
 struct declared_event {
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts;
@@ -61,14 +39,14 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
     b.fail(c, errc::bad_id, "an event id is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
     return std::nullopt;
   }
-  auto body = b.json_body(c);
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return std::nullopt;
+    return reject(b, c, body.why());
   std::vector<codec::document_error> mistakes;
   std::vector<domain::definition_error> doubts;
   auto definition = codec::read_event_file(*body, mistakes, codec::file_of::people, &doubts);
   constexpr std::chrono::days longest_run{31}; // after its beginning an exhibition, say, still sells
-  if (mistakes.empty() && definition.starts_at < wall_now() - longest_run && !b.services().models.find(slug))
+  if (mistakes.empty() && definition.starts_at < b.clock().wall() - longest_run && !b.services().models.find(slug))
     mistakes.push_back({errc::definition_invalid, "/startsAt",
                         "is " + codec::local_text(definition.starts_at, definition.time_zone) +
                             ", more than a month ago: give the day on which it takes place",
@@ -91,14 +69,14 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
   domain::define_event command{std::move(definition), 0, c->key_name};
   if (!b.is_active(c, command.level()))
     return std::nullopt;
-  for (auto& doubt : domain::doubts_about(command.definition, wall_now()))
+  for (auto& doubt : domain::doubts_about(command.definition, b.clock().wall()))
     doubts.push_back(std::move(doubt));
   auto event = b.services().models.find(slug);
   auto plan = event ? event->plan() : nullptr;
   if (!plan && b.services().models.exists(slug) && b.is_loading(c, true))
     return std::nullopt; // nothing could be said of what the file changes
   if (plan)
-    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, wall_now()))
+    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, b.clock().wall()))
       doubts.push_back(std::move(doubt));
   return declared_event{std::move(command.definition), std::move(doubts)};
 }
@@ -140,11 +118,8 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
       if (tries == 0)
         return b.fail(c, errc::timed_out,
                       "an event of this name was just removed, which is not known everywhere yet; try again");
-      auto later = std::make_shared<asio::steady_timer>(b.context(), std::chrono::milliseconds{100});
-      later->async_wait([&b, c, declared, force, tries, later](const auto& stopped) {
-        if (!stopped)
-          register_and_define(b, c, declared, force, tries - 1);
-      });
+      b.polls().at(b.clock().steady() + milliseconds{100},
+                   [&b, c, declared, force, tries] { register_and_define(b, c, declared, force, tries - 1); });
     };
     b.partitions().propose(entity_ref::of_event(registered.number),
                            domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(), force},
@@ -157,11 +132,6 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
                              return b.fail(c, *why);
                            define(std::get<domain::registered_reply>(reply));
                          });
-}
-
-/// Viewers see neither access codes nor customers.
-bool is_viewer(const call_ptr& c) {
-  return !domain::covers(c->role, domain::key_role::operator_);
 }
 
 bool is_forced(const call_ptr& c) {
@@ -187,18 +157,6 @@ std::optional<domain::event_action> action_from(std::string_view word) {
   return std::nullopt;
 }
 
-std::optional<domain::key_role> role_from(std::string_view word) {
-  if (word == "viewer")
-    return domain::key_role::viewer;
-  if (word == "operator")
-    return domain::key_role::operator_;
-  if (word == "admin")
-    return domain::key_role::admin;
-  if (word == "caller")
-    return domain::key_role::caller;
-  return std::nullopt;
-}
-
 void put_event(bridge& b, const call_ptr& c) {
   auto declared = event_file(b, c);
   if (!declared)
@@ -211,13 +169,10 @@ void put_event(bridge& b, const call_ptr& c) {
 
 void get_event_file(bridge& b, const call_ptr& c) {
   auto codes = is_viewer(c) ? codec::access_codes::hidden : codec::access_codes::shown;
-  if (b.find_event(c))
-    b.answer_json(c, 200, codec::write_event_file(c->plan->definition(), codes));
+  b.answer_json(c, 200, codec::write_event_file(c->plan->definition(), codes));
 }
 
 void delete_event(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   bool force = is_forced(c);
   domain::control_event command{domain::event_action::remove, {}, force, c->key_name, rpc::new_request_id()};
   b.partitions().propose(event_of(c), command, [&b, c](const domain::reply& reply, log_index) {
@@ -283,16 +238,14 @@ void plan_event(bridge& b, const call_ptr& c) {
 }
 
 void event_action(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
   auto action = action_from(c->parameters[1]);
   if (!action)
     return b.fail(
         c, errc::not_found,
         "there is no such action; known are open, pause, resume, drain, close, message, draw, warm-up, rehearse, reconcile");
-  auto body = b.json_body(c, true);
+  auto body = optional_json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   domain::control_event command{*action, {}, false, c->key_name, rpc::new_request_id()};
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
@@ -315,11 +268,9 @@ void event_action(bridge& b, const call_ptr& c) {
 }
 
 void patch_admission(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
-  auto body = b.json_body(c);
+  auto body = json_body(c->req, b.limits());
   if (!body)
-    return;
+    return b.fail(c, body.why());
   std::vector<codec::document_error> mistakes;
   auto patch = codec::read_admission_patch(*body, mistakes);
   if (mistakes.empty())
@@ -331,182 +282,9 @@ void patch_admission(bridge& b, const call_ptr& c) {
                          [&b, c](const domain::reply& reply, log_index) { answer_defined(b, c, reply, nullptr); });
 }
 
-void event_stats(bridge& b, const call_ptr& c) {
-  if (!b.find_event(c))
-    return;
-  auto total = stock_of(*c->event, *c->plan);
-  std::string text;
-  codec::json_writer w{text};
-  c->event->with_board([&](const serving_board& board) {
-    const auto& f = board.figures();
-    w.begin_object().field("id", c->plan->definition().id).field("phase", word_of(f.phase));
-    w.field("waitingUsers", f.waiting).field("awayUsers", board.away());
-    w.field("activeUsers", f.active).field("nowServing", f.now_serving.value);
-    w.field("lastTicket", f.last_ticket.value).field("admittedTotal", f.admitted_total);
-    w.field("admittedLastMinute", board.admitted_last_minute()).field("completedTotal", f.completed_total);
-    w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
-    write_counts(w, total);
-    w.field("sold", f.sold).field("revenue", f.revenue).field("currency", c->plan->definition().currency);
-    w.field("unsettledPayments", f.charges_open)
-        .field("stuckPayments", f.payments_stuck)
-        .field("mismatches", f.found.count);
-    if (f.warm.at != wall_time{})
-      w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
-    if (b.services().node.stands_still(c->event->number()))
-      w.field("standsStill", true);
-    w.field("asOf", codec::to_text(board.as_of())).field("version", board.version()).end_object();
-  });
-  b.answer_json(c, 200, std::move(text));
-}
-
-/// Reads the optional query parameter `seal`, which an earlier answer gave. False: the call was answered.
-bool read_seal(bridge& b, const call_ptr& c, std::optional<facts_seal>& older) {
-  auto text = c->req.parameter("seal");
-  if (!text)
-    return true;
-  older = facts_seal_from(*text);
-  if (!older)
-    b.fail(c, errc::bad_value, "seal must be one that verify or audit gave: a count, '-', and 64 hexadecimal digits");
-  return older.has_value();
-}
-
-void verify_event(bridge& b, const call_ptr& c) {
-  std::optional<facts_seal> older;
-  if (b.find_event(c) && read_seal(b, c, older))
-    b.services().node.verify(c->event->number().value, older, answer_from_leader(b, c));
-}
-
-void fairness(bridge& b, const call_ptr& c) {
-  if (b.find_event(c))
-    b.services().node.fairness(c->event->number().value, answer_from_leader(b, c));
-}
-
-void audit_event(bridge& b, const call_ptr& c) {
-  std::optional<facts_seal> older;
-  if (b.find_event(c) && read_seal(b, c, older))
-    b.services().node.audit(c->event->number().value, older, answer_from_leader(b, c));
-}
-
-void audit_cluster(bridge& b, const call_ptr& c) {
-  std::optional<facts_seal> older;
-  if (!read_seal(b, c, older))
-    return;
-  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](std::string text) {
-    send(redacts ? redacted_audit(text) : std::move(text));
-  };
-  b.services().node.audit(0, older, answer); // event 0: the catalogue's facts belong to no event
-}
-
-// ---- keys -----------------------------------------------------------------------------------------------------------
-
-void list_keys(bridge& b, const call_ptr& c) {
-  std::string text;
-  codec::json_writer w{text};
-  w.begin_object().key("keys").begin_array();
-  auto shared = b.services().models.catalogue();
-  for (const auto& key : shared->keys)
-    w.begin_object().field("name", key.name).field("role", word_of(key.role)).end_object();
-  w.end_array().end_object();
-  b.answer_json(c, 200, std::move(text));
-}
-
-void create_key(bridge& b, const call_ptr& c) {
-  auto body = b.json_body(c);
-  if (!body)
-    return;
-  std::string name;
-  std::string role;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
-  r.read("name", name, true).read("role", role, true);
-  auto known = role_from(role);
-  if (mistakes.empty() && !is_valid_name(name))
-    r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
-  if (mistakes.empty() && !known)
-    r.fail("role", "must be \"caller\", \"viewer\", \"operator\" or \"admin\"");
-  r.finish();
-  if (!b.accept(c, mistakes))
-    return;
-  auto key = "slk_" + base32(random_bytes<25>());
-  domain::add_key command{name, sha256_hex(key), *known, rpc::new_request_id(), c->key_name};
-  if (!b.is_active(c, command.level()))
-    return;
-  b.partitions().propose(entity_ref::of_catalogue(), command,
-                         [&b, c, name, role, key](const domain::reply& reply, log_index) {
-                           if (const auto* why = std::get_if<domain::refusal>(&reply))
-                             return b.fail(c, *why);
-                           // The only time the key is shown: the cluster keeps its hash.
-                           std::string text;
-                           codec::json_writer w{text};
-                           w.begin_object().field("name", name).field("role", role).field("key", key).end_object();
-                           b.answer_json(c, 201, std::move(text));
-                         });
-}
-
-void delete_key(bridge& b, const call_ptr& c) {
-  if (!is_valid_name(c->parameters.front()))
-    return b.fail(c, errc::key_unknown, "there is no key of that name");
-  b.partitions().propose(entity_ref::of_catalogue(),
-                         domain::remove_key{c->parameters.front(), rpc::new_request_id(), c->key_name},
-                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
-}
-
-// ---- inspection -----------------------------------------------------------------------------------------------------
-
-void show_cluster(bridge& b, const call_ptr& c) {
-  b.services().node.describe_cluster(answer_from_elsewhere(b, c));
-}
-
-void inspect_entities(bridge& b, const call_ptr& c) {
-  b.services().node.list_entities(!is_viewer(c), answer_from_elsewhere(b, c));
-}
-
-void inspect_entity(bridge& b, const call_ptr& c) {
-  entity_ref of;
-  auto event = b.number_of(c, "event", 0);
-  auto block = event ? b.number_of(c, "block", 0) : std::nullopt;
-  if (!block)
-    return;
-  if (std::max(*event, *block) > std::numeric_limits<std::uint32_t>::max())
-    return b.fail(c, errc::bad_value, "there is no event or block of that number");
-  of.event = {static_cast<std::uint32_t>(*event)};
-  of.block = {static_cast<std::uint32_t>(*block)};
-  of.user = c->req.parameter("user").value_or("");
-  auto kind = c->req.parameter("kind").value_or("");
-  for (auto known : {entity_kind::event, entity_kind::seat_block, entity_kind::area, entity_kind::session,
-                     entity_kind::catalogue, entity_kind::ranking})
-    if (name_of(known) == kind) {
-      of.kind = known;
-      return b.services().node.inspect_entity(of, answer_from_elsewhere(b, c));
-    }
-  b.fail(c, errc::bad_value, "kind must be event, seat_block, area, session, catalogue or ranking");
-}
-
-void inspect_log(bridge& b, const call_ptr& c) {
-  auto partition = b.number_of(c, "partition", 0);
-  auto after = partition ? b.number_of(c, "after", 0) : std::nullopt;
-  auto limit = after ? b.number_of(c, "limit", 20) : std::nullopt;
-  if (!limit)
-    return;
-  if (*partition >= b.services().routes.assigned().partitions())
-    return b.fail(c, errc::bad_value, "there is no such partition");
-  auto behind = c->req.parameter("after") ? std::make_optional<log_index>(*after) : std::nullopt;
-  b.answer_json(c, 200,
-                b.services().node.inspect_log({static_cast<std::uint32_t>(*partition)}, behind,
-                                              static_cast<std::size_t>(std::min<std::uint64_t>(*limit, 200))));
-}
-
 } // namespace
 
-void answer_done(bridge& b, const call_ptr& c, const domain::reply& reply) {
-  if (const auto* why = std::get_if<domain::refusal>(&reply))
-    return b.fail(c, *why);
-  response r;
-  r.status = 204;
-  b.answer(c, std::move(r));
-}
-
-std::vector<route> admin_routes() {
+std::vector<route> event_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr auto viewer = domain::key_role::viewer;
@@ -514,23 +292,11 @@ std::vector<route> admin_routes() {
   constexpr auto admin = domain::key_role::admin;
   return {
       {put, "/admin/v1/events/{event}", kind::file, operator_, put_event},
-      {get, "/admin/v1/events/{event}", kind::none, viewer, get_event_file},
-      {delete_, "/admin/v1/events/{event}", kind::none, admin, delete_event},
+      {get, "/admin/v1/events/{event}", kind::none, viewer, get_event_file, an_event},
+      {delete_, "/admin/v1/events/{event}", kind::none, admin, delete_event, an_event},
       {post, "/admin/v1/events/{event}/plan", kind::file, viewer, plan_event},
-      {post, "/admin/v1/events/{event}/actions/{action}", kind::optional_json, operator_, event_action},
-      {patch, "/admin/v1/events/{event}/admission", kind::json, operator_, patch_admission},
-      {get, "/admin/v1/events/{event}/stats", kind::none, viewer, event_stats},
-      {get, "/admin/v1/events/{event}/verify", kind::none, viewer, verify_event},
-      {get, "/admin/v1/events/{event}/fairness", kind::none, viewer, fairness},
-      {get, "/admin/v1/events/{event}/audit", kind::none, viewer, audit_event},
-      {get, "/admin/v1/keys", kind::none, admin, list_keys},
-      {post, "/admin/v1/keys", kind::json, admin, create_key},
-      {delete_, "/admin/v1/keys/{key}", kind::none, admin, delete_key},
-      {get, "/admin/v1/cluster", kind::none, viewer, show_cluster},
-      {get, "/admin/v1/cluster/audit", kind::none, viewer, audit_cluster},
-      {get, "/admin/v1/inspect/entities", kind::none, viewer, inspect_entities},
-      {get, "/admin/v1/inspect/entity", kind::none, operator_, inspect_entity},
-      {get, "/admin/v1/inspect/log", kind::none, operator_, inspect_log},
+      {post, "/admin/v1/events/{event}/actions/{action}", kind::optional_json, operator_, event_action, an_event},
+      {patch, "/admin/v1/events/{event}/admission", kind::json, operator_, patch_admission, an_event},
   };
 }
 

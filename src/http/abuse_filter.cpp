@@ -1,0 +1,216 @@
+#include "http/abuse_filter.hpp"
+
+#include "codec/document.hpp"
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::http {
+
+namespace {
+
+/// A poll by POST is an early claim. The built-in limit exempts those, since programs wait for their turn by claiming in a loop.
+std::span<const domain::call_limit> limits_for(const call& c, domain::limited_call what) {
+  bool is_claim = what == domain::limited_call::poll && c.req.method == method::post;
+  return is_claim ? c.plan->own_poll_limits() : c.plan->limits_of(what);
+}
+
+domain::challenge_policy judged_as(domain::challenge_policy policy) {
+  return policy == domain::challenge_policy::dry_run ? domain::challenge_policy::on_score : policy;
+}
+
+std::string narrowest_name(const caller& who) {
+  using scope = domain::limit_scope;
+  return who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
+}
+
+} // namespace
+
+void abuse_filter::set_secrets(const credentials& secrets) {
+  call_limits_.emplace(secrets.cluster_keys.front(), services_.abuse.spent, services_.abuse.book, services_.clock);
+  works_.emplace(secrets.cluster_keys);
+}
+
+caller abuse_filter::caller_of(const call& c, std::string_view identity, domain::limited_call what) const {
+  caller who{c.event->number(), identity, {}, {}};
+  if (!c.key_name.empty() && what != domain::limited_call::admin)
+    return who; // a server: many users share its address and device
+  who.address = real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
+  // Behind a local proxy that is not trusted, all clients would share one address.
+  if (who.address->is_loopback() && !c.req.forwarded_for.empty() && services_.shared.counts_as_client(c.req.peer)) {
+    services_.abuse.has_unnamed_proxy = true;
+    who.address.reset();
+  }
+  bool needs_device = what != domain::limited_call::poll || !c.plan->own_poll_limits().empty();
+  // Phones of one model send the same fields, so the address is part of the device name.
+  if (who.address && call_limits_ && needs_device)
+    who.device = call_limits_->name_for(
+        who.address->network(32, 64).text() + ' ' +
+        (is_valid_name(c.req.device) ? c.req.device : c.req.user_agent + ' ' + c.req.accept_language));
+  return who;
+}
+
+void abuse_filter::record(const caller& who, const std::string& client, edge_deed deed, const std::string& why,
+                          std::uint64_t calls) {
+  services_.abuse.book.note(
+      call_limits_->id_of(client), who.event, deed, why, services_.clock.wall(),
+      [&] {
+        return std::pair{client, who.from()};
+      },
+      calls);
+}
+
+void abuse_filter::sample(const call& c) {
+  constexpr unsigned one_of = 64;
+  if (!call_limits_ || ++sampled_ % one_of != 0)
+    return;
+  auto who = caller_of(c, {});
+  if (who.address)
+    record(who, who.named_by(domain::limit_scope::address), edge_deed::seen, "calls of any kind, about", one_of);
+}
+
+std::optional<response> abuse_filter::check_block_list(const call& c, const caller& who) {
+  auto bans = services_.models.bans();
+  if (bans->empty())
+    return std::nullopt;
+  auto now = services_.clock.wall();
+  const auto* ban = bans->find(who.identity, who.device, who.address, now);
+  if (ban == nullptr)
+    return std::nullopt;
+  record(who, ban->client, edge_deed::blocked, "on the block list");
+  return problem(errc::client_blocked,
+                 "blocked until " + codec::to_text(ban->until) + ". The organiser can say why, and end it",
+                 c.request_id, c.req.path, {}, ban->until - now);
+}
+
+std::optional<response> abuse_filter::check(call& c, domain::limited_call what, std::string_view identity,
+                                            bool counts) {
+  using enum domain::limited_call;
+  auto limits = limits_for(c, what);
+  bool can_be_blocked = what == join || what == hold || what == pay;
+  if (!call_limits_ || (limits.empty() && !can_be_blocked))
+    return std::nullopt;
+  bool watches = counts && judged_as(c.plan->definition().challenge) == domain::challenge_policy::on_score;
+  if (limits.empty() && !watches && services_.models.bans()->empty())
+    return std::nullopt;
+  auto who = caller_of(c, identity, what);
+  if (can_be_blocked)
+    if (auto blocked = check_block_list(c, who))
+      return blocked;
+  if (watches && (what == join || what == hold) && c.key_name.empty())
+    note_deed(*call_limits_, services_.abuse.beat, who, what);
+  if (limits.empty())
+    return std::nullopt;
+  auto told = call_limits_->count(limits, who, counts);
+  bool is_usual = is_only_built_in(limits);
+  if ((counts || told.beyond != nullptr) && !is_usual)
+    c.limit_fields = std::move(told.fields);
+  if (told.beyond == nullptr) {
+    if (counts && !is_usual) {
+      c.counted = what;
+      c.counted_as = identity;
+      c.counted_by = told.counted;
+    }
+    return std::nullopt;
+  }
+  auto wait = std::chrono::ceil<milliseconds>(told.wait);
+  if (*told.beyond == steady_polls)
+    return problem(errc::polled_too_often,
+                   "more than fifty polls a second: wait as pollAfterMs tells, or open a stream (…/queue/stream)",
+                   c.request_id, c.req.path, {}, wait);
+  return problem(errc::too_many_requests,
+                 "beyond the limit " + told.beyond->name() + ", " + text_of(*told.beyond) +
+                     "; Retry-After says when to come back",
+                 c.request_id, c.req.path, {}, wait);
+}
+
+void abuse_filter::uncount(call& c) {
+  if (auto what = std::exchange(c.counted, std::nullopt))
+    call_limits_->give_back(limits_for(c, *what), caller_of(c, c.counted_as, *what), c.counted_by);
+}
+
+// ---- bots ------------------------------------------------------------------------------------------------------------
+
+void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity, const suspicion& why,
+                                  bool without_provider) {
+  constexpr unsigned bits_least = 13; // half a second on a slow phone
+  constexpr unsigned more_at_most = 3;
+  if (c->req.challenge.empty() || without_provider) // wrong answers count
+    uncount(*c);
+  // Count tasks, not solutions: otherwise a bot could collect easy tasks first and solve them later.
+  if (c->plan->definition().challenge == domain::challenge_policy::at_join && !without_provider)
+    note_deed(*call_limits_, services_.abuse.beat, caller_of(*c, identity), domain::limited_call::join);
+  std::string extra = ",\"challenge\":";
+  codec::json_writer w{extra};
+  const auto& provider = services_.abuse.provider;
+  if (provider && !without_provider && !provider->is_away()) {
+    w.begin_object().field("kind", provider->how().name).field("siteKey", provider->how().site_key).end_object();
+  } else {
+    auto bits = bits_least + std::min(why.points + (why.is_rush ? 1u : 0u), more_at_most);
+    auto task = works_->task_for(c->event->number(), identity, bits, services_.clock.wall());
+    w.begin_object().field("kind", "work").field("task", task.text).field("parts", task.parts);
+    w.field("bits", task.bits).end_object();
+  }
+  reject_(c, problem(errc::challenge_required,
+                     "solve the challenge, and send the same request again with the answer as X-Challenge",
+                     c->request_id, c->req.path, extra));
+}
+
+std::optional<suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
+                                                       const std::string& identity) {
+  // A server with a key vouches for its users.
+  if (judged_as(c.plan->definition().challenge) != policy || !works_ || !call_limits_ || !c.key_name.empty())
+    return std::nullopt;
+  auto who = caller_of(c, identity);
+  auto why = suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
+  if (policy == domain::challenge_policy::on_score && !why.is_enough())
+    return std::nullopt;
+  if (c.plan->definition().challenge == domain::challenge_policy::dry_run) {
+    record(who, narrowest_name(who), edge_deed::counted, why.reasons);
+    return std::nullopt;
+  }
+  if (why.reasons.empty())
+    why.reasons = "everybody is asked";
+  if (why.is_rush)
+    why.reasons += ", during a rush of joins";
+  return why;
+}
+
+void abuse_filter::challenge(const call_ptr& c, domain::challenge_policy policy, const std::string& identity,
+                             std::function<void()> go_on) {
+  if (!services_.models.bans()->empty())
+    if (auto blocked = check_block_list(*c, caller_of(*c, identity)))
+      return reject_(c, std::move(*blocked));
+  auto why = needs_challenge(*c, policy, identity);
+  if (!why)
+    return go_on();
+  auto who = caller_of(*c, identity);
+  auto client = narrowest_name(who);
+  const auto& given = c->req.challenge;
+  if (given.empty()) {
+    record(who, client, edge_deed::challenged, why->reasons);
+    return send_challenge(c, identity, *why);
+  }
+  if (works_->is_done(given, c->event->number(), identity, services_.clock.wall())) {
+    record(who, client, edge_deed::passed, why->reasons);
+    return go_on();
+  }
+  auto judge = [this, c, identity, client, why = *why, go_on = std::move(go_on)](challenge_provider::verdict v) {
+    using enum challenge_provider::verdict;
+    if (v == unknown) // the provider is unreachable
+      return send_challenge(c, identity, why, true);
+    record(caller_of(*c, identity), client, v == solved ? edge_deed::passed : edge_deed::failed, why.reasons);
+    v == solved ? go_on() : send_challenge(c, identity, why);
+  };
+  if (!services_.abuse.provider)
+    return judge(challenge_provider::verdict::refused);
+  services_.abuse.provider->verify(given, who.address ? who.address->text() : "", [this, judge](auto verdict) {
+    asio::post(context_, [judge, verdict] { judge(verdict); });
+  });
+}
+
+} // namespace sluice::http

@@ -1,0 +1,90 @@
+// Admin routes that report on a sale: statistics, verification, fairness and the audit logs.
+#include "codec/times.hpp"
+#include "http/admin/admin_calls.hpp"
+#include "views/viewer_redaction.hpp"
+#include "views/views.hpp"
+
+namespace sluice::http::routes {
+
+namespace {
+
+void event_stats(bridge& b, const call_ptr& c) {
+  auto total = stock_of(*c->event, *c->plan);
+  std::string text;
+  codec::json_writer w{text};
+  c->event->with_board([&](const serving_board& board) {
+    const auto& f = board.figures();
+    w.begin_object().field("id", c->plan->definition().id).field("phase", word_of(f.phase));
+    w.field("waitingUsers", f.waiting).field("awayUsers", board.away());
+    w.field("activeUsers", f.active).field("nowServing", f.now_serving.value);
+    w.field("lastTicket", f.last_ticket.value).field("admittedTotal", f.admitted_total);
+    w.field("admittedLastMinute", board.admitted_last_minute()).field("completedTotal", f.completed_total);
+    w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
+    write_counts(w, total);
+    w.field("sold", f.sold).field("revenue", f.revenue).field("currency", c->plan->definition().currency);
+    w.field("unsettledPayments", f.charges_open)
+        .field("stuckPayments", f.payments_stuck)
+        .field("mismatches", f.found.count);
+    if (f.warm.at != wall_time{})
+      w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
+    if (b.services().node.stands_still(c->event->number()))
+      w.field("standsStill", true);
+    w.field("asOf", codec::to_text(board.as_of())).field("version", board.version()).end_object();
+  });
+  b.answer_json(c, 200, std::move(text));
+}
+
+/// The optional query parameter `seal`: a digest from an earlier response.
+result<std::optional<facts_seal>> seal_parameter(const request& r) {
+  auto text = r.parameter("seal");
+  auto older = text ? facts_seal_from(*text) : std::nullopt;
+  if (text && !older)
+    return error{errc::bad_value,
+                 "seal must be one that verify or audit gave: a count, '-', and 64 hexadecimal digits"};
+  return older;
+}
+
+void verify_event(bridge& b, const call_ptr& c) {
+  auto older = seal_parameter(c->req);
+  if (!older)
+    return b.fail(c, older.why());
+  b.services().node.verify(c->event->number().value, *older, answer_from_leader(b, c));
+}
+
+void fairness(bridge& b, const call_ptr& c) {
+  b.services().node.fairness(c->event->number().value, answer_from_leader(b, c));
+}
+
+void audit_event(bridge& b, const call_ptr& c) {
+  auto older = seal_parameter(c->req);
+  if (!older)
+    return b.fail(c, older.why());
+  b.services().node.audit(c->event->number().value, *older, answer_from_leader(b, c));
+}
+
+void audit_cluster(bridge& b, const call_ptr& c) {
+  auto older = seal_parameter(c->req);
+  if (!older)
+    return b.fail(c, older.why());
+  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](std::string text) {
+    send(redacts ? redacted_audit(text) : std::move(text));
+  };
+  b.services().node.audit(0, *older, answer); // event 0: the catalogue's facts belong to no event
+}
+
+} // namespace
+
+std::vector<route> report_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  constexpr auto viewer = domain::key_role::viewer;
+  return {
+      {get, "/admin/v1/events/{event}/stats", kind::none, viewer, event_stats, an_event},
+      {get, "/admin/v1/events/{event}/verify", kind::none, viewer, verify_event, an_event},
+      {get, "/admin/v1/events/{event}/fairness", kind::none, viewer, fairness, an_event},
+      {get, "/admin/v1/events/{event}/audit", kind::none, viewer, audit_event, an_event},
+      {get, "/admin/v1/cluster/audit", kind::none, viewer, audit_cluster},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,107 @@
+#include "http/authenticator.hpp"
+
+#include "domain/catalogue.hpp"
+#include "http/request_parsing.hpp"
+
+#include <utility>
+
+namespace sluice::http {
+
+authenticator::signers::signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified)
+    : tokens{secrets.keys, secrets.cluster_id, secrets.epoch, std::move(verified)},
+      fingerprints{secrets.cluster_keys}, order{*secrets.keys}, gate{*secrets.keys, secrets.epoch} {}
+
+void authenticator::set_secrets(const credentials& secrets) {
+  signers_ = std::make_unique<signers>(secrets, services_.verified);
+}
+
+result<domain::key_entry> authenticator::key_of(const request& r, domain::key_role needed) const {
+  // Over plain HTTP, accept only `caller` keys: they come with visitors' tokens, through the same proxy.
+  bool in_the_clear = !r.secure && !r.local && !services_.shared.insecure_admin;
+  error wants_tls{errc::tls_required, "keys of any role but caller are accepted only over TLS or from this machine; "
+                                      "see --tls-cert and --insecure-admin"};
+  if (in_the_clear && needed != domain::key_role::caller)
+    return wants_tls;
+  if (services_.node.is_removed && services_.node.is_removed())
+    return error{errc::node_removed,
+                 "this node was removed from its cluster and no longer knows the current keys; use another node"};
+  auto given = bearer_token(r);
+  if (given.empty())
+    return error{errc::unauthenticated, "a key is needed: Authorization: Bearer <key>"};
+  auto hash = sha256_hex(given);
+  auto shared = services_.models.catalogue();
+  for (const auto& key : shared->keys) {
+    if (!equal_secrets(key.hash, hash))
+      continue;
+    if (!domain::covers(key.role, needed))
+      return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key.role)} +
+                                        "; this call needs " + std::string{domain::word_of(needed)}};
+    if (in_the_clear && key.role != domain::key_role::caller)
+      return wants_tls;
+    return key;
+  }
+  if (!shared->founded)
+    return error{errc::node_not_ready, services_.why_not_ready()};
+  return error{errc::unauthenticated, "the key is not known"};
+}
+
+std::optional<error> authenticator::authorise(call& c, domain::key_role needed) const {
+  auto key = key_of(c.req, needed);
+  if (!key)
+    return key.why();
+  c.key_name = key->name;
+  c.role = key->role;
+  return std::nullopt;
+}
+
+std::optional<error> authenticator::authenticate(call& c, const preconditions& needs) {
+  if (!has_secrets())
+    return error{errc::node_not_ready, services_.why_not_ready()};
+  auto given = visitor_token(c.req);
+  std::string from_query;
+  if (given.empty() && (c.req.method == method::get || c.req.method == method::head)) {
+    // EventSource cannot set header fields.
+    from_query = c.req.parameter("token").value_or("");
+    given = from_query;
+  }
+  if (given.empty())
+    return error{errc::unauthenticated, "a token is needed: Authorization: Bearer <token>"};
+  auto who = tokens().verify(given, services_.clock.wall(), needs.may_be_expired);
+  if (!who)
+    return who.why();
+  if (is_outdated(c, *who))
+    return error{errc::token_expired, "the event has changed how people join; join again"};
+  if (needs.token == token_need::admission && who->is != claims::kind::admission)
+    return error{errc::not_admitted, "this needs the admission token: claim your turn first"};
+  if (needs.token == token_need::queue && who->is != claims::kind::queue)
+    return error{errc::token_invalid, "this needs the queue token"};
+  if (needs.event) {
+    if (who->event != c.event->number() || who->audience != c.plan->definition().id)
+      return error{errc::token_invalid, "the token is for another event"};
+    who->ticket = c.event->current(who->ticket);
+  }
+  c.token = given;
+  c.who = std::move(*who);
+  return std::nullopt;
+}
+
+std::optional<claims> authenticator::recognise(const call& c) {
+  auto given = visitor_token(c.req);
+  if (given.empty() || !has_secrets())
+    return std::nullopt;
+  auto who = tokens().verify(given, services_.clock.wall(), true);
+  if (!who || who->event != c.event->number() || who->audience != c.plan->definition().id || is_outdated(c, *who))
+    return std::nullopt;
+  return std::move(*who);
+}
+
+bool authenticator::is_outdated(const call& c, const claims& who) const {
+  auto plan = c.plan;
+  if (!c.event || c.event->number() != who.event) {
+    auto event = services_.models.find(who.event);
+    plan = event ? event->plan() : nullptr;
+  }
+  return plan && who.issued < plan->placed().names_from;
+}
+
+} // namespace sluice::http

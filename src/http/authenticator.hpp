@@ -1,0 +1,62 @@
+// Establishes who sends a request: an operator or server by API key, a visitor by token.
+#pragma once
+
+#include "auth/gate_pass.hpp"
+#include "auth/order_proof.hpp"
+#include "auth/request_seal.hpp"
+#include "http/bridge_services.hpp"
+#include "http/call.hpp"
+#include "http/route.hpp"
+
+#include <memory>
+#include <optional>
+
+namespace sluice::http {
+
+/// One for each I/O thread. It reports errors and never answers a call.
+class authenticator {
+public:
+  explicit authenticator(const bridge_services& services) : services_{services} {}
+
+  void set_secrets(const credentials& secrets);
+
+  /// False until the node knows the cluster's secrets. The four accessors below require them.
+  bool has_secrets() const { return signers_ != nullptr; }
+
+  token_office& tokens() { return signers_->tokens; }
+
+  request_seal& fingerprints() { return signers_->fingerprints; }
+
+  order_secrets& order() { return signers_->order; }
+
+  gate_seal& gate() { return signers_->gate; }
+
+  /// The request's API key, if its role covers `needed`.
+  result<domain::key_entry> key_of(const request& r, domain::key_role needed) const;
+  /// The same check; on success it fills c.key_name and c.role.
+  [[nodiscard]] std::optional<error> authorise(call& c, domain::key_role needed) const;
+
+  /// Verifies the visitor's token; on success it fills c.who and c.token. With `needs.event` the token must be for
+  /// c.event, and c.who.ticket becomes the number that its owner has after a raffle.
+  [[nodiscard]] std::optional<error> authenticate(call& c, const preconditions& needs);
+  /// The claims of a valid token for c.event, expired or not; empty without one.
+  std::optional<claims> recognise(const call& c);
+  /// True if the token was issued for an unproven user id, before the event began to require proof of identity.
+  bool is_outdated(const call& c, const claims& who) const;
+
+private:
+  /// Everything that is derived from the cluster's secrets.
+  struct signers {
+    signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified);
+
+    token_office tokens;
+    request_seal fingerprints;
+    order_secrets order;
+    gate_seal gate;
+  };
+
+  const bridge_services& services_;
+  std::unique_ptr<signers> signers_;
+};
+
+} // namespace sluice::http

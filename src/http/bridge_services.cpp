@@ -1,0 +1,31 @@
+#include "http/bridge_services.hpp"
+
+namespace sluice::http {
+
+std::shared_ptr<const credentials> bridge_services::secrets() const {
+  std::lock_guard lock{lock_};
+  return secrets_;
+}
+
+void bridge_services::set_secrets(credentials c) {
+  auto all = std::make_shared<const credentials>(std::move(c));
+  std::lock_guard lock{lock_};
+  secrets_ = std::move(all);
+  secrets_changes_.fetch_add(1, std::memory_order_release);
+}
+
+std::shared_ptr<const void> bridge_services::room_for_file(std::size_t most) {
+  auto taken = files_; // a permit may outlive this object
+  if (taken->fetch_add(1) >= most) {
+    --*taken;
+    return nullptr;
+  }
+  return {taken.get(), [taken](const void*) { --*taken; }};
+}
+
+std::string bridge_services::why_not_ready() const {
+  auto reasons = node.not_ready();
+  return reasons.empty() ? "this node is still loading from the leaders" : "this node is not ready: " + reasons.front();
+}
+
+} // namespace sluice::http

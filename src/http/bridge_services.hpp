@@ -1,0 +1,58 @@
+// The state that all bridges of a node share.
+#pragma once
+
+#include "abuse/state.hpp"
+#include "actors/router.hpp"
+#include "auth/credentials.hpp"
+#include "auth/tokens.hpp"
+#include "http/node_services.hpp"
+#include "net/io_thread.hpp"
+#include "rpc/clock_source.hpp"
+#include "views/read_models.hpp"
+
+#include <atomic>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <utility>
+
+namespace sluice::http {
+
+class push_hub;
+
+/// Shared by all bridges of a node. Thread-safe.
+struct bridge_services {
+  edge& shared;
+  actors::router& routes;
+  read_models& models;
+  push_hub& pushes;
+  node_services node;
+  const clock_source& clock;
+  std::shared_ptr<verified_tokens> verified = std::make_shared<verified_tokens>();
+  std::atomic<std::uint64_t> in_flight{0};
+  abuse::state abuse;
+  std::shared_ptr<const credentials> secrets() const; // null until the node knows them
+  void set_secrets(credentials c);
+
+  /// Rises with every change of the secrets.
+  std::uint64_t secrets_changes() const { return secrets_changes_.load(std::memory_order_acquire); }
+
+  /// A permit for one request body above the usual limit, returned with its last copy. Null: `most` are in use.
+  std::shared_ptr<const void> room_for_file(std::size_t most);
+
+  /// The detail of a NODE_NOT_READY: the first of the reasons that /readyz lists.
+  std::string why_not_ready() const;
+
+private:
+  mutable std::mutex lock_;
+  std::shared_ptr<const credentials> secrets_;
+  std::atomic<std::uint64_t> secrets_changes_{0};
+  std::shared_ptr<std::atomic<std::size_t>> files_ = std::make_shared<std::atomic<std::size_t>>(0);
+
+public:
+  bridge_services(edge& e, actors::router& r, read_models& m, push_hub& p, node_services n,
+                  const clock_source& c = machine_clock())
+      : shared{e}, routes{r}, models{m}, pushes{p}, node{std::move(n)}, clock{c} {}
+};
+
+} // namespace sluice::http

@@ -1,0 +1,41 @@
+// One HTTP request on its way through a route.
+#pragma once
+
+#include "auth/tokens.hpp"
+#include "net/connection.hpp"
+#include "rpc/clock_source.hpp"
+#include "views/read_models.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::http {
+
+struct route;
+
+/// One request while its route handles it. Shared by the callbacks that answer it.
+struct call {
+  request req;
+  exchange reply;
+  std::vector<std::string> parameters; // of the path, decoded
+  std::string request_id;
+  std::shared_ptr<event_view> event;     // set on routes about an event
+  std::shared_ptr<const plan_view> plan; // likewise
+  claims who;                            // set on routes that need a token
+  std::string token;                     // as sent
+  std::string key_name;                  // set on routes that need a key
+  domain::key_role role{};
+  std::string fingerprinted;                   // body and path, whose fingerprint goes with the Idempotency-Key
+  std::string limit_fields;                    // header lines added to any response, such as RateLimit
+  std::optional<domain::limited_call> counted; // the kind of rate limit that counted it
+  std::string counted_as;                      // the identity
+  std::uint64_t counted_by = 0;                // call_limits::verdict::counted
+  const route* read_by = nullptr;              // set on a GET that needs a key, for bridge::repeats
+  std::optional<steady_time> failed_at;        // when such a call first found no leader
+};
+
+using call_ptr = std::shared_ptr<call>;
+
+} // namespace sluice::http

@@ -1,0 +1,66 @@
+#include "http/long_polls.hpp"
+
+#include <boost/asio/post.hpp>
+
+#include <vector>
+
+namespace sluice::http {
+
+void long_polls::at(steady_time due, std::function<void()> then) {
+  add([due, then = std::move(then)](steady_time now) {
+    if (now >= due)
+      then();
+    return now >= due;
+  });
+}
+
+void long_polls::tick(steady_time now) {
+  for (auto it = pollers_.begin(); it != pollers_.end();)
+    it = (*it)(now) ? pollers_.erase(it) : std::next(it);
+  constexpr std::chrono::milliseconds sweep_every{250};
+  bool sweep = now - swept_ >= sweep_every;
+  if (sweep)
+    swept_ = now;
+  for (auto it = waiters_.begin(); it != waiters_.end();) {
+    bool late = it->second.until <= now;
+    if (!late && !(sweep && !it->second.reply.alive())) {
+      ++it;
+      continue;
+    }
+    auto done = std::move(it->second.done);
+    it = waiters_.erase(it);
+    --waiter_count_;
+    if (late)
+      done(nullptr);
+  }
+}
+
+void long_polls::await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done) {
+  waiters_.emplace(id, reservation_waiter{c.reply, c.who.event, c.who.user, until, std::move(done)});
+  ++waiter_count_;
+}
+
+void long_polls::changed(const std::shared_ptr<const domain::reservation_update>& update) {
+  if (waiter_count_.load(std::memory_order_acquire) == 0)
+    return;
+  asio::post(context_, [this, update] {
+    const auto& r = update->reservation;
+    if (r.state == domain::reservation_state::paying)
+      return; // waiters want the outcome of the payment
+    auto [first, last] = waiters_.equal_range(r.reservation);
+    std::vector<on_reservation> woken;
+    for (auto it = first; it != last;) {
+      if (it->second.event != update->event || it->second.user != update->user) {
+        ++it;
+        continue;
+      }
+      woken.push_back(std::move(it->second.done));
+      it = waiters_.erase(it);
+    }
+    waiter_count_ -= woken.size();
+    for (auto& done : woken)
+      done(&r);
+  });
+}
+
+} // namespace sluice::http

@@ -1,0 +1,54 @@
+// The calls of one I/O thread that wait: for a change of a read model, for a reservation's outcome, or for a delay.
+#pragma once
+
+#include "http/call.hpp"
+
+#include <boost/asio/io_context.hpp>
+
+#include <atomic>
+#include <functional>
+#include <list>
+#include <map>
+#include <string>
+#include <utility>
+
+namespace sluice::http {
+
+/// All calls except `changed` on the thread that runs `context`.
+class long_polls final : public reservation_listener {
+public:
+  explicit long_polls(asio::io_context& context) : context_{context} {}
+
+  /// Runs on every tick until it returns true.
+  using poller = std::function<bool(steady_time now)>;
+
+  void add(poller p) { pollers_.push_back(std::move(p)); }
+
+  /// Calls `then` on the first tick at or after `due`.
+  void at(steady_time due, std::function<void()> then);
+
+  /// Calls `done` once: when the reservation next changes to a state other than PAYING, or with null at `until`. Drops
+  /// the waiter if its client is gone. Reports only reservations of c.who: knowing an id does not prove ownership.
+  using on_reservation = std::function<void(const domain::reservation_reply*)>;
+  void await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done);
+
+  void tick(steady_time now);
+  void changed(const std::shared_ptr<const domain::reservation_update>& update) override;
+
+private:
+  struct reservation_waiter {
+    exchange reply;
+    event_number event;
+    std::string user;
+    steady_time until;
+    on_reservation done;
+  };
+
+  asio::io_context& context_;
+  std::list<poller> pollers_;
+  std::multimap<reservation_id, reservation_waiter> waiters_;
+  std::atomic<std::size_t> waiter_count_{0}; // size of waiters_, for actor threads
+  steady_time swept_{};                      // when waiters without a client were last dropped
+};
+
+} // namespace sluice::http

@@ -1,0 +1,44 @@
+// A row of the route table.
+#pragma once
+
+#include "domain/catalogue_messages.hpp"
+#include "domain/event_definition.hpp"
+#include "net/request.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+class bridge;
+struct call;
+
+enum class body_kind : std::uint8_t { none, json, optional_json, file };
+
+/// The visitor's token that a route requires.
+enum class token_need : std::uint8_t { none, any, queue, admission };
+
+/// What the bridge checks, in this order, before it calls a route's handler.
+struct preconditions {
+  bool event = false; // the first path parameter names an event, and a required token is for that event
+  token_need token = token_need::none;
+  bool may_be_expired = false;                              // the token
+  std::optional<domain::limited_call> limit = std::nullopt; // counted for the token's user; needs event and token
+};
+
+struct route {
+  http::method method;
+  std::string_view pattern; // "{x}" matches one segment
+  body_kind body = body_kind::none;
+  std::optional<domain::key_role> role; // the key role an admin route requires
+  void (*handle)(bridge&, const std::shared_ptr<call>&) = nullptr;
+  preconditions needs = {};
+};
+
+/// The whole route table. A test compares it with openapi.json.
+const std::vector<route>& all_routes();
+
+} // namespace sluice::http
