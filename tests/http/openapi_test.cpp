@@ -1,8 +1,9 @@
 // openapi.json says what the route table does: no more, no less.
 #include "codec/document.hpp"
 #include "core/errc.hpp"
-#include "http/bridge.hpp"
 #include "http/pages.hpp"
+#include "http/route.hpp"
+#include "net/response.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

@@ -1,0 +1,139 @@
+// A node's HTTP side in one thread, for tests of routes: real connections, bridge, streams, read models and state
+// machines. Time passes only when the test says so. There is no log, disk or background job, and the payment provider
+// approves every charge. Misuse throws std::runtime_error, which fails the test.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace sluice::http {
+struct bridge_services;
+} // namespace sluice::http
+
+namespace sluice::test {
+
+using header_fields = std::vector<std::pair<std::string, std::string>>;
+
+struct http_response {
+  unsigned status = 0;
+  std::string head; // status line and header lines
+  std::string body;
+
+  /// A header field, spelt as the node spells it; empty if it is absent.
+  std::string field(std::string_view name) const;
+
+  // Values of the JSON body, by pointer: "/seats/0/id". They throw if the value is absent or of another type.
+  bool has(std::string_view pointer) const;
+  std::string text(std::string_view pointer) const;
+  std::int64_t number(std::string_view pointer) const;
+  /// A time in the API's format, as milliseconds since 1970.
+  std::int64_t time(std::string_view pointer) const;
+
+  /// Status and code, such as "410 HOLD_LAPSED". Throws unless this is a complete RFC 9457 problem response.
+  std::string problem() const;
+};
+
+/// The client's end of one request's connection. Destroying it disconnects.
+class pending_request {
+public:
+  explicit pending_request(int socket) : socket_{socket} {}
+
+  pending_request(const pending_request&) = delete;
+  pending_request& operator=(const pending_request&) = delete;
+  ~pending_request();
+
+  /// Empty while the node has sent nothing. For a stream, the body is everything sent so far.
+  std::optional<http_response> response();
+
+private:
+  int socket_;
+  std::string received_;
+};
+
+class test_node {
+public:
+  static constexpr const char* admin_key = "slk_test";
+
+  /// A founded one-node cluster at the newest feature level. Clients come through a trusted proxy on 127.0.0.1.
+  test_node();
+  ~test_node();
+
+  /// Sends a request, and runs the node until it is idle. No time passes.
+  std::unique_ptr<pending_request> begin(std::string_view method, const std::string& path, const std::string& body = {},
+                                         const std::string& token = {}, const header_fields& fields = {});
+  /// The same for a request that is answered at once.
+  http_response send(std::string_view method, const std::string& path, const std::string& body = {},
+                     const std::string& token = {}, const header_fields& fields = {});
+
+  http_response get(const std::string& path, const std::string& token = {}, const header_fields& fields = {}) {
+    return send("GET", path, {}, token, fields);
+  }
+
+  http_response post(const std::string& path, const std::string& body, const std::string& token = {},
+                     const header_fields& fields = {}) {
+    return send("POST", path, body, token, fields);
+  }
+
+  /// Advances both clocks, in steps of at most 20 ms, and runs whatever becomes due.
+  void pass(std::chrono::milliseconds time);
+  /// Lets time pass until `holds` returns true. False if it does not within `longest`.
+  bool within(std::chrono::milliseconds longest, const std::function<bool()>& holds);
+  /// Wall time, as milliseconds since 1970.
+  std::int64_t now() const;
+
+  /// While paused, the payment provider answers nothing.
+  void pause_provider(bool paused);
+  /// While true, the partition refuses every request with `not_leader`.
+  void lose_leader(bool lost);
+
+  /// Creates or changes an event with one block A of seats A-1-1 to A-2-10. `admission` and `more` are JSON members,
+  /// of its admission settings and of the event.
+  void put_event(const std::string& id, const std::string& admission = {}, const std::string& more = {});
+  /// A request below /admin/v1 that must succeed.
+  http_response admin(std::string_view method, const std::string& path, const std::string& body = {});
+  /// AVAILABLE, HELD and so on, for a seat of block A.
+  std::string seat_status(const std::string& event, const std::string& seat);
+
+  /// For tests of a bridge's parts.
+  http::bridge_services& services();
+
+private:
+  class host;
+  std::unique_ptr<host> host_;
+};
+
+/// One user on the way through a sale. Steps without `try_` must succeed.
+struct customer {
+  customer(test_node& at, const std::string& event, std::string name)
+      : node{at}, base{"/api/v1/events/" + event}, user{std::move(name)} {}
+
+  http_response join();
+  /// The turn must have come.
+  void claim();
+  /// Joins and claims.
+  void enter();
+  /// The state of the queue entry: WAITING, ADMITTED and so on.
+  std::string state();
+  http_response try_hold(const std::vector<std::string>& seats);
+  /// Returns the hold's path.
+  std::string hold(const std::vector<std::string>& seats);
+  http_response try_pay(const std::string& hold_path);
+  /// Begins a payment, and returns the reservation's path.
+  std::string pay(const std::string& hold_path);
+
+  test_node& node;
+  std::string base;
+  std::string user;
+  std::string token;     // the queue token
+  std::string admission; // the admission token
+  unsigned keys = 0;     // Idempotency-Keys used
+};
+
+} // namespace sluice::test
