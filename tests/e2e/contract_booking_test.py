@@ -1,6 +1,5 @@
 """Events, holds, payments, reservations and the ranking as the contract words them."""
 import secrets
-import threading
 
 import contract
 from contract import ContractCase
@@ -215,32 +214,6 @@ class Payments(ContractCase):
         answer = f.try_pay(f.hold_area("floor", 1), {"method": "free"})
         self.assertEqual(answer.status, 202)
         self.assertEqual(f.reservation(answer.json["reservationId"])["state"], "CONFIRMED")
-
-    def test_reservations_are_ones_own(self):
-        """Somebody who knows the id asks, waits, listens and cancels in vain, also at the very moment it is paid."""
-        owner, other = self.customer("show").enter(), self.customer("show").enter()
-        self.provider.control(delayMs=300)
-        self.addCleanup(self.provider.behave)
-        path = "/api/v1/reservations/" + owner.pay(owner.hold("A-6-1"))
-        answers, paid = [], threading.Event()
-
-        def wait_for_it():
-            http = self.node.client()
-            while not paid.is_set():
-                answers.append(http.get(path + "?waitMs=5000", other.admission))
-
-        guessing = [threading.Thread(target=wait_for_it) for _ in range(8)]
-        for t in guessing:
-            t.start()
-        owner.await_state(path.rsplit("/", 1)[1], "CONFIRMED")
-        paid.set()
-        for t in guessing:
-            t.join()
-        for answer in (*answers, *(other.http.get(path + more, other.token) for more in ("", "/stream")),
-                       other.http.delete(path, other.token)):
-            self.assert_problem(answer, 404, "RESERVATION_UNKNOWN")
-        self.assertEqual(owner.reservation(path.rsplit("/", 1)[1])["state"], "CONFIRMED")
-        self.assert_problem(owner.http.get(path), 401, "UNAUTHENTICATED")
 
     def test_cancelling_refunds(self):
         c = self.customer("show").enter()

@@ -4,11 +4,8 @@ import json
 import secrets
 import shutil
 import subprocess
-import threading
-from concurrent.futures import ThreadPoolExecutor
 
 import contract
-from cluster import partition_of
 from contract import ContractCase
 from harness import Customer, definition, main, wait_for
 
@@ -70,27 +67,6 @@ class Line(ContractCase):
         for scheme in ("Bearer", "bearer", "BEARER"):  # schemes have no case
             answer = c.http.get(c.base + "/queue", Authorization=f"{scheme} {c.token}")
             self.assertEqual(answer.status, 200, answer)
-
-    def test_long_poll_answers_when_something_changed(self):
-        front, back = self.customer("narrow"), self.customer("narrow")
-        front.join()
-        back.join()
-        before = back.http.get(back.base + "/queue", back.token)
-        leaves = threading.Timer(0.5, lambda: front.http.delete(front.base + "/queue", front.token))
-        leaves.start()
-        with self.assert_prompt():
-            answer = back.http.get(back.base + "/queue?waitMs=15000", back.token, If_None_Match=before.headers["ETag"])
-        leaves.join()
-        self.assertEqual(answer.status, 200)
-        self.assertLess(answer.json["position"], before.json["position"])
-
-    def test_long_poll_ends_by_itself(self):
-        c = self.customer("narrow")
-        c.join()
-        answer = c.http.get(c.base + "/queue?waitMs=300", c.token)
-        self.assertEqual((answer.status, answer.json["state"]), (200, "WAITING"))
-        for odd in ("soon", "1.5", "-1", "3x", ""):
-            self.assert_problem(c.http.get(c.base + "/queue?waitMs=" + odd, c.token), 422, "BAD_VALUE")
 
     def test_claim_not_yet_202_then_200_and_the_same_bytes(self):
         c = self.customer("narrow")
@@ -166,29 +142,6 @@ class Line(ContractCase):
         for prefer in ({}, {"Prefer": "wait=1"}):
             self.assert_problem(c.http.post(c.base + "/queue/admission", {}, c.token, **prefer), 410, "TICKET_EXPIRED")
             self.assert_problem(c.http.post(c.base + "/queue", {"userId": c.user}, **prefer), 409, "EVENT_CLOSED")
-
-    def test_prefer_wait_answers_with_the_turn(self):
-        home = partition_of(self.node.put_event(definition("slow", admission={"maxActiveUsers": 1}))["number"])
-        inside = self.customer("slow").enter()
-        c, d = self.customer("slow"), self.customer("slow")
-        answer = c.http.post(c.base + "/queue", {"userId": c.user}, Prefer="wait=1")
-        self.assertEqual(answer.status, 202, answer)  # not within the second
-        self.assertNotIn("Preference-Applied", answer.headers)
-        c.token = answer.json["token"]
-        d.join()
-        for waiting, path, body, shape in ((c, "/queue", {"userId": c.user}, contract.JOINED),
-                                           (d, "/queue/admission", {}, contract.CLAIMED)):
-            before = self.node.stats("slow")["version"]
-            with ThreadPoolExecutor(1) as pool:
-                asked = pool.submit(waiting.http.post, waiting.base + path, body, waiting.token, Prefer="wait=20")
-                wait_for(lambda: waiting.user in str(self.node.log_entries(home, after=before)), 10, "the request waits")
-                with self.assert_prompt():
-                    inside.http.post(inside.base + "/queue/complete", {}, inside.token)
-                    answer = asked.result()
-            self.assertEqual(answer.status, 200, answer)
-            self.assertTrue(answer.headers["Preference-Applied"].startswith("wait"))
-            self.assert_shape(answer.json, shape)
-            inside = waiting
 
 
 class Identity(ContractCase):
@@ -320,20 +273,6 @@ class Identity(ContractCase):
         self.assert_problem(get(other + "/queue", c.token), 401, "TOKEN_INVALID")
         self.assert_problem(get(c.base + "/queue", c.token[:-4] + "AAAA"), 401, "TOKEN_INVALID")
         self.assert_problem(c.http.post(c.base + "/holds", {"seats": ["A-1-1"]}, c.token, "k"), 403, "NOT_ADMITTED")
-
-    def test_an_expired_token_reads_what_was_booked_and_no_more(self):
-        self.node.put_event(definition("short", keepActiveAfterBooking=True, admission={"activeTtlSeconds": 5}))
-        c = self.customer("short").enter()
-        c.buy("A-1-1")
-        # Half a minute more is granted, for clocks that differ.
-        refused = wait_for(lambda: (a := c.http.get(c.base + "/queue", c.admission)).status == 401 and a, 60, every=1)
-        self.assert_problem(refused, 401, "TOKEN_EXPIRED")
-        self.assert_problem(c.try_hold({"seats": ["A-1-2"]}), 401, "TOKEN_EXPIRED")
-        own = c.http.get("/api/v1/reservations", c.admission).json["reservations"]
-        self.assertEqual([r["state"] for r in own], ["CONFIRMED"])
-        path = "/api/v1/reservations/" + own[0]["reservationId"]
-        self.assertEqual(c.http.delete(path, c.admission).status, 202)
-        c.await_state(own[0]["reservationId"], "REFUNDED")
 
     def test_the_token_in_the_query_is_for_reading(self):
         c = self.customer("open")

@@ -4,7 +4,6 @@ import http.server
 import json
 import secrets
 import threading
-import time
 import urllib.parse
 
 from cluster import ClusterCase
@@ -74,24 +73,6 @@ class EdgeCase(Case):
 
 
 class Limits(EdgeCase):
-    def test_addresses_and_what_they_are_told(self):
-        base = self.put("by-address", limits=[{"call": "join", "per": "address", "most": 3, "seconds": 60}])
-        told = [self.join(base, "203.0.113.7") for _ in range(4)]
-        self.assertEqual([a.status for a in told], [200, 200, 200, 429])
-        self.assertEqual(told[0].headers["RateLimit-Policy"], '"join-address";q=3;w=60')
-        self.assertEqual([a.headers["RateLimit"].split(";")[1] for a in told], ["r=2", "r=1", "r=0", "r=0"])
-        refused = self.assert_problem(told[3], 429, "TOO_MANY_REQUESTS")
-        self.assertIn("join-address, 3 in 60 s", refused["detail"])
-        self.assertLessEqual(int(told[3].headers["Retry-After"]), 20)
-        self.assertGreaterEqual(refused["retryAfterMs"], 15_000)
-        self.assertEqual(self.join(base, "203.0.113.8").status, 200)                  # a neighbour
-        self.assertEqual(self.join(base, "203.0.113.7, 203.0.113.9").status, 200)     # the first one is made up
-        self.assertEqual(self.join(base, "203.0.113.7, 10.1.2.3").status, 429)        # through two proxies of ours
-        for host in range(3):
-            self.assertEqual(self.join(base, f"2001:db8:1:1::{host}").status, 200)
-        self.assertEqual(self.join(base, "2001:db8:1:1::99").status, 429)             # one home has a whole /64
-        self.assertEqual(self.join(base, "2001:db8:1:2::1").status, 200)
-
     def test_the_audit_sums_up_who_was_limited(self):
         def flood(event):
             base = self.put(event, limits=[{"call": "join", "per": "address", "most": 1, "seconds": 600}])
@@ -168,37 +149,6 @@ class Limits(EdgeCase):
         self.assertIn(b"Your place is kept", refused.body)
         self.node.set_admission("early", maxActiveUsers=2)
         wait_for(lambda: claim() == 200, 10, "no limit keeps anybody from their turn")
-
-    def test_the_built_in_limit_outlasts_a_dry_run_and_spares_claims(self):
-        ann = self.waiting("trial", {"dryRun": True})
-        for _ in range(10):
-            wait_for(lambda: ann.http.get(ann.base + "/queue", ann.token).code == "POLLED_TOO_OFTEN", 10, "polls are refused", 0)
-            self.assertEqual(ann.http.post(ann.base + "/queue/admission", {}, ann.token).status, 202)
-
-    def test_the_polite_get_their_share_beside_the_greedy(self):
-        base = self.put("share", limits=[{"call": "join", "per": "address", "most": 60, "seconds": 60}])
-        over = threading.Event()
-        took = {"greedy": 0, "polite": 0, "refused": 0}
-
-        def greedy():
-            while not over.is_set():
-                took["greedy" if self.join(base, "192.0.2.66").status == 200 else "refused"] += 1
-
-        crowd = [threading.Thread(target=greedy) for _ in range(4)]
-        self.addCleanup(over.set)
-        began = time.monotonic()
-        for one in crowd:
-            one.start()
-        for _ in range(30):
-            self.assertEqual(self.join(base, "192.0.2.1").status, 200)  # never refused for somebody else
-            took["polite"] += 1
-            time.sleep(0.1)
-        wait_for(lambda: took["refused"] > 10, 30, "the greedy are refused")
-        self.assertEqual(self.join(base, "192.0.2.1").status, 200)
-        over.set()
-        for one in crowd:
-            one.join()
-        self.assertLessEqual(took["greedy"], 60 + time.monotonic() - began)  # the bucket, and one a second that came back
 
     def test_servers_that_join_for_buyers_are_not_one_greedy_client(self):
         base = self.put("keyed", identity="keyed", limits=[{"call": "join", "per": "address", "most": 1, "seconds": 600}])

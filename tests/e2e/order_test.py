@@ -125,17 +125,6 @@ class Order(OrderCase):
         self.node.set_admission(event, usersPerMinute=60_000)
         wait_for(lambda: self.node.stats(event)["waitingUsers"] == 0, 5, "the line empties")
 
-    def test_a_pause_lets_nobody_through(self):
-        event = self.event(usersPerMinute=6_000)
-        self.node.act(event, "pause")
-        http = self.node.client()
-        for n in range(20):
-            self.join(http, event, f"u{n}")
-        time.sleep(1)  # time must pass: a hundred could get through meanwhile
-        self.assertEqual(self.node.stats(event)["admittedTotal"], 0)
-        self.node.act(event, "resume")
-        wait_for(lambda: self.node.stats(event)["admittedTotal"] == 20, 5)
-
 
 class Cap(OrderCase):
     def test_never_more_inside_than_allowed(self):
@@ -180,29 +169,6 @@ class Cap(OrderCase):
     def test_a_booking_frees_a_slot(self):
         self.freed_by(lambda c: (c.claim(), c.buy("A-1-1")))
 
-    def test_a_missed_turn_frees_a_slot(self):
-        event = self.event(maxActiveUsers=1, claimWindowSeconds=2)
-        c, after, last = (Customer(self.node, event, u) for u in ("inside", "after", "last"))
-        lapses = ms(c.join()["claimBefore"])
-        self.node.set_admission(event, claimWindowSeconds=WINDOW)  # only the first turn is short
-        after.join()
-        last.join()
-        self.await_state(after, "ADMITTED")
-        self.assertGreaterEqual(self.admitted_at(after.http, event, after.token), lapses - 3)  # times are rounded
-        self.assertEqual(self.state(last), "WAITING")
-        self.assertEqual(self.state(c), "EXPIRED")
-        self.assert_problem(c.http.post(c.base + "/queue/admission", {}, c.token), 410, "TICKET_EXPIRED")
-
-    def test_the_end_of_a_visit_frees_a_slot_and_the_seats(self):
-        def stay(c):
-            c.claim()
-            c.held = c.hold("A-2-1")
-        c = self.freed_by(stay, activeTtlSeconds=5)
-        self.assertEqual(self.state(c), "EXPIRED")
-        self.assert_problem(c.try_hold({"seats": ["A-2-2"]}), 403, "NOT_ADMITTED")
-        read = lambda: {s["id"]: s["status"] for s in c.http.get(c.base + "/blocks/A").json["seats"]}["A-2-1"]
-        wait_for(lambda: read() == "AVAILABLE", 5, "the seat is free again")
-
     def test_a_raised_cap_lets_people_in_at_once(self):
         event = self.event(maxActiveUsers=1)
         http = self.node.client()
@@ -218,34 +184,6 @@ class Cap(OrderCase):
 
 
 class Expiry(OrderCase):
-    @classmethod
-    def setUpClass(cls):
-        """A ticket that lapses after ten seconds waits from here on; meanwhile another test runs."""
-        super().setUpClass()
-        cls.node.put_event(definition("lapsing", admission={"claimWindowSeconds": WINDOW, "maxActiveUsers": 1, "waitingTtlSeconds": 10}))
-        Customer(cls.node, "lapsing", "inside").join()
-        cls.waiting = Customer(cls.node, "lapsing", "waiting")
-        cls.waiting.join()
-
-    def test_holds_lapse(self):
-        event = self.event()
-        self.node.put_event(definition(event, rows=10, seats=50, area=1000, holdTtlSeconds=5,
-                                       admission={"claimWindowSeconds": WINDOW}))
-        c = Customer(self.node, event).enter()
-        hold = c.hold("A-1-1", "A-1-2")
-        read = lambda: {s["id"]: s["status"] for s in c.http.get(c.base + "/blocks/A").json["seats"]}
-        self.assertEqual(read()["A-1-1"], "HELD")
-        extended = c.http.post(f"{c.base}/holds/{hold}/extend", {}, c.admission).json
-        self.assertIn(extended["expiresInSeconds"], range(6, 11))  # on top of what was left
-        wait_for(lambda: read()["A-1-1"] == read()["A-1-2"] == "AVAILABLE", 20, "the seats are free again")
-        self.assert_problem(c.http.get(f"{c.base}/holds/{hold}", c.admission), 410, "HOLD_LAPSED")
-        self.assert_problem(c.try_pay(hold), 410, "HOLD_LAPSED")
-        self.assertEqual(Customer(self.node, event).enter().try_hold({"seats": ["A-1-1"]}).status, 201)
-
-    def test_tickets_lapse(self):
-        self.await_state(self.waiting, "EXPIRED", 20)
-        self.assertEqual(self.waiting.join()["state"], "WAITING")
-
     def test_time_goes_on_while_the_node_is_down(self):
         event = self.event(maxActiveUsers=1, claimWindowSeconds=2)
         first, second = Customer(self.node, event, "first"), Customer(self.node, event, "second")

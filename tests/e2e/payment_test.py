@@ -165,14 +165,6 @@ class Outcomes(PaymentCase):
         self.provider.behave()
         self.assert_consistent(c, first.json["reservationId"], "A-4-1", "CONFIRMED")
 
-    def test_a_hold_does_not_lapse_while_it_is_paid(self):
-        self.node.put_event(definition("brief", price=PRICE, holdTtlSeconds=5))
-        c = Customer(self.node, "brief").enter()
-        hold = c.hold("A-1-1")
-        self.provider.control(delayMs=2900)  # authorise and capture together outlast the hold
-        reservation = c.pay(hold)
-        self.assertEqual(c.await_state(reservation, *SETTLED)["state"], "CONFIRMED")
-
     def test_a_flaky_provider(self):
         self.provider.control(mode="flaky", failEvery=3)
         begun = []

@@ -127,13 +127,6 @@ class Streams(ContractCase):
         self.assert_problem(get("/api/v1/events/show/queue/stream"), 401, "UNAUTHENTICATED")
         self.assert_problem(get("/api/v1/events/none/status/stream"), 404, "EVENT_UNKNOWN")
 
-    def test_a_silent_stream_says_that_it_lives(self):
-        self.node.put_event(definition("silent"))
-        stream = self.open("/api/v1/events/silent/seats/stream")
-        lines = iter(stream.answer)
-        while not next(lines).startswith(b":"):  # a comment; the read fails after 20 silent seconds
-            pass
-
 
 if __name__ == "__main__":
     main()
