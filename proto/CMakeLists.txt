@@ -16,6 +16,9 @@ function(proto_library name)
   file(CONFIGURE OUTPUT ${name}.cpp CONTENT "${headers}${sources}")
   add_library(${name} STATIC "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp" ${outputs})
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
+  if(SLUICE_SANITIZE)
+    target_compile_options(${name} PRIVATE -fno-sanitize=all) # like libprotobuf itself
+  endif()
   target_include_directories(${name} SYSTEM PUBLIC "${CMAKE_CURRENT_BINARY_DIR}")
 endfunction()
 
