@@ -73,6 +73,10 @@ class EdgeCase(Case):
 
 
 class Limits(EdgeCase):
+    def test_every_proxy_of_the_option_is_trusted(self):
+        base = self.put("proxies", limits=[{"call": "join", "per": "address", "most": 1, "seconds": 600}])
+        self.assertEqual([self.join(base, a).status for a in ("203.0.113.7", "203.0.113.7, 10.1.2.3")], [200, 429])
+
     def test_the_audit_sums_up_who_was_limited(self):
         def flood(event):
             base = self.put(event, limits=[{"call": "join", "per": "address", "most": 1, "seconds": 600}])
