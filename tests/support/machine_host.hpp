@@ -4,6 +4,7 @@
 #include "actors/entity_shell.hpp"
 #include "actors/router.hpp"
 #include "codec/message.hpp"
+#include "domain/feature_level.hpp"
 #include "rpc/clock_source.hpp"
 
 #include <deque>
@@ -83,7 +84,7 @@ public:
 private:
   entry_time now() const {
     auto since = std::chrono::duration_cast<milliseconds>(clock_.steady().time_since_epoch());
-    return {log_time{} + since, clock_.wall()};
+    return {log_time{} + since, clock_.wall(), domain::feature_level()};
   }
 
   bool accepts(const partition::origin& from) {
