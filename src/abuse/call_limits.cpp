@@ -142,7 +142,9 @@ call_limits::count_for call_limits::purpose_of(std::span<const domain::call_limi
   auto is_twin = [&](const auto& other) {
     return !other.dry_run && other.per == limit.per && other.method == limit.method;
   };
-  bool has_twin = limit.dry_run && std::any_of(limits.begin(), limits.end(), is_twin);
+  // Early claims are counted without the built-in poll limit, so it may be missing from `limits`.
+  bool is_like_built_in = limit.call == steady_polls.call && is_twin(steady_polls);
+  bool has_twin = limit.dry_run && (is_like_built_in || std::any_of(limits.begin(), limits.end(), is_twin));
   return has_twin ? count_for::trial : count_for::limit;
 }
 

@@ -77,6 +77,7 @@ TEST_CASE("rate limits: the built-in poll limit holds beside a dry run, and exem
   ann.join();
   node.pass(1s);
   auto poll = [&] { return node.get(ann.base + "/queue", ann.token); };
+  CHECK(node.post(ann.base + "/queue/admission", "{}", ann.token).status == 202); // counts for the dry run alone
   for (int n = 0; n < 50; ++n)
     REQUIRE(poll().status == 200);
   for (int n = 0; n < 10; ++n) {
