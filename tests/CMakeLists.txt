@@ -45,6 +45,7 @@ if(SLUICE_PURE_ONLY OR SLUICE_ALL_TESTS)
   sluice_test(codec_tests MODULE codec EXCEPT ${document_files} UNITS 2 LINKS sluice_entity sluice_history sluice_proto_tests)
   sluice_test(raft_tests MODULE cluster SOURCES cluster/raft_*.cpp LINKS sluice_raft)
   sluice_test(partition_tests MODULE cluster EXCEPT "raft_.*|links_test" LINKS sluice_entity sluice_proto_tests)
+  sluice_test(control_policy_tests MODULE control SOURCES control/policy/*.cpp LINKS sluice_control_policy)
 endif()
 if(NOT SLUICE_PURE_ONLY)
   sluice_test(document_tests MODULE codec SOURCES codec/document_test.cpp codec/event_file_test.cpp codec/written_test.cpp

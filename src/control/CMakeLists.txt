@@ -1,1 +1,2 @@
-sluice_library(sluice_control SPEED background HEADERS asio LINKS sluice_auth sluice_views sluice_rpc spdlog::spdlog)
+sluice_library(sluice_control SPEED background HEADERS asio
+  LINKS sluice_control_policy sluice_auth sluice_views sluice_rpc spdlog::spdlog)

@@ -1,11 +1,14 @@
-// This node's part in its cluster: connections to the other nodes, membership, and where replicas and leaders belong.
+// This node's part in its cluster. Creates and connects the parts of this module, and is the node's only way to them.
 #pragma once
 
 #include "actors/cluster_router.hpp"
 #include "actors/peer_desk.hpp"
 #include "cluster/link/links.hpp"
+#include "cluster/partition/core.hpp"
 #include "control/cluster_options.hpp"
 #include "control/identity.hpp"
+#include "control/peer_network.hpp"
+#include "control/published_state.hpp"
 #include "control/twin.hpp"
 #include "domain/publications.hpp"
 #include "rpc/catalogue_port.hpp"
@@ -17,100 +20,110 @@
 #include <atomic>
 #include <chrono>
 #include <functional>
-#include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+namespace sluice::control {
+class action_runner;
+class cluster_observer;
+class controller_ref;
+class event_locator;
+} // namespace sluice::control
+
 namespace sluice::node {
 
-/// The node calls `attach` and `start` once while it starts, and `tick` on its watch thread. The rest is thread-safe.
+/// The node calls `look_for_twin`, `attach` and `start` while it starts, and `stop_deciding` and `stop` while it stops,
+/// each once and in this order. The other methods are thread-safe.
 class cluster {
 public:
   /// Binds the port for other nodes, but contacts none yet. Throws start_failure.
   cluster(const cluster_options& settings, storage::log_store& store);
   ~cluster();
 
-  /// Where other nodes reach this one, as host:port.
-  const std::string& peer_address() const { return peer_address_; }
-
-  /// Asks at this node's previous address whether another process runs as this node, on a copy of its data folder.
-  /// Throws start_failure if so, or if `folder` is an outdated copy. Call it before the node does anything else.
-  void look_for_twin(const identity& who, home_folder& folder);
+  /// Throws start_failure if another process runs as this node, or if `folder` is an outdated copy.
+  void look_for_twin(const identity& who, home_folder& folder) { network_.check_for_duplicate(who, folder); }
 
   struct parts {
-    identity* who = nullptr;
+    const identity* who = nullptr;
+    caf::actor_system* system = nullptr;
     actors::cluster_router* routes = nullptr;
     http::read_models* models = nullptr;
     std::string http_address;
     bool holds_replicas = true;
     questions* asked = nullptr;
     std::function<void(partition_id, std::uint64_t)> given_up; // fetching a checkpoint of this number was abandoned
+    // The controller calls these two on its own thread, from `start` until `stop`.
+    std::function<std::vector<partition::status>()> replicas; // by partition; empty until all have reported
+    std::function<proto::NodeStatus()> status;                // for the other nodes
   };
 
-  /// Call before the actors are spawned: they send through this object.
+  /// Call before the partition actors are spawned: they send through this object.
   void attach(parts p);
-  /// Call once the actors exist: connects to the other nodes.
+  /// Call once they exist: connects to the other nodes and starts the controller.
   void start();
-
-  /// Closes all connections; nothing is received after that.
+  /// Ends placement, balancing and heartbeats. Open requests are still answered.
+  void stop_deciding();
+  /// Asks each partition that this node leads to transfer leadership to another voter. True: there is none left.
+  bool hand_over_all(const std::vector<partition::status>& seen);
+  /// Ends the controller and closes all connections. Call it before the actor system is destroyed.
   void stop();
+
+  // ---- connections ----
+
+  /// Where other nodes reach this one, as host:port.
+  const std::string& peer_address() const { return network_.address(); }
 
   actors::peer_desk& desk() { return *desk_; }
 
-  const link::links& lines() const { return *links_; }
+  const link::links& lines() const { return network_.links(); }
 
-  /// The feature level that is active in the cluster, as far as this node has heard.
-  std::uint32_t feature_level() const { return feature_level_; }
+  /// Reloads the certificate for new connections. Returns the error, if any.
+  std::string renew_tls() { return network_.links().renew_tls(); }
 
-  /// Called at least ten times a second. `seen`: latest status of each partition here; `status`: goes to other nodes.
-  void tick(const std::vector<partition::status>& seen, const proto::NodeStatus& status);
+  /// The nodes whose connections were refused recently, with the reasons.
+  std::vector<std::string> turned_away() const { return lines().turned_away(); }
 
-  /// Answers operators' requests that are done or timed out. `tick` calls it; so does the node while it stops.
-  void settle_waits();
+  // ---- the state of the cluster, as far as this node knows ----
 
-  /// True once the cluster has removed this node for good.
-  std::string renew_tls() { return links_->renew_tls(); }
+  std::uint32_t feature_level() const { return published_.feature_level(); }
 
-  /// What would be lost with the disk of a node that is replaced; empty: nothing, as far as is known.
-  std::string why_not_replace() const;
+  /// The cluster's id and epoch. Unlike those in `identity`, they are current after a bootstrap.
+  control::founding stored_founding() const { return published_.stored_founding(); }
 
-  /// Without a leader for longer than an election takes.
-  std::set<std::uint32_t> leaderless() const {
-    std::lock_guard lock{lock_};
-    return standing_still_;
+  /// Whether this node has stored the catalogue's bootstrap. It must not become ready before: after a restart it would
+  /// take its data folder for a new one.
+  bool follows(const domain::catalogue_update& catalogue) const {
+    return published_.follows({catalogue.cluster_id, catalogue.epoch});
   }
 
-  /// This node leads the event's partition.
+  /// A removed node must not serve: its catalogue is outdated and may accept keys that have since been deleted.
+  bool is_removed() const;
+  /// Whether this node leads the event's partition.
   bool leads(event_number event) const;
   std::vector<node_id> reachable_others() const;
-  /// Names of active nodes that do not answer.
+  /// The names of active nodes that do not respond.
   std::vector<std::string> missing() const;
-  bool is_removed() const;
 
-  /// Asks every partition led here to hand leadership to another voter. True once none led here has another voter.
-  bool hand_over_all(const std::vector<partition::status>& seen);
+  /// The partitions that have had no leader for longer than an election takes.
+  std::set<std::uint32_t> leaderless() const { return published_.leaderless(); }
 
-  // ---- for operators ----
-
-  /// The JSON of GET /admin/v1/cluster.
-  std::string describe() const;
+  /// Whether the event's partition is one of them.
+  bool stands_still(event_number event) const;
+  /// A warning that lists them; empty: there are none.
+  std::string standing_still() const;
   /// The earliest time since when the payment provider has not answered some node; empty: it answers all of them.
   std::optional<wall_time> payments_away_since() const;
-  /// A warning that lists the partitions whose replica here has known no leader for over 3 s; empty: there are none.
-  std::string standing_still() const;
-  /// The same of one event's partition.
-  bool stands_still(event_number event) const;
-
-  /// Who calls and does not belong here, and why.
-  std::vector<std::string> turned_away() const { return links_->turned_away(); }
-
-  /// Sets each partition's flag to whether its line has no room for newcomers: too little memory or disk.
+  /// Sets each partition's flag to whether it must reject joins for lack of memory or disk space.
   void note_full_nodes(std::vector<std::atomic<bool>>& partitions) const;
-  /// For the cluster's audit.
+  /// The JSON of GET /admin/v1/cluster.
+  std::string describe() const;
+
+  // ---- operators' requests (cluster_operations.cpp) ----
+
+  /// Adds an entry to the cluster's audit log.
   void note(const domain::note_deed& deed);
   /// Calls `done` once another node leads the partition (`to`, if set), or with an error after 3 s.
   void transfer(partition_id partition, node_id to, rpc::on_done done);
@@ -126,102 +139,27 @@ public:
   void spread(const std::string& slug, std::uint32_t revision, std::function<void()> done);
   /// Calls `done` once it is certain that the draining node has no replica left, or after 1.5 s with why it is not.
   void may_remove(node_id node, rpc::on_done done);
+  /// What would be lost with the disk of a node that is replaced; empty: nothing, as far as is known.
+  std::string why_not_replace() const;
 
 private:
-  using clock = std::chrono::steady_clock;
-  class gate; // passes the links' calls on to the desk, which is created later
-
-  void let_in(const link::join_request& request, link::listener::on_joined done);
-  void found(const std::vector<partition::status>& seen);
-  void note_removal();
-  void announce();
-  void follow_catalogue(const domain::catalogue_update& catalogue);
-  void watch_leaders(const std::vector<partition::status>& seen);
-  void note_departures(const domain::catalogue_update& catalogue, const std::vector<partition::status>& seen);
-  void place_replicas(const domain::catalogue_update& catalogue, const std::vector<partition::status>& seen);
-  void balance_leaders(const domain::catalogue_update& catalogue, const std::vector<partition::status>& seen);
-  std::vector<node_id> active_members(const domain::catalogue_update& catalogue) const;
-  std::vector<node_id> may_lead(const domain::catalogue_update& catalogue) const;
-  bool is_reachable(node_id node) const;
-  std::map<node_id, std::shared_ptr<const proto::NodeStatus>> fresh_statuses() const;
-
-  template <class Message>
-  void tell(partition_id partition, Message message) {
-    if (auto handle = parts_.routes->local().handle_of(partition))
-      caf::anon_send(handle, std::move(message));
-  }
-
-  void move(event_number event, partition_id to, int tries, const rpc::on_moved& done);
-
-  struct whereabouts {
-    std::optional<partition_id> at; // empty: no leader answers
-    std::optional<partition_id> moving_to;
-    bool is_known = false; // the partition has data of the event
-  };
-
-  void find(event_number event, int tries, const std::function<void(const whereabouts&)>& done);
-  void take_off_lost(const domain::catalogue_update& catalogue, const std::vector<partition::status>& seen);
-  void look_for(const domain::catalogue_entry& entry);
-  void answer_questions();
-  void answer(const question::find& q, const questions::on_answer<question::find>& done);
-  void answer(const question::move& q, const questions::on_answer<question::move>& done);
-  void answer(const question::slots& q, const questions::on_answer<question::slots>& done);
-  std::string name_of(node_id node) const;
-  std::string why_not_remove(node_id node) const;
-  /// Checks `is_over` on every `tick` and calls `done` once it holds or `patience` has passed.
-  void await(std::function<bool()> is_over, std::chrono::milliseconds patience, std::function<void(bool in_time)> done);
+  void answer_operations();
+  /// See control::await_condition. Calls `done` at once if `condition` holds already.
+  void await(std::function<bool()> condition, milliseconds timeout, const std::function<void(bool in_time)>& done);
   void await_event(const std::string& slug, std::uint32_t revision, std::function<void()> done);
 
   cluster_options settings_;
   storage::log_store& store_;
   parts parts_;
-  std::string peer_address_;
-  std::unique_ptr<gate> gate_;
-  std::unique_ptr<link::links> links_;
+  control::published_state published_;
+  control::peer_network network_;
   std::unique_ptr<actors::peer_desk> desk_;
   std::unique_ptr<catalogue_port> catalogue_;
-
-  struct absence {
-    clock::time_point since; // when a leader was last seen
-    bool told = false;       // a warning was logged
-    node_id leader{};        // the last one
-  };
-
-  struct departure {
-    bool is_over = false; // the partition was moved away, and the replica here is outdated; as stored on disk
-    clock::time_point since;
-  };
-
-  struct wait {
-    std::function<bool()> is_over;
-    clock::time_point until;
-    std::function<void(bool)> done;
-  };
-
-  mutable std::mutex lock_;
-  proto::NodeStatus own_;                                    // this node's, as of the last tick
-  std::vector<wait> waits_;                                  // at most waits_max
-  std::set<std::uint32_t> standing_still_;                   // leaderless partitions, as last logged
-  std::shared_ptr<const domain::catalogue_update> followed_; // the catalogue that the connections match
-  std::atomic<std::uint32_t> feature_level_{1};
-  bool noted_removal_ = false; // watch thread only
-  std::atomic<bool> founding_{false};
-  std::atomic<bool> announced_{false};
-  std::atomic<bool> announcing_{false};
-  std::atomic<bool> rebalance_wished_{false};
-
-  struct {
-    std::set<partition_id> settled; // watch thread only
-    std::set<event_number> asked;   // an answer is awaited
-    std::set<event_number> found;
-  } lost_; // see take_off_lost
-
-  std::map<partition_id, absence> leaderless_;
-  std::map<partition_id, departure> departures_;
-  clock::time_point placed_at_{};
-  clock::time_point status_told_{};
-  clock::time_point balanced_at_{};
-  std::map<partition_id, std::pair<log_term, clock::time_point>> led_since_;
+  std::unique_ptr<control::cluster_observer> observer_;
+  std::unique_ptr<control::event_locator> events_;
+  std::unique_ptr<control::action_runner> runner_;
+  std::unique_ptr<control::controller_ref> controller_; // for sending, from any thread
+  caf::actor running_controller_;                       // from `start` until `stop`
 };
 
 } // namespace sluice::node

@@ -2,13 +2,12 @@
 #include "codec/document.hpp"
 #include "codec/times.hpp"
 #include "control/cluster.hpp"
+#include "control/cluster_observer.hpp"
 #include "version/version.hpp"
 
 namespace sluice::node {
 
 namespace {
-
-using statuses = std::map<node_id, std::shared_ptr<const proto::NodeStatus>>;
 
 const char* word(domain::node_state state) {
   switch (state) {
@@ -22,7 +21,8 @@ const char* word(domain::node_state state) {
   return "";
 }
 
-void write_node(codec::json_writer& w, const domain::node_entry& n, const statuses& known, bool reachable) {
+void write_node(codec::json_writer& w, const domain::node_entry& n, const control::node_statuses& known,
+                bool reachable) {
   auto said = known.find(n.id);
   w.begin_object().field("id", n.id.value).field("name", n.name);
   w.field("role", n.role == domain::node_role::bridge ? "BRIDGE" : "MEMBER").field("state", word(n.state));
@@ -46,7 +46,6 @@ void write_node(codec::json_writer& w, const domain::node_entry& n, const status
 struct replica_view {
   node_id node;
   const proto::NodeStatus::Replica* said = nullptr;
-  bool voter = false;
 };
 
 /// The replica that leads; if several claim to, the one with the newest term. Null: none does.
@@ -111,32 +110,23 @@ void write_partition(codec::json_writer& w, std::uint32_t partition, const std::
 
 } // namespace
 
-/// The earliest report of any node counts, since any of them may handle a customer's payment.
-std::optional<wall_time> cluster::payments_away_since() const {
-  std::int64_t first = 0;
-  for (const auto& [id, status] : fresh_statuses())
-    if (auto since = status->payments_away_since_ms(); since > 0 && (first == 0 || since < first))
-      first = since;
-  return first == 0 ? std::nullopt : std::make_optional(wall_time_from_ms(first));
-}
-
 std::string cluster::describe() const {
-  auto catalogue = parts_.models->catalogue();
-  auto known = fresh_statuses();
+  auto view = observer_->view();
+  const auto& catalogue = view.catalogue;
+  auto known = observer_->fresh_statuses();
   std::string text;
   codec::json_writer w{text};
   w.begin_object().field("clusterId", catalogue->cluster_id).field("epoch", catalogue->epoch);
   w.field("version", program_version()).field("replication", catalogue->replication);
   w.field("featureLevel", catalogue->feature_level).field("answeredBy", parts_.who->name);
   w.key("nodes").begin_array();
-  auto ever = desk_->statuses(); // a new node has sent no status yet; its connection is enough
   for (const auto& n : catalogue->nodes)
-    write_node(w, n, known, is_reachable(n.id) && (known.contains(n.id) || !ever.contains(n.id)));
+    write_node(w, n, known, control::is_responsive(view, n.id));
   w.end_array();
   std::map<std::uint32_t, std::vector<replica_view>> partitions;
   for (const auto& [node, status] : known)
     for (const auto& r : status->replicas())
-      partitions[r.partition()].push_back({node, &r, false});
+      partitions[r.partition()].push_back({node, &r});
   w.key("partitions").begin_array();
   for (const auto& [partition, replicas] : partitions)
     write_partition(w, partition, replicas);

@@ -239,12 +239,15 @@ void node::start_actors() {
   start_writers();
   cluster::parts parts;
   parts.who = &identity_;
+  parts.system = caf_.get();
   parts.routes = routes_.get();
   parts.models = &models_;
   parts.http_address = http_address_;
   parts.holds_replicas = !config_.bridge;
   parts.asked = questions_.get();
   parts.given_up = [this](partition_id partition, std::uint64_t number) { checkpoints_->given_up(partition, number); };
+  parts.replicas = [this] { return seen(); };
+  parts.status = [this] { return own_status(); };
   cluster_->attach(std::move(parts));
   start_desk();
   if (!config_.bridge)
@@ -454,6 +457,7 @@ void node::start_edge() {
 void node::stop() {
   if (stopping_.exchange(true))
     return;
+  cluster_->stop_deciding();
   stop_wake_.notify_all();
   if (watch_.joinable())
     watch_.join();
@@ -497,7 +501,6 @@ void node::hand_over() {
   for (bool done = false; !done && std::chrono::steady_clock::now() < until;) {
     look_at_partitions();
     done = cluster_->hand_over_all(seen());
-    cluster_->settle_waits();
     if (!done)
       std::this_thread::sleep_for(milliseconds{50});
   }
@@ -510,7 +513,6 @@ void node::finish_requests() {
   auto began = std::chrono::steady_clock::now();
   while (edge_.figures.connections > 0 && std::chrono::steady_clock::now() - began < std::chrono::seconds{2}) {
     std::this_thread::sleep_for(milliseconds{20});
-    cluster_->settle_waits();
     if (std::chrono::steady_clock::now() - began > milliseconds{250})
       for (auto& thread : io_threads_)
         thread->close_idle();

@@ -21,7 +21,7 @@ bool node::inspect(std::function<void()> work) {
   return inspector_.run(std::move(work), waiting_max);
 }
 
-/// What this node answers, beside questions about its place in the cluster (cluster::answer_questions).
+/// What this node answers, beside questions about its place in the cluster (see src/control).
 void node::answer_questions() {
   using text_done = std::function<void(std::optional<std::string>)>;
   questions_->answer_with<question::verify>([this](const question::verify& q, text_done done) {
@@ -151,8 +151,9 @@ void node::make_backup(std::function<void(std::string, std::string)> done) {
   backups_.run([this, done = std::move(done)] {
     backup_request request;
     request.folder = backup_folder();
-    request.cluster = identity_.cluster;
-    request.epoch = identity_.epoch;
+    auto founding = cluster_->stored_founding();
+    request.cluster = founding.cluster;
+    request.epoch = founding.epoch;
     request.partitions = identity_.partitions;
     request.version = program_version();
     request.reader = ++backups_begun_ * 1024 + identity_.self.value; // differs between nodes, too

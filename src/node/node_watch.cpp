@@ -43,8 +43,7 @@ void node::take_over_secrets() {
   if (!shared->founded || shared->epoch < identity_.founding_epoch || shared->wrapped_keys == taken_keys_ ||
       awaits_comparison())
     return;
-  // The node becomes ready only after cluster::tick has stored the founding; else a restart would take the folder for a new one.
-  if (identity_.cluster != shared->cluster_id || identity_.epoch != shared->epoch)
+  if (!cluster_->follows(*shared))
     return;
   taken_keys_ = shared->wrapped_keys;
   auto opened = http::unseal(identity_.seal_key, shared->wrapped_keys);
@@ -72,7 +71,6 @@ void node::watch() {
   while (!stopping_) {
     load_percent_ = cpu_.percent(std::chrono::steady_clock::now(), cpu_used(), cores);
     look_at_partitions();
-    cluster_->tick(seen(), own_status());
     settlement_->tick();
     cards_->tick();
     edge_watch_->tick();

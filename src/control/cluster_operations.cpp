@@ -1,0 +1,164 @@
+// Operators' requests. Those that take a moment are answered when the work is done or has timed out.
+#include "control/cluster.hpp"
+
+#include "control/cluster_observer.hpp"
+#include "control/controller.hpp"
+#include "control/event_locator.hpp"
+#include "control/local_partitions.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <atomic>
+#include <memory>
+#include <utility>
+
+namespace sluice::node {
+
+namespace {
+
+constexpr milliseconds transfer_timeout{3'000}; // below the bridge's own deadline of 5 s
+constexpr milliseconds spread_timeout{500};
+constexpr milliseconds remove_timeout{1'500};
+
+rpc::move_state move_state_of(control::move_progress progress) {
+  switch (progress) {
+  case control::move_progress::begun:
+    return rpc::move_state::begun;
+  case control::move_progress::under_way:
+    return rpc::move_state::under_way;
+  case control::move_progress::done:
+    return rpc::move_state::done;
+  case control::move_progress::impossible:
+    break;
+  }
+  return rpc::move_state::impossible;
+}
+
+} // namespace
+
+/// The parts of these requests that other nodes pass on to this one.
+void cluster::answer_operations() {
+  auto& asked = *parts_.asked;
+  asked.answer_with<question::rebalance>([this](const auto&, const auto& done) {
+    controller_->send(control::rebalance_now{});
+    done("ok");
+  });
+  asked.answer_with<question::transfer>([this](const question::transfer& q, const auto& done) {
+    control::tell_partition(*parts_.routes, q.at, actors::hand_over{q.to});
+    done("ok");
+  });
+  asked.answer_with<question::know_event>([this](const question::know_event& q, const auto& done) {
+    await_event(q.slug, q.revision, [done] { done("ok"); });
+  });
+}
+
+void cluster::await(std::function<bool()> condition, milliseconds timeout,
+                    const std::function<void(bool in_time)>& done) {
+  if (condition())
+    return done(true);
+  if (!controller_->send(control::await_condition{std::move(condition), timeout, done}))
+    done(false);
+}
+
+void cluster::note(const domain::note_deed& deed) {
+  if (feature_level() < domain::note_deed::level())
+    return;
+  catalogue_->propose(deed, std::chrono::minutes{10}, [deed](const std::optional<domain::reply>& reply) {
+    if (!reply)
+      spdlog::warn("audit.not-written what=\"{}\" subject={} detail=\"{}\"", deed.what, deed.subject, deed.detail);
+  });
+}
+
+/// Asks the leader to hand over, then waits until this node learns of another leader: only that proves the transfer.
+void cluster::transfer(partition_id partition, node_id to, rpc::on_done done) {
+  auto from = parts_.routes->leader_of(partition);
+  if (!from)
+    return done(control::no_leader_message(partition));
+  if (from == to)
+    return done({});
+  parts_.asked->ask(from, question::transfer{partition, to}, [](const auto&) {}); // no answer: see the wait below
+  auto is_over = [this, partition, from, to] {
+    auto leader = parts_.routes->leader_of(partition);
+    return leader && (to ? leader == to : leader != from);
+  };
+  await(std::move(is_over), transfer_timeout, [this, partition, to, done = std::move(done)](bool in_time) {
+    if (in_time)
+      return done({});
+    auto leader = parts_.routes->leader_of(partition);
+    done("partition " + std::to_string(partition.value) +
+         (leader ? " is led by '" + observer_->name_of(leader) + "'" : " has no leader right now") + "; perhaps " +
+         (to ? "'" + observer_->name_of(to) + "' has no voting copy of it, or an outdated one"
+             : "no other voter is up to date") +
+         "; see: sluicectl cluster status");
+  });
+}
+
+void cluster::rebalance(rpc::on_done done) {
+  controller_->send(control::rebalance_now{});
+  for (auto node : reachable_others())
+    parts_.asked->ask(node, question::rebalance{}, [](const auto&) {});
+  done({});
+}
+
+void cluster::place(event_number event, on_placed done) {
+  events_->locate(event, [this, done = std::move(done)](const control::event_location& where) {
+    if (!where.at)
+      return done(std::nullopt);
+    done({{*where.at, observer_->name_of(parts_.routes->leader_of(*where.at)), where.moving_to}});
+  });
+}
+
+void cluster::move(event_number event, partition_id to, const rpc::on_moved& done) {
+  events_->move(event, to, [done](const control::move_result& result) { done(move_state_of(result.is), result.why); });
+}
+
+/// Waits a moment, since a new leader or the move of the last replica shows only in the next statuses.
+void cluster::may_remove(node_id node, rpc::on_done done) {
+  auto why_not = [this, node] { return control::why_not_remove(observer_->view(), node); };
+  await([why_not] { return why_not().empty(); }, remove_timeout,
+        [why_not, done = std::move(done)](bool) { done(why_not()); });
+}
+
+std::string cluster::why_not_replace() const {
+  auto still = standing_still();
+  if (still.empty())
+    return {};
+  return still + "; this node may have the only copy, which its replacement gives up for good. Start it with its own "
+                 "disk first, or restore a backup; force replaces it all the same";
+}
+
+void cluster::await_event(const std::string& slug, std::uint32_t revision, std::function<void()> done) {
+  auto knows = [this, slug, revision] {
+    auto event = parts_.models->find(slug);
+    auto plan = event ? event->plan() : nullptr;
+    return plan && plan->placed().revision >= revision;
+  };
+  await(std::move(knows), spread_timeout, [done = std::move(done)](bool) { done(); });
+}
+
+void cluster::spread(const std::string& slug, std::uint32_t revision, std::function<void()> done) {
+  struct state {
+    std::atomic<std::size_t> left{0};
+    std::atomic<bool> told{false};
+    std::function<void()> done;
+  };
+
+  auto others = reachable_others();
+  if (others.empty())
+    return done();
+  auto s = std::make_shared<state>();
+  s->left = others.size();
+  s->done = std::move(done);
+  for (auto node : others)
+    parts_.asked->ask(node, question::know_event{slug, revision}, [s](const auto&) {
+      if (--s->left == 0 && !s->told.exchange(true))
+        s->done();
+    });
+  await([s] { return s->told.load(); }, spread_timeout,
+        [s](bool) {
+          if (!s->told.exchange(true))
+            s->done();
+        });
+}
+
+} // namespace sluice::node

@@ -1,0 +1,148 @@
+#include "control/event_locator.hpp"
+
+#include "control/cluster_observer.hpp"
+#include "control/local_partitions.hpp"
+#include "core/slot.hpp"
+
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace sluice::control {
+
+namespace {
+
+namespace question = node::question;
+using node::questions;
+using prospect = partition::slot_prospect;
+
+// ---- replies, from their form on the wire ----
+
+std::optional<move_reply> reply_from(const std::optional<question::move::answer>& answer) {
+  if (!answer)
+    return std::nullopt;
+  switch (answer->is) {
+  case prospect::kind::done:
+    return move_reply{{move_progress::done}};
+  case prospect::kind::possible:
+    return move_reply{{move_progress::begun}};
+  case prospect::kind::under_way:
+    return move_reply{{move_progress::under_way}};
+  case prospect::kind::elsewhere:
+    return move_reply{.elsewhere = answer->where};
+  case prospect::kind::impossible:
+    break;
+  }
+  return move_reply{{move_progress::impossible, answer->why}};
+}
+
+std::optional<locate_reply> reply_from(const std::optional<question::find::answer>& answer) {
+  using state = question::find::state;
+  if (!answer)
+    return std::nullopt;
+  switch (answer->is) {
+  case state::here:
+    return locate_reply{locate_reply::kind::here, answer->other};
+  case state::nothing:
+    return locate_reply{locate_reply::kind::no_data, answer->other};
+  case state::leaving:
+    return locate_reply{locate_reply::kind::leaving, answer->other};
+  case state::arriving:
+    return locate_reply{locate_reply::kind::arriving, answer->other};
+  case state::elsewhere:
+    break;
+  }
+  return locate_reply{locate_reply::kind::elsewhere, answer->other};
+}
+
+// ---- a leader's answers ----
+
+void answer_move(actors::cluster_router& routes, const question::move& q,
+                 const questions::on_answer<question::move>& done) {
+  bool is_valid = q.slot.value < slot_count && q.to.value < routes.assigned().partitions();
+  if (!is_valid || !routes.local().handle_of(q.at))
+    return done(std::nullopt);
+  if (auto why = why_not_move(q.at, q.to, routed_leaders(routes)); !why.empty())
+    return done({{prospect::kind::impossible, {}, std::move(why)}});
+  tell_partition(routes, q.at, actors::move_slot_to{{q.slot, q.to}, [done](const prospect& p) {
+                                                      done({{p.is, p.where, p.why}});
+                                                    }});
+}
+
+void answer_find(actors::cluster_router& routes, const question::find& q,
+                 const questions::on_answer<question::find>& done) {
+  if (!q.event || !routes.local().handle_of(q.at))
+    return done(std::nullopt);
+  auto look = [q, done](const partition::core& core) {
+    using stage = partition::slot_state::stage;
+    using state = question::find::state;
+    const auto* s = core.slots().find(q.event);
+    auto home = core.slots().home_of(q.event);
+    if (!core.leading())
+      done(std::nullopt);
+    else if (core.slots().is_here(q.event))
+      done({{core.knows(q.event) ? state::here : state::nothing, q.at}});
+    else if (home)
+      done({{state::elsewhere, home->partition}});
+    else
+      done({{s->where == stage::leaving ? state::leaving : state::arriving, s->peer}});
+  };
+  tell_partition(routes, q.at, actors::look_inside{std::move(look)});
+}
+
+/// Lists all slots that have ever moved to or from the partition. If a backup gets the same text before and after
+/// copying, no slot moved in between.
+void answer_slots(actors::cluster_router& routes, const question::slots& q,
+                  const questions::on_answer<question::slots>& done) {
+  if (!routes.local().handle_of(q.at))
+    return done(std::nullopt);
+  auto look = [done](const partition::core& core) {
+    if (!core.leading())
+      return done(std::nullopt);
+    std::string text = core.status().moving_slots > 0 ? "moving" : "settled";
+    for (const auto& [slot, s] : core.slots().all())
+      text += " " + std::to_string(slot.value) + ":" + std::to_string(s.peer.value) + "/" + std::to_string(s.since);
+    done(std::move(text));
+  };
+  tell_partition(routes, q.at, actors::look_inside{std::move(look)});
+}
+
+} // namespace
+
+event_locator::event_locator(actors::cluster_router& routes, node::questions& calls) : routes_{routes}, calls_{calls} {
+  calls_.answer_with<question::move>([this](const auto& q, const auto& done) { answer_move(routes_, q, done); });
+  calls_.answer_with<question::find>([this](const auto& q, const auto& done) { answer_find(routes_, q, done); });
+  calls_.answer_with<question::slots>([this](const auto& q, const auto& done) { answer_slots(routes_, q, done); });
+}
+
+void event_locator::locate(event_number event, const on_located& done, int attempt) {
+  auto at = routes_.partition_of(event);
+  auto leader = routes_.leader_of(at);
+  if (!leader)
+    return done({});
+  calls_.ask(leader, question::find{at, event}, [this, event, at, attempt, done](const auto& answer) {
+    auto next = after_locate(at, attempt, reply_from(answer));
+    if (next.redirect)
+      routes_.learn({slot_of(event), at, *next.redirect});
+    if (next.result)
+      return done(*next.result);
+    locate(event, done, attempt + 1);
+  });
+}
+
+void event_locator::move(event_number event, partition_id to, const on_moved& done, int attempt) {
+  auto at = routes_.partition_of(event);
+  auto leader = routes_.leader_of(at);
+  if (!leader)
+    return done({move_progress::impossible, no_leader_message(at)});
+  calls_.ask(leader, question::move{at, slot_of(event), to}, [this, event, at, to, attempt, done](const auto& answer) {
+    auto next = after_move(attempt, reply_from(answer));
+    if (next.redirect)
+      routes_.learn({slot_of(event), at, *next.redirect});
+    if (next.result)
+      return done(*next.result);
+    move(event, to, done, attempt + 1);
+  });
+}
+
+} // namespace sluice::control

@@ -1,0 +1,71 @@
+#include "control/join_requests.hpp"
+
+#include "codec/message.hpp"
+#include "crypto/crypto.hpp"
+#include "sluice/peer.pb.h"
+
+#include <spdlog/spdlog.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+
+namespace sluice::control {
+
+namespace {
+
+constexpr std::chrono::seconds join_timeout{8}; // the joining node waits for 10 s
+
+std::string welcome_for(const domain::joined_reply& admitted, const join_context& context) {
+  auto catalogue = context.models.catalogue();
+  proto::Joined joined;
+  joined.set_node(admitted.node.value);
+  joined.set_cluster(catalogue->cluster_id);
+  joined.set_epoch(catalogue->epoch);
+  joined.set_partitions(context.who.partitions);
+  joined.set_seal_key(context.who.seal_key);
+  joined.set_generation(admitted.generation);
+  for (const auto& n : catalogue->nodes) {
+    if (n.state == domain::node_state::removed || n.id == admitted.node)
+      continue;
+    auto& known = *joined.add_nodes();
+    known.set_node(n.id.value);
+    known.set_name(n.name);
+    known.set_address(n.peer_address);
+    known.set_disk(n.disk);
+  }
+  return joined.SerializeAsString();
+}
+
+} // namespace
+
+void handle_join_request(const join_context& context, const link::join_request& request,
+                         link::listener::on_joined done) {
+  auto decoded = codec::decode<domain::catalogue_message>(request.command);
+  auto* command = decoded ? std::get_if<domain::join_cluster>(&*decoded) : nullptr;
+  if (command == nullptr)
+    return done({}, "the request to join is invalid");
+  if (context.uses_tls && request.certified != command->name)
+    return done({}, "the certificate of the joining node is for '" + request.certified + "', not for '" +
+                        command->name + "'");
+  auto catalogue = context.models.catalogue();
+  // The node must present the token itself, since its hash is in logs and backups. Older programs send only the hash;
+  // from feature level 4 on they cannot join.
+  if (!request.token.empty() || catalogue->feature_level >= 4)
+    command->token_hash = http::sha256_hex(request.token);
+  if (!catalogue->founded)
+    return done({}, "this cluster is not founded yet; try again");
+  spdlog::info("cluster.asked-to-join name={} peer-address={}", command->name, command->peer_address);
+  auto on_reply = [context, done = std::move(done)](const std::optional<domain::reply>& reply) {
+    if (!reply)
+      return done({}, "the catalogue has no leader right now; try again");
+    if (const auto* no = std::get_if<domain::refusal>(&*reply))
+      return done({}, no->detail);
+    done(welcome_for(std::get<domain::joined_reply>(*reply), context), {});
+  };
+  context.catalogue.propose(*command, join_timeout, std::move(on_reply));
+}
+
+} // namespace sluice::control

@@ -1,0 +1,23 @@
+// Admits new nodes to the cluster. Any node may be asked; the catalogue decides.
+#pragma once
+
+#include "cluster/link/links.hpp"
+#include "control/identity.hpp"
+#include "rpc/catalogue_port.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::control {
+
+struct join_context {
+  const node::identity& who;
+  const http::read_models& models;
+  node::catalogue_port& catalogue;
+  bool uses_tls = false;
+};
+
+/// Checks the request and proposes it. Calls `done` once, from any thread, with all that the new node needs to start or
+/// with the reason for the refusal.
+void handle_join_request(const join_context& context, const link::join_request& request,
+                         link::listener::on_joined done);
+
+} // namespace sluice::control

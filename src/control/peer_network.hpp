@@ -1,0 +1,64 @@
+// The port on which other nodes reach this one, and the connections to them.
+#pragma once
+
+#include "cluster/link/links.hpp"
+#include "control/cluster_options.hpp"
+#include "control/identity.hpp"
+#include "control/twin.hpp"
+#include "storage/log_store.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace sluice::control {
+
+/// Thread-safe after `start`. The port is bound before the peer transport exists, because a node needs its address to
+/// join a cluster. This class therefore listens to the links itself and forwards to the transport.
+class peer_network final : private link::listener {
+public:
+  /// Binds the port, but contacts nobody yet. Throws start_failure.
+  peer_network(const node::cluster_options& settings, storage::log_store& store);
+
+  /// Where other nodes reach this one, as host:port.
+  const std::string& address() const { return address_; }
+
+  /// Asks at this node's previous address whether another process runs as this node, on a copy of its data folder.
+  /// Throws start_failure if so, or if `folder` is an outdated copy.
+  void check_for_duplicate(const node::identity& who, node::home_folder& folder);
+
+  /// Connects to `who.peers` and accepts connections. `on_connected` is called whenever a connection to a peer opens.
+  void start(const node::identity& who, link::listener& transport, std::function<void()> on_connected);
+
+  link::links& links() const { return *links_; }
+
+  /// Whether a peer has said, now or before a restart, that the cluster removed this node.
+  bool is_removed() const { return is_removed_; }
+
+  void mark_removed() { is_removed_ = true; }
+
+private:
+  void bind();
+
+  void received(node_id from, std::uint64_t incarnation, const std::string& envelope) override;
+  void opened(node_id to) override;
+  void renewed(node_id from) override;
+  void lost(node_id peer) override;
+  void turned_away(link::unwelcome why) override;
+  void asked_to_join(const link::join_request& request, on_joined done) override;
+
+  node::cluster_options settings_;
+  storage::log_store& store_;
+  std::string address_;
+  link::listener* transport_ = nullptr;
+  std::function<void()> on_connected_;
+  std::atomic<bool> is_removed_{false};
+  std::optional<std::chrono::steady_clock::time_point> duplicate_since_; // links' thread only
+  std::unique_ptr<link::links> links_;                                   // last: its thread uses the members above
+};
+
+} // namespace sluice::control

@@ -1,0 +1,52 @@
+#include "control/policy/observation.hpp"
+
+namespace sluice::control {
+
+bool is_connected(const cluster_view& view, node_id node) {
+  auto known = view.nodes.find(node);
+  return node == view.self || (known != view.nodes.end() && known->second.connected);
+}
+
+const node_report* fresh_report(const cluster_view& view, node_id node) {
+  auto known = view.nodes.find(node);
+  if (known == view.nodes.end() || !known->second.report || known->second.report_age >= report_lifetime)
+    return nullptr;
+  return &*known->second.report;
+}
+
+bool is_responsive(const cluster_view& view, node_id node) {
+  auto known = view.nodes.find(node);
+  bool has_reported = known != view.nodes.end() && known->second.report;
+  return is_connected(view, node) && (!has_reported || fresh_report(view, node) != nullptr);
+}
+
+std::vector<node_id> active_members(const domain::catalogue_update& catalogue) {
+  std::vector<node_id> members;
+  for (const auto& n : catalogue.nodes)
+    if (n.role == domain::node_role::member && n.state == domain::node_state::active)
+      members.push_back(n.id);
+  return members;
+}
+
+std::vector<leader_report> leader_reports(const cluster_view& view) {
+  std::vector<leader_report> leaders(view.leaders.size());
+  for (const auto& [node, known] : view.nodes) {
+    const auto* report = fresh_report(view, node);
+    if (report == nullptr)
+      continue;
+    for (const auto& r : report->replicas) {
+      if (!r.leading || r.partition.value >= leaders.size())
+        continue;
+      auto& best = leaders[r.partition.value];
+      if (best.replica == nullptr || r.term > best.replica->term)
+        best = {node, &r};
+    }
+  }
+  return leaders;
+}
+
+bool has_replica(const raft::membership& members, node_id node) {
+  return members.voters.contains(node) || members.learners.contains(node);
+}
+
+} // namespace sluice::control

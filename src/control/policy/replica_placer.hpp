@@ -1,0 +1,37 @@
+// Moves replicas to the nodes where they belong, and deletes those that are left behind.
+#pragma once
+
+#include "control/policy/actions.hpp"
+#include "control/policy/observation.hpp"
+
+#include <map>
+#include <set>
+
+namespace sluice::control {
+
+class replica_placer {
+public:
+  static constexpr milliseconds interval{500};        // between calls of `place`
+  static constexpr milliseconds delete_after{10'000}; // much longer than any status or message takes to arrive
+
+  /// `departed`: the partitions for which the last `store_departure` said that they have left this node.
+  explicit replica_placer(std::set<partition_id> departed = {});
+
+  /// Moves the replicas of the partitions that this node leads. Their target depends on the catalogue alone, so all
+  /// nodes agree on it without a coordinator, and a node that is merely unreachable keeps its replicas.
+  static void place(const observation& seen, actions& out);
+
+  /// Notices that a partition has moved away from this node, and deletes the replica after `delete_after`. The replica's
+  /// own log does not show the move, since the leader just stops sending; the leader's report does. A draining node
+  /// keeps its data, because it may become active again.
+  void track_departures(const observation& seen, actions& out);
+
+  /// The partitions that have moved away. A replica of one of them is outdated, and `recover_unsafe` must not use it.
+  const std::set<partition_id>& departed() const { return departed_; }
+
+private:
+  std::set<partition_id> departed_;
+  std::map<partition_id, host_time> waiting_since_; // when the wait for `delete_after` began
+};
+
+} // namespace sluice::control

@@ -1,0 +1,67 @@
+// The results of the controller's work that other threads of the node read.
+#pragma once
+
+#include "control/policy/actions.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <mutex>
+#include <set>
+#include <utility>
+
+namespace sluice::control {
+
+/// Thread-safe. Only one thread writes.
+class published_state {
+public:
+  /// Lock-free: partitions read it for every log entry.
+  std::uint32_t feature_level() const { return feature_level_; }
+
+  void raise_feature_level(std::uint32_t level) { feature_level_ = std::max(feature_level(), level); }
+
+  /// The bootstrap that the node's store names.
+  founding stored_founding() const {
+    std::lock_guard lock{lock_};
+    return founding_;
+  }
+
+  /// See `confirm_following`.
+  bool follows(const founding& listed) const {
+    std::lock_guard lock{lock_};
+    return is_following_ && founding_ == listed;
+  }
+
+  void set_founding(founding stored, bool is_following) {
+    std::lock_guard lock{lock_};
+    founding_ = std::move(stored);
+    is_following_ = is_following;
+  }
+
+  std::set<std::uint32_t> leaderless() const {
+    std::lock_guard lock{lock_};
+    return leaderless_;
+  }
+
+  bool is_leaderless(partition_id partition) const {
+    std::lock_guard lock{lock_};
+    return leaderless_.contains(partition.value);
+  }
+
+  void set_leaderless(partition_id partition, bool is_leaderless) {
+    std::lock_guard lock{lock_};
+    if (is_leaderless)
+      leaderless_.insert(partition.value);
+    else
+      leaderless_.erase(partition.value);
+  }
+
+private:
+  std::atomic<std::uint32_t> feature_level_{1};
+  mutable std::mutex lock_;
+  founding founding_;
+  bool is_following_ = false;
+  std::set<std::uint32_t> leaderless_;
+};
+
+} // namespace sluice::control
