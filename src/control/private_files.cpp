@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr mode_t others = 077;
-constexpr const char* store = "rocks"; // the folder that storage::rocks_store creates
+constexpr const char* store_folder = "rocks"; // the folder that storage::rocks_store creates
 
 /// Removes other users' access to one path; returns 1 if it did. Skips symbolic links: their target may be anybody's.
 std::size_t close_one(const fs::path& path) {
@@ -53,11 +53,11 @@ void make_files_private() {
 std::size_t close_to_others(const fs::path& data, const fs::path& backups) {
   std::size_t closed = 0;
   std::error_code failed;
-  bool has_store = fs::exists(data / store, failed);
+  bool has_store = fs::exists(data / store_folder, failed);
   if (has_store || fs::is_empty(data, failed))
     closed += close_one(data);
   if (has_store)
-    closed += close_files(data) + close_one(data / store) + close_files(data / store);
+    closed += close_files(data) + close_one(data / store_folder) + close_files(data / store_folder);
   if (backups.parent_path() == data)
     closed += close_one(backups);
   for (fs::directory_iterator at{backups, failed}, end; !failed && at != end; at.increment(failed)) {
@@ -75,11 +75,11 @@ std::string not_for_us(const fs::path& data) {
                ? std::string{}
                : path.string() + ": " + std::strerror(errno);
   };
-  for (const auto& folder : {data, data / store})
+  for (const auto& folder : {data, data / store_folder})
     if (auto wrong = why(folder, R_OK | W_OK | X_OK); !wrong.empty())
       return wrong;
   std::error_code failed;
-  for (fs::directory_iterator at{data / store, failed}, end; !failed && at != end; at.increment(failed))
+  for (fs::directory_iterator at{data / store_folder, failed}, end; !failed && at != end; at.increment(failed))
     if (auto wrong = why(at->path(), R_OK); !wrong.empty())
       return wrong;
   return {};

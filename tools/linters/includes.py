@@ -37,6 +37,10 @@ EXCEPTIONS: set[tuple[str, str]] = {("gate", "views/unchecked_passes.hpp")}
 # Modules that the simulator runs, and what they must not include.
 PURE = {"core", "domain", "codec", "feed", "history"}
 IMPURE = re.compile(r"<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)")
+# Pure folders inside other modules, and all the project headers that they may include.
+PURE_FOLDERS: dict[str, tuple[str, ...]] = {
+    "src/control/policy": ("control/policy/", "core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),
+}
 
 
 def reachable(module: str, path: tuple[str, ...] = ()) -> set[str]:
@@ -51,11 +55,14 @@ def faults_in(file: pathlib.Path) -> Iterator[str]:
         yield f"{file}: the module {module} is missing from the table in tools/linters/includes.py"
         return
     allowed = reachable(module) | {"sluice"}  # sluice/ holds what protoc generates
+    only = PURE_FOLDERS.get(file.parent.as_posix())
     for number, line in enumerate(file.read_text().splitlines(), 1):
         header = re.match(r'#include "([^"]+)"', line)
         if header and header[1].split("/")[0] not in allowed and (module, header[1]) not in EXCEPTIONS:
             yield f"{file}:{number}: {module} must not depend on {header[1]}; move what both need into a lower module"
-        if module in PURE and line.startswith("#include") and IMPURE.search(line):
+        if header and only and not header[1].startswith(only):
+            yield f"{file}:{number}: {file.parent} is pure and must not depend on {header[1]}; pass the data in"
+        if (module in PURE or only) and line.startswith("#include") and IMPURE.search(line):
             yield f"{file}:{number}: {module} runs in the simulator and must not use a library that does I/O"
 
 
