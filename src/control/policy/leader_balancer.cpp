@@ -14,6 +14,19 @@ bool is_up_to_date_voter(const raft::status& leader, node_id node) {
   });
 }
 
+/// Each partition's members according to its leader, or its target while it has no leader. The local replicas would not
+/// do: each node holds other partitions, so nodes would prefer different leaders and pass partitions back and forth.
+std::vector<raft::membership> agreed_members(const cluster_view& view) {
+  auto active = active_members(*view.catalogue);
+  auto leaders = leader_reports(view);
+  std::vector<raft::membership> members;
+  members.reserve(leaders.size());
+  for (std::uint32_t p = 0; p < leaders.size(); ++p)
+    members.push_back(leaders[p].replica != nullptr ? leaders[p].replica->members
+                                                    : target_of({p}, active, view.catalogue->replication));
+  return members;
+}
+
 } // namespace
 
 std::vector<node_id> eligible_leaders(const cluster_view& view) {
@@ -28,12 +41,8 @@ std::vector<node_id> eligible_leaders(const cluster_view& view) {
 }
 
 void leader_balancer::balance(const observation& seen, round kind, actions& out) {
-  std::vector<raft::membership> members;
-  members.reserve(seen.replicas.size());
-  for (const auto& r : seen.replicas)
-    members.push_back(r.consensus.members);
-  auto preferred = preferred_leaders(members, eligible_leaders(seen.cluster));
-  for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
+  auto preferred = preferred_leaders(agreed_members(seen.cluster), eligible_leaders(seen.cluster));
+  for (std::uint32_t p = 0; p < std::min(seen.replicas.size(), preferred.size()); ++p) {
     const auto& r = seen.replicas[p];
     if (!r.leading) {
       tenures_.erase({p});

@@ -105,6 +105,16 @@ TEST_CASE("leader_balancer: a forced round evens out all partitions at once", "[
   }
 }
 
+TEST_CASE("leader_balancer: partitions that this node does not hold count as well", "[control][balancer]") {
+  auto seen = healthy(3, 4);
+  for (std::uint32_t p = 0; p < 2; ++p) { // only node 2 holds these, which is its full share
+    set_leader(seen, p, 2, 2);
+    seen.replicas[p] = {};
+    report_of(seen, 2).replicas[p].members.voters = nodes({2});
+  }
+  CHECK(forced_shares(seen) == std::map<std::uint32_t, int>{{3, 1}});
+}
+
 TEST_CASE("leader_balancer: a stopping node hands over what another voter can lead", "[control][balancer]") {
   auto seen = healthy(3, 3);
   set_leader(seen, 0, 2, 2);
