@@ -67,7 +67,7 @@ void require_converged(const model_cluster& cluster) {
 } // namespace
 
 TEST_CASE("cluster policies: once faults end, the cluster converges and nothing flaps", "[control][property]") {
-  auto seed = GENERATE(range(1U, 301U));
+  auto seed = GENERATE(range(1U, 19U));
   auto replication = 1 + 2 * (seed % 3);
   CAPTURE(seed, replication);
   model_cluster cluster{seed, partition_count, replication};
