@@ -52,7 +52,7 @@ std::vector<test::any_message> one_of_each(std::index_sequence<Types...>) {
   key.role = key_role::viewer;
   change_node node;
   node.state = node_state::active;
-  std::vector<test::any_message> all{std::variant_alternative_t<Types, test::any_message>{}...};
+  std::vector<test::any_message> all{boost::mp11::mp_at_c<test::message_types, Types>{}...};
   for (auto& m : all)
     for (const test::any_message& filled : {test::any_message{control}, {settled}, {key}, {node}})
       if (m.index() == filled.index())
@@ -115,7 +115,7 @@ TEST_CASE("log_guard: a command names an entity there can be, and decodes", "[ac
 
 TEST_CASE("log_guard: an entity is sent only what it takes", "[actors]") {
   std::size_t entered = 0;
-  for (const auto& m : one_of_each(std::make_index_sequence<std::variant_size_v<test::any_message>>{})) {
+  for (const auto& m : one_of_each(std::make_index_sequence<test::message_type_count>{})) {
     if (!test::has_bytes(m) || test::is_query(m))
       continue; // tells have no bytes, and queries are never in a log
     INFO("message " << m.index());

@@ -33,7 +33,8 @@ namespace {
 template <class Body>
 using has_wire_number = std::bool_constant<codec::is_message<Body>>;
 
-using numbered_message = boost::mp11::mp_copy_if<test::any_message, has_wire_number>;
+using numbered_message =
+    boost::mp11::mp_rename<boost::mp11::mp_copy_if<test::message_types, has_wire_number>, std::variant>;
 
 } // namespace
 

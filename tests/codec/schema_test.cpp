@@ -54,9 +54,12 @@ way through(Decode decode) {
   };
 }
 
+/// Reads `proto::Message` as a whole, as no entity does.
+using message_variant = boost::mp11::mp_rename<test::message_types, std::variant>;
+
 loaded_pieces through_any_message(const loaded_pieces& pieces) {
-  test::any_message m;
-  return wire::read(pieces.front().second, m) ? loaded_pieces{{0, test::bytes_of(m)}} : loaded_pieces{};
+  message_variant m;
+  return wire::read(pieces.front().second, m) ? loaded_pieces{{0, test::bytes_of(test::widened(m))}} : loaded_pieces{};
 }
 
 template <class Machine>
@@ -257,16 +260,16 @@ TEST_CASE("codec: damaged bytes are read as Protobuf reads them, or refused", "[
       continue;
     INFO(s.what);
     test::damage(s.pieces.front().second, [&](std::string_view bent) {
-      test::any_message ours;
+      message_variant ours;
       if (!wire::read(bent, ours))
         return;
       ++read;
       proto::Message theirs;
       REQUIRE(theirs.ParseFromArray(bent.data(), static_cast<int>(bent.size())));
       theirs.DiscardUnknownFields();
-      test::any_message again;
+      message_variant again;
       REQUIRE(wire::read(theirs.SerializeAsString(), again));
-      REQUIRE(hex(test::bytes_of(again)) == hex(test::bytes_of(ours)));
+      REQUIRE(hex(test::bytes_of(test::widened(again))) == hex(test::bytes_of(test::widened(ours))));
     });
   }
   CHECK(read > 10'000);
@@ -338,7 +341,7 @@ void check_fields_of(const std::variant<Bodies...>&) {
 }
 
 TEST_CASE("codec: no member of a record is forgotten in its fields", "[codec]") {
-  check_fields_of(test::any_message{});
+  check_fields_of(message_variant{});
   check_fields_of(domain::reply{});
   check_fields_of(domain::publication{});
   check_fields_of(domain::fact{});

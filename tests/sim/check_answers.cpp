@@ -15,12 +15,13 @@ void answer_checker::answered(const entry_stamp& at, const entity_ref& to, const
   is_current_ = is_current;
   if (std::holds_alternative<domain::refusal>(r))
     ++run_.counts[deed::refused];
-  std::visit(
-      [&](const auto& asked, const auto& reply) {
-        if constexpr (requires { this->on(asked, reply); })
-          on(asked, reply);
-      },
-      m, r);
+  auto with_reply = [&]<class Reply>(const Reply& reply) {
+    m.visit([&]<class Asked>(const Asked& asked) {
+      if constexpr (requires(answer_checker & self, const Asked& a, const Reply& b) { self.on(a, b); })
+        this->on(asked, reply);
+    });
+  };
+  std::visit(with_reply, r);
 }
 
 void answer_checker::told(const entry_stamp& at, const entity_ref& to, const test::any_message& m,

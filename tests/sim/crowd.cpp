@@ -90,7 +90,7 @@ void crowd::send(const std::vector<test::any_message>& burst, bool joins) {
     if (!joins || !a.reply)
       return;
     if (const auto* t = std::get_if<domain::ticket_reply>(a.reply.get()))
-      waiting_.push_back({t->ticket, std::get<domain::join>(m).user});
+      waiting_.push_back({t->ticket, m.get<domain::join>().user});
   });
 }
 

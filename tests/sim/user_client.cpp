@@ -393,7 +393,7 @@ void user_client::repeat() {
     if (is_other)
       once.request[1] ^= 1 + run_.dice.below(1'000);
   };
-  if (auto* wish = std::get_if<domain::request_hold>(&old.what)) {
+  if (auto* wish = old.what.get_if<domain::request_hold>()) {
     spoil(wish->once);
     call(
         to,
@@ -406,7 +406,7 @@ void user_client::repeat() {
             if (event == event_ && admission_)
               holds_.push_back({h->hold, h->amount});
         });
-  } else if (auto* payment = std::get_if<domain::pay_hold>(&old.what)) {
+  } else if (auto* payment = old.what.get_if<domain::pay_hold>()) {
     spoil(payment->once);
     call(
         to,
@@ -415,7 +415,7 @@ void user_client::repeat() {
           return again;
         },
         [](const outcome&) {});
-  } else if (auto* extension = std::get_if<domain::extend_hold>(&old.what)) {
+  } else if (auto* extension = old.what.get_if<domain::extend_hold>()) {
     call(
         to, [again = *extension] { return again; }, [](const outcome&) {});
   }

@@ -105,50 +105,47 @@ std::string words_for(const domain::fact& f) {
 }
 
 std::string words_for(const test::any_message& m) {
-  return std::visit(
-      overloaded{
-          [](const domain::define_event& x) {
-            auto text = "define rate " + number(x.definition.admission.users_per_minute);
-            if (const auto& opens = x.definition.sale_opens_at)
-              text += " opens " + std::to_string(to_ms(*opens));
-            if (const auto& closes = x.definition.sale_closes_at)
-              text += " closes " + std::to_string(to_ms(*closes));
-            return text;
-          },
-          [](const domain::control_event& x) { return "control " + number(static_cast<std::uint64_t>(x.action)); },
-          [](const domain::set_admission& x) {
-            return "set_admission rate " +
-                   number(x.patch.get<&domain::admission_settings::users_per_minute>().value_or(0));
-          },
-          [](const domain::join& x) { return "join " + x.user; },
-          [](const domain::leave& x) { return "leave " + x.user + " " + number(x.ticket.value); },
-          [](const domain::steer& x) { return "steer " + number(x.users_per_minute); },
-          [](const domain::draw_places& x) { return "draw_places " + x.seed; },
-          [](const domain::mark_away& x) { return "mark_away " + number(x.tickets.size()); },
-          [](const domain::renew_visits& x) { return "renew_visits " + number(x.tickets.size()); },
-          [](const domain::come_back& x) { return "come_back " + x.user + " " + number(x.ticket.value); },
-          [](const domain::claim_turn& x) { return "claim " + x.user + " " + number(x.ticket.value); },
-          [](const domain::complete_visit& x) { return "complete " + x.user + " " + number(x.ticket.value); },
-          [](const domain::request_hold& x) {
-            return "request_hold " + brief(x.hold) + " key " + x.once.key + words_for(x.parts);
-          },
-          [](const domain::extend_hold& x) { return "extend_hold " + brief(x.hold) + " request " + x.request_id; },
-          [](const domain::release_hold& x) { return "release_hold " + brief(x.hold); },
-          [](const domain::pay_hold& x) {
-            return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key;
-          },
-          [](const domain::cancel_reservation& x) {
-            return "cancel " + brief(x.reservation) + (x.by_operator ? " by an operator" : "");
-          },
-          [](const domain::charge_settled& x) {
-            return "charge_settled " + brief(x.reservation) + " step " + number(static_cast<std::uint64_t>(x.step)) +
-                   " attempt " + number(x.attempt) + " outcome " + number(static_cast<std::uint64_t>(x.outcome)) +
-                   (x.payment ? " " + std::string{word_of(*x.payment)} : "");
-          },
-          [](const domain::register_event& x) { return "register " + x.slug; },
-          [](const auto&) { return std::string{"another message"}; },
+  return m.visit(overloaded{
+      [](const domain::define_event& x) {
+        auto text = "define rate " + number(x.definition.admission.users_per_minute);
+        if (const auto& opens = x.definition.sale_opens_at)
+          text += " opens " + std::to_string(to_ms(*opens));
+        if (const auto& closes = x.definition.sale_closes_at)
+          text += " closes " + std::to_string(to_ms(*closes));
+        return text;
       },
-      m);
+      [](const domain::control_event& x) { return "control " + number(static_cast<std::uint64_t>(x.action)); },
+      [](const domain::set_admission& x) {
+        return "set_admission rate " + number(x.patch.get<&domain::admission_settings::users_per_minute>().value_or(0));
+      },
+      [](const domain::join& x) { return "join " + x.user; },
+      [](const domain::leave& x) { return "leave " + x.user + " " + number(x.ticket.value); },
+      [](const domain::steer& x) { return "steer " + number(x.users_per_minute); },
+      [](const domain::draw_places& x) { return "draw_places " + x.seed; },
+      [](const domain::mark_away& x) { return "mark_away " + number(x.tickets.size()); },
+      [](const domain::renew_visits& x) { return "renew_visits " + number(x.tickets.size()); },
+      [](const domain::come_back& x) { return "come_back " + x.user + " " + number(x.ticket.value); },
+      [](const domain::claim_turn& x) { return "claim " + x.user + " " + number(x.ticket.value); },
+      [](const domain::complete_visit& x) { return "complete " + x.user + " " + number(x.ticket.value); },
+      [](const domain::request_hold& x) {
+        return "request_hold " + brief(x.hold) + " key " + x.once.key + words_for(x.parts);
+      },
+      [](const domain::extend_hold& x) { return "extend_hold " + brief(x.hold) + " request " + x.request_id; },
+      [](const domain::release_hold& x) { return "release_hold " + brief(x.hold); },
+      [](const domain::pay_hold& x) {
+        return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key;
+      },
+      [](const domain::cancel_reservation& x) {
+        return "cancel " + brief(x.reservation) + (x.by_operator ? " by an operator" : "");
+      },
+      [](const domain::charge_settled& x) {
+        return "charge_settled " + brief(x.reservation) + " step " + number(static_cast<std::uint64_t>(x.step)) +
+               " attempt " + number(x.attempt) + " outcome " + number(static_cast<std::uint64_t>(x.outcome)) +
+               (x.payment ? " " + std::string{word_of(*x.payment)} : "");
+      },
+      [](const domain::register_event& x) { return "register " + x.slug; },
+      [](const auto&) { return std::string{"another message"}; },
+  });
 }
 
 std::string words_for(const domain::reply& r) {
