@@ -98,6 +98,9 @@ struct time_passed {
   std::uint64_t timer = 0; // its number; only the timer set last counts
 };
 
+/// Time to publish the status to the partition_status_table.
+struct status_due {};
+
 /// From the same partition's replica on another node.
 struct replica_said {
   node_id from;
@@ -191,7 +194,7 @@ using partition_actor =
                      caf::reacts_to<loaded_back>, caf::reacts_to<fetched_back>, caf::reacts_to<replicate_on>,
                      caf::reacts_to<hand_over>, caf::reacts_to<publish_again>, caf::reacts_to<compare_hash>,
                      caf::reacts_to<move_slot_to>, caf::reacts_to<slot_pulled_back>, caf::reacts_to<shrink_now>,
-                     caf::reacts_to<vacate_replica>>;
+                     caf::reacts_to<vacate_replica>, caf::reacts_to<status_due>>;
 
 } // namespace sluice::actors
 
@@ -226,3 +229,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::move_slot_to)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::slot_pulled_back)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::shrink_now)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::vacate_replica)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::status_due)

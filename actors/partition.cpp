@@ -20,6 +20,7 @@ partition_host::partition_host(caf::actor_config& cfg, partition::config setting
 partition_host::behavior_type partition_host::make_behavior() {
   stop_on_exceptions(*this);
   feed(std::move(found_)); // what recovery found is the core's first input
+  publish_status();
   return {
       [this](const proposals& m) { feed(partition::propose{std::move(*m.body)}); },
       [this](const questions& m) { feed(partition::ask_all{std::move(*m.body)}); },
@@ -29,6 +30,7 @@ partition_host::behavior_type partition_host::make_behavior() {
         if (m.checkpoint != 0) {
           feed(partition::checkpoint_committed{m.checkpoint});
           services_.checkpoints->in_force(partition_, m.checkpoint);
+          publish_status();
         }
       },
       [this](const delivered_back& m) {
@@ -57,7 +59,10 @@ partition_host::behavior_type partition_host::make_behavior() {
         timer_.reset();
         feed(partition::tick{});
       },
-      [this](const checkpoint_please&) { feed(partition::checkpoint_now{}); },
+      [this](const checkpoint_please&) {
+        feed(partition::checkpoint_now{});
+        publish_status();
+      },
       [this](const look_inside& m) { m.look(core_); },
       [this](const list_entities& m) {
         std::vector<entity_ref> all;
@@ -108,6 +113,10 @@ partition_host::behavior_type partition_host::make_behavior() {
               "deleted",
               partition_.value, core_.status().consensus.term, before);
       },
+      [this](const status_due&) {
+        is_status_due_ = false;
+        publish_status();
+      },
   };
 }
 
@@ -149,6 +158,8 @@ void partition_host::carry_out() {
     spdlog::info("slot.moved slot={} from={} to={}", o.slot.value, o.from.value, partition_.value);
   for (auto& f : out_.feed)
     services_.log->append_feed(partition_, f.index, std::move(f.record));
+  if (!out_.feed.empty() && services_.feed_appended)
+    services_.feed_appended();
   tell_entities();
   for (auto event : out_.forgotten)
     end_group(event);
@@ -169,6 +180,10 @@ void partition_host::carry_out() {
   for (const auto& e : out_.ends)
     services_.checkpoints->end(partition_, e.checkpoint);
   set_timer();
+  if (!out_.roles.empty() || out_.leading_began || out_.leading_ended)
+    publish_status();
+  else
+    publish_status_soon();
   out_.clear();
 }
 
@@ -296,6 +311,19 @@ void partition_host::set_timer() {
   timer_ = at;
   delayed_send(this, std::max<std::chrono::microseconds>(at - now, std::chrono::milliseconds{1}),
                time_passed{++timer_set_});
+}
+
+void partition_host::publish_status() {
+  if (services_.statuses != nullptr)
+    services_.statuses->publish(partition_, core_.status());
+}
+
+void partition_host::publish_status_soon() {
+  constexpr std::chrono::microseconds interval{50'000};
+  if (services_.statuses == nullptr || std::exchange(is_status_due_, true))
+    return;
+  // All partitions publish at multiples of the interval, so that they wake up together.
+  delayed_send(this, interval - services_.clock().host.time_since_epoch() % interval, status_due{});
 }
 
 std::string untrue_fact(partition_id partition) {

@@ -5,6 +5,7 @@
 #include "actors/entity.hpp"
 #include "actors/handles.hpp"
 #include "actors/messages.hpp"
+#include "actors/partition_status_table.hpp"
 #include "actors/router.hpp"
 #include "storage/checkpoint_writer.hpp"
 #include "storage/log_store.hpp"
@@ -29,6 +30,8 @@ struct partition_services {
   peer_port* peers = nullptr; // null: there are no other nodes
   std::function<partition::reading()> clock;
   std::function<void(partition_id, const raft::role_changed&)> role_changed; // for logging; may be empty
+  partition_status_table* statuses = nullptr;                                // may be null
+  std::function<void()> feed_appended = {}; // called after new feed records were submitted; may be empty
 };
 
 class partition_host final : public partition_actor::base {
@@ -58,6 +61,9 @@ private:
   entity_actor& active(const entity_ref& of, partition::activation how, const partition::kept_pieces& record);
   void end_group(event_number event);
   void set_timer();
+  void publish_status();
+  /// Publishes within 50 ms. A busy partition thus publishes once per interval, and an idle one sets no timer.
+  void publish_status_soon();
 
   partition_id partition_;
   partition_services services_;
@@ -67,6 +73,7 @@ private:
   std::unordered_map<entity_ref, entity_actor> entities_;
   std::optional<host_time> timer_;
   std::uint64_t timer_set_ = 0;
+  bool is_status_due_ = false;  // a `status_due` is under way
   std::deque<raft::send> held_; // each waits until the write it depends on is durable
   std::uint64_t durable_ = 0;   // id of the latest durable write
 };

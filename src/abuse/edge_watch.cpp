@@ -33,11 +33,13 @@ edge_watch::edge_watch(parts p) : parts_{std::move(p)} {
     if (auto* state = edge())
       for (const auto& c : q.body.clients())
         state->spent.add(spent_from(c), now());
-    done("!"); // an empty text would mean no answer
+    done(question::accepted{});
   });
   parts_.asked->answer_with<question::edge>([p = parts_](const question::edge& q, const auto& done) {
     auto* state = p.edge();
-    done(state ? http::edge_report(*state, *p.models, p.name, q.most) : std::string{});
+    if (state == nullptr)
+      return done(rpc::declined());
+    done(question::document{http::edge_report(*state, *p.models, p.name, q.most)});
   });
 }
 
@@ -91,10 +93,10 @@ void edge_watch::reports(std::size_t most, std::function<void(std::vector<std::s
   r->missing = nodes.size();
   for (auto node : nodes)
     parts_.asked->ask(node, question::edge{static_cast<std::uint32_t>(most)},
-                      [r, done](std::optional<std::string> text) {
+                      [r, done](result<question::document> report) {
                         std::unique_lock lock{r->lock};
-                        if (text && !text->empty())
-                          r->all.push_back(std::move(*text));
+                        if (report)
+                          r->all.push_back(std::move(report->text));
                         if (--r->missing > 0)
                           return;
                         auto all = std::move(r->all);

@@ -27,7 +27,7 @@ public:
   /// Before any question is asked.
   explicit edge_watch(parts p);
 
-  /// From the node's watch thread, several times a second.
+  /// Called by a background job, four times a second.
   void tick();
 
   /// Calls `done` once every node has answered, or had the time to.

@@ -1,5 +1,6 @@
 #include "admission/order_watch.hpp"
 
+#include "admission/decisions.hpp"
 #include "audit/fairness.hpp"
 #include "auth/credentials.hpp"
 #include "auth/order_proof.hpp"
@@ -36,39 +37,40 @@ stated read_statement(const std::string& statement) {
 
 } // namespace
 
-void order_watch::look(const std::shared_ptr<http::event_view>& event) {
-  constexpr std::chrono::seconds at_most_every{10};
+void order_watch::look(clock::time_point now, const std::shared_ptr<http::event_view>& event) {
   auto plan = event->plan();
   if (!plan || !plan->definition().shows_order())
     return;
   auto board = event->with_board([](const http::serving_board& b) { return b.figures(); });
-  auto now = clock::now();
-  const auto& r = board.raffle;
-  bool draws =
-      r.at == domain::raffle_state::stage::closed && (plan->definition().raffle_value.empty() || !r.value.empty());
-  if (!draws) {
-    auto said = read_statement(board.order_statement);
-    bool is_over = board.phase == domain::event_phase::closed && board.last_ticket.value > 0;
-    bool is_new = said.up_to != board.last_ticket.value || (is_over && !said.is_last);
-    auto& last = stated_[event->number()];
-    if (!is_new || now - last < at_most_every)
-      return;
+  auto said = read_statement(board.order_statement);
+  auto& last = stated_[event->number()];
+  auto task = admission::next_order_task(
+      {.is_raffle_closed = board.raffle.at == domain::raffle_state::stage::closed,
+       .awaits_public_value = !plan->definition().raffle_value.empty() && board.raffle.value.empty(),
+       .is_sale_closed = board.phase == domain::event_phase::closed,
+       .last_ticket = board.last_ticket,
+       .last_ticket_signed = {said.up_to},
+       .is_statement_final = said.is_last,
+       .since_last_statement = now - last});
+  if (task == admission::order_task::none)
+    return;
+  bool draws = task == admission::order_task::draw_raffle;
+  if (!draws)
     last = now;
-  }
   {
     std::lock_guard lock{lock_};
     if (!at_work_.insert(event->number()).second)
       return;
   }
-  parts_.read(
+  parts_.feeds->read(
       event->number(),
-      [this, number = event->number()](const std::optional<std::string>&) {
-        std::lock_guard lock{lock_};
-        at_work_.erase(number);
-      },
       [this, event, draws](const event_feed& feed) {
         draws ? draw(feed, *event) : state(feed, *event);
         return std::string{};
+      },
+      [this, number = event->number()](const result<std::string>&) {
+        std::lock_guard lock{lock_};
+        at_work_.erase(number);
       });
 }
 
@@ -126,21 +128,22 @@ void order_watch::state(const event_feed& feed, const http::event_view& event) {
   parts_.commands->propose(feed.event, domain::state_order{http::signed_statement(*secrets->keys, json)});
 }
 
-std::string order_watch::proof(const event_feed& feed, ticket_number ticket) {
+result<std::string> order_watch::proof(const event_feed& feed, ticket_number ticket) {
   auto secrets = parts_.secrets();
   auto event = parts_.models->find(feed.event);
   auto plan = event ? event->plan() : nullptr;
   if (!secrets || !plan)
-    return {};
+    return rpc::declined();
   auto statement = event->with_board([](const http::serving_board& b) { return b.figures().order_statement; });
   auto said = read_statement(statement);
   const auto& l = read_on(feed, *secrets, plan->definition().id);
   auto found = std::lower_bound(l.tickets.begin(), l.tickets.end(), ticket);
   auto index = static_cast<std::size_t>(found - l.tickets.begin());
   if (found == l.tickets.end() || *found != ticket)
-    return "!nobody joined with this ticket";
+    return error{errc::not_found, "nobody joined with this ticket"};
   if (index >= said.tickets || said.tickets > l.marks.size())
-    return "!the last statement does not have this ticket yet; there is a new one every ten seconds";
+    return error{errc::not_found,
+                 "the last statement does not have this ticket yet; there is a new one every ten seconds"};
   std::string json;
   codec::json_writer w{json};
   w.begin_object().field("ticket", ticket.value).field("entry", index).field("entries", said.tickets);

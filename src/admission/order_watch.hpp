@@ -1,7 +1,7 @@
-// Signs the order of the lines led by this node, and draws lots where an event has a raffle.
+// Signs the order of the queues led by this node, and draws their raffles.
 #pragma once
 
-#include "audit/event_feed.hpp"
+#include "audit/event_feed_source.hpp"
 #include "auth/credentials.hpp"
 #include "core/merkle_tree.hpp"
 #include "rpc/event_port.hpp"
@@ -19,26 +19,23 @@
 
 namespace sluice::node {
 
-/// What it says is logged, so a new leader goes on from there, and every node shows the same.
+/// Statements go into the event's log, so a new leader continues from them and all nodes show the same one.
 class order_watch {
 public:
-  using reader = std::function<std::string(const event_feed&)>;
-
   struct parts {
     http::read_models* models = nullptr;
     event_port* commands = nullptr;
     std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
-    /// Calls `read` with the event's facts, always on the same thread, and then `done`; at once where another node leads it.
-    std::function<void(event_number, std::function<void(std::optional<std::string>)> done, reader read)> read;
+    const audit::event_feed_source* feeds = nullptr;
   };
 
   explicit order_watch(parts p) : parts_{std::move(p)} {}
 
-  /// For each line that this node leads, once a second, on the watch thread.
-  void look(const std::shared_ptr<http::event_view>& event);
+  /// Call once a second for each event that this node leads, from one job.
+  void look(std::chrono::steady_clock::time_point now, const std::shared_ptr<http::event_view>& event);
 
-  /// JSON with the way from a ticket to the last statement, or "!" and why there is none. On the thread that reads.
-  std::string proof(const event_feed& feed, ticket_number ticket);
+  /// JSON with the Merkle path from a queue entry to the last statement. Call it within event_feed_source::read.
+  result<std::string> proof(const event_feed& feed, ticket_number ticket);
 
 private:
   using clock = std::chrono::steady_clock;
@@ -57,7 +54,7 @@ private:
   void state(const event_feed& feed, const http::event_view& event);
 
   parts parts_;
-  std::map<event_number, clock::time_point> stated_; // watch thread only
+  std::map<event_number, clock::time_point> stated_; // used by `look` only
   std::map<event_number, line> lines_;               // reading thread only
   std::mutex lock_;
   std::set<event_number> at_work_;

@@ -4,12 +4,11 @@
 
 namespace sluice::node {
 
-void outflow_watch::look(const http::event_view& event) {
+void outflow_watch::look(clock::time_point now, const http::event_view& event) {
   constexpr std::chrono::seconds at_most_every{10};
   auto plan = event.plan();
   if (!plan || !plan->definition().admission.adaptive)
     return;
-  auto now = clock::now();
   auto& last = steered_.try_emplace(event.number(), now).first->second;
   if (now - last < at_most_every)
     return;

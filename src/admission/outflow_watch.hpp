@@ -1,4 +1,4 @@
-// Steers the lines that this node leads and whose events ask for it.
+// Adjusts the admission rate of the adaptive queues that this node leads.
 #pragma once
 
 #include "admission/steering.hpp"
@@ -11,7 +11,7 @@
 
 namespace sluice::node {
 
-/// What it decides is logged with its reason, so a new leader goes on from there. Looks from the node's watch thread.
+/// Each decision goes into the event's log with its reason, so a new leader continues from it. Not thread-safe.
 class outflow_watch {
 public:
   struct parts {
@@ -21,8 +21,8 @@ public:
 
   explicit outflow_watch(parts p) : parts_{std::move(p)} {}
 
-  /// For each line that this node leads.
-  void look(const http::event_view& event);
+  /// Call once a second for each event that this node leads.
+  void look(std::chrono::steady_clock::time_point now, const http::event_view& event);
 
 private:
   using clock = std::chrono::steady_clock;

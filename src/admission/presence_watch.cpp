@@ -1,5 +1,6 @@
 #include "admission/presence_watch.hpp"
 
+#include "admission/decisions.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
@@ -30,19 +31,13 @@ presence_watch::presence_watch(parts p) : parts_{std::move(p)} {
   parts_.asked->answer_with<question::heard>([models = parts_.models](const question::heard& q, const auto& done) {
     auto event = models->find(q.event);
     bool is_sound = event && q.first <= q.last && q.last.value - q.first.value < tickets_a_round;
-    done('!' + (is_sound ? event->silence(q.first, q.last) : std::string{})); // an empty text would mean no answer
+    done(question::heard::answer{is_sound ? event->silence(q.first, q.last) : std::string{}});
   });
 }
 
-void presence_watch::note_nodes() {
-  auto now = clock::now();
-  for (auto node : parts_.reachable_others())
-    last_seen_[node] = now;
-}
-
-void presence_watch::look(const std::shared_ptr<http::event_view>& event) {
+void presence_watch::look(const std::shared_ptr<http::event_view>& event, const std::vector<node_id>& others) {
   if (auto due = due_soon(*event))
-    begin(event, *due);
+    begin(event, *due, others);
 }
 
 std::optional<presence_watch::span> presence_watch::due_soon(const http::event_view& event) {
@@ -69,21 +64,9 @@ std::optional<presence_watch::span> presence_watch::due_soon(const http::event_v
   return is_early ? std::nullopt : due;
 }
 
-/// Those who spoke through a node that is gone need time to find another one.
-bool presence_watch::is_anybody_lost() const {
-  constexpr std::chrono::seconds unanswered{1};
-  constexpr std::chrono::seconds to_find_another{30};
-  auto now = clock::now();
-  return std::any_of(last_seen_.begin(), last_seen_.end(), [&](const auto& seen) {
-    return now - seen.second > unanswered && now - seen.second < to_find_another;
-  });
-}
-
-void presence_watch::begin(const std::shared_ptr<http::event_view>& event, const span& due) {
-  if (is_anybody_lost())
-    return;
-  auto nodes = parts_.reachable_others();
-  nodes.push_back(parts_.self);
+void presence_watch::begin(const std::shared_ptr<http::event_view>& event, const span& due,
+                           std::vector<node_id> nodes) {
+  nodes.push_back(parts_.asked->self());
   auto r = std::make_shared<round>();
   r->event = event;
   r->due = due;
@@ -91,12 +74,11 @@ void presence_watch::begin(const std::shared_ptr<http::event_view>& event, const
   r->silence.assign(due.second.value - due.first.value + std::size_t{1}, '\xFF');
   question::heard q{event->number(), due.first, due.second};
   for (auto node : nodes)
-    parts_.asked->ask(node, q, [this, r](std::optional<std::string> answer) {
+    parts_.asked->ask(node, q, [this, r](const result<question::heard::answer>& answer) {
       std::unique_lock lock{r->lock};
       r->is_whole = r->is_whole && answer;
-      for (std::size_t i = 1; answer && i < answer->size() && i <= r->silence.size(); ++i)
-        r->silence[i - 1] = static_cast<char>(
-            std::min(static_cast<unsigned char>(r->silence[i - 1]), static_cast<unsigned char>((*answer)[i])));
+      if (answer)
+        admission::merge_silences(r->silence, answer->silences);
       if (--r->missing > 0)
         return;
       lock.unlock();

@@ -1,4 +1,4 @@
-// Tells events whose visits go on, since this node let them pass the gate of the site behind it.
+// Renews the visits whose requests this node has let through the gate.
 #pragma once
 
 #include "rpc/event_port.hpp"
@@ -9,13 +9,13 @@
 
 namespace sluice::node {
 
-/// Looks from the node's watch thread.
+/// Not thread-safe.
 class visit_watch {
 public:
   explicit visit_watch(event_port& commands) : commands_{commands} {}
 
-  /// Once a second for every event, whoever leads it.
-  void look(http::event_view& event);
+  /// Call once a second for every event, whichever node leads it.
+  void look(std::chrono::steady_clock::time_point now, http::event_view& event);
 
 private:
   using clock = std::chrono::steady_clock;

@@ -56,16 +56,15 @@ void event_feed::each_after(log_index after, const on_fact& visit) const {
 
 log_index event_feed::scan(log_index from, const on_fact& visit) const {
   for (const auto& stay : before) {
-    proto::FeedPage page;
-    page.set_next(std::max<log_index>(stay.first, 1));
-    while (page.next() != 0) {
-      auto text = ask_leader({stay.partition, event, page.next(), stay.last});
-      if (!text || !page.ParseFromString(*text))
+    for (auto next = std::max<log_index>(stay.first, 1); next != 0;) {
+      auto page = ask_leader({stay.partition, event, next, stay.last});
+      if (!page)
         throw std::runtime_error{"the leader of partition " + std::to_string(stay.partition.value) +
                                  " did not return its records"};
-      for (const auto& entry : page.entries())
+      for (const auto& entry : page->entries())
         if (!tell(entry.record(), entry.index(), event, visit))
           return entry.index();
+      next = page->next();
     }
   }
   catch_up();
@@ -77,9 +76,9 @@ log_index event_feed::scan(log_index from, const on_fact& visit) const {
   return last;
 }
 
-std::string facts_page(storage::log_store& store, const question::facts& asked) {
+result<proto::FeedPage> facts_page(storage::log_store& store, const question::facts& asked) {
   if (asked.first == 0)
-    return {};
+    return error{errc::bad_value, "log indexes begin at 1"};
   proto::FeedPage page;
   std::size_t bytes = 0;
   store.scan_feed(asked.at, asked.first - 1, [&](log_index index, std::string_view text) {
@@ -102,8 +101,7 @@ std::string facts_page(storage::log_store& store, const question::facts& asked) 
     bytes += text.size(); // of all events: readers of the feed wait for this thread
     return true;
   });
-  auto text = page.SerializeAsString();
-  return text.empty() ? std::string{"\x10\x00", 2} : text; // `next` = 0 spelt out: an empty text means no answer
+  return page;
 }
 
 } // namespace sluice::node

@@ -5,7 +5,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/facts.hpp"
-#include "rpc/questions.hpp"
+#include "rpc/sale_reports_calls.hpp"
 #include "storage/log_store.hpp"
 
 #include <functional>
@@ -31,8 +31,8 @@ struct event_feed {
   partition_id partition;                   // where the event is
   log_index since = 0;                      // first entry of its stay there; 0: it has always been there
   std::vector<partition::slot_stay> before; // earlier stays, oldest first
-  /// Returns `facts_page` from the leader of that partition; empty if nobody answers.
-  std::function<std::optional<std::string>(const question::facts&)> ask_leader;
+  /// Returns `facts_page` from the leader of that partition.
+  std::function<result<proto::FeedPage>(const question::facts&)> ask_leader;
   /// Waits until the store has the facts of everything that was published so far.
   std::function<void()> catch_up = [] {};
 
@@ -47,7 +47,7 @@ private:
   log_index scan(log_index from, const std::function<bool(const told_fact&)>& visit) const;
 };
 
-/// One page of an event's facts from one partition's feed, as a serialised FeedPage.
-std::string facts_page(storage::log_store& store, const question::facts& asked);
+/// One page of an event's facts from one partition's feed.
+result<proto::FeedPage> facts_page(storage::log_store& store, const question::facts& asked);
 
 } // namespace sluice::node

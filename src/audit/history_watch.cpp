@@ -54,14 +54,15 @@ void history_watch::record() {
     wishes.erase(former.number);
     recorder_.forget(former.number);
   }
-  auto statuses = parts_.replicas();
+  auto statuses = parts_.statuses->all();
   std::map<partition_id, history::recorder::replica> replicas;
   for (std::uint32_t p = 0; p < statuses.size(); ++p)
     if (statuses[p].applied > 0 && !statuses[p].halted)
       replicas[{p}] = {statuses[p].applied, statuses[p].checkpoint};
   for (auto partition : recorder_.pass(wishes, replicas, wall_now()))
     if (const auto& s = statuses[partition.value]; !s.checkpointing && s.moving_slots == 0)
-      parts_.take_checkpoint(partition);
+      if (auto replica = parts_.routes->local().handle_of(partition))
+        caf::anon_send(replica, actors::checkpoint_please{});
   log_beginnings();
 }
 
@@ -85,7 +86,7 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
     return error{errc::action_not_allowed, "the event keeps no history: give its file `history: week`, for example. "
                                            "Line, stock and reservations can be replayed without the state"};
   std::lock_guard lock{lock_};
-  auto replicas = parts_.replicas();
+  auto replicas = parts_.statuses->all();
   record();
   auto known = recorder_.stretches().find(plan.placed().number);
   if (known == recorder_.stretches().end())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/cluster_router.hpp"
+#include "actors/partition_status_table.hpp"
 #include "actors/worker.hpp"
 #include "cluster/partition/core.hpp"
 #include "core/result.hpp"
@@ -23,8 +24,7 @@ public:
     storage::rocks_store* store = nullptr;
     const http::read_models* models = nullptr;
     actors::cluster_router* routes = nullptr;
-    std::function<std::vector<partition::status>()> replicas;
-    std::function<void(partition_id)> take_checkpoint;
+    const actors::partition_status_table* statuses = nullptr;
   };
 
   explicit history_watch(parts p);

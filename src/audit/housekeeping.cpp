@@ -1,5 +1,6 @@
 #include "audit/housekeeping.hpp"
 
+#include "audit/archive.hpp"
 #include "delivery/feed_text.hpp"
 #include "feed/expiry.hpp"
 #include "rpc/wall_clock.hpp"
@@ -49,10 +50,18 @@ void housekeeping::archive_closed() {
       continue;
     if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed)
       on_sale_.insert(number);
-    else if (on_sale_.erase(number) > 0 && parts_.leads(number) &&
-             awaited<bool>(stopping_, [&](auto done) { parts_.archive(number, done); }).value_or(false))
+    else if (on_sale_.erase(number) > 0 && parts_.leads(number) && update_archive(number))
       spdlog::info("event.archived event={}", plan->definition().id);
   }
+}
+
+bool housekeeping::update_archive(event_number event) {
+  auto update = [store = parts_.store](const event_feed& feed) {
+    archive updated{*store, feed};
+    return std::string{};
+  };
+  auto outcome = awaited<result<std::string>>(stopping_, [&](auto done) { parts_.feeds->read(event, update, done); });
+  return outcome && *outcome;
 }
 
 void housekeeping::note_deleted() {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/worker.hpp"
+#include "audit/event_feed_source.hpp"
 #include "rpc/command_port.hpp"
 #include "storage/rocks_store.hpp"
 #include "views/read_models.hpp"
@@ -20,8 +21,7 @@ public:
     std::uint32_t partitions = 0;
     std::chrono::seconds retention{}; // 0: facts never expire
     std::function<bool(event_number)> leads;
-    /// Brings the event's archive up to date, and says whether it did.
-    std::function<void(event_number, std::function<void(bool)>)> archive;
+    const audit::event_feed_source* feeds = nullptr;
   };
 
   explicit housekeeping(parts p) : parts_{std::move(p)} {}
@@ -34,6 +34,8 @@ private:
   using clock = std::chrono::steady_clock;
 
   void archive_closed();
+  /// Blocks. False: the archive could not be brought up to date.
+  bool update_archive(event_number event);
   void note_deleted();
   void expire_facts();
 

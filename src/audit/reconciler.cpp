@@ -104,7 +104,7 @@ void reconciler::stop() {
 
 result<comparison> reconciler::compare(event_number event) {
   error elsewhere{errc::node_not_ready, "the event is changing its leader; try again"};
-  auto feed = awaited<std::optional<event_feed>>(stopping_, [&](auto done) { parts_.find_feed(event, done); });
+  auto feed = awaited<std::optional<event_feed>>(stopping_, [&](auto done) { parts_.feeds->find(event, done); });
   auto view = parts_.models->find(event);
   auto plan = view ? view->plan() : nullptr;
   if (!feed || !*feed || !plan || figures_of(*view).sale_key == 0)

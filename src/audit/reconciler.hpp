@@ -4,6 +4,7 @@
 
 #include "actors/worker.hpp"
 #include "audit/comparison.hpp"
+#include "audit/event_feed_source.hpp"
 #include "auth/credentials.hpp"
 #include "rpc/command_port.hpp"
 #include "views/read_models.hpp"
@@ -21,8 +22,7 @@ public:
     std::string provider;
     std::chrono::seconds every{};
     std::function<bool(event_number)> leads;
-    /// Passes on nothing unless this node leads the event.
-    std::function<void(event_number, std::function<void(std::optional<event_feed>)>)> find_feed;
+    const audit::event_feed_source* feeds = nullptr;
     std::function<std::shared_ptr<const http::credentials>()> secrets;
   };
 

@@ -201,7 +201,8 @@ result<std::string> rehearsal::run(const http::sale_request& asked) {
   crowd people{*parts_.commands, *copy, asked.count};
   people.run(stopping_);
   auto partition = parts_.routes->partition_of(number);
-  auto recount = parts_.asked->wait_for_leader(partition, question::verify{number, 0, {}}).value_or("");
+  auto report = parts_.asked->wait_for_leader(partition, question::verify{number, 0, {}});
+  auto recount = report ? report->text : std::string{};
   remove(number);
   auto parsed = codec::parse_json(recount, {.values_max = recount.size()});
   bool adds_up = parsed && parsed->find("ok") != nullptr && parsed->find("ok")->boolean;

@@ -10,9 +10,7 @@ namespace sluice::node {
 
 namespace {
 
-constexpr std::string_view is_warm = "warm";
-
-/// What this node lacks to serve that revision of the event from memory.
+/// What this node lacks to serve that revision of the event from memory; empty: nothing.
 std::string what_is_cold(const http::read_models& models, const question::warm& q) {
   auto event = models.find(q.event);
   auto plan = event ? event->plan() : nullptr;
@@ -30,14 +28,15 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
     if (!is_whole)
       return "lacks the stock and seat map of " + block.id;
   }
-  return std::string{is_warm};
+  return {};
 }
 
 } // namespace
 
 warm_up::warm_up(parts p) : parts_{std::move(p)}, provider_{parts_.provider, stopping_} {
-  parts_.asked->answer_with<question::warm>(
-      [this](const question::warm& q, const auto& done) { done(what_is_cold(*parts_.models, q)); });
+  parts_.asked->answer_with<question::warm>([this](const question::warm& q, const auto& done) {
+    done(question::warm::answer{what_is_cold(*parts_.models, q)});
+  });
 }
 
 void warm_up::stop() {
@@ -82,11 +81,11 @@ void warm_up::check_nodes(const http::plan_view& plan, std::vector<finding>& to)
   for (const auto& n : catalogue->nodes) {
     if (n.state == domain::node_state::removed)
       continue;
-    auto told = awaited<std::optional<std::string>>(stopping_, [&](auto done) {
+    auto told = awaited<result<question::warm::answer>>(stopping_, [&](auto done) {
       parts_.asked->ask(n.id, question::warm{plan.placed().number, plan.placed().revision}, done);
     });
-    auto text = told && *told ? **told : "does not answer";
-    to.push_back({"node " + n.name, text == is_warm ? "" : "node " + n.name + " " + text, leaders.contains(n.id)});
+    auto problem = told && *told ? (*told)->problem : "does not answer";
+    to.push_back({"node " + n.name, problem.empty() ? "" : "node " + n.name + " " + problem, leaders.contains(n.id)});
   }
 }
 

@@ -85,8 +85,10 @@ std::optional<std::string> read_part(const backup_request& request, const proto:
   auto until = std::chrono::steady_clock::now() + part_patience;
   for (;;) {
     auto answer = ask(request, {pull.partition()}, question::backup_part{pull});
-    if (answer || std::chrono::steady_clock::now() >= until)
-      return answer;
+    if (answer)
+      return std::move(answer->text);
+    if (std::chrono::steady_clock::now() >= until)
+      return std::nullopt;
     std::this_thread::sleep_for(std::chrono::milliseconds{250});
   }
 }
@@ -121,7 +123,7 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
       break;
   }
   pull.set_checkpoint(0);
-  ask(request, partition, question::backup_part{pull}); // checkpoint 0 releases the pin
+  static_cast<void>(ask(request, partition, question::backup_part{pull})); // checkpoint 0 releases the pin
   out.close();
   if (!out)
     throw std::runtime_error{"cannot write " + (folder / file.name).string() + "; is the disk full?"};
@@ -130,21 +132,21 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
   return {};
 }
 
-/// Where all slots are, one text per partition. Partitions are copied one after the other, so an event that moves
-/// meanwhile would be in the backup twice or not at all: make_backup compares the texts before and after.
-std::vector<std::string> slots_now(const backup_request& request) {
-  std::vector<std::string> all;
+/// Where all slots are, one summary per partition. Partitions are copied one after the other, so an event that moves
+/// meanwhile would be in the backup twice or not at all: make_backup compares the summaries before and after.
+std::vector<question::slots::answer> slots_now(const backup_request& request) {
+  std::vector<question::slots::answer> all;
   for (std::uint32_t p = 0; p < request.partitions; ++p) {
     for (int tries = 1; tries <= 10 && all.size() <= p; ++tries) {
-      if (auto text = ask(request, {p}, question::slots{{p}}))
-        all.push_back(std::move(*text));
+      if (auto summary = ask(request, {p}, question::slots{{p}}))
+        all.push_back(std::move(*summary));
       else
         std::this_thread::sleep_for(std::chrono::milliseconds{300}); // an election may be under way
     }
     if (all.size() <= p)
       throw std::runtime_error{"partition " + std::to_string(p) +
                                " does not answer; check that it has a leader: sluicectl cluster status"};
-    if (all.back().starts_with("moving"))
+    if (all.back().is_moving)
       throw std::runtime_error{"an event is moving to or from partition " + std::to_string(p) +
                                "; try again when it has arrived"};
   }

@@ -41,14 +41,14 @@ void cluster::answer_operations() {
   auto& asked = *parts_.asked;
   asked.answer_with<question::rebalance>([this](const auto&, const auto& done) {
     controller_->send(control::rebalance_now{});
-    done("ok");
+    done(question::accepted{});
   });
   asked.answer_with<question::transfer>([this](const question::transfer& q, const auto& done) {
     control::tell_partition(*parts_.routes, q.at, actors::hand_over{q.to});
-    done("ok");
+    done(question::accepted{});
   });
   asked.answer_with<question::know_event>([this](const question::know_event& q, const auto& done) {
-    await_event(q.slug, q.revision, [done] { done("ok"); });
+    await_event(q.slug, q.revision, [done] { done(question::accepted{}); });
   });
 }
 

@@ -18,7 +18,7 @@ using prospect = partition::slot_prospect;
 
 // ---- replies, from their form on the wire ----
 
-std::optional<move_reply> reply_from(const std::optional<question::move::answer>& answer) {
+std::optional<move_reply> reply_from(const result<question::move::answer>& answer) {
   if (!answer)
     return std::nullopt;
   switch (answer->is) {
@@ -36,7 +36,7 @@ std::optional<move_reply> reply_from(const std::optional<question::move::answer>
   return move_reply{{move_progress::impossible, answer->why}};
 }
 
-std::optional<locate_reply> reply_from(const std::optional<question::find::answer>& answer) {
+std::optional<locate_reply> reply_from(const result<question::find::answer>& answer) {
   using state = question::find::state;
   if (!answer)
     return std::nullopt;
@@ -61,48 +61,49 @@ void answer_move(actors::cluster_router& routes, const question::move& q,
                  const questions::on_answer<question::move>& done) {
   bool is_valid = q.slot.value < slot_count && q.to.value < routes.assigned().partitions();
   if (!is_valid || !routes.local().handle_of(q.at))
-    return done(std::nullopt);
+    return done(rpc::not_the_leader());
   if (auto why = why_not_move(q.at, q.to, routed_leaders(routes)); !why.empty())
-    return done({{prospect::kind::impossible, {}, std::move(why)}});
+    return done(question::move::answer{prospect::kind::impossible, {}, std::move(why)});
   tell_partition(routes, q.at, actors::move_slot_to{{q.slot, q.to}, [done](const prospect& p) {
-                                                      done({{p.is, p.where, p.why}});
+                                                      done(question::move::answer{p.is, p.where, p.why});
                                                     }});
 }
 
 void answer_find(actors::cluster_router& routes, const question::find& q,
                  const questions::on_answer<question::find>& done) {
   if (!q.event || !routes.local().handle_of(q.at))
-    return done(std::nullopt);
+    return done(rpc::not_the_leader());
   auto look = [q, done](const partition::core& core) {
     using stage = partition::slot_state::stage;
     using state = question::find::state;
     const auto* s = core.slots().find(q.event);
     auto home = core.slots().home_of(q.event);
     if (!core.leading())
-      done(std::nullopt);
+      done(rpc::not_the_leader());
     else if (core.slots().is_here(q.event))
-      done({{core.knows(q.event) ? state::here : state::nothing, q.at}});
+      done(question::find::answer{core.knows(q.event) ? state::here : state::nothing, q.at});
     else if (home)
-      done({{state::elsewhere, home->partition}});
+      done(question::find::answer{state::elsewhere, home->partition});
     else
-      done({{s->where == stage::leaving ? state::leaving : state::arriving, s->peer}});
+      done(question::find::answer{s->where == stage::leaving ? state::leaving : state::arriving, s->peer});
   };
   tell_partition(routes, q.at, actors::look_inside{std::move(look)});
 }
 
-/// Lists all slots that have ever moved to or from the partition. If a backup gets the same text before and after
+/// Lists all slots that have ever moved to or from the partition. If a backup gets the same answer before and after
 /// copying, no slot moved in between.
 void answer_slots(actors::cluster_router& routes, const question::slots& q,
                   const questions::on_answer<question::slots>& done) {
   if (!routes.local().handle_of(q.at))
-    return done(std::nullopt);
+    return done(rpc::not_the_leader());
   auto look = [done](const partition::core& core) {
     if (!core.leading())
-      return done(std::nullopt);
-    std::string text = core.status().moving_slots > 0 ? "moving" : "settled";
+      return done(rpc::not_the_leader());
+    question::slots::answer summary{core.status().moving_slots > 0, {}};
     for (const auto& [slot, s] : core.slots().all())
-      text += " " + std::to_string(slot.value) + ":" + std::to_string(s.peer.value) + "/" + std::to_string(s.since);
-    done(std::move(text));
+      summary.history +=
+          " " + std::to_string(slot.value) + ":" + std::to_string(s.peer.value) + "/" + std::to_string(s.since);
+    done(std::move(summary));
   };
   tell_partition(routes, q.at, actors::look_inside{std::move(look)});
 }

@@ -26,6 +26,22 @@ void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
     add(" has dead letters", "deadletter");
 }
 
+void write_consumer_metrics(metrics::scrape& out, const std::vector<consumer_figures>& consumers) {
+  for (const auto& c : consumers) {
+    metrics::labels label{{"consumer", c.name}};
+    out.gauge("sluice_consumer_lag_seconds", "age of the oldest fact that it has not passed",
+              static_cast<double>(c.lag.count()) / 1'000, label);
+    out.gauge("sluice_dead_letters", "facts that failed and wait for an operator", c.dead, label);
+    out.gauge("sluice_retrying_letters", "facts that failed and are tried again", c.retrying, label);
+    if (c.standing.empty()) {
+      out.gauge("sluice_consumer_members", "members with a lease", c.members, label);
+      continue;
+    }
+    out.gauge("sluice_webhook_active", "0 while it fails, is paused or is off", c.standing == "ACTIVE" ? 1 : 0, label);
+    out.counter("sluice_webhook_delivered_total", "facts that its receiver took", c.delivered, label);
+  }
+}
+
 } // namespace
 
 consumer_watch::consumer_watch(parts p) : parts_{std::move(p)} {
@@ -33,10 +49,18 @@ consumer_watch::consumer_watch(parts p) : parts_{std::move(p)} {
   parts_.asked->answer_with<asked>([this](const asked&, const questions::on_answer<asked>& done) {
     done(asked::answer{{figures().empty() ? std::vector<std::string>{} : warnings()}});
   });
+  parts_.metrics->add([this](metrics::scrape& out) { write_consumer_metrics(out, figures()); });
 }
 
-void consumer_watch::look(bool leads) {
-  worker_.run([this, leads] { leads ? lead() : follow(); }, 1);
+void consumer_watch::look() {
+  auto run = [this](bool leads) { worker_.run([this, leads] { leads ? lead() : follow(); }, 1); };
+  auto replica = parts_.routes->local().handle_of(parts_.routes->partition_of(consumers_group));
+  if (!replica)
+    return run(false);
+  // The group does not exist until the first consumer is created.
+  caf::anon_send(replica, actors::look_inside{[run](const partition::core& core) {
+                   run(core.leading() && core.knows(consumers_group));
+                 }});
 }
 
 void consumer_watch::stop() {
@@ -55,7 +79,7 @@ void consumer_watch::lead() {
 
 void consumer_watch::follow() {
   keep_senders({});
-  auto told = awaited<std::optional<question::consumer_warnings::answer>>(stopping_, [&](auto done) {
+  auto told = awaited<result<question::consumer_warnings::answer>>(stopping_, [&](auto done) {
     parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), question::consumer_warnings{}, done);
   });
   std::lock_guard lock{lock_};

@@ -1,8 +1,9 @@
-// Keeps an eye on the feed's consumers. The node that leads their placement group runs the webhooks' senders and measures the
+// Monitors the feed's consumers. The node that leads their placement group runs the webhooks' senders and measures the
 // lags; the others ask it for its warnings.
 #pragma once
 
 #include "actors/worker.hpp"
+#include "core/metrics.hpp"
 #include "delivery/webhook_sender.hpp"
 #include "rpc/questions.hpp"
 
@@ -27,22 +28,23 @@ public:
   struct parts {
     webhook_sender::parts sending;
     questions* asked = nullptr;
-    actors::router* routes = nullptr;
+    actors::cluster_router* routes = nullptr;
+    metrics::registry* metrics = nullptr;
   };
 
   explicit consumer_watch(parts p);
 
   ~consumer_watch() { stop(); }
 
-  /// Once a second. `leads`: this node leads the group, and there ever was a consumer.
-  void look(bool leads);
+  /// Call once a second. Does not block.
+  void look();
   void stop();
 
-  /// Empty unless this node leads them.
-  std::vector<consumer_figures> figures() const;
   std::vector<std::string> warnings() const;
 
 private:
+  /// Empty unless this node leads the consumers.
+  std::vector<consumer_figures> figures() const;
   void lead();
   void follow();
   void keep_senders(const std::vector<domain::consumer>& all);

@@ -4,6 +4,7 @@
 #include "rpc/wall_clock.hpp"
 
 #include <algorithm>
+#include <mutex>
 
 namespace sluice::node {
 
@@ -12,7 +13,6 @@ namespace {
 constexpr std::size_t readings_max = 1'000;
 constexpr std::uint32_t round_bytes_max = 4 * 1024 * 1024; // of all pages of one round
 constexpr std::uint32_t page_bytes_max = 512 * 1024;
-constexpr milliseconds listen_every{15};
 
 error without_leader() {
   return {errc::node_not_ready, "a partition's leader does not answer; try again, and see `sluicectl cluster status`"};
@@ -29,7 +29,6 @@ std::optional<wall_time> oldest_in(const feed::pages& pages) {
 } // namespace
 
 void feed_reader::stop() {
-  stopping_ = true;
   listener_.stop();
   reader_.stop();
 }
@@ -78,7 +77,7 @@ void feed_reader::finish(const reading_ptr& r, result<http::feed_batch> outcome)
 }
 
 void feed_reader::begin_round(const reading_ptr& r) {
-  r->news = news_;
+  r->changes = listener_.changes();
   r->page_bytes = std::min({r->page_bytes, page_bytes_max, round_bytes_max / partitions()});
   auto wanted = requests_after(r->request.after);
   for (auto& one : wanted)
@@ -116,47 +115,10 @@ void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
     r->page_bytes *= 4;
     return begin_round(r);
   }
-  r->again = std::min(until, now + milliseconds{is_at_work || !batch.missing.empty() ? 100 : 2'000});
-  std::lock_guard lock{lock_};
-  waiting_.push_back(r);
-  listener_.run([this] { listen(); }, 1);
-}
-
-void feed_reader::listen() {
-  for (bool has_readers = true; has_readers && !stopping_;) {
-    std::set<node_id> leaders;
-    for (std::uint32_t p = 0; p < partitions(); ++p)
-      if (auto leader = parts_.routes->leader_of({p}); leader && leaders.insert(leader).second)
-        ask_for_news(leader);
-    std::this_thread::sleep_for(listen_every / 5); // for their answers
-    std::vector<reading_ptr> due;
-    {
-      std::lock_guard lock{lock_};
-      auto first =
-          std::partition(waiting_.begin(), waiting_.end(), [now = clock::now(), news = news_.load()](const auto& r) {
-            return r->news == news && now < r->again;
-          });
-      due.assign(first, waiting_.end());
-      waiting_.erase(first, waiting_.end());
-      has_readers = !waiting_.empty();
-    }
-    for (const auto& r : due)
-      begin_round(r);
-    std::this_thread::sleep_for(listen_every * 4 / 5);
-  }
-}
-
-void feed_reader::ask_for_news(node_id node) {
-  {
-    std::lock_guard lock{lock_};
-    if (!asking_.insert(node).second)
-      return;
-  }
-  parts_.asked->ask(node, question::feed_written{}, [this, node](const std::optional<std::string>& count) {
-    std::lock_guard lock{lock_};
-    asking_.erase(node);
-    if (count && std::exchange(written_[node], *count) != *count)
-      ++news_;
+  // A leader that returns, or an event's name that arrives, sends no notification.
+  auto retry_at = now + milliseconds{is_at_work || !batch.missing.empty() ? 100 : 2'000};
+  listener_.await(r->changes, std::min(until, retry_at), [this, r] {
+    reader_.run([this, r] { begin_round(r); }, SIZE_MAX); // bounded by readings_max
   });
 }
 

@@ -1,15 +1,15 @@
-// Reads the feed for this node's clients: asks each partition's leader for a page, and merges them. Nothing is pushed and
-// nothing is kept for a reader, so one that is slow or gone costs a sale nothing.
+// Reads the feed for this node's clients: asks each partition's leader for a page, and merges them. A reader at the end of
+// the feed waits for a notification. No records are buffered for it, so a slow reader cannot slow a sale down.
 #pragma once
 
 #include "actors/worker.hpp"
+#include "delivery/feed_listener.hpp"
 #include "delivery/feed_port.hpp"
 #include "rpc/questions.hpp"
 #include "views/read_models.hpp"
 
+#include <atomic>
 #include <chrono>
-#include <mutex>
-#include <set>
 
 namespace sluice::node {
 
@@ -22,7 +22,7 @@ public:
     std::chrono::seconds retention{}; // 0: facts never expire
   };
 
-  explicit feed_reader(parts p) : parts_{p} {}
+  feed_reader(parts p, caf::actor_system& system) : parts_{p}, listener_{system, *p.asked, *p.routes} {}
 
   ~feed_reader() override { stop(); }
 
@@ -42,8 +42,7 @@ private:
     std::function<void(result<http::feed_batch>)> done;
     clock::time_point began;
     std::uint32_t page_bytes = 0;
-    std::uint64_t news = 0;       // `news_` before its last round
-    clock::time_point again = {}; // when it looks again without any
+    std::uint64_t changes = 0; // feed_listener::changes before its last round
   };
 
   using reading_ptr = std::shared_ptr<reading>;
@@ -58,22 +57,11 @@ private:
   void end_round(const reading_ptr& r, const feed::pages& pages);
   void finish(const reading_ptr& r, result<http::feed_batch> outcome);
   bool has_expired(const feed::pages& pages) const;
-  /// While readers wait: asks the leading nodes whether they wrote facts, once for all readers.
-  void listen();
-  void ask_for_news(node_id node);
 
   parts parts_;
   std::atomic<std::size_t> readings_{0};
-  std::atomic<std::uint64_t> news_{0}; // rises when some node has written facts
-  std::atomic<bool> stopping_{false};
-
-  std::mutex lock_;
-  std::vector<reading_ptr> waiting_;
-  std::map<node_id, std::string> written_; // each node's last answer
-  std::set<node_id> asking_;
-
+  delivery::feed_listener listener_;
   actors::worker reader_{"feed", 5};
-  actors::worker listener_{"feed-news"};
 };
 
 } // namespace sluice::node

@@ -22,7 +22,7 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
                                       "see --tls-cert and --insecure-admin"};
   if (in_the_clear && needed != domain::key_role::caller)
     return wants_tls;
-  if (services_.node.is_removed && services_.node.is_removed())
+  if (services_.node.health->is_removed())
     return error{errc::node_removed,
                  "this node was removed from its cluster and no longer knows the current keys; use another node"};
   auto given = bearer_token(r);

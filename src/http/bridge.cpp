@@ -173,7 +173,7 @@ bool bridge::is_active(const call_ptr& c, std::uint32_t needed) {
 // ---- retries ---------------------------------------------------------------------------------------------------------
 
 bool bridge::is_loading(const call_ptr& c, bool exists) {
-  if (!exists && services_.node.not_ready().empty())
+  if (!exists && services_.node.health->not_ready().empty())
     return false;
   fail(c, errc::node_not_ready,
        exists ? "this node waits for the event's leader to send it" : services_.why_not_ready());
@@ -186,7 +186,8 @@ bool bridge::repeats(const call_ptr& c) {
   auto now = clock().steady();
   c->failed_at = c->failed_at.value_or(now);
   auto waited = now - *c->failed_at;
-  if (c->read_by == nullptr || waited > timeout || (c->event && services_.node.stands_still(c->event->number())))
+  if (c->read_by == nullptr || waited > timeout ||
+      (c->event && services_.node.health->is_leaderless(c->event->number())))
     return false;
   polls_.at(now + pause_min + waited / 2, [this, c] { run(c, *c->read_by); });
   return true;
@@ -255,7 +256,7 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
     w.end_array();
   }
   // Say so if a partition has no leader: a retry does not help then.
-  auto still = why.why == errc::timed_out ? services_.node.standing_still() : std::string{};
+  auto still = why.why == errc::timed_out ? services_.node.health->leaderless_warning() : std::string{};
   fail(c, why.why, still.empty() ? why.detail : "no answer in time: " + still, extra);
 }
 

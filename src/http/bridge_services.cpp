@@ -24,7 +24,7 @@ std::shared_ptr<const void> bridge_services::room_for_file(std::size_t most) {
 }
 
 std::string bridge_services::why_not_ready() const {
-  auto reasons = node.not_ready();
+  auto reasons = node.health->not_ready();
   return reasons.empty() ? "this node is still loading from the leaders" : "this node is not ready: " + reasons.front();
 }
 

@@ -1,5 +1,6 @@
 // sluiced: runs one node until it is told to stop.
 #include "control/backup.hpp"
+#include "control/folder_lock.hpp"
 #include "control/private_files.hpp"
 #include "core/assert.hpp"
 #include "gate/gate.hpp"

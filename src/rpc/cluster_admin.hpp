@@ -1,4 +1,4 @@
-// Results of an operator's actions on the cluster. Each callback is called once, from any thread.
+// An operator's actions on the cluster. Each callback is called once, from any thread.
 #pragma once
 
 #include "core/ids.hpp"
@@ -20,6 +20,30 @@ struct event_place {
   partition_id partition;
   std::string leader;                    // name of the node that leads the partition
   std::optional<partition_id> moving_to; // set during a move, while the event is paused
+};
+
+/// Thread-safe.
+class cluster_admin {
+public:
+  virtual ~cluster_admin() = default;
+
+  /// The JSON of GET /admin/v1/cluster.
+  virtual std::string describe() const = 0;
+  /// Transfers leadership of the partition to node `to`, or to the best follower if `to` is 0.
+  virtual void transfer(partition_id partition, node_id to, on_done done) = 0;
+  virtual void rebalance(on_done done) = 0;
+  /// Begins to move the event to another partition, or reports the state of that move.
+  virtual void move(event_number event, partition_id to, on_moved done) = 0;
+  /// Finds the event's partition; nothing if that partition's leader does not answer.
+  virtual void place(event_number event, std::function<void(std::optional<event_place>)> done) = 0;
+  /// Calls `done` once all reachable nodes know this revision of the event, or after a short timeout.
+  virtual void spread(const std::string& slug, std::uint32_t revision, std::function<void()> done) = 0;
+  /// Adds new keys to the catalogue's encrypted signing keys. Empty: this node cannot decrypt them.
+  virtual std::string renew_keys(const std::string& wrapped) const = 0;
+  /// What would be lost with the disk of a node that is replaced; empty: nothing.
+  virtual std::string why_not_replace() const = 0;
+  /// Succeeds if the draining node has no replica left.
+  virtual void may_remove(node_id node, on_done done) = 0;
 };
 
 } // namespace sluice::rpc

@@ -45,11 +45,6 @@ void log_writer::append_feed(partition_id partition, log_index index, std::strin
     wake_.notify_one();
 }
 
-std::uint64_t log_writer::feed_records() {
-  std::lock_guard lock{lock_};
-  return feed_submitted_;
-}
-
 void log_writer::drain_feed() {
   std::unique_lock lock{lock_};
   auto until = feed_submitted_;

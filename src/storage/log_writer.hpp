@@ -40,8 +40,6 @@ public:
   void append_feed(partition_id partition, log_index index, std::string record);
   /// Blocks until all feed records submitted before are in the store.
   void drain_feed();
-  /// How many were submitted since the start.
-  std::uint64_t feed_records();
   /// Writes what was submitted, then ends. No submission may follow.
   void stop();
 

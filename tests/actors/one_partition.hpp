@@ -28,6 +28,8 @@ public:
 
   std::vector<partition::effect_out> effects;
   std::size_t publications = 0;
+  actors::partition_status_table statuses{1};
+  std::size_t feed_notifications = 0;
 
   /// As a kill: nothing is said goodbye to, and only what was synced is there again.
   void restart() {
@@ -206,6 +208,8 @@ private:
     c.entities = limits_;
     actors::partition_services services{
         store_.get(), log_.get(), checkpoints_.get(), routes_.get(), this, this, nullptr, [this] { return now_; }, {}};
+    services.statuses = &statuses;
+    services.feed_appended = [this] { ++feed_notifications; };
     partition_ = caf::actor_cast<actors::partition_actor>(caf_->spawn<actors::partition_host>(
         c, actors::start_from(store_->recover({0}), {{node_id{1}}, {}}, true), services));
     routes_->attach({0}, partition_);

@@ -47,6 +47,19 @@ TEST_CASE("partition: entities wake when they are addressed, and not before", "[
   CHECK(p.active().contains(alice));
 }
 
+TEST_CASE("partition: it publishes its status and announces feed records without being asked", "[actors]") {
+  one_partition p;
+  REQUIRE(p.statuses.of({0}));
+  CHECK(p.statuses.of({0})->leading); // a change of role is published at once
+  CHECK(p.feed_notifications == 0);
+  p.get(the_event, define_event{small_event(), 1, "test"});
+  auto applied = p.status().applied;
+  CHECK(p.feed_notifications > 0);
+  CHECK(p.statuses.of({0})->applied < applied);
+  p.pass(50ms);
+  CHECK(p.statuses.of({0})->applied >= applied);
+}
+
 TEST_CASE("partition: a command nobody can read is refused, and stops nothing", "[actors]") {
   one_partition p;
   p.get(the_event, define_event{small_event(), 1, "test"});

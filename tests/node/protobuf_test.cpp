@@ -46,7 +46,7 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   check.compare<question::feed_page::answer>(proto::FeedPageAnswer{});
   check.compare<question::consumer_warnings::answer>(proto::ConsumerWarningsAnswer{});
   check.compare<decltype(question::sale::body)>(proto::SaleCall{});
-  check.compare<question::sale::answer>(proto::SaleAnswer{});
+  check.compare<question::packed<rpc::encoding::sale_reply>>(proto::SaleAnswer{});
 
   check.check_all_fields_reached();
   auto declared = test::records_under({"src/", "actors/", "tools/"});

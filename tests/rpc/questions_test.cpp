@@ -53,6 +53,86 @@ TEST_CASE("questions: what makes no sense is no question", "[node][questions]") 
   CHECK_FALSE(from_text<question::find::answer>("somewhere 3"));
 }
 
+namespace {
+
+template <class Question>
+std::string encoded(const result<typename Question::answer>& r) {
+  return rpc::encoding::reply<Question>::write(r);
+}
+
+template <class Question>
+result<typename Question::answer> decoded(const std::string& bytes) {
+  return rpc::encoding::reply<Question>::read(bytes);
+}
+
+} // namespace
+
+TEST_CASE("questions: an error is an empty reply, and no answer is one", "[node][questions]") {
+  CHECK(encoded<question::verify>(rpc::not_the_leader()).empty());
+  CHECK(decoded<question::verify>("").why() == rpc::declined());
+  CHECK(encoded<question::verify>(question::document{"{}"}) == "{}");
+  CHECK(encoded<question::transfer>(question::accepted{}) == "ok");
+  CHECK(decoded<question::spent>("!"));
+
+  CHECK(encoded<question::facts>(proto::FeedPage{}) == std::string{"\x10\x00", 2});
+  CHECK(decoded<question::facts>({"\x10\x00", 2})->next() == 0);
+  CHECK(encoded<question::heard>(question::heard::answer{}) == "!");
+  CHECK(decoded<question::heard>("!")->silences.empty());
+  CHECK(decoded<question::heard>("!!\xFF")->silences == "!\xFF");
+  CHECK(encoded<question::warm>(question::warm::answer{}) == "warm");
+  CHECK(decoded<question::warm>("warm")->problem.empty());
+  CHECK(decoded<question::warm>("lacks the stock")->problem == "lacks the stock");
+}
+
+TEST_CASE("questions: a summary of slots has the bytes of released versions", "[node][questions]") {
+  using summary = question::slots::answer;
+  CHECK(encoded<question::slots>(summary{}) == "settled");
+  CHECK(encoded<question::slots>(summary{true, " 9:1/40"}) == "moving 9:1/40");
+  CHECK(*decoded<question::slots>("settled 9:1/40") == summary{false, " 9:1/40"});
+  CHECK(decoded<question::slots>("moving")->is_moving);
+  CHECK_FALSE(decoded<question::slots>("other"));
+}
+
+TEST_CASE("questions: proofs and sale reports carry their errors", "[node][questions]") {
+  error unknown{errc::not_found, "no such entry"};
+  CHECK(encoded<question::order_proof>(unknown) == "!no such entry");
+  CHECK(decoded<question::order_proof>("!no such entry").why() == unknown);
+  CHECK(encoded<question::order_proof>(rpc::declined()).empty());
+  CHECK(decoded<question::order_proof>("{}")->text == "{}");
+
+  CHECK(encoded<question::sale>(error{errc::bad_value, "x"}) == "\x0A\x05\x08\x36\x12\x01x");
+  CHECK(decoded<question::sale>(encoded<question::sale>(unknown)).why() == unknown);
+  CHECK(decoded<question::sale>(encoded<question::sale>(question::document{"{}"}))->text == "{}");
+  CHECK(decoded<question::sale>("").why() == rpc::declined());
+}
+
+TEST_CASE("questions: a released node's poll for feed records has no version", "[node][questions]") {
+  question::feed_written q{7};
+  CHECK(rpc::encoding::write(q) == "7");
+  REQUIRE(rpc::encoding::read("", q));
+  CHECK_FALSE(q.known);
+  REQUIRE(rpc::encoding::read("0", q));
+  CHECK(q.known == 0u);
+  CHECK_FALSE(rpc::encoding::read("x", q));
+  CHECK(decoded<question::feed_written>("12")->version == 12);
+}
+
+TEST_CASE("questions: a call fails with a typed error if it cannot be answered", "[node][questions]") {
+  actors::cluster_router routes{node_id{1}, 1, 2};
+  questions calls{node_id{1}, routes};
+  calls.answer_with<question::warm>([](const question::warm& q, const auto& done) {
+    done(question::warm::answer{"revision " + std::to_string(q.revision)});
+  });
+  CHECK(calls.wait_for_leader({0}, question::warm{{5}, 3}).why() == rpc::no_leader());
+  routes.leader_is({0}, 1, node_id{1});
+  CHECK(calls.wait_for_leader({0}, question::warm{{5}, 3})->problem == "revision 3");
+  CHECK(calls.wait_for_leader({0}, question::rebalance{}).why() == rpc::declined()); // it has no handler
+
+  std::optional<std::string> reply;
+  calls.answer("warm", "five three", [&](std::string bytes) { reply = std::move(bytes); });
+  CHECK(reply == "");
+}
+
 TEST_CASE("host_port: a name or an address, and a port", "[core]") {
   auto is = [](std::string_view text, const std::string& host, std::uint16_t port) {
     return host_port_from(text) == host_port{host, port};

@@ -4,6 +4,7 @@
 #include "domain/feature_level.hpp"
 #include "http/bridge.hpp"
 #include "http/push/push_hub.hpp"
+#include "support/fake_services.hpp"
 #include "support/machine_host.hpp"
 
 #include <algorithm>
@@ -61,16 +62,6 @@ struct manual_clock final : clock_source {
 
   milliseconds passed{};
 };
-
-/// What the routes for visitors and events ask of a node.
-http::node_services healthy_node() {
-  http::node_services node;
-  node.name = "test";
-  node.not_ready = [] { return std::vector<std::string>{}; };
-  node.standing_still = [] { return std::string{}; };
-  node.stands_still = [](event_number) { return false; };
-  return node;
-}
 
 } // namespace
 
@@ -201,11 +192,12 @@ public:
   void answered(unsigned) override {}
 
   manual_clock clock;
+  fake_services fakes;
   http::edge edge;
   http::read_models models;
   machine_host machines{clock, models};
   http::push_hub pushes{edge, models, clock};
-  http::bridge_services services{edge, machines, models, pushes, healthy_node(), clock};
+  http::bridge_services services{edge, machines, models, pushes, fakes.for_routes(), clock};
   http::asio::io_context context{1};
   http::bridge bridge{context, services};
   std::vector<std::shared_ptr<http::connection>> connections;
@@ -214,6 +206,10 @@ public:
 test_node::test_node() : host_{std::make_unique<host>()} {}
 
 test_node::~test_node() = default;
+
+fake_services& test_node::fakes() {
+  return host_->fakes;
+}
 
 std::unique_ptr<pending_request> test_node::begin(std::string_view method, const std::string& path,
                                                   const std::string& body, const std::string& token,

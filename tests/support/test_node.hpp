@@ -19,6 +19,8 @@ struct bridge_services;
 
 namespace sluice::test {
 
+struct fake_services;
+
 using header_fields = std::vector<std::pair<std::string, std::string>>;
 
 struct http_response {
@@ -100,6 +102,9 @@ public:
   http_response admin(std::string_view method, const std::string& path, const std::string& body = {});
   /// AVAILABLE, HELD and so on, for a seat of block A.
   std::string seat_status(const std::string& event, const std::string& seat);
+
+  /// What the routes get from the node's health, cluster, report, backup and inspection services.
+  fake_services& fakes();
 
   /// For tests of a bridge's parts.
   http::bridge_services& services();

@@ -1,6 +1,7 @@
 #include "sluice-bench/in_process.hpp"
 
 #include "actors/entity_shell.hpp"
+#include "node/config.hpp"
 #include "node/node.hpp"
 #include "sluice-bench/setup.hpp"
 #include "sluice-bench/visitor.hpp"

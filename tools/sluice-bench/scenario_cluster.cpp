@@ -1,4 +1,5 @@
 // inprocess cluster: several nodes in this process, one log each, replicated over real sockets; commands without HTTP.
+#include "node/config.hpp"
 #include "node/node.hpp"
 #include "sluice-bench/in_process.hpp"
 #include "sluice-bench/node_under_test.hpp"

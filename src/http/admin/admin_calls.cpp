@@ -1,27 +1,22 @@
 #include "http/admin/admin_calls.hpp"
 
-#include <boost/asio/post.hpp>
+#include "http/feed_calls.hpp"
 
 #include <utility>
 
 namespace sluice::http::routes {
 
-std::function<void(std::string)> answer_from_elsewhere(bridge& b, const call_ptr& c, errc why, std::string detail) {
-  return [&b, c, why, detail = std::move(detail)](std::string text) {
-    asio::post(b.context(), [&b, c, why, detail, text = std::move(text)]() mutable {
-      if (!text.empty())
-        b.answer_json(c, 200, std::move(text));
-      else if (why != errc::node_not_ready || !b.repeats(c))
-        b.fail(c, why, detail);
-    });
-  };
+rpc::on_text answer_from_elsewhere(bridge& b, const call_ptr& c) {
+  return or_fail<std::string>(b, c, [&b, c](std::string& json) { b.answer_json(c, 200, std::move(json)); });
 }
 
-std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c) {
-  auto still = b.services().node.standing_still();
-  return answer_from_elsewhere(b, c, errc::node_not_ready,
-                               still.empty() ? "the node that leads this event's partition does not answer; try again"
-                                             : still);
+rpc::on_text answer_from_leader(bridge& b, const call_ptr& c) {
+  return [answer = answer_from_elsewhere(b, c),
+          leaderless = b.services().node.health->leaderless_warning()](const result<std::string>& json) {
+    if (!json && json.why().code == errc::node_not_ready && !leaderless.empty())
+      return answer(error{errc::node_not_ready, leaderless});
+    answer(json);
+  };
 }
 
 } // namespace sluice::http::routes

@@ -2,9 +2,7 @@
 #pragma once
 
 #include "http/routes.hpp"
-
-#include <functional>
-#include <string>
+#include "rpc/on_text.hpp"
 
 namespace sluice::http::routes {
 
@@ -13,11 +11,10 @@ inline bool is_viewer(const call_ptr& c) {
   return !domain::covers(c->role, domain::key_role::operator_);
 }
 
-/// A callback for any thread that answers the call with JSON. An empty text fails the call with `why`.
-std::function<void(std::string)> answer_from_elsewhere(bridge& b, const call_ptr& c, errc why = errc::not_found,
-                                                       std::string detail = "it is not active on this node");
+/// A callback for any thread that answers the call with JSON, or fails it with the error.
+rpc::on_text answer_from_elsewhere(bridge& b, const call_ptr& c);
 
-/// The same for JSON from the partition's leader.
-std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c);
+/// The same for JSON from a partition's leader. If none answers, the error names the partitions that have no leader.
+rpc::on_text answer_from_leader(bridge& b, const call_ptr& c);
 
 } // namespace sluice::http::routes

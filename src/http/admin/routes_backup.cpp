@@ -1,5 +1,5 @@
 // Backups of the running cluster. The node that receives the request makes and keeps them.
-#include "http/routes.hpp"
+#include "http/admin/admin_calls.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -8,28 +8,20 @@ namespace sluice::http::routes {
 namespace {
 
 void make_backup(bridge& b, const call_ptr& c) {
-  const auto& make = b.services().node.make_backup;
-  if (!make)
-    return b.fail(c, errc::node_not_ready, "this node makes no backups");
-  make([&b, c](std::string manifest, std::string error) {
-    asio::post(b.context(), [&b, c, manifest = std::move(manifest), error = std::move(error)]() mutable {
-      if (!error.empty())
-        return b.fail(c, errc::node_not_ready, error);
-      auto made = codec::parse_json(manifest);
+  b.services().node.backups->make([&b, c](result<std::string> outcome) {
+    asio::post(b.context(), [&b, c, outcome = std::move(outcome)] {
+      if (!outcome)
+        return b.fail(c, outcome.why());
+      auto made = codec::parse_json(*outcome);
       const auto* id = made ? made->find("id") : nullptr;
       note(b, c, "backup made", id != nullptr ? id->text : std::string{}, "on " + b.services().node.name,
-           [&b, c, manifest] { b.answer_json(c, 201, manifest); });
+           [&b, c, manifest = *outcome] { b.answer_json(c, 201, manifest); });
     });
   });
 }
 
 void list_backups(bridge& b, const call_ptr& c) {
-  const auto& list = b.services().node.list_backups;
-  if (!list)
-    return b.fail(c, errc::node_not_ready, "this node makes no backups");
-  list([&b, c](std::string text) {
-    asio::post(b.context(), [&b, c, text = std::move(text)]() mutable { b.answer_json(c, 200, std::move(text)); });
-  });
+  b.services().node.backups->list(answer_from_elsewhere(b, c));
 }
 
 } // namespace

@@ -132,7 +132,7 @@ void replace_node(bridge& b, const call_ptr& c) {
   };
   if (!read_body(b, c, false, fields))
     return;
-  if (auto why = b.services().node.why_not_replace(); !is_forced && !why.empty())
+  if (auto why = b.services().node.cluster->why_not_replace(); !is_forced && !why.empty())
     return b.fail(c, errc::action_not_allowed, why);
   make_token(b, c, ttl, name);
 }
@@ -155,8 +155,8 @@ void remove_node(bridge& b, const call_ptr& c) {
   // The catalogue knows that a node is draining, but not whether it still holds replicas: ask the node service.
   auto shared = b.services().models.catalogue();
   const auto* node = find_node(*shared, *name);
-  if (node != nullptr && node->state == domain::node_state::draining && b.services().node.may_remove)
-    return b.services().node.may_remove(node->id, on_done(b, c, std::move(go_on)));
+  if (node != nullptr && node->state == domain::node_state::draining)
+    return b.services().node.cluster->may_remove(node->id, on_done(b, c, std::move(go_on)));
   go_on();
 }
 
@@ -195,11 +195,9 @@ void transfer_leader(bridge& b, const call_ptr& c) {
       return b.fail(c, errc::node_unknown, "there is no node '" + to + "'");
     target = node->id;
   }
-  if (!b.services().node.transfer)
-    return b.fail(c, errc::node_not_ready, "this node cannot move leaders yet; try again");
   auto noted = answer_noted(b, c, "leader moved", "partition " + std::to_string(partition),
                             to.empty() ? "to whoever is best" : "to " + to);
-  b.services().node.transfer({partition}, target, on_done(b, c, std::move(noted)));
+  b.services().node.cluster->transfer({partition}, target, on_done(b, c, std::move(noted)));
 }
 
 void move_event(bridge& b, const call_ptr& c) {
@@ -218,8 +216,6 @@ void move_event(bridge& b, const call_ptr& c) {
   c->parameters = {slug};
   if (!b.find_event(c))
     return;
-  if (!b.services().node.move)
-    return b.fail(c, errc::node_not_ready, "this node cannot move events yet; try again");
   auto told = [&b, c, slug, partition](bool moved) {
     std::string text;
     codec::json_writer w{text};
@@ -227,7 +223,7 @@ void move_event(bridge& b, const call_ptr& c) {
     b.answer_json(c, 200, std::move(text));
   };
   using state = rpc::move_state;
-  b.services().node.move(
+  b.services().node.cluster->move(
       c->event->number(), {partition}, [&b, c, slug, partition, told](state moved, std::string error) {
         asio::post(b.context(), [&b, c, slug, partition, told, moved, error = std::move(error)] {
           if (moved == state::impossible)
@@ -242,10 +238,8 @@ void move_event(bridge& b, const call_ptr& c) {
 void event_place(bridge& b, const call_ptr& c) {
   if (!b.find_event(c))
     return;
-  if (!b.services().node.place)
-    return b.fail(c, errc::node_not_ready, "this node does not know yet where events are; try again");
   using place = rpc::event_place;
-  b.services().node.place(c->event->number(), [&b, c](std::optional<place> found) {
+  b.services().node.cluster->place(c->event->number(), [&b, c](std::optional<place> found) {
     asio::post(b.context(), [&b, c, found = std::move(found)] {
       if (!found && b.repeats(c))
         return;
@@ -267,7 +261,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
   if (!read_body(b, c, true, [](codec::object_reader&) {}) || !b.is_active(c, domain::renew_keys::level()))
     return;
   auto before = b.services().models.catalogue()->wrapped_keys;
-  auto renewed = b.services().node.renew_keys ? b.services().node.renew_keys(before) : std::string{};
+  auto renewed = b.services().node.cluster->renew_keys(before);
   if (renewed.empty())
     return b.fail(c, errc::node_not_ready, b.services().why_not_ready());
   b.partitions().propose(entity_ref::of_catalogue(),
@@ -278,9 +272,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
 void rebalance(bridge& b, const call_ptr& c) {
   if (!read_body(b, c, true, [](codec::object_reader&) {}))
     return;
-  if (!b.services().node.rebalance)
-    return b.fail(c, errc::node_not_ready, "this node cannot move leaders yet; try again");
-  b.services().node.rebalance(on_done(b, c, answer_noted(b, c, "leaders spread", {}, {})));
+  b.services().node.cluster->rebalance(on_done(b, c, answer_noted(b, c, "leaders spread", {}, {})));
 }
 
 } // namespace

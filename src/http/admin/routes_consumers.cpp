@@ -4,6 +4,7 @@
 #include "delivery/webhook.hpp"
 #include "domain/consumers.hpp"
 #include "http/feed_calls.hpp"
+#include "net/outbound.hpp"
 #include "rpc/request_id.hpp"
 #include "views/fact_view.hpp"
 
@@ -90,7 +91,7 @@ std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_t
   auto made = kept || is_mail ? std::string{} : new_webhook_secret();
   auto secret = kept.value_or(made);
   r.read("secret", secret);
-  if (auto wrong = b.services().node.complaint_about_receiver(terms.url); !wrong.empty())
+  if (auto wrong = node::complaint_about_receiver(terms.url, b.services().node.webhook_hosts); !wrong.empty())
     r.fail("url", wrong);
   if (is_mail ? !is_mail_address(terms.sender) : !terms.sender.empty())
     r.fail("sender", is_mail ? "must be the address that mail comes from, such as tickets@shop.example"

@@ -18,7 +18,7 @@ void reports(bridge& b, const call_ptr& c) {
   auto limit = query_number(c->req, "limit", usual);
   if (!limit)
     return b.fail(c, limit.why());
-  b.services().node.edge_reports(std::min(*limit, most), [&b, c](const std::vector<std::string>& all) {
+  b.services().node.inspection->abuse_reports(std::min(*limit, most), [&b, c](const std::vector<std::string>& all) {
     std::string text;
     codec::json_writer w{text};
     w.begin_object().key("nodes").begin_array();

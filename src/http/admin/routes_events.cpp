@@ -97,9 +97,7 @@ void answer_defined(bridge& b, const call_ptr& c, const domain::reply& reply, co
   w.end_object();
   auto status = declared && e.changed && e.revision == 1 ? 201u : 200u;
   auto tell = [&b, c, status, text] { b.answer_json(c, status, text); };
-  if (!b.services().node.spread)
-    return tell();
-  b.services().node.spread(c->parameters.front(), e.revision, [&b, tell] { asio::post(b.context(), tell); });
+  b.services().node.cluster->spread(c->parameters.front(), e.revision, [&b, tell] { asio::post(b.context(), tell); });
 }
 
 /// Registers the slug, which gives the event its number, then sends the definition to the event of that number. A crash

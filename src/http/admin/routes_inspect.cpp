@@ -9,11 +9,11 @@ namespace sluice::http::routes {
 namespace {
 
 void show_cluster(bridge& b, const call_ptr& c) {
-  b.services().node.describe_cluster(answer_from_elsewhere(b, c));
+  b.answer_json(c, 200, b.services().node.cluster->describe());
 }
 
 void inspect_entities(bridge& b, const call_ptr& c) {
-  b.services().node.list_entities(!is_viewer(c), answer_from_elsewhere(b, c));
+  b.services().node.inspection->list_entities(!is_viewer(c), answer_from_elsewhere(b, c));
 }
 
 void inspect_entity(bridge& b, const call_ptr& c) {
@@ -34,7 +34,7 @@ void inspect_entity(bridge& b, const call_ptr& c) {
                      entity_kind::catalogue, entity_kind::ranking})
     if (name_of(known) == kind) {
       of.kind = known;
-      return b.services().node.inspect_entity(of, answer_from_elsewhere(b, c));
+      return b.services().node.inspection->entity(of, answer_from_elsewhere(b, c));
     }
   b.fail(c, errc::bad_value, "kind must be event, seat_block, area, session, catalogue or ranking");
 }
@@ -53,8 +53,8 @@ void inspect_log(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_value, "there is no such partition");
   auto behind = c->req.parameter("after") ? std::make_optional<log_index>(*after) : std::nullopt;
   b.answer_json(c, 200,
-                b.services().node.inspect_log({static_cast<std::uint32_t>(*partition)}, behind,
-                                              static_cast<std::size_t>(std::min<std::uint64_t>(*limit, 200))));
+                b.services().node.inspection->log({static_cast<std::uint32_t>(*partition)}, behind,
+                                                  static_cast<std::size_t>(std::min<std::uint64_t>(*limit, 200))));
 }
 
 } // namespace

@@ -73,10 +73,10 @@ void ask_next_event(bridge& b, const call_ptr& c, const std::shared_ptr<letter_r
   stuck.state = "STUCK";
   stuck.count = 10'000;
   round->to_ask.pop_back();
-  b.services().node.ask_sale(stuck, or_fail<std::string>(b, c, [&b, c, round](const std::string& json) {
-                               add_payments(*round, json, b.clock().wall());
-                               ask_next_event(b, c, round);
-                             }));
+  b.services().node.reports->run(stuck, or_fail<std::string>(b, c, [&b, c, round](const std::string& json) {
+                                   add_payments(*round, json, b.clock().wall());
+                                   ask_next_event(b, c, round);
+                                 }));
 }
 
 void collect_letters(bridge& b, const call_ptr& c, letter_round wanted) {

@@ -27,7 +27,7 @@ void event_stats(bridge& b, const call_ptr& c) {
         .field("mismatches", f.found.count);
     if (f.warm.at != wall_time{})
       w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
-    if (b.services().node.stands_still(c->event->number()))
+    if (b.services().node.health->is_leaderless(c->event->number()))
       w.field("standsStill", true);
     w.field("asOf", codec::to_text(board.as_of())).field("version", board.version()).end_object();
   });
@@ -48,28 +48,30 @@ void verify_event(bridge& b, const call_ptr& c) {
   auto older = seal_parameter(c->req);
   if (!older)
     return b.fail(c, older.why());
-  b.services().node.verify(c->event->number().value, *older, answer_from_leader(b, c));
+  b.services().node.reports->verify(c->event->number(), *older, answer_from_leader(b, c));
 }
 
 void fairness(bridge& b, const call_ptr& c) {
-  b.services().node.fairness(c->event->number().value, answer_from_leader(b, c));
+  b.services().node.reports->fairness(c->event->number(), answer_from_leader(b, c));
 }
 
 void audit_event(bridge& b, const call_ptr& c) {
   auto older = seal_parameter(c->req);
   if (!older)
     return b.fail(c, older.why());
-  b.services().node.audit(c->event->number().value, *older, answer_from_leader(b, c));
+  b.services().node.reports->audit(c->event->number(), *older, answer_from_leader(b, c));
 }
 
 void audit_cluster(bridge& b, const call_ptr& c) {
   auto older = seal_parameter(c->req);
   if (!older)
     return b.fail(c, older.why());
-  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](std::string text) {
-    send(redacts ? redacted_audit(text) : std::move(text));
+  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](result<std::string> json) {
+    if (json && redacts)
+      *json = redacted_audit(*json);
+    send(std::move(json));
   };
-  b.services().node.audit(0, *older, answer); // event 0: the catalogue's facts belong to no event
+  b.services().node.reports->audit({}, *older, answer); // event 0: the catalogue's facts belong to no event
 }
 
 } // namespace

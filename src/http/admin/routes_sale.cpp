@@ -20,7 +20,7 @@ std::optional<sale_request> request_for(bridge& b, const call_ptr& c, sale_task 
 }
 
 void pass_to_leader(bridge& b, const call_ptr& c, const sale_request& r) {
-  b.services().node.ask_sale(
+  b.services().node.reports->run(
       r, or_fail<std::string>(b, c, [&b, c](std::string& json) { b.answer_json(c, 200, std::move(json)); }));
 }
 

@@ -72,7 +72,7 @@ void gate(bridge& b, const call_ptr& c) {
       c->event->visits_used().used(pass.ticket);
     return let_pass(b, c, pass.ticket);
   }
-  if (d.gate_when_down == domain::gate_failure::open && b.services().node.stands_still(c->event->number())) {
+  if (d.gate_when_down == domain::gate_failure::open && b.services().node.health->is_leaderless(c->event->number())) {
     auto who = b.filter().caller_of(*c, {});
     auto client =
         pass.ticket ? "ticket " + std::to_string(pass.ticket.value) : who.named_by(domain::limit_scope::address);

@@ -54,18 +54,18 @@ void healthz(bridge& b, const call_ptr& c) {
 }
 
 void readyz(bridge& b, const call_ptr& c) {
-  auto reasons = b.services().node.not_ready();
+  auto reasons = b.services().node.health->not_ready();
   std::string text;
   codec::json_writer w{text};
   w.begin_object().field("ready", reasons.empty()).key("reasons").begin_array();
   for (const auto& reason : reasons)
     w.string(reason);
   w.end_array().key("warnings").begin_array();
-  if (auto still = b.services().node.standing_still(); !still.empty())
+  if (auto still = b.services().node.health->leaderless_warning(); !still.empty())
     w.string(still);
-  for (const auto& warning : b.services().node.warnings())
+  for (const auto& warning : b.services().node.health->warnings())
     w.string(warning);
-  auto away = b.services().node.payments_away_since();
+  auto away = b.services().node.health->payments_away_since();
   if (away)
     w.string("the payment provider has not answered since " + codec::to_text(*away));
   w.end_array();
@@ -84,7 +84,7 @@ void metrics(bridge& b, const call_ptr& c) {
   response r;
   r.content_type = "text/plain; version=0.0.4";
   bool has_key = !c->req.authorization.empty() && b.auth().key_of(c->req, domain::key_role::viewer);
-  r.body = b.services().node.metrics(has_key);
+  r.body = b.services().node.health->metrics(has_key);
   b.answer(c, std::move(r));
 }
 

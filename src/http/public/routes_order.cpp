@@ -57,17 +57,15 @@ void order(bridge& b, const call_ptr& c) {
   b.answer(c, std::move(r));
 }
 
-/// Passes on what the leader's node says. "!" comes before a refusal.
-std::function<void(std::string)> answer_from_leader(bridge& b, const call_ptr& c, std::string type) {
-  return [&b, c, type = std::move(type)](std::string text) {
+/// A callback for any thread that answers the call with the leader's text, or fails it with the error.
+rpc::on_text answer_from_leader(bridge& b, const call_ptr& c, std::string type) {
+  return [&b, c, type = std::move(type)](result<std::string> text) {
     asio::post(b.context(), [&b, c, type, text = std::move(text)]() mutable {
-      if (text.empty())
-        return b.fail(c, errc::node_not_ready, "the node that leads this event's partition does not answer; try again");
-      if (text.starts_with('!'))
-        return b.fail(c, errc::not_found, std::string_view{text}.substr(1));
+      if (!text)
+        return b.fail(c, text.why());
       response r;
       r.content_type = type;
-      r.body = std::move(text);
+      r.body = std::move(*text);
       b.answer(c, std::move(r));
     });
   };
@@ -82,7 +80,7 @@ void order_log(bridge& b, const call_ptr& c) {
   auto phase = c->event->with_board([](const serving_board& board) { return board.figures().phase; });
   if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
     return b.fail(c, errc::action_not_allowed, "the log of a line is open once the sale is over");
-  b.services().node.order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
+  b.services().node.reports->order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
 }
 
 void order_proof(bridge& b, const call_ptr& c) {
@@ -93,8 +91,8 @@ void order_proof(bridge& b, const call_ptr& c) {
     return b.fail(c, ticket.why());
   if (*ticket == 0 || *ticket > 0xFFFF'FFFF)
     return b.fail(c, errc::bad_value, "ticket must be the number of a ticket");
-  b.services().node.order_proof(c->event->number(), {static_cast<std::uint32_t>(*ticket)},
-                                answer_from_leader(b, c, "application/json"));
+  b.services().node.reports->order_proof(c->event->number(), {static_cast<std::uint32_t>(*ticket)},
+                                         answer_from_leader(b, c, "application/json"));
 }
 
 } // namespace

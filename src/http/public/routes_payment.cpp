@@ -1,4 +1,5 @@
 // Payment and reservations.
+#include "actors/card_keeper.hpp"
 #include "actors/card_names.hpp"
 #include "core/text_id.hpp"
 #include "http/push/push_hub.hpp"
@@ -157,12 +158,12 @@ void pay(bridge& b, const call_ptr& c) {
   constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
   if (wish->card.empty())
     return begin_payment(b, c, command);
-  if (b.services().models.catalogue()->feature_level < numbers_stay_out || !b.services().node.name_card) {
+  if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
     command.card = std::move(wish->card);
     return begin_payment(b, c, command);
   }
   auto longest = std::chrono::seconds{c->plan->definition().payment_window_seconds};
-  b.services().node.name_card(
+  b.services().node.cards->name_card(
       std::move(wish->card), longest, [&b, c, command = std::move(command)](std::string name) mutable {
         asio::post(b.context(), [&b, c, command = std::move(command), name = std::move(name)]() mutable {
           command.card = std::move(name);

@@ -43,7 +43,8 @@ bool knows_too_little(bridge& b, const call_ptr& c) {
   const auto& models = b.services().models;
   auto shared = models.catalogue();
   auto missing = models.not_loaded().size();
-  if (shared->founded && (missing == 0 || (missing < shared->events.size() && b.services().node.not_ready().empty())))
+  if (shared->founded &&
+      (missing == 0 || (missing < shared->events.size() && b.services().node.health->not_ready().empty())))
     return false;
   b.fail(c, errc::node_not_ready, b.services().why_not_ready());
   return true;

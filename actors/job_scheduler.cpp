@@ -1,0 +1,114 @@
+#include "actors/job_scheduler.hpp"
+
+#include "actors/exceptions.hpp"
+#include "core/at_work.hpp"
+
+#include <caf/all.hpp>
+
+#include <atomic>
+#include <mutex>
+#include <utility>
+
+namespace sluice::actors {
+
+struct job_due {};
+
+/// A step has ended, or the job starts.
+struct job_rescheduled {
+  std::optional<std::chrono::milliseconds> delay; // nothing: the job ends
+};
+
+} // namespace sluice::actors
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::job_due)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::job_rescheduled)
+
+namespace sluice::actors {
+
+struct job_scheduler::job {
+  std::string name;
+  step run;
+  worker* pool = nullptr;
+  std::chrono::milliseconds first_delay{};
+  std::mutex in_actor; // held while the actor uses `run` or `pool`
+  std::atomic<bool> is_stopped{false};
+};
+
+namespace {
+
+using job_actor = caf::typed_actor<caf::reacts_to<job_due>, caf::reacts_to<job_rescheduled>>;
+
+constexpr std::chrono::milliseconds full_pool_retry_delay{100};
+
+job_rescheduled run_step(const job_scheduler::job& job, job_scheduler::time_point now) {
+  if (job.is_stopped)
+    return {};
+  return {must_do([&] { return "the job '" + job.name + "'"; }, [&] { return job.run(now); })};
+}
+
+job_actor::behavior_type host_job(job_actor::pointer self, std::shared_ptr<job_scheduler::job> job) {
+  stop_on_exceptions(*self);
+  auto reschedule = [self](const job_rescheduled& next) {
+    if (next.delay)
+      self->delayed_send(self, *next.delay, job_due{});
+    else
+      self->quit();
+  };
+  return {
+      [self, job, reschedule](const job_due&) {
+        std::lock_guard lock{job->in_actor};
+        if (job->is_stopped || job->pool == nullptr)
+          return reschedule(run_step(*job, self->clock().now()));
+        auto in_pool = [job, host = job_actor{self}, &clock = self->clock()] {
+          caf::anon_send(host, run_step(*job, clock.now()));
+        };
+        if (!job->pool->run(std::move(in_pool)))
+          reschedule({full_pool_retry_delay});
+      },
+      reschedule,
+  };
+}
+
+} // namespace
+
+job_scheduler::job_scheduler(caf::actor_system& system) : system_{system} {}
+
+job_scheduler::~job_scheduler() {
+  stop();
+}
+
+void job_scheduler::add(std::string name, step run, worker* pool, std::chrono::milliseconds first_delay) {
+  auto& added = *jobs_.emplace_back(std::make_shared<job>());
+  added.name = std::move(name);
+  added.run = std::move(run);
+  added.pool = pool;
+  added.first_delay = first_delay;
+}
+
+void job_scheduler::every(std::chrono::milliseconds delay, std::string name, std::function<void(time_point)> run,
+                          worker* pool) {
+  auto repeat = [delay, run = std::move(run)](time_point now) {
+    run(now);
+    return std::optional{delay};
+  };
+  add(std::move(name), std::move(repeat), pool);
+}
+
+void job_scheduler::start() {
+  for (const auto& j : jobs_) {
+    auto host = system_.spawn(host_job, j);
+    caf::anon_send(host, job_rescheduled{j->first_delay});
+    end_actors_.emplace_back([host] { caf::anon_send(host, job_rescheduled{}); });
+  }
+}
+
+void job_scheduler::stop() {
+  for (const auto& j : jobs_) {
+    std::lock_guard lock{j->in_actor};
+    j->is_stopped = true;
+  }
+  for (const auto& end_actor : std::exchange(end_actors_, {}))
+    end_actor();
+}
+
+} // namespace sluice::actors

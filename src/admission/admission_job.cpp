@@ -1,0 +1,48 @@
+#include "admission/admission_job.hpp"
+
+#include "codec/times.hpp"
+#include "crypto/crypto.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::admission {
+
+admission_job::admission_job(parts p)
+    : parts_{std::move(p)}, commands_{parts_.routes}, presence_{{&parts_.models, &commands_, &parts_.calls}},
+      outflow_{{&commands_, parts_.read_node}}, order_{{&parts_.models, &commands_, parts_.secrets, &parts_.feeds}},
+      visits_{commands_} {
+  parts_.jobs.every(std::chrono::seconds{1}, "admission", [this](time_point now) { step(now); });
+}
+
+void admission_job::step(time_point now) {
+  auto others = parts_.reachable_others();
+  bool are_visitors_reconnecting = grace_.update(now, others);
+  for (const auto& event : parts_.models.all()) {
+    visits_.look(now, *event);
+    audit_unchecked(*event);
+    if (!parts_.leads(event->number()))
+      continue;
+    if (!are_visitors_reconnecting)
+      presence_.look(event, others);
+    outflow_.look(now, *event);
+    order_.look(now, event);
+  }
+}
+
+/// Warns when the gate begins to fail open, and writes the audit entry once the event's partition has a leader again.
+void admission_job::audit_unchecked(http::event_view& event) const {
+  auto plan = event.plan();
+  if (!plan)
+    return;
+  if (event.passed_unchecked().has_begun())
+    spdlog::warn("gate.open-unchecked event={}: its line has no leader, and its file lets everybody pass meanwhile",
+                 plan->definition().id);
+  if (parts_.is_leaderless(event.number()))
+    return;
+  if (auto record = event.passed_unchecked().take())
+    parts_.write_audit({"the gate let everybody pass", plan->definition().id, describe_unchecked(*record),
+                        parts_.node_name,
+                        http::sha256_hex(parts_.node_name + codec::to_text(record->since)).substr(0, 32)});
+}
+
+} // namespace sluice::admission

@@ -1,0 +1,49 @@
+// The background job for all queues: once a second it renews visits and, for the events that this node leads, marks
+// silent visitors as away, adjusts the admission rate and signs the queue's order.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "admission/decisions.hpp"
+#include "admission/order_watch.hpp"
+#include "admission/outflow_watch.hpp"
+#include "admission/presence_watch.hpp"
+#include "admission/visit_watch.hpp"
+
+namespace sluice::admission {
+
+class admission_job {
+public:
+  /// All functions are thread-safe and do not block.
+  struct parts {
+    std::string node_name;
+    http::read_models& models;
+    actors::router& routes;
+    node::questions& calls;
+    const audit::event_feed_source& feeds;
+    actors::job_scheduler& jobs;
+    std::function<bool(event_number)> leads;
+    std::function<bool(event_number)> is_leaderless;
+    std::function<std::vector<node_id>()> reachable_others;
+    std::function<void(const domain::note_deed&)> write_audit;
+    std::function<void(event_number, node::sale_reading&)> read_node;
+    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+  };
+
+  explicit admission_job(parts p);
+
+  node::order_watch& order() { return order_; }
+
+private:
+  void step(time_point now);
+  void audit_unchecked(http::event_view& event) const;
+
+  parts parts_;
+  node::event_port commands_;
+  reconnect_grace grace_;
+  node::presence_watch presence_;
+  node::outflow_watch outflow_;
+  node::order_watch order_;
+  node::visit_watch visits_;
+};
+
+} // namespace sluice::admission

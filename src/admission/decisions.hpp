@@ -1,0 +1,53 @@
+// The decisions of the admission job, apart from the admission rate (steering.hpp). All of them are pure.
+#pragma once
+
+#include "core/ids.hpp"
+#include "views/unchecked_passes.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::admission {
+
+using time_point = std::chrono::steady_clock::time_point;
+
+/// Visitors whose node became unreachable need time to reconnect to another one. Until then, nobody is marked as away.
+class reconnect_grace {
+public:
+  static constexpr std::chrono::seconds length{30};
+
+  /// Takes the nodes that are reachable now, and returns whether a grace period is running.
+  bool update(time_point now, const std::vector<node_id>& reachable);
+
+private:
+  std::map<node_id, time_point> last_seen_;
+};
+
+/// Lowers each byte of `shortest` to the one in a node's report, see http::silence. The report may have any length.
+void merge_silences(std::string& shortest, std::string_view reported);
+
+/// The time between two reports of the visits that used the site: a fifth of a visit's idle timeout, at least 1 s.
+std::chrono::seconds visit_report_interval(std::uint32_t active_ttl_seconds);
+
+enum class order_task : std::uint8_t { none, draw_raffle, sign_statement };
+
+struct order_observation {
+  bool is_raffle_closed = false;
+  bool awaits_public_value = false; // the raffle needs one, and it is not known yet
+  bool is_sale_closed = false;
+  ticket_number last_ticket;
+  ticket_number last_ticket_signed; // in the latest statement
+  bool is_statement_final = false;
+  std::chrono::steady_clock::duration since_last_statement{};
+};
+
+order_task next_order_task(const order_observation& o);
+
+/// The detail of the audit entry about requests that the gate admitted unchecked (fail-open).
+std::string describe_unchecked(const http::unchecked_record& record);
+
+} // namespace sluice::admission

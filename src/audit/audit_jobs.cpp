@@ -1,0 +1,59 @@
+#include "audit/audit_jobs.hpp"
+
+#include "audit/sale_history.hpp"
+
+namespace sluice::audit {
+
+audit_jobs::audit_jobs(const parts& p)
+    : parts_{p}, reconciler_{{&p.models, &p.commands, p.payment_provider, p.reconcile_interval, p.leads, &p.feeds,
+                              p.secrets}},
+      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, p.payment_provider, p.leads}},
+      rehearsal_{{&p.models, &p.commands, &p.calls, &p.routes}}, history_{{&p.store, &p.models, &p.routes,
+                                                                           &p.statuses}},
+      housekeeping_{
+          {&p.store, &p.models, &p.commands, p.routes.assigned().partitions(), p.feed_retention, p.leads, &p.feeds}} {}
+
+void audit_jobs::tick() {
+  reconciler_.look();
+  warm_up_.look();
+  rehearsal_.look();
+  history_.look();
+  housekeeping_.look();
+}
+
+void audit_jobs::stop() {
+  housekeeping_.stop();
+  history_.stop();
+  rehearsal_.stop();
+  warm_up_.stop();
+  reconciler_.stop();
+}
+
+void audit_jobs::run(const http::sale_request& request, const rpc::on_text& done) {
+  switch (request.task) {
+  case http::sale_task::certificate:
+  case http::sale_task::reconcile:
+    return reconciler_.answer(request, done);
+  case http::sale_task::warm_up:
+    return warm_up_.answer(request, done);
+  case http::sale_task::rehearse:
+    return rehearsal_.answer(request, done);
+  case http::sale_task::search:
+  case http::sale_task::replay:
+    break;
+  }
+  parts_.feeds.read(
+      request.event, [this, request](const node::event_feed& feed) { return search_or_replay(feed, request); }, done);
+}
+
+result<std::string> audit_jobs::search_or_replay(const node::event_feed& feed, const http::sale_request& request) {
+  auto view = parts_.models.find(request.event);
+  auto plan = view ? view->plan() : nullptr;
+  if (!plan)
+    return rpc::declined();
+  if (request.task == http::sale_task::search)
+    return node::search_reservations(node::archive{parts_.store, feed}, *plan, request);
+  return node::replay_sale(feed, history_, *plan, request);
+}
+
+} // namespace sluice::audit

@@ -1,0 +1,53 @@
+// The background work on sales: reconciliation, warm-up, rehearsals, history and housekeeping. Each has its own thread.
+#pragma once
+
+#include "audit/history_watch.hpp"
+#include "audit/housekeeping.hpp"
+#include "audit/reconciler.hpp"
+#include "audit/rehearsal.hpp"
+#include "audit/warm_up.hpp"
+
+namespace sluice::audit {
+
+/// Thread-safe.
+class audit_jobs {
+public:
+  struct parts {
+    storage::rocks_store& store;
+    const http::read_models& models;
+    actors::cluster_router& routes;
+    const actors::partition_status_table& statuses;
+    node::questions& calls;
+    node::command_port& commands;
+    const event_feed_source& feeds;
+    std::string payment_provider;
+    std::chrono::seconds reconcile_interval;
+    std::chrono::seconds feed_retention; // 0: records never expire
+    std::function<bool(event_number)> leads;
+    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+  };
+
+  explicit audit_jobs(const parts& p);
+
+  /// Call once a second. Starts the work that is due, and does not block.
+  void tick();
+  void stop();
+
+  /// Runs an operator's request for an event that this node leads.
+  void run(const http::sale_request& request, const rpc::on_text& done);
+
+  /// See reconciler::has_compared_all.
+  bool has_compared_all(bool has_unlisted) { return reconciler_.has_compared_all(has_unlisted); }
+
+private:
+  result<std::string> search_or_replay(const node::event_feed& feed, const http::sale_request& request);
+
+  parts parts_;
+  node::reconciler reconciler_;
+  node::warm_up warm_up_;
+  node::rehearsal rehearsal_;
+  node::history_watch history_;
+  node::housekeeping housekeeping_;
+};
+
+} // namespace sluice::audit

@@ -1,0 +1,39 @@
+// Finds the feed records of events that this node leads, and serves the records of its partitions to other nodes.
+#pragma once
+
+#include "actors/partition_status_table.hpp"
+#include "actors/read_pools.hpp"
+#include "audit/event_feed.hpp"
+#include "rpc/on_text.hpp"
+#include "rpc/questions.hpp"
+#include "storage/log_writer.hpp"
+
+namespace sluice::audit {
+
+/// Answers the call `facts`. Thread-safe.
+class event_feed_source {
+public:
+  struct parts {
+    storage::log_store& store;
+    storage::log_writer& log;
+    actors::cluster_router& routes;
+    actors::partition_status_table& statuses;
+    node::questions& calls;
+    actors::read_pools& pools;
+  };
+
+  using reader = std::function<result<std::string>(const node::event_feed&)>;
+
+  explicit event_feed_source(const parts& p);
+
+  /// Passes on nothing unless this node leads the event: only its leader knows for certain where it has been. `done`
+  /// must not block.
+  void find(event_number event, std::function<void(std::optional<node::event_feed>)> done) const;
+  /// Runs `read`, which may block, and passes its result to `done`. All reads run on the same thread.
+  void read(event_number event, reader read, rpc::on_text done) const;
+
+private:
+  parts parts_;
+};
+
+} // namespace sluice::audit

@@ -1,0 +1,36 @@
+#include "delivery/feed_server.hpp"
+
+namespace sluice::delivery {
+
+namespace question = node::question;
+
+feed_server::feed_server(const parts& p) : parts_{p} {
+  p.calls.answer_with<question::feed_page>(
+      [this](const question::feed_page& q, const on_page& done) { serve_page(q.body.record, done); });
+  p.calls.answer_with<question::feed_written>([this](const question::feed_written& q, const auto& done) {
+    version_.await(q.known, [done](std::uint64_t version) { done(question::feed_written::answer{version}); });
+  });
+  // Reply well before the caller's timeout.
+  p.jobs.every(question::feed_written::timeout / 2, "feed long polls", [this](auto) { version_.release_waiters(); });
+}
+
+void feed_server::serve_page(const feed::page_request& request, const on_page& done) const {
+  auto replica = parts_.routes.local().handle_of(request.partition);
+  if (!replica)
+    return done(rpc::not_the_leader());
+  auto look = [this, request, done](const partition::core& core) {
+    if (!core.leading())
+      return done(rpc::not_the_leader());
+    auto page = feed::begin_page(request.partition, core.slots(), core.applied());
+    auto fill = [this, request, done, page = std::move(page)]() mutable {
+      parts_.log.drain_feed();
+      feed::fill_page(page, parts_.store, request);
+      done(question::feed_page::answer{std::move(page)});
+    };
+    if (!parts_.pools.serving_peers.run(std::move(fill)))
+      done(error{errc::overloaded, "too many pages of the feed are waiting to be read"});
+  };
+  caf::anon_send(replica, actors::look_inside{std::move(look)});
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,39 @@
+// Serves this node's part of the feed to readers on any node.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "actors/read_pools.hpp"
+#include "delivery/feed_version.hpp"
+#include "rpc/questions.hpp"
+#include "storage/log_store.hpp"
+#include "storage/log_writer.hpp"
+
+namespace sluice::delivery {
+
+/// Answers the calls `feed_page` and `feed_written`. Thread-safe.
+class feed_server {
+public:
+  struct parts {
+    storage::log_store& store;
+    storage::log_writer& log;
+    actors::cluster_router& routes;
+    node::questions& calls;
+    actors::read_pools& pools;
+    actors::job_scheduler& jobs;
+  };
+
+  explicit feed_server(const parts& p);
+
+  /// Called by a partition after it has submitted feed records.
+  void records_appended() { version_.advance(); }
+
+private:
+  using on_page = node::questions::on_answer<node::question::feed_page>;
+
+  void serve_page(const feed::page_request& request, const on_page& done) const;
+
+  parts parts_;
+  feed_version version_;
+};
+
+} // namespace sluice::delivery

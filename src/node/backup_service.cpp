@@ -1,0 +1,75 @@
+#include "node/backup_service.hpp"
+
+#include "control/backup.hpp"
+#include "version/version.hpp"
+
+namespace sluice::node {
+
+backup_service::backup_service(parts p) : parts_{std::move(p)} {
+  parts_.calls.answer_with<question::begin_backup>(
+      [this](const question::begin_backup& q, const on_checkpoint& done) { take_checkpoint(q.at, done); });
+  parts_.calls.answer_with<question::backup_part>([this](const question::backup_part& q, const auto& done) {
+    auto* transfer = parts_.peers.desk().transfer();
+    if (transfer == nullptr)
+      return done(rpc::not_the_leader());
+    // Checkpoints are pinned by node id. Each backup gets an id that no node has, since several may run at once.
+    node_id reader{0x8000'0000u | static_cast<std::uint32_t>(q.body.pull() & 0x7FFF'FFFF)};
+    transfer->read(reader, q.body, [done](std::string part) { done(question::document_or_error(std::move(part))); });
+  });
+}
+
+void backup_service::make(rpc::on_text done) {
+  if (is_running_.exchange(true))
+    return done(error{errc::node_not_ready, "this node is already making a backup; try again when it is done"});
+  pool_.run([this, done = std::move(done)] {
+    auto manifest = run();
+    is_running_ = false;
+    done(std::move(manifest));
+  });
+}
+
+result<std::string> backup_service::run() {
+  auto founding = parts_.peers.stored_founding();
+  try {
+    return make_backup({.folder = parts_.folder,
+                        .cluster = founding.cluster,
+                        .epoch = founding.epoch,
+                        .partitions = parts_.who.partitions,
+                        .version = program_version(),
+                        .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
+                        .leaders = &parts_.calls});
+  } catch (const std::exception& e) {
+    return error{errc::node_not_ready, e.what()};
+  }
+}
+
+void backup_service::list(rpc::on_text done) {
+  constexpr std::size_t waiting_max = 200;
+  if (!parts_.pools.waiting_for_peers.run([this, done] { done(list_backups(parts_.folder)); }, waiting_max))
+    done(error{errc::overloaded, "too many reports are waiting on this node; try again"});
+}
+
+/// Replies once a checkpoint is in force that has every entry applied so far. No thread waits for it.
+void backup_service::take_checkpoint(partition_id partition, const on_checkpoint& done) const {
+  auto replica = parts_.routes.local().handle_of(partition);
+  if (!replica)
+    return done(rpc::not_the_leader());
+  auto await = [this, partition, done](const partition::core& core) {
+    constexpr std::chrono::seconds timeout{20};
+    if (!core.leading())
+      return done(rpc::not_the_leader());
+    auto is_taken = [wanted = core.applied()](const partition::status& s) {
+      return s.checkpoint_index >= wanted && !s.checkpointing;
+    };
+    auto reply = [done](const std::optional<partition::status>& s) {
+      if (!s)
+        return done(error{errc::timed_out, "the checkpoint took too long"});
+      done(question::begin_backup::answer{s->checkpoint, s->checkpoint_index, s->checkpoint_term});
+    };
+    parts_.statuses.await(partition, is_taken, std::chrono::steady_clock::now() + timeout, reply);
+  };
+  caf::anon_send(replica, actors::look_inside{std::move(await)});
+  caf::anon_send(replica, actors::checkpoint_please{}); // its index is at least the one that `await` saw
+}
+
+} // namespace sluice::node

@@ -1,0 +1,49 @@
+// Makes and lists backups, and serves the checkpoints of the partitions led here to the node that makes one.
+#pragma once
+
+#include "actors/partition_status_table.hpp"
+#include "actors/read_pools.hpp"
+#include "control/cluster.hpp"
+#include "rpc/backups.hpp"
+#include "rpc/questions.hpp"
+
+#include <atomic>
+#include <filesystem>
+
+namespace sluice::node {
+
+class backup_service final : public rpc::backups {
+public:
+  struct parts {
+    std::filesystem::path folder;
+    const identity& who;
+    cluster& peers;
+    actors::cluster_router& routes;
+    actors::partition_status_table& statuses;
+    questions& calls;
+    actors::read_pools& pools;
+  };
+
+  explicit backup_service(parts p);
+
+  void make(rpc::on_text done) override;
+  void list(rpc::on_text done) override;
+
+  bool is_running() const override { return is_running_; }
+
+  /// Waits for a running backup, which `questions::stop` aborts.
+  void stop() { pool_.stop(); }
+
+private:
+  using on_checkpoint = questions::on_answer<question::begin_backup>;
+
+  result<std::string> run();
+  void take_checkpoint(partition_id partition, const on_checkpoint& done) const;
+
+  parts parts_;
+  std::atomic<bool> is_running_{false};
+  std::uint64_t runs_ = 0;           // used in `pool_` only
+  actors::worker pool_{"backup", 5}; // a backup waits for other nodes for minutes
+};
+
+} // namespace sluice::node

@@ -1,0 +1,50 @@
+// Operators' actions on the cluster, and the metrics of the connections to other nodes.
+#pragma once
+
+#include "control/cluster.hpp"
+#include "core/metrics.hpp"
+#include "rpc/backups.hpp"
+#include "rpc/cluster_admin.hpp"
+
+namespace sluice::node {
+
+class cluster_admin_service final : public rpc::cluster_admin {
+public:
+  struct parts {
+    const identity& who;
+    cluster& peers;
+    const rpc::backups& backups;
+    metrics::registry& metrics;
+  };
+
+  explicit cluster_admin_service(const parts& p);
+
+  std::string describe() const override { return parts_.peers.describe(); }
+
+  void transfer(partition_id partition, node_id to, rpc::on_done done) override {
+    parts_.peers.transfer(partition, to, std::move(done));
+  }
+
+  void rebalance(rpc::on_done done) override { parts_.peers.rebalance(std::move(done)); }
+
+  void move(event_number event, partition_id to, rpc::on_moved done) override;
+
+  void place(event_number event, std::function<void(std::optional<rpc::event_place>)> done) override {
+    parts_.peers.place(event, std::move(done));
+  }
+
+  void spread(const std::string& slug, std::uint32_t revision, std::function<void()> done) override {
+    parts_.peers.spread(slug, revision, std::move(done));
+  }
+
+  std::string renew_keys(const std::string& wrapped) const override;
+
+  std::string why_not_replace() const override { return parts_.peers.why_not_replace(); }
+
+  void may_remove(node_id id, rpc::on_done done) override { parts_.peers.may_remove(id, std::move(done)); }
+
+private:
+  parts parts_;
+};
+
+} // namespace sluice::node

@@ -1,0 +1,130 @@
+#include "node/data_folder.hpp"
+
+#include "control/backup.hpp"
+#include "control/private_files.hpp"
+#include "control/restore_decision.hpp"
+#include "node/replica_recovery.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <fstream>
+#include <string_view>
+
+#include <sys/statvfs.h>
+
+namespace sluice::node {
+
+namespace {
+
+constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_comparison` for the next start
+
+} // namespace
+
+std::filesystem::path backup_folder_of(const config& settings) {
+  return std::filesystem::absolute(settings.backup_folder.empty() ? settings.data / "backups"
+                                                                  : std::filesystem::path{settings.backup_folder});
+}
+
+data_folder::data_folder(const config& settings) : settings_{settings} {
+  lock_.emplace(settings_.data);
+  check_access();
+  storage::rocks_settings s;
+  s.folder = settings_.data;
+  store_ = std::make_unique<storage::rocks_store>(s);
+  if (store_->has_lost_records())
+    check_identity_survived();
+  restore();
+  if (store_->get_fact("restoring") && !store_->get_fact("node"))
+    throw start_failure{"a restore into " + settings_.data.string() +
+                        " was interrupted: run it again with --restore, or start with an empty folder"};
+  std::error_code ignored;
+  std::filesystem::remove(settings_.data / restore_begun, ignored);
+  if (settings_.exit_after_restore)
+    throw finished{"restored: start the node as usual, then run `sluicectl reconcile` for each event"};
+  if (!settings_.recover_unsafe.empty())
+    recover_unsafe(*store_, settings_.recover_unsafe); // always throws, so the node does not go on to serve
+}
+
+void data_folder::check_access() const {
+  if (auto open = close_to_others(settings_.data, backup_folder_of(settings_)); open > 0)
+    spdlog::info("node.closed-to-others data={} paths={}: other users could read them until now",
+                 settings_.data.string(), open);
+  if (auto wrong = not_for_us(settings_.data); !wrong.empty())
+    throw start_failure{"cannot use " + wrong +
+                        "; change the owner of the data folder and everything in it to the user this node runs as"};
+
+  struct statvfs disk {};
+
+  constexpr std::uint64_t least = 4 * 1024 * 1024; // RocksDB cannot cope with a full disk while it opens
+  if (::statvfs(settings_.data.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize < least)
+    throw start_failure{"less than 4 MiB is free on the disk of " + settings_.data.string() +
+                        "; free some and start again"};
+}
+
+/// For a store that has lost records: without this metadata, the node would take itself for a new one.
+void data_folder::check_identity_survived() {
+  for (const auto* fact : {"disk", "name", "node", "partitions", "starts"})
+    if (!store_->get_fact(fact))
+      throw start_failure{
+          "storage: records of the log in " + settings_.data.string() +
+          " are damaged, and with them who this node is; replace it (`sluicectl cluster replace`), or restore a "
+          "backup where it was the only one"};
+  // Other nodes drop the messages of earlier processes, so the number of starts must never decrease.
+  constexpr std::uint64_t starts_lost_at_most = 1'000;
+  store_->put_fact("starts", std::to_string(std::stoull(*store_->get_fact("starts")) + starts_lost_at_most));
+}
+
+/// Restores a backup if this start is meant to.
+void data_folder::restore() {
+  using action = restore_decision::action;
+  auto decision = decide_restore({.on_command_line = !settings_.restore.empty(),
+                                  .in_file = !settings_.restore_in_file.empty(),
+                                  .exits_after = settings_.exit_after_restore,
+                                  .joins = !settings_.join.empty(),
+                                  .has_data = store_->get_fact("node").has_value()});
+  if (decision.what == action::refuse)
+    throw start_failure{decision.message};
+  if (decision.what == action::ignore)
+    spdlog::warn("node.restore-ignored from={}: {}",
+                 settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
+  if (decision.what != action::restore)
+    return;
+  // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
+  std::ofstream{settings_.data / restore_begun} << settings_.restore << '\n';
+  try {
+    restore_backup(*store_, settings_.restore, settings_.name);
+  } catch (const std::runtime_error& e) {
+    throw start_failure{"cannot restore: " + std::string{e.what()}};
+  }
+  spdlog::warn(
+      "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
+      "What was paid for after the backup is asked of the payment provider (sluicectl reconcile); free bookings made since are lost",
+      settings_.restore, settings_.data.string());
+}
+
+identity data_folder::claim(cluster& peers, const std::string& http_address) {
+  auto who = load_identity(*store_, settings_, peers.peer_address(), http_address);
+  if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
+    store_->put_fact(uncompared_fact, "1");
+    clear_derived_data(*store_);
+  }
+  awaits_comparison_ = store_->get_fact(uncompared_fact) == "1";
+  home_folder home{settings_.data, *store_};
+  disk_lock_ = std::make_unique<disk_lock>(who.disk);
+  if (disk_lock_->is_taken())
+    home.refuse();
+  peers.look_for_twin(who, home);
+  return who;
+}
+
+bool data_folder::has_unlisted_payments() {
+  return store_->get_fact(unlisted_fact) == "1";
+}
+
+void data_folder::mark_compared() {
+  store_->put_fact(uncompared_fact, "");
+  store_->put_fact(unlisted_fact, "");
+  awaits_comparison_ = false;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,55 @@
+// A node's data folder: its locks, its store, and the checks and restores that precede a start.
+#pragma once
+
+#include "control/cluster.hpp"
+#include "control/folder_lock.hpp"
+#include "control/identity.hpp"
+#include "control/twin.hpp"
+#include "node/config.hpp"
+#include "storage/rocks_store.hpp"
+
+#include <atomic>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace sluice::node {
+
+/// An absolute path.
+std::filesystem::path backup_folder_of(const config& settings);
+
+class data_folder {
+public:
+  /// Locks the folder, opens the store, and runs a restore or recovery if one is requested. Throws start_failure or
+  /// `finished`.
+  explicit data_folder(const config& settings);
+
+  /// Loads or creates the node's identity, and checks that no other process has it. Throws start_failure.
+  identity claim(cluster& peers, const std::string& http_address);
+
+  storage::rocks_store& store() { return *store_; }
+
+  /// Whether the data was restored or recovered, and has not been compared with the payment provider yet. Thread-safe.
+  bool awaits_comparison() const { return awaits_comparison_; }
+
+  /// Whether the restored data has payments that the provider's list cannot show.
+  bool has_unlisted_payments();
+  void mark_compared();
+
+  /// Closes the store. The locks are kept.
+  void close() { store_.reset(); }
+
+private:
+  void check_access() const;
+  void check_identity_survived();
+  void restore();
+
+  const config& settings_;
+  std::optional<folder_lock> lock_; // declared before the store, so that it is released after it
+  std::unique_ptr<disk_lock> disk_lock_;
+  std::unique_ptr<storage::rocks_store> store_;
+  std::atomic<bool> awaits_comparison_{false};
+};
+
+} // namespace sluice::node

@@ -1,0 +1,62 @@
+#include "node/event_metrics.hpp"
+
+#include <limits>
+#include <vector>
+
+namespace sluice::node {
+
+namespace {
+
+std::vector<metrics::bucket> wait_buckets(const http::serving_board& board) {
+  std::vector<metrics::bucket> buckets;
+  std::uint64_t count = 0;
+  for (std::size_t i = 0; i < board.waits().size(); ++i) {
+    count += board.waits()[i];
+    bool is_last = i >= board.wait_bounds.size();
+    buckets.push_back({count, is_last ? std::numeric_limits<double>::infinity() : board.wait_bounds[i] / 1000.0});
+  }
+  return buckets;
+}
+
+} // namespace
+
+void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
+  auto plan = event.plan();
+  if (!plan)
+    return;
+  metrics::labels label{{"event", plan->definition().id}};
+  domain::stock_counts total;
+  for (const auto& block : plan->placed().blocks)
+    event.with_block(block.number, [&](const http::block_view& b) {
+      total.available += b.counts.available;
+      total.held += b.counts.held;
+      total.confirmed += b.counts.confirmed;
+    });
+  event.with_board([&](const http::serving_board& board) {
+    const auto& f = board.figures();
+    out.gauge("sluice_event_phase",
+              "phase by number: 1 scheduled 3 open 4 queueing 5 paused 6 draining 7 sold out 8 closed", f.phase, label);
+    out.gauge("sluice_line_waiting_users", "people waiting", f.waiting, label);
+    out.gauge("sluice_line_active_users", "people let through and not done", f.active, label);
+    out.counter("sluice_line_admitted_total", "people let through", f.admitted_total, label);
+    out.counter("sluice_line_joined_total", "tickets given", f.last_ticket.value, label);
+    out.gauge("sluice_sold_total", "seats and places paid for, refunds subtracted", f.sold, label);
+    out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not told",
+              f.charges_open, label);
+    out.gauge("sluice_payments_stuck", "reservations whose outcome is unknown beyond the payment window",
+              f.payments_stuck, label);
+    out.gauge("sluice_mismatches", "differences between machines, log and payment provider", f.found.count, label);
+    out.gauge("sluice_blocks_stopped", "blocks and areas that are off sale for a mismatch", f.found.stopped.size(),
+              label);
+    out.gauge("sluice_warm_up_failed", "1 if the last warm-up failed", f.warm.failure.empty() ? 0 : 1, label);
+    if (out.with_revenue())
+      out.gauge("sluice_revenue_minor_units", "money captured, refunds subtracted", f.revenue, label);
+    out.histogram("sluice_line_wait_seconds", "how long people waited before they were let through",
+                  static_cast<double>(board.wait_ms_total()) / 1000.0, wait_buckets(board), label);
+  });
+  out.gauge("sluice_seats_available", "seats and places free", total.available, label);
+  out.gauge("sluice_seats_held", "seats and places held", total.held, label);
+  out.gauge("sluice_seats_confirmed", "seats and places confirmed", total.confirmed, label);
+}
+
+} // namespace sluice::node

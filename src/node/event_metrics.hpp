@@ -1,0 +1,12 @@
+// The metrics of one event's queue, stock and payments.
+#pragma once
+
+#include "core/metrics.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::node {
+
+/// Writes nothing for an event that is not loaded.
+void write_event_metrics(metrics::scrape& out, const http::event_view& event);
+
+} // namespace sluice::node

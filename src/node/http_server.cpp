@@ -1,0 +1,132 @@
+#include "node/http_server.hpp"
+
+#include "control/folder_lock.hpp"
+#include "node/payment_service.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <thread>
+
+#include <sys/resource.h>
+
+namespace sluice::node {
+
+namespace {
+
+/// The limit on client connections that the limit on open files allows.
+std::size_t default_connections_max() {
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  constexpr rlim_t reserve = 512 + provider_connections_max; // for the store, the log and the provider
+  return files.rlim_cur > 2 * reserve ? files.rlim_cur - reserve : files.rlim_cur / 2;
+}
+
+void write_abuse_metrics(metrics::scrape& out, const http::bridge_services& services) {
+  for (const auto& t : services.abuse.book.totals()) {
+    auto event = services.models.find(t.event);
+    auto plan = event ? event->plan() : nullptr;
+    if (plan)
+      out.counter("sluice_edge_calls_total", "calls beyond a limit, challenged or blocked", t.calls,
+                  {{"event", plan->definition().id},
+                   {"deed", std::string{http::edge_deed_words[static_cast<std::size_t>(t.deed)]}},
+                   {"why", t.why}});
+  }
+}
+
+} // namespace
+
+http_server::http_server(const config& settings, metrics::registry& metrics) : settings_{settings} {
+  auto at = link::endpoint_from(settings.listen);
+  if (!settings.tls_certificate.empty()) {
+    try {
+      edge_.tls = std::make_shared<http::edge_tls>(settings.tls_certificate, settings.tls_key);
+    } catch (const std::runtime_error& e) {
+      throw start_failure{e.what()};
+    }
+  } else if (!at.address().is_loopback()) {
+    spdlog::warn("node.exposed listen={} tls=off: clients connect unencrypted; give --tls-cert and --tls-key, or put a "
+                 "TLS proxy in front",
+                 settings.listen);
+  }
+  edge_.insecure_admin = settings.insecure_admin;
+  edge_.limits = settings.limits;
+  if (edge_.limits.connections_max == 0)
+    edge_.limits.connections_max = default_connections_max();
+  auto threads = settings.io_threads ? settings.io_threads : std::max(1u, std::thread::hardware_concurrency() / 2);
+  try {
+    http::require_free(at);
+    for (unsigned i = 0; i < threads; ++i) {
+      threads_.push_back(std::make_unique<http::io_thread>(edge_, at));
+      at = threads_.front()->endpoint();
+    }
+  } catch (const boost::system::system_error& e) {
+    throw start_failure{"cannot listen on " + settings.listen + ": " + e.code().message() +
+                        "; free the address, or give another --listen"};
+  }
+  metrics.add([this](metrics::scrape& out) { write_metrics(out); });
+}
+
+std::string http_server::advertised_address() const {
+  if (!settings_.http_address.empty())
+    return settings_.http_address;
+  return settings_.listen.substr(0, settings_.listen.rfind(':') + 1) + std::to_string(endpoint().port());
+}
+
+void http_server::attach(actors::router& routes, http::read_models& models, http::node_services services) {
+  edge_.crowded_partitions = std::vector<std::atomic<bool>>(routes.assigned().partitions());
+  pushes_ = std::make_unique<http::push_hub>(edge_, models);
+  services_ = std::make_unique<http::bridge_services>(edge_, routes, models, *pushes_, std::move(services));
+  if (auto challenges = settings_.challenges; !challenges.name.empty()) {
+    challenges.warn = [](const std::string& what) { spdlog::warn("{}", what); };
+    services_->abuse.provider = std::make_shared<http::challenge_provider>(std::move(challenges));
+  }
+  for (auto& thread : threads_) {
+    bridges_.push_back(std::make_unique<http::bridge>(*thread, *services_));
+    thread->set_handler(*bridges_.back());
+  }
+}
+
+void http_server::start(actors::router& routes) {
+  pushes_->start(routes, services_->in_flight);
+  for (std::size_t i = 0; i < threads_.size(); ++i)
+    threads_[i]->start("http-" + std::to_string(i));
+}
+
+void http_server::stop() {
+  drain();
+  for (auto& thread : threads_)
+    thread->stop();
+  pushes_->stop();
+  for (auto& thread : threads_)
+    thread->join();
+}
+
+/// A connection is closed after its response, an idle one after 250 ms.
+void http_server::drain() {
+  for (auto& thread : threads_)
+    thread->drain();
+  auto began = std::chrono::steady_clock::now();
+  while (edge_.figures.connections > 0 && std::chrono::steady_clock::now() - began < std::chrono::seconds{2}) {
+    std::this_thread::sleep_for(milliseconds{20});
+    if (std::chrono::steady_clock::now() - began > milliseconds{250})
+      for (auto& thread : threads_)
+        thread->close_idle();
+  }
+}
+
+void http_server::write_metrics(metrics::scrape& out) const {
+  for (std::size_t i = 1; i < edge_.figures.answers.size(); ++i)
+    out.counter("sluice_http_answers_total", "answers by class of status", edge_.figures.answers[i],
+                {{"status", std::to_string(i) + "xx"}});
+  out.gauge("sluice_http_connections", "open connections", edge_.figures.connections);
+  out.gauge("sluice_http_streams", "open event streams", edge_.figures.streams);
+  out.counter("sluice_http_connections_total", "connections accepted", edge_.figures.connections_total);
+  out.counter("sluice_http_connections_refused_total", "connections turned away", edge_.figures.connections_refused);
+  out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for want of descriptors",
+              edge_.figures.accept_errors);
+  out.gauge("sluice_http_requests_in_flight", "requests waiting for a partition", services_->in_flight);
+  write_abuse_metrics(out, *services_);
+}
+
+} // namespace sluice::node

@@ -1,0 +1,55 @@
+// The HTTP side of a node: the listening sockets, their threads, and one bridge per thread.
+#pragma once
+
+#include "core/metrics.hpp"
+#include "http/bridge.hpp"
+#include "http/push/push_hub.hpp"
+#include "net/io_thread.hpp"
+#include "node/config.hpp"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace sluice::node {
+
+class http_server {
+public:
+  /// Binds the port, but accepts no connections yet. Throws start_failure.
+  http_server(const config& settings, metrics::registry& metrics);
+
+  /// Creates the bridges. Call it before the read models receive their first publication.
+  void attach(actors::router& routes, http::read_models& models, http::node_services services);
+  void start(actors::router& routes);
+  /// Lets open requests finish for up to 2 s, then closes all connections.
+  void stop();
+
+  boost::asio::ip::tcp::endpoint endpoint() const { return threads_.front()->endpoint(); }
+
+  /// The address shown to operators.
+  std::string advertised_address() const;
+
+  http::edge& edge() { return edge_; }
+
+  // Thread-safe, after `attach`:
+
+  abuse::state& abuse() { return services_->abuse; }
+
+  /// Null until `set_secrets`.
+  std::shared_ptr<const http::credentials> secrets() const { return services_->secrets(); }
+
+  void set_secrets(http::credentials secrets) { services_->set_secrets(std::move(secrets)); }
+
+private:
+  void drain();
+  void write_metrics(metrics::scrape& out) const;
+
+  const config& settings_;
+  http::edge edge_;
+  std::unique_ptr<http::bridge_services> services_;
+  std::vector<std::unique_ptr<http::io_thread>> threads_; // outlive the next two, which may hold their connections
+  std::unique_ptr<http::push_hub> pushes_;
+  std::vector<std::unique_ptr<http::bridge>> bridges_;
+};
+
+} // namespace sluice::node

@@ -1,0 +1,100 @@
+#include "node/payment_service.hpp"
+
+#include "codec/times.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+http::provider_client::settings provider_settings(const payment_service::parts& p) {
+  http::provider_client::settings s;
+  s.at = *host_port_from(p.provider);
+  // Each open request to the provider needs its own connection, and a bank may take a minute to answer.
+  s.connections_max = std::clamp<std::size_t>(p.client_connections_max / 8, 64, provider_connections_max);
+  return s;
+}
+
+actors::card_keeper::ask_node card_calls(questions& calls) {
+  return [&calls](node_id to, std::string request, milliseconds timeout, auto done) {
+    auto reply = [done = std::move(done)](result<question::document> r) {
+      done(r ? std::optional{std::move(r->text)} : std::nullopt);
+    };
+    calls.ask(to, question::charge_kept{std::move(request)}, std::move(reply), timeout);
+  };
+}
+
+} // namespace
+
+payment_service::payment_service(const parts& p)
+    : provider_{p.provider}, client_{provider_settings(p)}, front_{client_, p.models},
+      cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
+  desk_ = p.system.spawn(
+      actors::payment_desk, &cards_, [this](partition::proposal outcome) { settlement_.propose(std::move(outcome)); },
+      actors::desk_settings{}, &figures_);
+  settlement_.attach(desk_);
+  p.calls.answer_with<question::charge_kept>([this](const question::charge_kept& q, const auto& done) {
+    cards_.answer(q.body, [done](std::string outcome) { done(question::document_or_error(std::move(outcome))); });
+  });
+  p.jobs.every(milliseconds{100}, "payments", [this](auto) {
+    settlement_.tick();
+    cards_.tick();
+    log_outage();
+  });
+  p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
+}
+
+void payment_service::stop() {
+  client_.stop();
+  settlement_.attach({});
+  caf::anon_send(desk_, actors::stop_desk{});
+}
+
+void payment_service::start(partition_id partition, std::vector<partition::effect_out> effects) {
+  auto charges = std::make_shared<const std::vector<partition::effect_out>>(std::move(effects));
+  caf::anon_send(desk_, actors::start_charges{partition, std::move(charges)});
+}
+
+void payment_service::leave(partition_id partition) {
+  leave(partition, {});
+}
+
+void payment_service::leave(partition_id partition, const std::vector<event_number>& groups) {
+  caf::anon_send(desk_, actors::leave_charges{partition, groups});
+}
+
+milliseconds payment_service::recent_step_duration() const {
+  bool is_recent = std::chrono::steady_clock::now() - figures_.last.load() < std::chrono::minutes{1};
+  return milliseconds{is_recent ? figures_.took_ms.load() : 0};
+}
+
+void payment_service::log_outage() {
+  auto away = client_.away_since();
+  if (away && !logged_away_since_)
+    spdlog::warn("payments.provider-away provider={} since={}: payments wait or fail, and holds still lapse on time; "
+                 "check the provider and the network",
+                 provider_, codec::to_text(*away));
+  if (!away && logged_away_since_)
+    spdlog::info("payments.provider-back provider={} away-since={}", provider_, codec::to_text(*logged_away_since_));
+  logged_away_since_ = away;
+}
+
+void payment_service::write_metrics(metrics::scrape& out) const {
+  out.gauge("sluice_payments_under_way", "charges under way", figures_.under_way);
+  out.gauge("sluice_payments_waiting", "charges waiting to be sent", figures_.waiting);
+  out.counter("sluice_payment_calls_total", "calls to the provider", figures_.calls, {{"kind", "charge"}});
+  out.counter("sluice_payment_calls_total", "calls to the provider", figures_.inquiries, {{"kind", "inquiry"}});
+  out.counter("sluice_payment_outcomes_total", "charges settled", figures_.done, {{"outcome", "done"}});
+  out.counter("sluice_payment_outcomes_total", "charges settled", figures_.refused, {{"outcome", "refused"}});
+  out.counter("sluice_payment_outcomes_total", "charges settled", figures_.unknown, {{"outcome", "unknown"}});
+  out.counter("sluice_payment_timeouts_total", "calls without an answer in time", client_.count().timeouts);
+  auto away = client_.away_since();
+  out.gauge("sluice_payment_provider_away", "1 while the payment provider does not answer this node", away ? 1 : 0);
+  out.gauge("sluice_payment_provider_away_since_seconds", "since when, as Unix time; 0: it answers",
+            away ? static_cast<double>(to_ms(*away)) / 1'000 : 0);
+}
+
+} // namespace sluice::node

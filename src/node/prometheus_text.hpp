@@ -1,0 +1,13 @@
+// The body of GET /metrics.
+#pragma once
+
+#include "core/metrics.hpp"
+
+#include <string>
+
+namespace sluice::node {
+
+/// The samples in Prometheus' text format, grouped by name.
+std::string prometheus_text(const metrics::scrape& scrape);
+
+} // namespace sluice::node

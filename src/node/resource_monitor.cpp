@@ -1,0 +1,154 @@
+#include "node/resource_monitor.hpp"
+
+#include "net/health_call.hpp"
+#include "node/memory_pressure.hpp"
+#include "rpc/wall_clock.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <fstream>
+#include <thread>
+#include <utility>
+
+#include <sys/resource.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+namespace sluice::node {
+
+namespace {
+
+std::chrono::microseconds cpu_used() {
+  rusage used{};
+  getrusage(RUSAGE_SELF, &used);
+  auto in_us = [](const timeval& t) { return std::chrono::seconds{t.tv_sec} + std::chrono::microseconds{t.tv_usec}; };
+  return in_us(used.ru_utime) + in_us(used.ru_stime);
+}
+
+/// This process's resident memory, in bytes.
+std::uint64_t memory_in_use() {
+  std::ifstream statm{"/proc/self/statm"};
+  std::uint64_t total = 0;
+  std::uint64_t resident = 0;
+  statm >> total >> resident;
+  return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
+disk_room room_on_disk(const std::filesystem::path& folder) {
+  struct statvfs disk {};
+
+  if (::statvfs(folder.c_str(), &disk) != 0)
+    return {};
+  return {disk.f_bavail * disk.f_frsize, (disk.f_blocks - disk.f_bfree) * disk.f_frsize};
+}
+
+} // namespace
+
+resource_monitor::resource_monitor(const parts& p) : parts_{p} {
+  // The first status goes to other nodes before the jobs run.
+  usage_.memory = memory_in_use();
+  measure_disk();
+  p.jobs.every(milliseconds{100}, "processor and memory", [this](auto now) { measure_process(now); });
+  p.jobs.every(
+      milliseconds{500}, "disk", [this](auto) { measure_disk(); }, &files_);
+  p.jobs.every(
+      std::chrono::seconds{2}, "certificates", [this](auto) { certificates_.look(wall_now()); }, &files_);
+  add_shop_probe();
+  p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
+}
+
+void resource_monitor::watch_certificates() {
+  if (parts_.edge.tls)
+    certificates_.add(parts_.settings.tls_certificate, [this] { return parts_.edge.tls->reload(); });
+  if (const auto& tls = parts_.settings.cluster_tls; !tls.empty())
+    certificates_.add(tls.certificate, [this] { return parts_.peers.renew_tls(); });
+}
+
+void resource_monitor::reload_certificates() {
+  certificates_.look(wall_now(), true);
+}
+
+void resource_monitor::stop() {
+  files_.stop();
+  probes_.stop();
+}
+
+resource_usage resource_monitor::usage() const {
+  std::lock_guard lock{lock_};
+  return usage_;
+}
+
+std::vector<std::string> resource_monitor::certificate_warnings() const {
+  return certificates_.warnings(wall_now());
+}
+
+void resource_monitor::measure_process(cpu_share::moment now) {
+  static const auto cores = std::thread::hardware_concurrency();
+  auto limit_mib = parts_.settings.memory_limit_mib;
+  auto used = memory_in_use();
+  auto pressure = memory_pressure_of(used, limit_mib * 1024 * 1024, parts_.edge.crowded);
+  auto load = cpu_.percent(now, cpu_used(), cores);
+  {
+    std::lock_guard lock{lock_};
+    usage_.load_percent = load;
+    usage_.memory = used;
+    usage_.is_memory_full = pressure.crowded;
+  }
+  parts_.peers.note_full_nodes(parts_.edge.crowded_partitions);
+  if (parts_.edge.crowded.exchange(pressure.crowded) != pressure.crowded)
+    spdlog::warn("node.memory used-mib={} limit-mib={} {}", used >> 20, limit_mib,
+                 pressure.crowded
+                     ? "joins=refused: nobody new can join this node's waiting lines; raise --memory-limit-mib, or add "
+                       "a node (see: sluicectl cluster advise)"
+                     : "joins=taken");
+  if (pressure.sleep)
+    parts_.replicas.shrink();
+}
+
+void resource_monitor::measure_disk() {
+  auto room = room_on_disk(parts_.settings.data);
+  auto before = usage().disk_state;
+  auto state = disk_pressure_of(room.free, room.free + room.used, before.full);
+  {
+    std::lock_guard lock{lock_};
+    usage_.disk = room;
+    usage_.disk_state = state;
+  }
+  parts_.edge.disk_full = state.full;
+  if (state.full != before.full)
+    spdlog::warn("node.disk free-mib={} {}", room.free >> 20,
+                 state.full
+                     ? "joins=refused: nobody new can join lines led by this node, and it stops when nothing can "
+                       "be written; free some space"
+                     : "joins=taken");
+  else if (state.low && !before.low)
+    spdlog::warn("node.disk free-mib={}: the disk fills up, and the node stops when it is full; free some space",
+                 room.free >> 20);
+}
+
+void resource_monitor::add_shop_probe() {
+  static constexpr milliseconds interval{5'000};
+  static constexpr milliseconds timeout{3'000};
+  auto address = web_address::from(parts_.settings.sale_health);
+  if (!address)
+    return;
+  auto probe = [this, address = *address](auto) {
+    bool is_healthy = is_well(address, timeout);
+    if (std::lock_guard lock{lock_}; std::exchange(usage_.is_shop_healthy, is_healthy) == is_healthy)
+      return interval;
+    spdlog::warn("node.sale-health address={} {}", parts_.settings.sale_health,
+                 is_healthy ? "well=true" : "well=false: lines with `adaptive` slow down until it answers 2xx again");
+    return interval;
+  };
+  parts_.jobs.add("shop health", std::move(probe), &probes_, interval); // the shop may start after the node
+}
+
+void resource_monitor::write_metrics(metrics::scrape& out) const {
+  for (const auto& [file, ends] : certificates_.ends())
+    out.gauge("sluice_certificate_ends_seconds", "when the certificate in use ends, as Unix time",
+              static_cast<double>(to_ms(ends)) / 1'000, {{"file", file}});
+  out.gauge("process_resident_memory_bytes", "resident memory", memory_in_use());
+}
+
+} // namespace sluice::node

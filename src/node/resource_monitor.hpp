@@ -1,0 +1,69 @@
+// Background jobs that measure processor time, memory and disk space, reload certificates, and probe the shop's health.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "control/cluster.hpp"
+#include "core/metrics.hpp"
+#include "net/io_thread.hpp"
+#include "node/certificate_watch.hpp"
+#include "node/config.hpp"
+#include "node/cpu_share.hpp"
+#include "node/disk_pressure.hpp"
+#include "node/replica_host.hpp"
+
+#include <cstdint>
+#include <mutex>
+#include <string>
+#include <vector>
+
+namespace sluice::node {
+
+struct resource_usage {
+  unsigned load_percent = 0;
+  std::uint64_t memory = 0; // resident, in bytes
+  bool is_memory_full = false;
+  disk_room disk;
+  disk_pressure disk_state;
+  bool is_shop_healthy = true; // see --sale-health
+};
+
+/// Sets the flags in http::edge that make the bridges reject joins. Thread-safe.
+class resource_monitor {
+public:
+  struct parts {
+    const config& settings;
+    http::edge& edge;
+    cluster& peers;
+    const replica_host& replicas;
+    actors::job_scheduler& jobs;
+    metrics::registry& metrics;
+  };
+
+  explicit resource_monitor(const parts& p);
+
+  /// Call once the connections to other nodes have started.
+  void watch_certificates();
+  void reload_certificates();
+  /// Waits for the measurements that are running.
+  void stop();
+
+  /// The latest measurements.
+  resource_usage usage() const;
+  std::vector<std::string> certificate_warnings() const;
+
+private:
+  void measure_process(cpu_share::moment now);
+  void measure_disk();
+  void add_shop_probe();
+  void write_metrics(metrics::scrape& out) const;
+
+  parts parts_;
+  cpu_share cpu_; // used by `measure_process` only
+  certificate_watch certificates_;
+  mutable std::mutex lock_;
+  resource_usage usage_;
+  actors::worker files_{"resources"};
+  actors::worker probes_{"health"}; // a probe may take seconds
+};
+
+} // namespace sluice::node

@@ -1,0 +1,54 @@
+// Routes each request for a report to the node that leads the event, and computes the reports of the events led here.
+#pragma once
+
+#include "admission/order_watch.hpp"
+#include "audit/audit_jobs.hpp"
+#include "core/metrics.hpp"
+#include "rpc/questions.hpp"
+#include "rpc/sale_reports.hpp"
+
+namespace sluice::node {
+
+class sale_report_service final : public rpc::sale_reports {
+public:
+  struct parts {
+    const http::read_models& models;
+    actors::cluster_router& routes;
+    questions& calls;
+    const audit::event_feed_source& feeds;
+    audit::audit_jobs& audits;
+    order_watch& order;
+    std::function<bool(event_number)> leads;
+    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    metrics::registry& metrics;
+  };
+
+  explicit sale_report_service(parts p);
+
+  void verify(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override;
+  void audit(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override;
+  void fairness(event_number event, rpc::on_text done) override;
+  void order_log(event_number event, log_index after, rpc::on_text done) override;
+  void order_proof(event_number event, ticket_number ticket, rpc::on_text done) override;
+  void run(const http::sale_request& request, rpc::on_text done) override;
+
+private:
+  template <class Question>
+  void ask_leader(const Question& q, rpc::on_text done);
+  /// Answers such calls with `compute`, or forwards them if another node leads the event.
+  template <class Question>
+  void serve();
+
+  // These block.
+  result<std::string> compute(const question::verify& q, const event_feed& feed) const;
+  result<std::string> compute(const question::audit& q, const event_feed& feed) const;
+  result<std::string> compute(const question::fairness& q, const event_feed& feed) const;
+  result<std::string> compute(const question::order_log& q, const event_feed& feed) const;
+  result<std::string> compute(const question::order_proof& q, const event_feed& feed) const;
+
+  std::shared_ptr<const http::plan_view> plan_of(event_number event) const;
+
+  parts parts_;
+};
+
+} // namespace sluice::node

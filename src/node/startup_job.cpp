@@ -1,0 +1,61 @@
+#include "node/startup_job.hpp"
+
+#include "core/assert.hpp"
+#include "crypto/crypto.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::node {
+
+startup_job::startup_job(const parts& p) : parts_{p} {
+  p.jobs.add(
+      "startup", [this](time_point now) { return step(now); }, &pool_);
+}
+
+milliseconds startup_job::step(time_point now) {
+  began_ = began_.value_or(now);
+  install_keys();
+  if (!parts_.health.has_served() && parts_.health.not_ready().empty()) {
+    parts_.health.mark_serving();
+    auto listen = parts_.server.endpoint();
+    spdlog::info("node.ready name={} listen={}:{} peers={} partitions={} data={} took-ms={}", parts_.who.name,
+                 listen.address().to_string(), listen.port(), parts_.peers.peer_address(), parts_.who.partitions,
+                 parts_.settings.data.string(), (now - *began_) / milliseconds{1});
+  }
+  return milliseconds{parts_.health.has_served() ? 100 : 5};
+}
+
+void startup_job::install_keys() {
+  const auto& who = parts_.who;
+  auto catalogue = parts_.models.catalogue();
+  if (!catalogue->founded || catalogue->epoch < who.founding_epoch || catalogue->wrapped_keys == installed_keys_ ||
+      awaits_comparison() || !parts_.peers.follows(*catalogue))
+    return;
+  auto opened = http::unseal(who.seal_key, catalogue->wrapped_keys);
+  auto ring = opened ? http::key_ring::parse(*opened) : std::nullopt;
+  if (!ring)
+    fail_stop("cluster.key does not belong to this data folder", __FILE__, __LINE__,
+              "put back the one the cluster was founded with");
+  parts_.server.set_secrets({catalogue->cluster_id,
+                             catalogue->epoch,
+                             std::make_shared<const http::key_ring>(std::move(*ring)),
+                             {who.seal_key}});
+  if (!who.founded && installed_keys_.empty())
+    spdlog::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,
+                 (parts_.settings.data / "admin.key").string());
+  installed_keys_ = catalogue->wrapped_keys;
+}
+
+/// A restored cluster issues no tokens, and so sells nothing, until it has asked the provider what was sold after its
+/// backup.
+bool startup_job::awaits_comparison() {
+  auto& folder = parts_.folder;
+  if (!folder.awaits_comparison())
+    return false;
+  auto seen = parts_.health.observe_readiness();
+  if (!seen.is_stopping && is_loaded(seen) && parts_.audits.has_compared_all(folder.has_unlisted_payments()))
+    folder.mark_compared();
+  return folder.awaits_comparison();
+}
+
+} // namespace sluice::node

@@ -1,0 +1,45 @@
+// The background job that makes a node ready: it installs the cluster's signing keys, and later each rotation of them.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "audit/audit_jobs.hpp"
+#include "node/health_monitor.hpp"
+
+#include <optional>
+#include <string>
+
+namespace sluice::node {
+
+class startup_job {
+public:
+  struct parts {
+    const config& settings;
+    const identity& who;
+    data_folder& folder;
+    const cluster& peers;
+    const http::read_models& models;
+    http_server& server;
+    health_monitor& health;
+    audit::audit_jobs& audits;
+    actors::job_scheduler& jobs;
+  };
+
+  explicit startup_job(const parts& p);
+
+  /// Waits for a step that is running.
+  void stop() { pool_.stop(); }
+
+private:
+  using time_point = actors::job_scheduler::time_point;
+
+  milliseconds step(time_point now);
+  void install_keys();
+  bool awaits_comparison();
+
+  parts parts_;
+  std::optional<time_point> began_;
+  std::string installed_keys_;     // encrypted, as in the catalogue
+  actors::worker pool_{"startup"}; // a step may write to the store
+};
+
+} // namespace sluice::node

@@ -1,0 +1,49 @@
+// The calls between nodes for reading and delivering the feed.
+#pragma once
+
+#include "feed/page.hpp"
+#include "rpc/calls.hpp"
+
+#include <optional>
+#include <vector>
+
+namespace sluice::node::question {
+
+/// To a partition's leader: a page of its feed.
+struct feed_page {
+  using answer = packed<feed::page>;
+  static constexpr std::string_view name = "feed-page";
+  static constexpr std::chrono::milliseconds timeout = 3s;
+  packed<feed::page_request> body;
+};
+
+/// To any node: a long poll for new feed records. The node replies as soon as its version differs from `known`, and
+/// within a second otherwise. Nodes of feature level 4 and below ignore `known` and reply at once.
+struct feed_written {
+  struct answer {
+    std::uint64_t version = 0; // changes whenever the node writes feed records
+
+    static void fields(auto& m, auto& f) { f(1, m.version); }
+  };
+
+  static constexpr std::string_view name = "feed-written";
+  static constexpr std::chrono::milliseconds timeout = 2s;
+  std::optional<std::uint64_t> known;
+};
+
+/// To the leader of the consumers' partition: its warnings about consumers and webhooks.
+struct consumer_warnings {
+  struct texts {
+    std::vector<std::string> all;
+
+    static void fields(auto& m, auto& f) { f(1, m.all); }
+  };
+
+  using answer = packed<texts>;
+  static constexpr std::string_view name = "consumer-warnings";
+  static constexpr std::chrono::milliseconds timeout = 1s;
+
+  static void fields(auto&, auto&) {}
+};
+
+} // namespace sluice::node::question

@@ -1,0 +1,34 @@
+// A node's readiness, warnings and metrics.
+#pragma once
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::rpc {
+
+/// Thread-safe; no function blocks.
+class health {
+public:
+  virtual ~health() = default;
+
+  /// The reasons why the node is not ready to serve; empty: it is ready.
+  virtual std::vector<std::string> not_ready() const = 0;
+  /// Problems that an operator should know about although the node serves.
+  virtual std::vector<std::string> warnings() const = 0;
+  /// Since when the payment provider has not answered some node; empty: it answers all of them.
+  virtual std::optional<wall_time> payments_away_since() const = 0;
+  /// A warning that lists the partitions without a leader; empty: there are none.
+  virtual std::string leaderless_warning() const = 0;
+  /// Whether the event's partition has had no leader for longer than an election takes.
+  virtual bool is_leaderless(event_number event) const = 0;
+  /// Whether the cluster has removed this node.
+  virtual bool is_removed() const = 0;
+  /// All metrics in Prometheus' text format.
+  virtual std::string metrics(bool with_revenue) const = 0;
+};
+
+} // namespace sluice::rpc

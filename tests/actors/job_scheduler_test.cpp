@@ -1,0 +1,107 @@
+// Background jobs under CAF's testing scheduler, whose clock the test advances.
+#include "actors/job_scheduler.hpp"
+
+#include <caf/all.hpp>
+#include <caf/scheduler/test_coordinator.hpp>
+#include <catch2/catch.hpp>
+
+#include <future>
+
+namespace job_scheduler_test {
+
+using namespace sluice;
+using namespace std::chrono_literals;
+
+namespace {
+
+struct scheduled_jobs {
+  scheduled_jobs() = default;
+
+  ~scheduled_jobs() {
+    jobs.stop();
+    coordinator.run();
+  }
+
+  void pass(std::chrono::milliseconds time) {
+    coordinator.run();
+    coordinator.advance_time(time);
+    coordinator.run();
+  }
+
+  caf::actor_system_config config;
+  caf::actor_system system{config.set("scheduler.policy", caf::atom("testing"))};
+  caf::scheduler::test_coordinator& coordinator = dynamic_cast<caf::scheduler::test_coordinator&>(system.scheduler());
+  actors::job_scheduler jobs{system};
+};
+
+} // namespace
+
+TEST_CASE_METHOD(scheduled_jobs, "jobs: each runs on its own timer, until the scheduler stops", "[actors]") {
+  int fast = 0;
+  std::vector<actors::job_scheduler::time_point> slow;
+  jobs.every(100ms, "fast", [&](auto) { ++fast; });
+  jobs.every(1s, "slow", [&](auto now) { slow.push_back(now); });
+  pass(1s);
+  CHECK(fast == 0);
+
+  jobs.start();
+  pass(0ms);
+  for (int i = 0; i < 10; ++i)
+    pass(100ms);
+  CHECK(fast == 11);
+  REQUIRE(slow.size() == 2);
+  CHECK(slow[1] - slow[0] == 1s);
+
+  jobs.stop();
+  pass(1s);
+  CHECK(fast == 11);
+  CHECK(system.registry().running() == 0);
+}
+
+TEST_CASE_METHOD(scheduled_jobs, "jobs: a step chooses the next delay, or ends the job", "[actors]") {
+  int steps = 0;
+  jobs.add(
+      "twice", [&](auto) { return ++steps == 1 ? std::optional{5ms} : std::nullopt; }, nullptr, 50ms);
+  jobs.start();
+  pass(49ms);
+  CHECK(steps == 0);
+  pass(1ms);
+  pass(4ms);
+  CHECK(steps == 1);
+  pass(1ms);
+  pass(1h);
+  CHECK(steps == 2);
+}
+
+TEST_CASE_METHOD(scheduled_jobs,
+                 "jobs: a step that blocks in a pool delays no other job, and is not repeated meanwhile", "[actors]") {
+  actors::worker pool{"test"};
+  std::promise<void> release;
+  auto wait_for_pool = [&] {
+    std::promise<void> reached;
+    pool.run([&] { reached.set_value(); });
+    reached.get_future().wait();
+  };
+  int blocked = 0;
+  int others = 0;
+  jobs.every(
+      100ms, "blocking",
+      [&, released = release.get_future().share()](auto) {
+        released.wait();
+        ++blocked;
+      },
+      &pool);
+  jobs.every(100ms, "other", [&](auto) { ++others; });
+  jobs.start();
+  pass(0ms);
+  for (int i = 0; i < 5; ++i)
+    pass(100ms);
+  CHECK(others == 6);
+
+  release.set_value();
+  wait_for_pool();
+  CHECK(blocked == 1);
+  jobs.stop();
+}
+
+} // namespace job_scheduler_test

@@ -1,0 +1,52 @@
+// How routes present the results and errors of the node's services.
+#include "support/fake_services.hpp"
+#include "support/test_node.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace node_services_test {
+
+using namespace sluice;
+using namespace sluice::test;
+
+TEST_CASE("services: /readyz fails for a reason, but not for a warning", "[http]") {
+  test_node node;
+  node.fakes().health.problems = {"the disk is filling up"};
+  auto warned = node.get("/readyz");
+  CHECK(warned.status == 200);
+  CHECK(warned.text("/warnings/0") == "the disk is filling up");
+
+  node.fakes().health.reasons = {"the node is stopping"};
+  auto stopping = node.get("/readyz");
+  CHECK(stopping.status == 503);
+  CHECK(stopping.text("/reasons/0") == "the node is stopping");
+}
+
+TEST_CASE("services: a report's error becomes a problem response", "[http]") {
+  test_node node;
+  node.put_event("show", {}, R"("receipts":true)");
+  auto& fakes = node.fakes();
+  fakes.documents.reply = std::string{R"({"joined":3})"};
+  CHECK(node.admin("GET", "/events/show/verify").number("/joined") == 3);
+
+  fakes.documents.reply = error{errc::not_found, "no such entry"};
+  auto unknown = node.get("/api/v1/events/show/order/proof?ticket=9");
+  CHECK(unknown.problem() == "404 NOT_FOUND");
+  CHECK(unknown.text("/detail") == "no such entry");
+
+  fakes.documents.reply = error{errc::node_not_ready, "the leader does not answer"};
+  fakes.health.leaderless = "partition 0 has no leader";
+  auto leaderless = node.get("/admin/v1/events/show/verify", test_node::admin_key);
+  CHECK(leaderless.problem() == "503 NODE_NOT_READY");
+  CHECK(leaderless.text("/detail") == "partition 0 has no leader");
+}
+
+TEST_CASE("services: a failed backup says why", "[http]") {
+  test_node node;
+  node.fakes().documents.reply = error{errc::node_not_ready, "the disk is full"};
+  auto failed = node.post("/admin/v1/backups", "{}", test_node::admin_key);
+  CHECK(failed.problem() == "503 NODE_NOT_READY");
+  CHECK(failed.text("/detail") == "the disk is full");
+}
+
+} // namespace node_services_test

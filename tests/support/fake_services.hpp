@@ -1,0 +1,105 @@
+// Fakes of the services that routes call. A test sets their public members, and every callback runs at once.
+#pragma once
+
+#include "http/node_services.hpp"
+
+namespace sluice::test {
+
+struct fake_health final : rpc::health {
+  std::vector<std::string> reasons;
+  std::vector<std::string> problems;
+  std::string leaderless; // not empty: every partition is leaderless
+  bool removed = false;
+
+  std::vector<std::string> not_ready() const override { return reasons; }
+
+  std::vector<std::string> warnings() const override { return problems; }
+
+  std::optional<wall_time> payments_away_since() const override { return std::nullopt; }
+
+  std::string leaderless_warning() const override { return leaderless; }
+
+  bool is_leaderless(event_number) const override { return !leaderless.empty(); }
+
+  bool is_removed() const override { return removed; }
+
+  std::string metrics(bool with_revenue) const override { return with_revenue ? "up 1\nrevenue 0\n" : "up 1\n"; }
+};
+
+/// A cluster of one node.
+struct fake_cluster final : rpc::cluster_admin {
+  std::string refusal; // of every action; empty: it succeeds
+
+  std::string describe() const override { return "{}"; }
+
+  void transfer(partition_id, node_id, rpc::on_done done) override { done(refusal); }
+
+  void rebalance(rpc::on_done done) override { done(refusal); }
+
+  void move(event_number, partition_id, rpc::on_moved done) override {
+    done(refusal.empty() ? rpc::move_state::done : rpc::move_state::impossible, refusal);
+  }
+
+  void place(event_number, std::function<void(std::optional<rpc::event_place>)> done) override {
+    done(rpc::event_place{{0}, "test", {}});
+  }
+
+  void spread(const std::string&, std::uint32_t, std::function<void()> done) override { done(); }
+
+  std::string renew_keys(const std::string& wrapped) const override { return wrapped; }
+
+  std::string why_not_replace() const override { return refusal; }
+
+  void may_remove(node_id, rpc::on_done done) override { done(refusal); }
+};
+
+/// The services that reply with a document.
+struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection {
+  result<std::string> reply{std::string{"{}"}};
+
+  void verify(event_number, const std::optional<facts_seal>&, rpc::on_text done) override { done(reply); }
+
+  void audit(event_number, const std::optional<facts_seal>&, rpc::on_text done) override { done(reply); }
+
+  void fairness(event_number, rpc::on_text done) override { done(reply); }
+
+  void order_log(event_number, log_index, rpc::on_text done) override { done(reply); }
+
+  void order_proof(event_number, ticket_number, rpc::on_text done) override { done(reply); }
+
+  void run(const http::sale_request&, rpc::on_text done) override { done(reply); }
+
+  void make(rpc::on_text done) override { done(reply); }
+
+  void list(rpc::on_text done) override { done(reply); }
+
+  bool is_running() const override { return false; }
+
+  void list_entities(bool, rpc::on_text done) override { done(reply); }
+
+  void entity(const entity_ref&, rpc::on_text done) override { done(reply); }
+
+  std::string log(partition_id, std::optional<log_index>, std::size_t) override { return *reply; }
+
+  void abuse_reports(std::size_t, std::function<void(std::vector<std::string>)> done) override { done({*reply}); }
+};
+
+struct fake_services {
+  fake_health health;
+  fake_cluster cluster;
+  fake_documents documents;
+
+  /// Without a feed and a card keeper.
+  http::node_services for_routes() {
+    http::node_services services;
+    services.name = "test";
+    services.health = &health;
+    services.cluster = &cluster;
+    services.reports = &documents;
+    services.backups = &documents;
+    services.inspection = &documents;
+    return services;
+  }
+};
+
+} // namespace sluice::test
