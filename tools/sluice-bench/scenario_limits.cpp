@@ -38,7 +38,7 @@ int measure_limits(const options& o, std::uint32_t clients) {
   report r{"inprocess limits", o.json_file};
   http::spending spent;
   http::edge_book book;
-  http::call_limits limits{"secret", spent, book};
+  http::call_limits limits{"secret", spent, book, machine_clock()};
   auto all = callers(clients);
   auto tell = [&](const std::string& what, const std::string& name, const std::vector<domain::call_limit>& wanted) {
     constexpr std::uint32_t rounds = 5;
