@@ -47,17 +47,21 @@ public:
       fill_bytes(value.bytes.data(), value.bytes.size());
     } else if constexpr (wire::detail::is_list<T>::value) {
       value.clear();
-      for (auto n = below(4); n > 0; --n)
+      for (auto n = list_size(); n > 0; --n)
         fill(value.emplace_back());
     } else if constexpr (wire::has_form<T>) {
       for (int attempt = 0;; count_attempt(attempt)) {
         typename wire::form<T>::type made{};
-        fill(made);
+        record_randomiser parts{random_};
+        if (attempt > 0) // forms refuse parallel lists of different sizes, which would leave only empty ones
+          parts.list_size_ = below(4);
+        parts.fill(made);
         if (wire::form<T>::into(std::move(made), value))
           break;
       }
     } else {
       record_randomiser members{random_};
+      members.list_size_ = list_size_;
       do
         T::fields(value, members);
       while (members.needs_repair());
@@ -153,7 +157,7 @@ public:
   template <class Bytes>
   record_randomiser& bytes(std::uint32_t number, Bytes& value) {
     if (is_due(number)) {
-      value.resize(below(4));
+      value.resize(list_size());
       fill_bytes(value.data(), value.size());
     }
     return *this;
@@ -188,6 +192,8 @@ private:
 
   std::uint64_t below(std::uint64_t bound) { return random_() % bound; }
 
+  std::uint64_t list_size() { return list_size_ ? *list_size_ : below(4); }
+
   /// Every width is equally likely. Small during a repair, since most conditions are upper bounds.
   std::uint64_t number() {
     if (repairs_ > 0)
@@ -212,7 +218,8 @@ private:
   }
 
   std::mt19937_64& random_;
-  std::uint32_t last_ = 0; // the field that `require` follows
+  std::optional<std::uint64_t> list_size_; // of all lists; empty: each has its own
+  std::uint32_t last_ = 0;                 // the field that `require` follows
   int repairs_ = 0;
   std::set<std::uint32_t> refused_;
   std::set<std::uint32_t> repairing_;
