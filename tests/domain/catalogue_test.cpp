@@ -190,8 +190,16 @@ TEST_CASE("catalogue: 10 000 clients are blocked at a time, and not one more", "
   auto block = [&](int n, wall_time now) {
     return answer_of(feed(c, ban_client{{"user:" + std::to_string(n), noon + 1h, "", ""}}, now));
   };
-  for (int n = 0; n < 10'000; ++n)
-    REQUIRE(std::holds_alternative<done>(block(n, noon)));
+  // In one log entry: the whole list is published after each.
+  const moment at{{{}, noon}, 1};
+  effects out;
+  c.begin(at, out);
+  for (int n = 0; n < 10'000; ++n) {
+    out.clear();
+    c.apply(at, ban_client{{"user:" + std::to_string(n), noon + 1h, "", ""}}, out);
+    REQUIRE(std::holds_alternative<done>(answer_of(out)));
+  }
+  c.finish(at, out);
   CHECK(std::get<refusal>(block(10'000, noon)).why == errc::action_not_allowed);
   CHECK(std::holds_alternative<done>(block(9'999, noon))); // one of them, anew
   CHECK(std::holds_alternative<done>(block(10'000, noon + 1h)));
