@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on the C++ that is new or changed since the commit in tools/linters/tidy-base, tests included. Findings count
-in the changed lines only. With --all, every line of the programs' source counts as well, and the static analyzer goes deep.
+in the changed lines only. With --all, every line of the programs' source counts as well, and the static analyzer runs,
+which takes longer than all other checks together.
 
-The files of a folder are read together, since clang-tidy spends most of its time in the libraries' headers. A group that passed
+The files of a module are read together, since clang-tidy spends most of its time in the libraries' headers. A group that passed
 is remembered in the user's cache folder until one of its inputs changes."""
 import concurrent.futures
 import functools
@@ -53,7 +54,7 @@ def changed_lines(base: str) -> dict[str, Lines]:
 def group_of(file: str) -> str:
     """Files that define main() or replace a library's function cannot share a translation unit."""
     alone = re.search(r"main\.cpp$|^tests/e2e/", file)
-    return file if alone else str(pathlib.PurePath(file).parent)
+    return file if alone else "/".join(pathlib.PurePath(file).parent.parts[:2])
 
 
 @functools.cache
@@ -85,16 +86,16 @@ def passes(group: str, files: dict[str, Lines], deep: bool) -> bool:
     unit.write_text("".join(f'#include "{file}" // NOLINT\n' for file in sorted(files)))
     lines = [{"name": file, "lines": ranges or []} for file, ranges in sorted(files.items())]
     command = ["clang-tidy", "--quiet", f"--line-filter={json.dumps(lines)}", str(unit)]
-    if group.startswith("tests/") and group != "tests/sim":
-        command.append("--checks=-clang-analyzer-*")  # every assertion of a test doubles the paths to explore
+    if not deep or group.startswith("tests/"):
+        command.append("--checks=-clang-analyzer-*")
     elif any("awaitable" in pathlib.Path(file).read_text() for file in files):
         # The analyzer loses sight of what a coroutine keeps while it is suspended.
         command.append("--checks=-clang-analyzer-core.NullDereference,-clang-analyzer-core.CallAndMessage")
-    command += ["--", *FLAGS, "-Xclang", "-analyzer-config", "-Xclang", "mode=deep" if deep else "mode=shallow"]
+    command += ["--", *FLAGS]
     mark = PASSED / digest_of(unit, command)
     if mark.exists():
         return True
-    done = subprocess.run(["nice", *command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    done = subprocess.run(["nice", "-n", "5", *command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     if done.returncode != 0:
         print(done.stdout, file=sys.stderr, flush=True)
         return False
