@@ -7,6 +7,13 @@ target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
 sluice_library(sluice_source_tree SOURCES support/source_tree.cpp SPEED test HEADERS none)
 target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
 
+# Of an inline function that both have, the linker keeps the first copy: it should be the library's, not the unoptimised one of a
+# test. Only mold accepts libraries before the objects that need them.
+if(MOLD_PROGRAM)
+  string(REPLACE " <OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+  string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
+endif()
+
 # sluice_test(name MODULE module [SOURCES glob...] [EXCEPT regex] [UNITS count] [TIMEOUT seconds] LINKS library...):
 # one test program, by default of all files in the module's test folder. Each file has a namespace of its own, since they are
 # compiled together. The target MODULE_module builds all test programs of a module.

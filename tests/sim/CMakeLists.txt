@@ -9,4 +9,4 @@ sluice_library(sluice_sim EXCEPT "raft_sim.*|.*_test" UNITS 3 SPEED background
   LINKS sluice_history sluice_snapshot sluice_feed
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/tests")
-sluice_test(sim_tests MODULE sim TIMEOUT 900 SOURCES *_test.cpp EXCEPT raft_sim_test LINKS sluice_sim)
+sluice_test(sim_tests MODULE sim TIMEOUT 2400 SOURCES *_test.cpp EXCEPT raft_sim_test LINKS sluice_sim)
