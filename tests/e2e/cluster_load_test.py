@@ -230,7 +230,7 @@ class UnderLoad(HistoryChecks, ClusterCase):
         told = []
         for name, _, began, ended in self.phases:
             if name == what:
-                told += [f for f in self.history.failures if f[4] <= ended and began <= f[0] and not self.was_hit(f[1], f[0])]
+                told += [f for f in self.history.failures if f[4] <= ended and began <= f[0] and not self.was_hit(f[1], f[4], f[0])]
         return told
 
     def may_be_behind(self, operation):
@@ -238,8 +238,9 @@ class UnderLoad(HistoryChecks, ClusterCase):
         return any(what.startswith("pause") and victim == operation["node"] and ended - 0.1 < operation["told"] < ended + 1
                    for what, victim, _, ended in self.phases)
 
-    def was_hit(self, node, when):
-        return any(victim == node and began <= when <= ended for _, victim, began, ended in self.phases)
+    def was_hit(self, node, sent, failed):
+        """Whether a fault struck the node while the request was there. A freeze uses up the timeout of a request that fails later."""
+        return any(victim == node and began <= failed and sent <= ended for _, victim, began, ended in self.phases)
 
     def test_the_run_was_worth_something(self):
         h = self.history
