@@ -173,7 +173,7 @@ void reader::next_tag() {
 std::string_view reader::chunk(std::uint64_t size) {
   if (size > static_cast<std::uint64_t>(end_ - at_)) {
     fail();
-    return {at_, 0};
+    return {at_, at_};
   }
   std::string_view found{at_, static_cast<std::size_t>(size)};
   at_ += size;
