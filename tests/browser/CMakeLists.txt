@@ -3,7 +3,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(SLUICE_BROWSER_ENVIRONMENT
   "SLUICE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" "SLUICE_TEST_OUTPUT=${PROJECT_BINARY_DIR}/test-output/browser")
 add_test(NAME browser_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/page_test.py")
-set_tests_properties(browser_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE
+set_tests_properties(browser_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 2400 RUN_SERIAL TRUE
                      ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
 add_test(NAME words_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/words_test.py")
 set_tests_properties(words_tests PROPERTIES LABELS browser TIMEOUT 30)

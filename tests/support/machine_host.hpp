@@ -25,7 +25,7 @@ public:
   bool provider_answers = true;
 
   /// Executes a command, and then the notes that it causes.
-  void execute(const entity_ref& to, std::string body, const partition::origin& from = {}) {
+  void execute(const entity_ref& to, const std::string& body, const partition::origin& from = {}) {
     execute_entry(to, body, from);
     while (!notes_.empty()) {
       auto note = std::move(notes_.front());

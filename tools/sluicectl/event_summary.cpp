@@ -47,7 +47,7 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
   if (d.admission.mode == domain::admission_mode::off)
     lines.push_back("nobody has to queue (admission.mode)");
   if (d.admission.mode == domain::admission_mode::reject)
-    lines.push_back("new joins are rejected (admission.mode)");
+    lines.emplace_back("new joins are rejected (admission.mode)");
   return lines;
 }
 
