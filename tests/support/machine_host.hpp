@@ -48,7 +48,7 @@ public:
   void propose(partition_id, std::vector<partition::proposal> proposals) override {
     for (auto& p : proposals)
       if (accepts(p.from))
-        execute(p.to, std::move(p.body), p.from);
+        execute(p.to, p.body, p.from);
   }
 
   void ask(partition_id, std::vector<partition::query> queries) override {
