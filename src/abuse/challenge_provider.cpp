@@ -29,7 +29,7 @@ challenge_provider::verdict verdict_in(const std::string& body, const challenge_
     for (const auto& code : codes->items) {
       if (code.text.ends_with("input-secret") || code.text == "sitekey-secret-mismatch") {
         s.warn("challenge.secret-refused code=" + code.text +
-               ": the provider does not know --challenge-secret; people do work of our own instead");
+               ": the CAPTCHA provider rejects --challenge-secret; the built-in proof of work is used instead");
         return unknown;
       }
       if (code.text == "internal-error")
@@ -69,7 +69,7 @@ void challenge_provider::note(verdict v) {
   } else if (++failures_ >= failures_max && !is_away()) {
     away_until_ = steady_ms() + std::chrono::milliseconds{pause}.count();
     settings_.warn("challenge.provider-away address=" + settings_.verify.text() +
-                   ": people do work of our own until it answers again");
+                   ": the built-in proof of work is used until it responds again");
   }
 }
 

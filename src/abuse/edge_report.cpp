@@ -35,20 +35,17 @@ std::string edge_report(const abuse::state& state, const read_models& models, co
   w.end_array().key("warnings").begin_array();
   if (state.has_unnamed_proxy)
     w.string(
-        "requests come through a proxy on this machine that is not named, so limits by address, network and device do not "
-        "count them: start the node with --trusted-proxy 127.0.0.1");
+        "requests arrive through a proxy on this machine that is not trusted, so rate limits by address, network and device do not count them: start the node with --trusted-proxy 127.0.0.1");
   if (state.provider && state.provider->is_away())
     w.string(
-        "the provider of challenges does not answer, or refuses --challenge-secret (the log says which): people do "
-        "work of our own instead");
+        "the CAPTCHA provider does not respond, or rejects --challenge-secret (the log says which): the built-in proof of work is used instead");
   auto is_here = [](const edge_book::client& c) {
     return c.deed == edge_deed::limited && (c.who == "127.0.0.1" || c.who == "::1/64");
   };
   auto all = state.book.busiest(1'000, wall_now());
   if (std::any_of(all.begin(), all.end(), is_here))
     w.string(
-        "calls from this machine itself are limited: if they come through a proxy, let it send X-Forwarded-For, and "
-        "name it with --trusted-proxy");
+        "requests from this machine are being rate-limited: if they arrive through a proxy, configure it to send X-Forwarded-For, and name it with --trusted-proxy");
   w.end_array().end_object();
   return text;
 }

@@ -35,8 +35,9 @@ void admission_job::audit_unchecked(http::event_view& event) const {
   if (!plan)
     return;
   if (event.passed_unchecked().has_begun())
-    spdlog::warn("gate.open-unchecked event={}: its line has no leader, and its file lets everybody pass meanwhile",
-                 plan->definition().id);
+    spdlog::warn(
+        "gate.open-unchecked event={}: the event's partition has no leader. The gate admits all requests (fail-open), as the event file specifies",
+        plan->definition().id);
   if (parts_.is_leaderless(event.number()))
     return;
   if (auto record = event.passed_unchecked().take())

@@ -143,7 +143,7 @@ result<std::string> order_watch::proof(const event_feed& feed, ticket_number tic
     return error{errc::not_found, "nobody joined with this ticket"};
   if (index >= said.tickets || said.tickets > l.marks.size())
     return error{errc::not_found,
-                 "the last statement does not have this ticket yet; there is a new one every ten seconds"};
+                 "the latest signed statement does not cover this ticket yet; a new one is issued every ten seconds"};
   std::string json;
   codec::json_writer w{json};
   w.begin_object().field("ticket", ticket.value).field("entry", index).field("entries", said.tickets);

@@ -28,8 +28,7 @@ public:
       add({fmt::format("stock-{}-{:04x}", id, hash_of(difference) & 0xFFFF),
            "STOCK",
            fmt::format("block {}: {}", id, difference),
-           "look at `sluicectl verify` and `sluicectl reservations`. If this node's disk is at fault, replace the node; else take the seats "
-           "in doubt out of the event's file, and accept the mismatch",
+           "check `sluicectl verify` and `sluicectl reservations`. If this node's disk is at fault, replace the node; otherwise remove the affected seats from the event's file, and accept the mismatch",
            {block}});
     }
   }
@@ -39,7 +38,7 @@ public:
     if (seats != 0 || amount != 0)
       add({fmt::format("sums_{}_{}", seats, amount), "SUMS",
            fmt::format("the event's totals differ from its reservations by {} seats and {}", seats, money(amount)),
-           "go by `sluicectl reservations`, not by the event's figures. If this node's disk is at fault, replace the node; else accept the mismatch"});
+           "rely on `sluicectl reservations`, not on the event's statistics. If this node's disk is at fault, replace the node; otherwise accept the mismatch"});
   }
 
   void compare_payment(const booking& b, const provider_payment& p) {

@@ -15,10 +15,10 @@ namespace {
 error gap_around(const std::deque<history::stretch>& all, wall_time at) {
   auto next = std::find_if(all.begin(), all.end(), [at](const auto& s) { return s.from > at; });
   if (next == all.end())
-    return {errc::node_not_ready, "the history of that moment is not copied yet"};
+    return {errc::node_not_ready, "the history of that time has not been recorded yet"};
   return {errc::bad_value, "the event's leader has no history between " + codec::to_text(std::prev(next)->until) +
                                " and " + codec::to_text(next->from) +
-                               ": the event moved, or that node was away. Take one of these two moments"};
+                               ": the event moved, or that node was down. Use one of these two times"};
 }
 
 } // namespace
@@ -83,8 +83,9 @@ void history_watch::log_beginnings() {
 result<past_entities> history_watch::entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted,
                                                  wall_time at) {
   if (plan.definition().history == domain::history_span::off)
-    return error{errc::action_not_allowed, "the event keeps no history: give its file `history: week`, for example. "
-                                           "Line, stock and reservations can be replayed without the state"};
+    return error{
+        errc::action_not_allowed,
+        "the event keeps no history: give its file `history: week`, for example. The queue, stock and reservations can be replayed without the state"};
   std::lock_guard lock{lock_};
   auto replicas = parts_.statuses->all();
   record();

@@ -101,7 +101,7 @@ void housekeeping::expire_facts() {
       records += found.cleared;
     }
   if (records > 0)
-    spdlog::info("feed.expired records={}: facts of deleted events, older than --feed-retention", records);
+    spdlog::info("feed.expired records={}: records of deleted events, older than --feed-retention", records);
 }
 
 } // namespace sluice::node

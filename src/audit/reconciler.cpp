@@ -73,8 +73,8 @@ void add_unchecked(comparison& to, const http::event_view& event) {
   if (auto found = figures_of(event).found; to.is_blind() && found.with_provider)
     to.mismatches.push_back(
         {unchecked, "UNCHECKED",
-         "what was found earlier cannot be looked at without the provider's list: " + found.first,
-         "wait for the provider; or take the seats in doubt out of the event's file, and accept the mismatch"});
+         "cannot recheck an earlier mismatch without the payment provider's list: " + found.first,
+         "wait for the provider; or remove the affected seats from the event's file, and accept the mismatch"});
 }
 
 std::string_view provider_word(const comparison& c) {
@@ -195,7 +195,7 @@ bool reconciler::check_restored(const http::event_view& event, bool has_unlisted
       return {outcome::away, made.why().detail};
     // A proxy also answers 404 while the provider behind it is down.
     if (made->provider == outcome::not_offered && !provider_.answers_inquiries(event.number()))
-      return {outcome::away, "it answers neither for its list nor for a single payment"};
+      return {outcome::away, "it returns neither its payment list nor single payments"};
     return {made->provider, made->provider_failure};
   };
   auto answer = ask();
@@ -339,7 +339,7 @@ result<std::string> reconciler::certify(event_number event) {
   if (!made)
     return made.why();
   if (figures_of(*view).found.count > 0)
-    return error{errc::action_not_allowed, "the sale does not add up; see `sluicectl reconcile`"};
+    return error{errc::action_not_allowed, "the sale has mismatches; see `sluicectl reconcile`"};
   if (made->provider == provider_list::outcome::away)
     return error{errc::node_not_ready, "the payment provider does not answer; try again when it does"};
   std::pair<std::uint64_t, std::int64_t> refunded;

@@ -160,7 +160,7 @@ std::string difference(const domain::stock_counts& counts, const told_block& b) 
   add(counts.held, b.held, "its count of held seats differs from the log by ");
   add(counts.confirmed, b.confirmed, "its count of sold seats differs from the log by ");
   add(counts.blocked, b.blocked, "its count of blocked seats differs from the log by ");
-  add(b.strange, 0, "facts that fit no hold: ");
+  add(b.strange, 0, "records that match no hold: ");
   add(b.two_owners, 0, "seats with two owners: ");
   add(b.oversold, 0, "times oversold: ");
   return text;

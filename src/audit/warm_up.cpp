@@ -15,9 +15,9 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
   auto event = models.find(q.event);
   auto plan = event ? event->plan() : nullptr;
   if (!plan)
-    return "lacks the definition, the board of the line or a part of the stock";
+    return "lacks the definition, the queue's state or a part of the stock";
   if (plan->placed().revision < q.revision)
-    return "lacks the present definition with its prices and limits";
+    return "lacks the current definition with its prices and limits";
   for (const auto& block : plan->placed().blocks) {
     bool is_whole = block.retired;
     event->with_block(block.number, [&](const http::block_view& b) {

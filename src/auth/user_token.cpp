@@ -137,7 +137,7 @@ user_claim read_user_token(std::string_view token, const std::string& key_pem, s
   auto seconds = static_cast<double>(to_ms(now)) / 1000;
   auto ends = time_in(*claims, "exp");
   if (!ends)
-    return refuse("X-User-Token has no exp: whoever finds it could use it for ever");
+    return refuse("X-User-Token has no exp claim, so it would never expire");
   if (*ends + clocks_differ < seconds)
     return refuse("X-User-Token has expired");
   if (auto begins = time_in(*claims, "nbf"); begins && *begins - clocks_differ > seconds)

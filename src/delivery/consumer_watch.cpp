@@ -19,7 +19,7 @@ void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
     to.push_back(noun + " " + f.name + what + " (sluicectl " + list + " list)");
   };
   if (!f.standing.empty() && f.standing != "ACTIVE")
-    add(" is " + f.standing + ", and its facts wait", noun);
+    add(" is " + f.standing + ", and its records are queued", noun);
   else if (f.lag > far_behind)
     add(" is more than ten minutes behind", noun);
   if (f.dead > 0)
@@ -29,16 +29,16 @@ void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
 void write_consumer_metrics(metrics::scrape& out, const std::vector<consumer_figures>& consumers) {
   for (const auto& c : consumers) {
     metrics::labels label{{"consumer", c.name}};
-    out.gauge("sluice_consumer_lag_seconds", "age of the oldest fact that it has not passed",
+    out.gauge("sluice_consumer_lag_seconds", "age of the oldest record that it has not processed",
               static_cast<double>(c.lag.count()) / 1'000, label);
-    out.gauge("sluice_dead_letters", "facts that failed and wait for an operator", c.dead, label);
-    out.gauge("sluice_retrying_letters", "facts that failed and are tried again", c.retrying, label);
+    out.gauge("sluice_dead_letters", "records that failed and wait for an operator", c.dead, label);
+    out.gauge("sluice_retrying_letters", "records that failed and are being retried", c.retrying, label);
     if (c.standing.empty()) {
       out.gauge("sluice_consumer_members", "members with a lease", c.members, label);
       continue;
     }
     out.gauge("sluice_webhook_active", "0 while it fails, is paused or is off", c.standing == "ACTIVE" ? 1 : 0, label);
-    out.counter("sluice_webhook_delivered_total", "facts that its receiver took", c.delivered, label);
+    out.counter("sluice_webhook_delivered_total", "records that its receiver accepted", c.delivered, label);
   }
 }
 

@@ -93,8 +93,9 @@ bool feed_reader::has_expired(const feed::pages& pages) const {
 
 void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
   if (!r->request.is_kept && has_expired(pages))
-    return finish(r, error{errc::offset_gone,
-                           "facts behind this offset are older than --feed-retention: read again with from=start"});
+    return finish(r,
+                  error{errc::offset_gone,
+                        "the records after this offset are older than --feed-retention: read again with from=start"});
   http::feed_batch batch;
   batch.offset = r->request.after;
   feed_lines lines{*parts_.models, r->request, batch};
@@ -123,7 +124,7 @@ void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
 }
 
 void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::feed_line>)> done) {
-  error unknown{errc::not_found, "the feed has no fact with this id"};
+  error unknown{errc::not_found, "the feed has no record with this id"};
   if (id.partition.value >= partitions())
     return done(unknown);
   feed::page_request within{id.partition, {id.index, 1, id.at}, 0};
@@ -144,7 +145,7 @@ void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::
 void feed_reader::locate(wall_time until, std::function<void(result<feed_offset>)> done) {
   if (wall_time oldest = wall_now() - parts_.retention; parts_.retention.count() > 0 && until < oldest) {
     if (until > wall_time{})
-      return done(error{errc::offset_gone, "facts of that time are older than --feed-retention: take from=start"});
+      return done(error{errc::offset_gone, "the records of that time are older than --feed-retention: use from=start"});
     until = oldest;
   }
   if (until <= wall_time{})

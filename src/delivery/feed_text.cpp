@@ -32,7 +32,7 @@ std::string offset_text(const feed_offset& offset, std::string_view cluster) {
 }
 
 result<feed_offset> offset_from(std::string_view text, std::string_view cluster) {
-  error unreadable{errc::bad_value, "this is no offset: pass one on whole, as the feed gave it"};
+  error unreadable{errc::bad_value, "this is not a valid offset: pass it exactly as the feed returned it"};
   auto bytes = text.starts_with('o') ? from_base64url(text.substr(1)) : std::nullopt;
   if (!bytes || bytes->size() < 2 * mark_size)
     return unreadable;
@@ -41,9 +41,9 @@ result<feed_offset> offset_from(std::string_view text, std::string_view cluster)
   if (!bytes->ends_with(mark_of(body)) || !wire::read(body.substr(mark_size), read, true))
     return unreadable;
   if (!body.starts_with(mark_of(cluster)))
-    return error{errc::offset_gone,
-                 "this offset is of another cluster, or from before a restore, which may have undone facts that you "
-                 "read: read again with from=start, or from a time"};
+    return error{
+        errc::offset_gone,
+        "this offset belongs to another cluster, or predates a restore, which may have undone records that you read: read again with from=start, or from a time"};
   return std::move(read.positions);
 }
 

@@ -63,7 +63,7 @@ void webhook_sender::send_letters(pass& p) {
     if (line && *line && !send(p, **line))
       return;
     if (line && !*line && line->why().code == errc::not_found)
-      p.report.outcomes.emplace_back(l.last).reason = "the fact was undone by a restore";
+      p.report.outcomes.emplace_back(l.last).reason = "the record was undone by a restore";
   }
 }
 
@@ -111,7 +111,8 @@ bool webhook_sender::send(pass& p, const http::feed_line& line) {
     sent =
         out_.mail(terms.url, p.secret, terms.sender, n->user, http::mail_text(*n, terms.sender, id, http::http_date()));
   } else if (n && n->is_vouched && n->user.find('@') != std::string::npos) {
-    sent = outbound::outcome{0, "the user's id is no e-mail address in ASCII; tell them another way", {}, {}, true};
+    sent =
+        outbound::outcome{0, "the user's id is not an ASCII e-mail address; notify the user another way", {}, {}, true};
   }
   auto outcome = sent.value_or(outbound::outcome{});
   bool is_letter =

@@ -60,13 +60,13 @@ struct call_limit {
 /// Rows are only ever added, at the end.
 inline constexpr setting<call_limit> limit_table[] = {
     choice<&call_limit::call>(1, "call", limited_call_words, "what is counted"),
-    choice<&call_limit::per>(2, "per", limit_scope_words, "whose calls count together"),
-    number<&call_limit::most>(3, "most", 1, 10'000'000, "calls, at most"),
-    number<&call_limit::seconds>(4, "seconds", 1, 86'400, "in so many seconds"),
+    choice<&call_limit::per>(2, "per", limit_scope_words, "which requests share a counter"),
+    number<&call_limit::most>(3, "most", 1, 10'000'000, "maximum number of requests"),
+    number<&call_limit::seconds>(4, "seconds", 1, 86'400, "length of the period in seconds"),
     choice<&call_limit::method>(
         5, "method", limit_method_words,
-        "`bucket`: as many at once, which come back evenly; `window`: never more in any such time"),
-    flag<&call_limit::dry_run>(6, "dryRun", "whether calls beyond are only counted"),
+        "`bucket`: a token bucket, which allows a burst and refills evenly; `window`: a sliding window"),
+    flag<&call_limit::dry_run>(6, "dryRun", "whether requests over the limit are only counted, not rejected"),
 };
 
 void call_limit::fields(auto& m, auto& f) {

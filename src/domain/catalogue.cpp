@@ -183,7 +183,7 @@ void catalogue::on(const moment&, const remove_key& c, effects& out) {
 
 void catalogue::on(const moment&, const renew_keys& c, effects& out) {
   if (c.replaced_keys != state_.wrapped_keys) {
-    out.push_back(answer{refusal{errc::action_not_allowed, "somebody else has just renewed the keys", {}}});
+    out.push_back(answer{refusal{errc::action_not_allowed, "the keys were just rotated by another request", {}}});
     return;
   }
   state_.wrapped_keys = c.wrapped_keys;

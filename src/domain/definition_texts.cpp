@@ -58,9 +58,9 @@ std::vector<definition_error> check_texts(const event_definition& d) {
   text_checker c;
   if (!decimals_of(d.currency)) {
     auto meant = currency_meant(d.currency);
-    c.errors.push_back(
-        {"/currency", "is no currency of ISO 4217" + (meant.empty() ? std::string{", such as EUR"}
-                                                                    : "; did you mean " + std::string{meant} + "?")});
+    c.errors.push_back({"/currency", "is not an ISO 4217 currency code" +
+                                         (meant.empty() ? std::string{", such as EUR"}
+                                                        : "; did you mean " + std::string{meant} + "?")});
   }
   c.look("/name", d.name);
   c.look("/venue", d.venue);
@@ -84,10 +84,7 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
   if (d.identity == identity_mode::trusted)
     doubts.push_back(
         {"/identity",
-         "is \"trusted\": whoever can send requests here and knows a buyer's userId (an e-mail address, say) gets that "
-         "buyer's place and bookings, and can cancel them. Take \"keyed\" if your servers join for buyers, "
-         "\"anonymous\" if browsers join by themselves; keep it only where nobody but your servers reaches this "
-         "node, through a proxy neither"});
+         "is \"trusted\": whoever can send requests here and knows a buyer's userId (an e-mail address, say) gets that buyer's queue entry and bookings, and can cancel them. Use \"keyed\" if your servers join for buyers, \"anonymous\" if browsers join by themselves; keep it only if nobody but your servers can reach this node, directly or through a proxy"});
   if (d.starts_at <= now)
     doubts.push_back({"/startsAt", "is in the past: tickets are sold for an event that has begun"});
   constexpr std::chrono::hours long_ago{180 * 24};
@@ -147,14 +144,13 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
   if (after.sale_opens_at && before.sale_opens_at < after.sale_opens_at && now + lasts < *after.sale_opens_at)
     doubts.push_back(
         {"/sale/opensAt",
-         "is later than places in the line last: whoever waits now loses theirs before the sale opens. Make "
-         "admission.waitingTtlSeconds " +
+         "is later than queue entries last: users who wait now lose their place before the sale opens. Set admission.waitingTtlSeconds to " +
              std::to_string((*after.sale_opens_at - now) / std::chrono::seconds{1} + 3'600) + " or more"});
   // An empty deadline (never) compares as earlier than any time.
   if (after.cancel_until != before.cancel_until && after.cancel_deadline() < before.cancel_deadline())
     doubts.push_back({"/cancelUntil", "is stricter than before and also applies to existing reservations"});
   if (after.raffle && !before.raffle)
-    doubts.push_back({"/raffle", "also counts for those who wait already: their places are drawn with the others'"});
+    doubts.push_back({"/raffle", "also applies to users who are already waiting: they enter the raffle too"});
   return doubts;
 }
 

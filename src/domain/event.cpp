@@ -192,8 +192,7 @@ void event::on(const moment& at, const control_event& c, effects& out) {
     break;
   case event_action::close:
     if (!has_opened(at.now.wall) && phase(at.now.wall) == event_phase::prequeue)
-      return refuse(
-          "the sale has not opened yet; drain takes nobody new into the line, and sale.opensAt says when it opens");
+      return refuse("the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens");
     head_.closed_by_hand = true;
     if (at.now.level >= schedule_counts && definition().sale_opens_at && at.now.wall < *definition().sale_opens_at &&
         !is_planted(planted::closed_for_good))
@@ -242,8 +241,7 @@ void event::remove(const control_event& c, effects& out) {
     out.push_back(answer{refusal{
         errc::event_in_sale,
         std::to_string(head_.charges_resting) +
-            " payments were given up without an answer and are looked after, in case the provider authorises them late; "
-            "removing the event ends that, and the provider alone lets such an authorisation expire (force)",
+            " payments were abandoned without a response and are still checked, in case the provider authorises them late; deleting the event ends those checks, and leaves it to the provider to expire such an authorisation (force)",
         {}}});
     return;
   }

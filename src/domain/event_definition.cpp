@@ -138,8 +138,9 @@ void check_places(const event_definition& d, checker& c) {
       c.fail(here + "/category", "names no category of this event");
   }
   if (blocks == 0 && d.gate == gate_mode::off)
-    c.fail("",
-           "must have at least one block of seats or one area; only a line in front of another site (gate) needs none");
+    c.fail(
+        "",
+        "must have at least one block of seats or one area; only a queue in front of another site (gate) needs none");
   if (blocks > blocks_max)
     c.fail("/sections", "must have at most " + std::to_string(blocks_max) + " blocks and areas together");
   if (seen.seats.size() > seats_max)
@@ -304,7 +305,7 @@ void check_limits(const std::vector<call_limit>& limits, checker& c) {
     check_settings<call_limit>(limits[i], at("/limits", i), limit_table, c);
     if (!seen.insert(key_of(limits[i])).second)
       c.fail(at("/limits", i), "is the second " + limits[i].name() +
-                                   " limit; a bucket, a window and a dry run of each can stand side by side");
+                                   " limit; only a bucket, a window and a dry run of each can be combined");
   }
 }
 

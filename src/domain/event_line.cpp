@@ -41,7 +41,7 @@ void event::on(const moment& at, const join& c, effects& out) {
     switch (phase(at.now.wall)) {
     case event_phase::scheduled:
       return refuse(errc::event_not_open, definition().pre_queue_seconds > 0
-                                              ? "nobody can join yet; the line opens before the sale does"
+                                              ? "nobody can join yet; the queue opens before the sale does"
                                               : "the sale has not opened yet");
     case event_phase::closed:
       return refuse(errc::event_closed, "the sale is over");
@@ -51,11 +51,11 @@ void event::on(const moment& at, const join& c, effects& out) {
       break;
     }
     if (head_.draining)
-      return refuse(errc::event_closed, "nobody new joins any more; those in line are still served");
+      return refuse(errc::event_closed, "new joins are no longer accepted; users in the queue are still served");
     if (definition().admission.mode == admission_mode::reject)
-      return refuse(errc::line_full, "nobody new is taken for now");
+      return refuse(errc::line_full, "new joins are rejected for now");
     if (room_.is_full())
-      return refuse(errc::line_full, "the line is full");
+      return refuse(errc::line_full, "the queue is full");
     if (room_.together().has(c.user))
       return refuse(errc::in_a_party, "they share the place of somebody who joined for them");
     if (!c.party.empty() && c.party.size() >= definition().party_size)
@@ -155,7 +155,7 @@ void event::on(const moment& at, const complete_visit& c, effects& out) {
   }
   auto state = room_.book().state_of(*ticket);
   if (state == ticket_state::waiting) {
-    out.push_back(answer{refusal{errc::not_admitted, "the ticket is still waiting; leave the line instead", {}}});
+    out.push_back(answer{refusal{errc::not_admitted, "the ticket is still waiting; leave the queue instead", {}}});
     return;
   }
   if (!is_terminal(state))

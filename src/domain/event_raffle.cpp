@@ -37,7 +37,7 @@ std::string event::take_draw_value(const std::string& value) {
   if (r.at == raffle_state::stage::gathering)
     return "people can still enter the raffle: the value counts only if nobody knew it before the sale opened";
   if (r.at == raffle_state::stage::over)
-    return r.replaced ? "lots are drawn already" : "nobody had entered the raffle when the sale opened";
+    return r.replaced ? "the raffle is already drawn" : "nobody had entered the raffle when the sale opened";
   if (!r.value.empty())
     return "the value was given already";
   if (value.empty())

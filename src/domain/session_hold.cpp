@@ -249,7 +249,7 @@ hold_reply session::describe(const hold_id& id, const session_hold& h, const ent
 
 refusal session::unknown_hold(const hold_id& id) const {
   if (std::find(state_.lapsed.begin(), state_.lapsed.end(), id) != state_.lapsed.end())
-    return {errc::hold_lapsed, "the hold lapsed", {}};
+    return {errc::hold_lapsed, "the hold has expired", {}};
   for (const auto& [reservation, r] : state_.reservations)
     if (r.hold == id && (r.state == reservation_state::paying || r.state == reservation_state::stuck))
       return {errc::payment_running, "the hold is being paid for", {}};

@@ -63,7 +63,7 @@ std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c)
   bool free = found->second.amount == 0;
   if (free != (c.method == payment_method::free))
     return refusal{errc::method_not_accepted,
-                   free ? "nothing is to be paid; use the method \"free\"" : "this amount needs a paying method",
+                   free ? "nothing is to be paid; use the method \"free\"" : "this amount needs a payment method",
                    {}};
   if (state_.reservations.contains(c.reservation))
     return refusal{errc::bad_value, "the reservation id was used before", {}};

@@ -225,14 +225,15 @@ void doorkeeper::tell_of_unasked(const std::string& event) {
   std::string clients;
   for (const auto& client : passed->clients)
     (clients += clients.empty() ? "" : ",") += client;
-  spdlog::warn("gate.passed-unasked event={} requests={} clients={} since={}: no node answered meanwhile", event,
-               passed->requests, clients, codec::to_text(passed->since));
+  spdlog::warn(
+      "gate.passed-unasked event={} requests={} clients={} since={}: admitted without a check, because no node responded",
+      event, passed->requests, clients, codec::to_text(passed->since));
 }
 
 void doorkeeper::learn_from(const line_rule& rule, const std::optional<node_client::answer>& a) {
   bool no_node = is_away(a);
   if (memory_.changes("", no_node ? "away" : ""))
-    no_node ? spdlog::warn("gate.nodes-away: no node of --nodes answers, so nobody can say who is inside")
+    no_node ? spdlog::warn("gate.nodes-away: no node of --nodes responds, so admissions cannot be checked")
             : spdlog::info("gate.nodes-back");
   if (no_node)
     return;
@@ -244,7 +245,7 @@ void doorkeeper::learn_from(const line_rule& rule, const std::optional<node_clie
   }
   auto why = a->result_int() == 404 ? text_in(*a, "detail") : std::string{};
   if (memory_.changes(rule.event, why) && !why.empty())
-    spdlog::warn("gate.no-line event={} path={} why=\"{}\": nobody can pass", rule.event, rule.path, why);
+    spdlog::warn("gate.no-line event={} path={} why=\"{}\": all requests are rejected", rule.event, rule.path, why);
 }
 
 asio::awaitable<void> doorkeeper::look_at(const line_rule& rule) {

@@ -48,7 +48,7 @@ private:
   asio::awaitable<bool> report_failure(error_code why) {
     request_.release_keys(thread_.shared.memory);
     if (request_.site != nullptr && why && request_.site->failed(breaker::clock::now()))
-      spdlog::warn("gate.site-away site={} why=\"{}\": people see a page that waits, until it answers",
+      spdlog::warn("gate.site-away site={} why=\"{}\": visitors see a waiting page until the site responds",
                    request_.to->text(), why.message());
     auto what = request_.site == nullptr      ? trouble::nodes_away
                 : is_safe(in_.get().method()) ? trouble::site_away

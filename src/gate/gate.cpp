@@ -37,7 +37,7 @@ std::size_t most_connections(std::size_t wished) {
   setrlimit(RLIMIT_NOFILE, &files);
   auto possible = std::max<std::size_t>((files.rlim_cur - std::min<rlim_t>(files.rlim_cur, 2 * spare_max)) / 3, 10);
   if (wished > possible)
-    spdlog::warn("gate.few-descriptors connections={}: raise the limit of open files for more", possible);
+    spdlog::warn("gate.few-descriptors connections={}: raise the file descriptor limit to allow more", possible);
   return std::min(wished, possible);
 }
 

@@ -56,11 +56,11 @@ std::optional<std::vector<line_rule>> read_rules(std::string_view text, const we
     if (equals == at || !rule.path.starts_with('/'))
       why = "'" + std::string{trimmed(one)} + "' must be a path and an event, such as /tickets=concert";
     else if (rule.path.find('*') != std::string::npos)
-      why = "'" + rule.path + "' covers what is below it by itself: leave out the *";
+      why = "'" + rule.path + "' already covers all paths below it: remove the *";
     else if (std::any_of(rules.begin(), rules.end(), is_same))
-      why = "'" + rule.path + "' stands there twice";
+      why = "'" + rule.path + "' is listed twice";
     else if (!rule.event.empty() && !is_valid_name(rule.event))
-      why = "'" + rule.event + "' is no event's id";
+      why = "'" + rule.event + "' is not a valid event id";
     else if (!other || other->is_secure || other->path != "/")
       why = "'" + std::string{trimmed(one)} + "' must name a site such as http://127.0.0.1:3000";
     if (!why.empty())

@@ -83,7 +83,8 @@ std::optional<response> abuse_filter::check_block_list(const call& c, const call
     return std::nullopt;
   record(who, ban->client, edge_deed::blocked, "on the block list");
   return problem(errc::client_blocked,
-                 "blocked until " + codec::to_text(ban->until) + ". The organiser can say why, and end it",
+                 "blocked until " + codec::to_text(ban->until) +
+                     ". Contact the organiser for the reason, or to have the block lifted",
                  c.request_id, c.req.path, {}, ban->until - now);
 }
 
@@ -120,11 +121,11 @@ std::optional<response> abuse_filter::check(call& c, domain::limited_call what, 
   auto wait = std::chrono::ceil<milliseconds>(told.wait);
   if (*told.beyond == steady_polls)
     return problem(errc::polled_too_often,
-                   "more than fifty polls a second: wait as pollAfterMs tells, or open a stream (…/queue/stream)",
+                   "more than 50 polls per second: wait for pollAfterMs, or open a stream (…/queue/stream)",
                    c.request_id, c.req.path, {}, wait);
   return problem(errc::too_many_requests,
-                 "beyond the limit " + told.beyond->name() + ", " + text_of(*told.beyond) +
-                     "; Retry-After says when to come back",
+                 "over the rate limit " + told.beyond->name() + ", " + text_of(*told.beyond) +
+                     "; retry after the time given in Retry-After",
                  c.request_id, c.req.path, {}, wait);
 }
 

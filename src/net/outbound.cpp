@@ -36,7 +36,8 @@ bool is_among(const std::string& host, const std::vector<std::string>& allowed) 
 }
 
 std::string is_private_text(const std::string& host) {
-  return "leads to this machine or a private network; if that is meant, start every node with --webhook-allow " + host;
+  return "resolves to this machine or a private network; if that is intended, start every node with --webhook-allow " +
+         host;
 }
 
 /// What libcurl's callbacks share during one call.

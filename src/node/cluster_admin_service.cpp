@@ -16,11 +16,11 @@ void write_peer_metrics(metrics::scrape& out, cluster& peers) {
   out.counter("sluice_peer_received_bytes_total", "received from other nodes", lines.bytes_received);
   out.counter("sluice_peer_sent_envelopes_total", "envelopes sent to other nodes", lines.envelopes_sent);
   out.counter("sluice_peer_received_envelopes_total", "envelopes received", lines.envelopes_received);
-  out.counter("sluice_peer_refused_total", "items not taken, since no line was open or too much was waiting",
+  out.counter("sluice_peer_refused_total", "messages dropped because no connection was open or its queue was full",
               lines.refused);
-  out.counter("sluice_peer_lines_lost_total", "lines to other nodes that broke", lines.lines_lost);
+  out.counter("sluice_peer_lines_lost_total", "connections to other nodes that were lost", lines.lines_lost);
   out.gauge("sluice_peer_queued_bytes", "waiting for other nodes", lines.queued);
-  out.counter("sluice_peer_nonsense_total", "items of other nodes that made no sense", desk.nonsense);
+  out.counter("sluice_peer_nonsense_total", "invalid messages from other nodes", desk.nonsense);
   out.counter("sluice_peer_packed_bytes_total", "of entries sent to catch up, before they were compressed",
               desk.packed);
   out.counter("sluice_peer_packed_to_bytes_total", "of the same, after", desk.packed_to);

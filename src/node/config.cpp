@@ -95,8 +95,8 @@ gate::settings read_gate(const gate_options& o, const config& c) {
     text.erase(0, text.find_first_not_of(' '));
     auto node = host_port_from(text);
     if (!node || node->port == 0)
-      throw CLI::ValidationError{"--nodes",
-                                 "must be addresses of nodes such as 127.0.0.1:8080, with commas, not '" + text + "'"};
+      throw CLI::ValidationError{"--nodes", "must be comma-separated addresses of nodes such as 127.0.0.1:8080, not '" +
+                                                text + "'"};
     g.nodes.push_back(*node);
     from = end + 1;
   }

@@ -60,7 +60,7 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
   replace_all(text, "\u00a0", " ");
   end_lines(text);
   if (trimmed(text, " \t\r\n").empty()) // a copy that failed, say: its node would begin anew in a folder of its own
-    throw CLI::ConfigError{"the file given with --config is empty; without --config the defaults hold"};
+    throw CLI::ConfigError{"the file given with --config is empty; without --config the defaults apply"};
   std::vector<CLI::ConfigItem> items;
   std::map<std::string, int> seen;
   std::istringstream lines{text};
@@ -74,13 +74,13 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
       throw CLI::ConfigError{"--config, line " + std::to_string(number) + ": " + why};
     };
     if (line.front() == '[')
-      fail("there are no sections here; write the options alone, such as: listen = \"127.0.0.1:8080\"");
+      fail("sections are not supported; write the options at the top level, such as: listen = \"127.0.0.1:8080\"");
     auto equals = line.find('=');
     auto name = trimmed(line.substr(0, equals), blanks);
     if (equals == std::string::npos)
       fail("'" + name + "' has no value; write: name = value");
     if (auto [before, is_new] = seen.emplace(name, number); !is_new)
-      fail("'" + name + "' stands in line " + std::to_string(before->second) + " already");
+      fail("'" + name + "' is already set in line " + std::to_string(before->second));
     const auto* option = app_.get_option_no_throw("--" + name);
     if (option == nullptr) {
       auto meant = nearest(name);
@@ -93,7 +93,7 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
     if (value && value->empty() && is_quoted && option->get_default_str().empty())
       continue;
     if (!value || value->empty())
-      fail("'" + name + (value ? "' has no value" : "' has a quote that does not end, or text behind it"));
+      fail("'" + name + (value ? "' has no value" : "' has an unclosed quote, or text after the closing quote"));
     if (auto diverted = diverted_.find(name); diverted != diverted_.end()) {
       *diverted->second = *value;
       continue;

@@ -37,21 +37,21 @@ void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
     out.gauge("sluice_event_phase",
               "phase by number: 1 scheduled 3 open 4 queueing 5 paused 6 draining 7 sold out 8 closed", f.phase, label);
     out.gauge("sluice_line_waiting_users", "people waiting", f.waiting, label);
-    out.gauge("sluice_line_active_users", "people let through and not done", f.active, label);
-    out.counter("sluice_line_admitted_total", "people let through", f.admitted_total, label);
+    out.gauge("sluice_line_active_users", "users admitted whose visit has not ended", f.active, label);
+    out.counter("sluice_line_admitted_total", "users admitted", f.admitted_total, label);
     out.counter("sluice_line_joined_total", "tickets given", f.last_ticket.value, label);
     out.gauge("sluice_sold_total", "seats and places paid for, refunds subtracted", f.sold, label);
-    out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not told",
+    out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not reported",
               f.charges_open, label);
     out.gauge("sluice_payments_stuck", "reservations whose outcome is unknown beyond the payment window",
               f.payments_stuck, label);
-    out.gauge("sluice_mismatches", "differences between machines, log and payment provider", f.found.count, label);
+    out.gauge("sluice_mismatches", "mismatches between state, log and payment provider", f.found.count, label);
     out.gauge("sluice_blocks_stopped", "blocks and areas that are off sale for a mismatch", f.found.stopped.size(),
               label);
     out.gauge("sluice_warm_up_failed", "1 if the last warm-up failed", f.warm.failure.empty() ? 0 : 1, label);
     if (out.with_revenue())
       out.gauge("sluice_revenue_minor_units", "money captured, refunds subtracted", f.revenue, label);
-    out.histogram("sluice_line_wait_seconds", "how long people waited before they were let through",
+    out.histogram("sluice_line_wait_seconds", "how long users waited before they were admitted",
                   static_cast<double>(board.wait_ms_total()) / 1000.0, wait_buckets(board), label);
   });
   out.gauge("sluice_seats_available", "seats and places free", total.available, label);

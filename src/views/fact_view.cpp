@@ -223,7 +223,7 @@ std::string complaint_about_types(const std::vector<std::string>& words) {
   for (const auto& word : words) {
     if (std::any_of(std::begin(fact_types), std::end(fact_types), [&](auto type) { return names_type(word, type); }))
       continue;
-    std::string text = "names no type of fact; these are known, also by their first word:";
+    std::string text = "is not a record type; these exist, and their first word selects a group:";
     for (auto type : fact_types)
       (text += ' ') += type;
     return text;

@@ -183,7 +183,7 @@ TEST_CASE("event: a full line takes nobody new", "[domain][event]") {
   g.admit("inside");
   auto first = g.get<ticket_reply>(the_event, join{"a"}).ticket;
   g.get<ticket_reply>(the_event, join{"b"});
-  CHECK(*g.run(the_event, join{"c"}) == reply{refusal{errc::line_full, "the line is full", {}}});
+  CHECK(*g.run(the_event, join{"c"}) == reply{refusal{errc::line_full, "the queue is full", {}}});
   CHECK(g.get<ticket_reply>(the_event, join{"a"}).ticket == first); // is in it
   g.get<done>(the_event, leave{"a", first});
   CHECK(g.get<ticket_reply>(the_event, join{"c"}).state == ticket_state::waiting);

@@ -209,7 +209,7 @@ TEST_CASE("payment: given up, the provider is asked ever more rarely, for a week
     auto event = entity_ref::of_event(group::number);
     auto why = std::get<refusal>(*g.run(event, control_event{event_action::remove, {}, false, "test"}));
     CHECK(why.why == errc::event_in_sale);
-    CHECK(why.detail.find("given up") != std::string::npos);
+    CHECK(why.detail.find("abandoned") != std::string::npos);
     g.get<done>(event, control_event{event_action::remove, {}, true, "test"});
   }
 }

@@ -108,7 +108,7 @@ class Doors(ClusterCase):
         node.admin("PATCH", "/events/moody/admission", {"mode": "reject"})
         refused = node.client().post("/api/v1/events/moody/queue", {"userId": "late"})
         self.assert_problem(refused, 503, "QUEUE_CAPACITY_EXCEEDED")
-        self.assertIn("nobody new", refused.json["detail"])
+        self.assertIn("new joins are rejected", refused.json["detail"])
         node.admin("PATCH", "/events/moody/admission", {"mode": "always", "maxActiveUsers": 100})
         self.assertEqual(Customer(node, "moody").join()["state"], "WAITING")
 

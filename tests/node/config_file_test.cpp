@@ -75,11 +75,11 @@ TEST_CASE("config_file: what is no option, or stands twice, is refused by name",
   CHECK_THAT(p.read("memory_limit_mib = 5\n"), Catch::Contains("did you mean 'memory-limit-mib'"));
   CHECK_THAT(p.read("dtaa = 5\n"), Catch::Contains("did you mean 'data'"));
   CHECK_THAT(p.read("data\n"), Catch::Contains("line 1: 'data' has no value"));
-  CHECK_THAT(p.read("[server]\n"), Catch::Contains("no sections"));
-  CHECK_THAT(p.read("data = \"a\n"), Catch::Contains("a quote that does not end"));
+  CHECK_THAT(p.read("[server]\n"), Catch::Contains("sections are not supported"));
+  CHECK_THAT(p.read("data = \"a\n"), Catch::Contains("an unclosed quote"));
   CHECK(p.read("data = \"tickets #2\" # a comment\n") == "data=tickets #2;");
   CHECK_THAT(p.read("colour = 5\n"), Catch::Contains("line 1: 'colour' is not known"));
-  CHECK_THAT(p.read("data = \"a\"\n\ndata = \"b\"\n"), Catch::Contains("line 3: 'data' stands in line 1 already"));
+  CHECK_THAT(p.read("data = \"a\"\n\ndata = \"b\"\n"), Catch::Contains("line 3: 'data' is already set in line 1"));
 }
 
 } // namespace config_file_test

@@ -179,7 +179,7 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     if (s.json)
       continue;
     put_line(printable(event) + (ok ? ": ok" : ": NOT OK") + ", " + grouped(number_in(p, "facts")) +
-             " facts recounted up to index " + figure_in(p, "index"));
+             " records recounted up to index " + figure_in(p, "index"));
     table t{{"BLOCK", "CAPACITY", "AVAILABLE", "HELD", "CONFIRMED", "BLOCKED", "OK"}};
     auto row = [&](const std::string& name, const codec::document& d, const std::string& verdict) {
       t.add({name, figure_in(d, "capacity"), figure_in(d, "available"), figure_in(d, "held"), figure_in(d, "confirmed"),
@@ -207,7 +207,7 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
       for (const auto& seat : list_in(p, list))
         put_line("  " + printable(text_in(seat, "id") + " in " + text_in(seat, "block") + " " + says));
     put_line("oversold " + figure_in(p, "oversold") + ", seats with two owners " + figure_in(p, "seatsWithTwoOwners") +
-             ", admitted out of order " + figure_in(p, "admissionInversions") + ", unreadable facts " +
+             ", admitted out of order " + figure_in(p, "admissionInversions") + ", unreadable records " +
              figure_in(p, "unreadable"));
     show_seal(p, seal);
   }

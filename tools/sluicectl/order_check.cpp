@@ -85,8 +85,8 @@ void order_check::take_let_in(const codec::document& tickets, const std::string&
     auto& lane = present_with(ticket);
     if (!lane.empty() && *lane.begin() < ticket) {
       ++overtaken_;
-      say("ticket " + std::to_string(ticket) + " was let in before " + std::to_string(*lane.begin()) +
-          ", who had come earlier and was there");
+      say("ticket " + std::to_string(ticket) + " was admitted before " + std::to_string(*lane.begin()) +
+          ", who had joined earlier and was present");
     }
     lane.erase(ticket);
     let_in_at_[ticket] = at;
@@ -115,7 +115,7 @@ void order_check::take_drawn(const codec::document& line) {
   auto entrants =
       static_cast<std::size_t>(std::upper_bound(tickets_.begin(), tickets_.end(), last_entrant) - tickets_.begin());
   if (hex_of(marks_.root(entrants)) != root_)
-    say("the draw was made over other people than those who had joined");
+    say("the raffle's entrants differ from the users who had joined");
   for (const auto& item : told) {
     auto former = static_cast<std::uint32_t>(item.integer);
     redrawn_[former] = ++last_;
@@ -149,7 +149,7 @@ std::string order_check::look_for(const std::string& receipt) {
   auto parts = split(receipt, '.');
   auto user = parts.size() == 3 ? http::from_base64url(parts[2]) : std::nullopt;
   if (!user)
-    return "this is no receipt";
+    return "this is not a valid receipt";
   auto tag = http::hmac_sha256{parts[1]}.sign(event_ + "/" + parts[0] + "/" + *user);
   auto known = mark_of_.find(static_cast<std::uint32_t>(std::strtoul(parts[0].c_str(), nullptr, 10)));
   if (known == mark_of_.end())

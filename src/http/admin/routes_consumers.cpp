@@ -128,7 +128,7 @@ std::string terms_json(bridge& b, const std::string& name, const domain::consume
     if (!b.services().models.entry(event))
       doubts.push_back("there is no event " + event + " yet");
   if (terms.url.starts_with("http://"))
-    doubts.emplace_back("facts name your customers, and http:// sends them unencrypted");
+    doubts.emplace_back("feed records contain customer data, and http:// sends them unencrypted");
   if (!terms.sender.empty())
     doubts.emplace_back(
         "mail goes out only for events with `notices` and identity keyed or signed, to users whose id is an e-mail address");

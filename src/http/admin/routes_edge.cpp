@@ -77,11 +77,11 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
   if (!client.empty() && ban.client.empty())
     r.fail(
         "client",
-        "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, or device:ID as the report on the edge has it");
+        "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, or device:ID as listed by `sluicectl edge show`");
   else if (!wide && is_wide_network(ban.client))
-    r.fail("client",
-           "is a network that many strangers share, such as a mobile carrier's: block single clients, or say that it "
-           "shall be wide (\"wide\": true, --wide)");
+    r.fail(
+        "client",
+        "is a network that many users share, such as a mobile carrier's: block single clients, or confirm that you mean the whole network (\"wide\": true, --wide)");
   if (ban.reason.size() > 200 || hidden_in(ban.reason))
     r.fail("reason", "must be at most 200 bytes of text");
   if (!b.accept(c, mistakes))
@@ -96,12 +96,11 @@ std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
   std::vector<std::string> doubts;
   if (b.services().abuse.has_unnamed_proxy && !ban.client.starts_with("user:"))
     doubts.emplace_back(
-        "calls come through a proxy that this node was not told of, so it cannot see where they come from "
-        "and lets them pass: start every node with --trusted-proxy and the proxy's address");
+        "requests arrive through a proxy that is not trusted, so this node cannot see their client addresses and does not block them: start every node with --trusted-proxy and the proxy's address");
   auto before = entry_of(b, ban.client);
   if (before && before->until > ban.until)
     doubts.push_back("was blocked until " + codec::to_text(before->until) +
-                     (before->reason.empty() ? "" : " (" + before->reason + ")") + ", which no longer holds");
+                     (before->reason.empty() ? "" : " (" + before->reason + ")") + "; the new block replaces that one");
   return doubts;
 }
 

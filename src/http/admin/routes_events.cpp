@@ -115,7 +115,7 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
         return answer_defined(b, c, reply, declared.get());
       if (tries == 0)
         return b.fail(c, errc::timed_out,
-                      "an event of this name was just removed, which is not known everywhere yet; try again");
+                      "an event with this id was just deleted, and not all nodes know that yet; try again");
       b.polls().at(b.clock().steady() + milliseconds{100},
                    [&b, c, declared, force, tries] { register_and_define(b, c, declared, force, tries - 1); });
     };
@@ -240,7 +240,7 @@ void event_action(bridge& b, const call_ptr& c) {
   if (!action)
     return b.fail(
         c, errc::not_found,
-        "there is no such action; known are open, pause, resume, drain, close, message, draw, warm-up, rehearse, reconcile");
+        "there is no such action; the actions are open, pause, resume, drain, close, message, draw, warm-up, rehearse, reconcile");
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());

@@ -85,7 +85,7 @@ void read_feed(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_value, "type " + wrong);
   for (const auto& event : request->events)
     if (!was_ever_an_event(b, event))
-      return b.fail(c, errc::event_unknown, "event must be ids of events, with commas");
+      return b.fail(c, errc::event_unknown, "event must be a comma-separated list of event ids");
   auto go_on = [&b, c, request = *request](feed_offset& after) mutable {
     request.after = std::move(after);
     bool is_stream = c->req.accept.find("text/event-stream") != std::string::npos;
@@ -100,7 +100,7 @@ void read_feed(bridge& b, const call_ptr& c) {
 void show_fact(bridge& b, const call_ptr& c) {
   auto id = fact_id_from(c->parameters.front());
   if (!id)
-    return b.fail(c, errc::not_found, "this is no id of a fact");
+    return b.fail(c, errc::not_found, "this is not a valid record id");
   if (has_feed(b, c))
     b.services().node.feed->find(
         *id, or_fail<feed_line>(b, c, [&b, c](feed_line& line) { b.answer_json(c, 200, std::move(line.json)); }));
@@ -152,7 +152,7 @@ void read_share(bridge& b, const call_ptr& c) {
   if (!generation)
     return b.fail(c, generation.why());
   if (*generation == 0)
-    return b.fail(c, errc::missing_field, "generation is required: joining tells it");
+    return b.fail(c, errc::missing_field, "generation is required: use the one from the response to the join");
   auto after = c->req.parameter("after").value_or("");
   auto own = after.empty() ? result<feed_offset>{feed_offset{}} : offset_from(after, cluster_of(b));
   if (!own)
@@ -184,7 +184,7 @@ void read_outcomes(codec::object_reader& r, std::vector<domain::fact_outcome>& t
     if (auto id = fact_id_from(fact))
       to.push_back({fact, id->partition, {}, {}, std::move(reason), {}});
     else
-      r.fail(field, "must name facts by their id");
+      r.fail(field, "must list feed records by their id");
   };
   std::vector<std::string> done;
   read_texts(r, "done", done, most);
@@ -192,7 +192,7 @@ void read_outcomes(codec::object_reader& r, std::vector<domain::fact_outcome>& t
     add("done", fact, {});
   const auto* failed = r.take("failed", codec::document::kind::array);
   if (failed != nullptr && failed->items.size() > most)
-    return r.fail("failed", "must name at most 100 facts: commit the offset of an earlier one");
+    return r.fail("failed", "must list at most 100 records: commit the offset of an earlier one");
   for (std::size_t i = 0; failed != nullptr && i < failed->items.size(); ++i) {
     std::string fact;
     std::string reason;

@@ -48,7 +48,7 @@ void add_payments(letter_round& round, const std::string& json, wall_time now) {
   for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
     listed_letter l{"payment", {}, {}};
     auto& last = l.what.last;
-    last.reason = "the provider has not said what became of it";
+    last.reason = "the payment provider has not reported its outcome";
     std::string since;
     std::string step = "step";
     std::vector<codec::document_error> ignored;
@@ -175,19 +175,18 @@ void act_on_letters(bridge& b, const call_ptr& c) {
   if (mistakes.empty() && action != "retry" && action != "discard")
     r.fail("action", "must be retry or discard");
   if (mistakes.empty() && !all && f.ids.empty() && (f.kind + f.consumer + f.event).empty())
-    r.fail("ids", "must say which letters; or give kind, consumer, event or all");
+    r.fail("ids", "must list dead letters; or select them with kind, consumer, event or all");
   if (!b.accept(c, mistakes))
     return;
   auto settle = [&b, c, retries = action == "retry",
                  named = std::set(f.ids.begin(), f.ids.end()).size()](const std::vector<listed_letter>& found) {
     if (found.size() < named)
       return b.fail(c, errc::not_found,
-                    "not all of these letters are in the list, and nothing was done; list them again");
+                    "some of these dead letters no longer exist, and nothing was done; list them again");
     if (!retries && std::any_of(found.begin(), found.end(), [](const auto& l) { return l.is_payment(); }))
       return b.fail(
           c, errc::action_not_allowed,
-          "a payment cannot be discarded, since its money may have moved: settle it at the provider, then retry it. Nothing "
-          "was done; choose the other letters by their kind");
+          "a payment cannot be discarded, since its money may have moved: settle it at the provider, then retry it. Nothing was done; select the other dead letters by their kind");
     settle_letters(b, c, found, retries);
   };
   collect_letters(b, c, {std::move(f), settle});

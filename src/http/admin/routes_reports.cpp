@@ -40,7 +40,7 @@ result<std::optional<facts_seal>> seal_parameter(const request& r) {
   auto older = text ? facts_seal_from(*text) : std::nullopt;
   if (text && !older)
     return error{errc::bad_value,
-                 "seal must be one that verify or audit gave: a count, '-', and 64 hexadecimal digits"};
+                 "seal must be a digest printed by verify or audit: a record count, '-', and 64 hexadecimal digits"};
   return older;
 }
 

@@ -64,7 +64,8 @@ void replay(bridge& b, const call_ptr& c) {
   r->user = c->req.parameter("user").value_or("");
   r->place = c->req.parameter("block").value_or("");
   if (!r->user.empty() && !is_valid_user(r->user))
-    return b.fail(c, errc::bad_value, "user must be a user's id: at most 128 bytes of UTF-8, without controls");
+    return b.fail(c, errc::bad_value,
+                  "user must be a user's id: at most 128 bytes of UTF-8, without control characters");
   auto state = c->req.parameter("state").value_or("false");
   if (state != "true" && state != "false")
     return b.fail(c, errc::bad_value, "state must be true or false");
@@ -96,7 +97,7 @@ void check_sale(bridge& b, const call_ptr& c) {
     r.read("repair", request->repairs).read("reason", request->reason);
     if (request->reason.size() > 500 || control_in(request->reason) ||
         (request->reason.empty() && !request->accepted.empty()))
-      r.fail("reason", "must say for the audit why a mismatch is accepted, in at most 500 bytes");
+      r.fail("reason", "must give the reason for accepting a mismatch, for the audit log, in at most 500 bytes");
   }
   r.finish();
   if (b.accept(c, mistakes))

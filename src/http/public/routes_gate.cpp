@@ -57,7 +57,7 @@ void gate(bridge& b, const call_ptr& c) {
     return;
   const auto& d = c->plan->definition();
   if (d.gate == domain::gate_mode::off)
-    return b.fail(c, errc::not_found, "this event stands in front of no other site: set `gate` in its file");
+    return b.fail(c, errc::not_found, "this event does not protect another site: set `gate` in its file");
   if (d.gate_when_down == domain::gate_failure::open) // for a gate that finds no node at all
     c->limit_fields = "X-Gate-When-Down: open\r\n";
   if (!b.services().models.bans()->empty())
@@ -87,8 +87,7 @@ void gate(bridge& b, const call_ptr& c) {
     }
     return turn_away(b, c, errc::not_admitted, "the turn has not come yet", &*place);
   }
-  turn_away(b, c, errc::unauthenticated, "whoever wants to pass takes a place in the line, and claims the turn there",
-            nullptr);
+  turn_away(b, c, errc::unauthenticated, "join the queue and claim your turn first", nullptr);
 }
 
 } // namespace

@@ -129,7 +129,7 @@ const char* who_is_full(bridge& b, const entity_ref& line) {
     return "this node's memory";
   auto place = b.partitions().partition_of(line.event).value;
   bool full = place < shared.crowded_partitions.size() && shared.crowded_partitions[place];
-  return full ? "the memory or disk of the node that keeps this line" : nullptr;
+  return full ? "the memory or disk of the node that leads this event" : nullptr;
 }
 
 /// Tickets that people got when lots were drawn have none: their receipt is that of the one they entered with.
@@ -225,8 +225,7 @@ void join(bridge& b, const call_ptr& c) {
   if (is_nobody && b.filter().needs_challenge(*c, policy::at_join, who->user))
     return b.fail(
         c, errc::idempotency_key_missing,
-        "this event asks for a challenge, which is for whoever the Idempotency-Key identifies: send at least 16 random "
-        "characters");
+        "this event requires a challenge, which is bound to the Idempotency-Key: send at least 16 random characters");
   b.filter().challenge(c, policy::at_join, who->user, go_on);
 }
 

@@ -79,7 +79,7 @@ void order_log(bridge& b, const call_ptr& c) {
     return b.fail(c, after.why());
   auto phase = c->event->with_board([](const serving_board& board) { return board.figures().phase; });
   if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
-    return b.fail(c, errc::action_not_allowed, "the log of a line is open once the sale is over");
+    return b.fail(c, errc::action_not_allowed, "the queue log is published when the sale is over");
   b.services().node.reports->order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
 }
 

@@ -50,7 +50,7 @@ void own_ticket_socket(bridge& b, const call_ptr& c) {
   if (!boost::beast::iequals(c->req.upgrade, "websocket") || c->req.websocket_version != "13" ||
       c->req.websocket_key.empty())
     return b.fail(c, errc::bad_request,
-                  "this address speaks WebSocket, version 13; server-sent events are at …/queue/stream");
+                  "this route requires WebSocket version 13; server-sent events are at …/queue/stream");
   b.services().pushes.add_ticket_socket(b, c);
 }
 
