@@ -3,6 +3,7 @@
 #include "codec/made_id.hpp"
 #include "codec/seat_numbers.hpp"
 #include "codec/times.hpp"
+#include "core/ascii.hpp"
 #include "core/near_word.hpp"
 #include "core/text_id.hpp"
 #include "domain/money.hpp"
@@ -238,8 +239,7 @@ private:
 
   /// As it stands in an address bar.
   void add_origin(std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(),
-                   [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+    text = ascii_lower_case(text);
     if (text.ends_with('/'))
       text.pop_back();
     d_.origins.push_back(std::move(text));
@@ -283,8 +283,7 @@ private:
     if (std::string american; text(r, "color", american), !american.empty())
       o.colour = american;
     r.finish();
-    std::transform(o.colour.begin(), o.colour.end(), o.colour.begin(),
-                   [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+    o.colour = ascii_lower_case(o.colour);
     if (!o.colour.empty() && o.colour[0] != '#')
       o.colour.insert(0, 1, '#');
     if (o.colour.size() == 4) // as style sheets write it for short

@@ -1,5 +1,7 @@
 #include "domain/cancel_policy.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -60,9 +62,7 @@ std::optional<wall_time> cancel_policy::deadline(wall_time starts_at) const {
 }
 
 std::optional<cancel_policy> relative_cancel_policy(std::string_view text) {
-  std::string lower{text};
-  std::transform(lower.begin(), lower.end(), lower.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+  auto lower = ascii_lower_case(text);
   if (lower == "never")
     return cancel_policy{.never = true};
   if (lower == "startsat")

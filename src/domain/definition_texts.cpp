@@ -1,6 +1,7 @@
 // What is said of a definition when it is handed in, beyond what makes it impossible: letters in names, and settings one may regret.
 #include "core/letters.hpp"
 #include "domain/event_definition.hpp"
+#include "domain/json_pointer.hpp"
 #include "domain/money.hpp"
 
 #include <utility>
@@ -22,10 +23,6 @@ public:
       errors.push_back({pointer, complaint_about(*odd)});
   }
 };
-
-std::string pointer_to(const std::string& pointer, std::size_t index) {
-  return pointer + "/" + std::to_string(index);
-}
 
 void look_at(const block_definition& block, const std::string& here, text_checker& c) {
   c.look(here + "/name", block.name);

@@ -2,6 +2,7 @@
 
 #include "core/sha256.hpp"
 #include "core/text_id.hpp"
+#include "domain/json_pointer.hpp"
 
 #include <algorithm>
 #include <map>
@@ -49,10 +50,6 @@ public:
   }
 };
 
-std::string at(const std::string& pointer, std::size_t index) {
-  return pointer + "/" + std::to_string(index);
-}
-
 void check_categories(const event_definition& d, checker& c) {
   if (d.categories.empty() && (d.gate == gate_mode::off || d.sells()))
     c.fail("/categories", "must have at least one category");
@@ -60,7 +57,7 @@ void check_categories(const event_definition& d, checker& c) {
     c.fail("/categories", "must have at most 1000 categories");
   std::unordered_set<std::string> seen;
   for (std::size_t i = 0; i < d.categories.size(); ++i) {
-    auto here = at("/categories", i);
+    auto here = pointer_to("/categories", i);
     const auto& category = d.categories[i];
     c.name(here + "/id", category.id);
     c.unique(here + "/id", seen, category.id);
@@ -90,7 +87,7 @@ void check_block(const event_definition& d, const section_definition& section, c
     c.fail(here + "/rows", "must have at most " + std::to_string(block_seats_max) + " seats; split the block");
   std::unordered_set<std::string> rows;
   for (std::size_t r = 0; r < block.rows.size(); ++r) {
-    auto row_at = at(here + "/rows", r);
+    auto row_at = pointer_to(here + "/rows", r);
     const auto& row = block.rows[r];
     c.text(row_at + "/id", row.id, 64, false);
     c.unique(row_at + "/id", rows, row.id);
@@ -98,7 +95,7 @@ void check_block(const event_definition& d, const section_definition& section, c
       c.fail(row_at + "/at", "must have a position for each seat");
     for (std::size_t s = 0; s < row.seats.size(); ++s) {
       const auto& seat = row.seats[s];
-      auto seat_at = at(row_at + "/seats", s);
+      auto seat_at = pointer_to(row_at + "/seats", s);
       if (c.printed) {
         auto text = ticket_text(label_of(section), label_of(block), row.id, seat.number);
         if (auto [first, is_new] = seen.tickets.emplace(std::move(text), seat.id); !is_new)
@@ -120,15 +117,15 @@ void check_places(const event_definition& d, checker& c) {
   std::unordered_set<std::string> sections;
   std::size_t blocks = 0;
   for (std::size_t s = 0; s < d.sections.size(); ++s) {
-    auto here = at("/sections", s);
+    auto here = pointer_to("/sections", s);
     c.name(here + "/id", d.sections[s].id);
     c.unique(here + "/id", sections, d.sections[s].id);
     c.text(here + "/name", d.sections[s].name, 200);
     for (std::size_t b = 0; b < d.sections[s].blocks.size(); ++b, ++blocks)
-      check_block(d, d.sections[s], d.sections[s].blocks[b], at(here + "/blocks", b), seen, c);
+      check_block(d, d.sections[s], d.sections[s].blocks[b], pointer_to(here + "/blocks", b), seen, c);
   }
   for (std::size_t a = 0; a < d.areas.size(); ++a, ++blocks) {
-    auto here = at("/areas", a);
+    auto here = pointer_to("/areas", a);
     const auto& area = d.areas[a];
     c.name(here + "/id", area.id);
     c.unique(here + "/id", seen.places, area.id);
@@ -259,7 +256,7 @@ void check_lanes(const std::vector<lane_definition>& lanes, checker& c) {
   std::unordered_set<std::string> ids;
   std::unordered_set<std::string> codes;
   for (std::size_t i = 0; i < lanes.size(); ++i) {
-    auto here = at("/lanes", i);
+    auto here = pointer_to("/lanes", i);
     c.name(here + "/id", lanes[i].id);
     c.unique(here + "/id", ids, lanes[i].id);
     c.text(here + "/name", lanes[i].name, 200);
@@ -267,9 +264,9 @@ void check_lanes(const std::vector<lane_definition>& lanes, checker& c) {
     if (lanes[i].codes.empty())
       c.fail(here + "/codes", "must have at least one access code");
     for (std::size_t k = 0; k < lanes[i].codes.size(); ++k) {
-      c.text(at(here + "/codes", k), lanes[i].codes[k], 64, false);
+      c.text(pointer_to(here + "/codes", k), lanes[i].codes[k], 64, false);
       if (!codes.insert(lanes[i].codes[k]).second)
-        c.fail(at(here + "/codes", k), "is \"" + lanes[i].codes[k] + "\", which is there already");
+        c.fail(pointer_to(here + "/codes", k), "is \"" + lanes[i].codes[k] + "\", which is there already");
     }
   }
   if (codes.size() > codes_max)
@@ -289,7 +286,7 @@ void check_origins(const std::vector<std::string>& origins, checker& c) {
     c.fail("/origins", "must be at most " + std::to_string(origins_max));
   for (std::size_t i = 0; i < origins.size(); ++i)
     if (!is_origin(origins[i]))
-      c.fail(at("/origins", i), "must be a site such as https://shop.example, without a path");
+      c.fail(pointer_to("/origins", i), "must be a site such as https://shop.example, without a path");
 }
 
 /// Tells an event's limits apart: a dry run can stand beside the same one in force.
@@ -302,10 +299,10 @@ void check_limits(const std::vector<call_limit>& limits, checker& c) {
     c.fail("/limits", "must be at most " + std::to_string(limits_max));
   std::unordered_set<std::string> seen;
   for (std::size_t i = 0; i < limits.size(); ++i) {
-    check_settings<call_limit>(limits[i], at("/limits", i), limit_table, c);
+    check_settings<call_limit>(limits[i], pointer_to("/limits", i), limit_table, c);
     if (!seen.insert(key_of(limits[i])).second)
-      c.fail(at("/limits", i), "is the second " + limits[i].name() +
-                                   " limit; only a bucket, a window and a dry run of each can be combined");
+      c.fail(pointer_to("/limits", i), "is the second " + limits[i].name() +
+                                           " limit; only a bucket, a window and a dry run of each can be combined");
   }
 }
 

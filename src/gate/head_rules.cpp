@@ -1,5 +1,6 @@
 #include "gate/head_rules.hpp"
 
+#include "core/ascii.hpp"
 #include "core/web_address.hpp"
 #include "crypto/crypto.hpp"
 #include "gate/request_path.hpp"
@@ -70,9 +71,7 @@ std::optional<std::chrono::seconds> wished_wait(const web::fields& h) {
   using std::chrono::seconds;
   constexpr seconds usual{60};
   constexpr seconds longest{600};
-  auto text = joined(h, "Prefer");
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+  auto text = ascii_lower_case(joined(h, "Prefer"));
   auto at = text.find("wait");
   if (at == std::string::npos)
     return std::nullopt;

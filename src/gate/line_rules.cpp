@@ -1,5 +1,6 @@
 #include "gate/line_rules.hpp"
 
+#include "core/ascii.hpp"
 #include "core/text_id.hpp"
 #include "gate/request_path.hpp"
 

@@ -1,5 +1,7 @@
 #include "gate/request_path.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -121,13 +123,6 @@ bool has_dot_segment(std::string_view path) {
 }
 
 } // namespace
-
-std::string ascii_lower_case(std::string_view text) {
-  std::string lower{text};
-  std::transform(lower.begin(), lower.end(), lower.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return lower;
-}
 
 std::optional<request_target> parse_target(std::string_view target) {
   if (target.substr(0, target.find('?')).find('#') != std::string_view::npos)

@@ -30,6 +30,4 @@ std::vector<std::string> path_readings(std::string_view origin_form);
 /// Fully decoded, in lower case, and with single forward slashes.
 std::string folded_path(std::string_view path);
 
-std::string ascii_lower_case(std::string_view text);
-
 } // namespace sluice::gate

@@ -1,6 +1,7 @@
 #include "views/fact_view.hpp"
 
 #include "codec/times.hpp"
+#include "core/ascii.hpp"
 #include "core/overloaded.hpp"
 #include "core/text_id.hpp"
 #include "views/views.hpp"
@@ -34,13 +35,6 @@ constexpr std::string_view fact_types[] = {"event.changed",         "cluster.cha
 template <class Enum, std::size_t Size>
 std::string_view nth_word(Enum value, const std::string_view (&words)[Size]) {
   return words[static_cast<std::size_t>(value) - 1];
-}
-
-std::string in_small_letters(std::string_view word) {
-  std::string text{word};
-  for (auto& c : text)
-    c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
-  return text;
 }
 
 bool has_seat(const plan_view& plan, block_number block, seat_index seat) {
@@ -206,7 +200,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::seats_named&) { return "stock.named"; },
           [](const domain::payment_stepped&) { return "payment.step"; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
-          [](const domain::reservation_moved& m) { return "reservation." + in_small_letters(word_of(m.state)); },
+          [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },
           [](const domain::stock_moved& m) {
             return "hold." + std::string{nth_word(m.move, {"made", "released", "lapsed", "pinned", "confirmed",
                                                            "returned", "unpinned"})};

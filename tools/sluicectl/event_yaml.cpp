@@ -1,6 +1,7 @@
 // Writes an event definition as YAML, as a person would write it by hand.
 #include "codec/made_id.hpp"
 #include "codec/times.hpp"
+#include "core/ascii.hpp"
 #include "event_text.hpp"
 
 #include <algorithm>
@@ -19,9 +20,7 @@ std::string scalar(const std::string& text) {
   auto is_plain = [&](char c) {
     return is_letter(c) || (c >= '0' && c <= '9') || c == ' ' || c == '-' || c == '_' || c == '.' || c == '/';
   };
-  auto lower = text;
-  std::transform(lower.begin(), lower.end(), lower.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+  auto lower = ascii_lower_case(text);
   constexpr std::string_view words[] = {"true", "false", "yes", "no", "on", "off", "y", "n", "null"};
   bool is_word = std::find(std::begin(words), std::end(words), lower) != std::end(words);
   if (!text.empty() && is_letter(text.front()) && text.back() != ' ' && !is_word &&

@@ -2,6 +2,7 @@
 
 #include "codec/made_id.hpp"
 #include "codec/times.hpp"
+#include "core/ascii.hpp"
 #include "core/edited_text.hpp"
 #include "core/text_id.hpp"
 
@@ -42,13 +43,6 @@ std::string as_id(std::string_view text, std::size_t most) {
   }
   id.resize(std::min(id.size(), most));
   return id == "." || id == ".." ? std::string{} : id;
-}
-
-std::string lower_case(std::string text) {
-  for (auto& c : text)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return text;
 }
 
 /// Makes unique ids by appending a number where needed.
@@ -100,7 +94,7 @@ public:
     if (d.name.empty())
       d.name = cut(text_of(r, "name", false), name_bytes_max);
     if (d.id.empty())
-      d.id = as_id(lower_case(d.name), 64);
+      d.id = as_id(ascii_lower_case(d.name), 64);
     if (d.id.empty())
       d.id = "event";
     if (d.name.empty())

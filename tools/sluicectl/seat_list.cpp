@@ -1,6 +1,7 @@
 #include "seat_list.hpp"
 
 #include "codec/seat_numbers.hpp"
+#include "core/ascii.hpp"
 #include "core/edited_text.hpp"
 #include "core/text_id.hpp"
 #include "domain/event_definition.hpp"
@@ -69,11 +70,7 @@ std::string plain_header(std::string_view text) {
   auto first = text.find_first_not_of(" \t\r");
   if (first == std::string_view::npos)
     return {};
-  std::string word{text.substr(first, text.find_last_not_of(" \t\r:") - first + 1)};
-  for (auto& c : word)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return word;
+  return ascii_lower_case(text.substr(first, text.find_last_not_of(" \t\r:") - first + 1));
 }
 
 /// Whatever the capitals, the number of spaces, and a full stop at the end.
