@@ -1,4 +1,5 @@
 // sluice-fuzz TARGET CORPUS_FOLDER [LIBFUZZER OPTION...]: runs one target under libFuzzer.
+// sluice-fuzz --targets: lists the targets.
 #include "fuzz/targets.hpp"
 
 #include <cstddef>
@@ -6,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <string_view>
 
 extern "C" int LLVMFuzzerRunDriver(int* argc, char*** argv, int (*callback)(const std::uint8_t*, std::size_t));
 
@@ -21,14 +23,17 @@ int check_one(const std::uint8_t* bytes, std::size_t size) {
 } // namespace
 
 int main(int argc, char** argv) {
+  if (argc == 2 && std::string_view{argv[1]} == "--targets") {
+    for (const auto& target : sluice::fuzz::targets())
+      std::cout << target.name << '\n';
+    return 0;
+  }
   for (const auto& target : sluice::fuzz::targets())
     if (argc > 2 && target.name == argv[1])
       chosen = &target;
   if (chosen == nullptr) {
-    std::cerr << "Usage: sluice-fuzz TARGET CORPUS_FOLDER|INPUT_FILE [LIBFUZZER OPTION...]\nTargets:";
-    for (const auto& target : sluice::fuzz::targets())
-      std::cerr << ' ' << target.name;
-    std::cerr << '\n';
+    std::cerr << "Usage: sluice-fuzz TARGET CORPUS_FOLDER|INPUT_FILE [LIBFUZZER OPTION...]\n"
+                 "       sluice-fuzz --targets\n";
     return 2;
   }
   const std::filesystem::path corpus{argv[2]};
