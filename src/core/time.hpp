@@ -20,7 +20,7 @@ struct log_clock {
 
 using log_time = log_clock::time_point;
 
-/// Wall time: UTC, for schedules, token expiry and records. Monotone within a partition's log.
+/// Wall time: UTC, for schedules, token expiry and records. Within a log it falls only as wall_correction.hpp says.
 using wall_time = std::chrono::sys_time<milliseconds>;
 
 /// What "now" means inside one log entry.
