@@ -22,16 +22,22 @@ if(SLUICE_SANITIZE)
   set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1") # reports need lines, not variables; a third less to compile
 endif()
 
+# The compiler spends much of its time in page faults and garbage collection: use huge pages, and collect only above 1 GB.
+set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  add_compile_options(--param=ggc-min-heapsize=1000000)
+endif()
+
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   # Paths relative to the source tree and no time stamps: build folders share results, precompiled headers included.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE_PROGRAM})
 endif()
 
 # All libraries are static, and a shared precompiled header needs the same flags in every target.
 add_compile_options(-fPIE)
-add_compile_definitions(BOOST_ALL_NO_LIB)
+add_compile_definitions(BOOST_ALL_NO_LIB FMT_SHARED SPDLOG_COMPILED_LIB SPDLOG_FMT_EXTERNAL SPDLOG_SHARED_LIB)
 
 find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM)

@@ -11,7 +11,8 @@ endif()
 
 set(SLUICE_HEADERS_std <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <map>
     <memory> <mutex> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <utility> <variant> <vector>)
-set(SLUICE_HEADERS_asio ${SLUICE_HEADERS_std} <boost/asio.hpp> <boost/beast/http.hpp>)
+set(SLUICE_HEADERS_asio ${SLUICE_HEADERS_std} <boost/asio.hpp> <boost/asio/ssl.hpp> <boost/beast/http.hpp> <caf/all.hpp>
+    <google/protobuf/generated_message_reflection.h> <google/protobuf/message.h> <spdlog/spdlog.h>)
 set(SLUICE_HEADERS_catch ${SLUICE_HEADERS_std} <catch2/catch.hpp>)
 
 # sluice_sources(result [SOURCES glob...] [EXCEPT regex]): by default every source file of the current folder.
