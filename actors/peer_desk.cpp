@@ -296,6 +296,10 @@ bool peer_desk::dispatch(node_id from, std::uint64_t incarnation, proto::PeerIte
     room -= bytes->size();
     return dispatch(from, incarnation, inner, room);
   }
+  case kind::kAddresses:
+    if (how_.addresses)
+      how_.addresses(from, item.addresses());
+    return true;
   case kind::kPing:
     return true;
   case kind::BODY_NOT_SET:

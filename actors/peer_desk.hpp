@@ -38,6 +38,8 @@ public:
         answer;
     /// See link::listener::asked_to_join.
     std::function<void(const link::join_request& request, on_joined done)> let_in;
+    /// Receives the signed addresses that a peer sends on its open connection.
+    std::function<void(node_id from, const std::string& addresses)> addresses;
     /// The transfer of a checkpoint failed or was replaced: its pieces can be deleted.
     std::function<void(partition_id, std::uint64_t)> given_up;
   };

@@ -49,11 +49,19 @@ void links::incoming::take_hello(const std::string& body) {
   if (!hello.ParseFromString(body))
     return close();
   if (!hello.join().empty())
-    return let_in({channel_.peer_name(), hello.join(), hello.join_token()});
+    return let_in({channel_.peer_name(), hello.join(), hello.join_token(), hello.answers_probe()});
+  if (hello.probe() != 0)
+    return answer_probe(hello.probe());
   proto::Welcome welcome;
   auto refused = owner_.refuse(hello, channel_.peer_name());
+  if (refused.is_misdirected) { // not logged: the sender reports that it has the wrong address
+    owner_.hears_.addresses_received({}, hello.addresses());
+    std::lock_guard lock{owner_.lock_};
+    welcome.set_addresses(owner_.addresses_);
+  } else if (!refused.why.empty()) {
+    owner_.log_refusal(hello.node(), hello.name(), refused.why);
+  }
   if (!refused.why.empty()) {
-    owner_.tell_refused(hello.node(), hello.name(), refused.why);
     welcome.set_refused(refused.why);
     welcome.set_unwelcome(static_cast<std::uint32_t>(refused.is));
     return answer(welcome.SerializeAsString(), false);
@@ -61,14 +69,28 @@ void links::incoming::take_hello(const std::string& body) {
   heard_ = std::chrono::steady_clock::now();
   from_ = {hello.node()};
   incarnation_ = hello.incarnation();
+  owner_.heard_from(from_, shared_from_this());
+  owner_.hears_.addresses_received(from_, hello.addresses());
   {
     std::lock_guard lock{owner_.lock_};
     welcome.set_incarnation(owner_.self_.incarnation);
     welcome.set_disk(owner_.self_.disk);
     welcome.set_reads_packed(true);
+    welcome.set_addresses(owner_.addresses_);
   }
-  owner_.heard_from(from_, shared_from_this());
   answer(welcome.SerializeAsString(), true);
+}
+
+void links::incoming::answer_probe(std::uint64_t disk) {
+  proto::Welcome welcome;
+  {
+    std::lock_guard lock{owner_.lock_};
+    if (disk == owner_.self_.disk)
+      welcome.set_disk(disk);
+    else
+      welcome.set_refused("this is another node");
+  }
+  answer(welcome.SerializeAsString(), false);
 }
 
 bool links::incoming::is_in_use_by_another(std::uint64_t incarnation) const {

@@ -20,6 +20,7 @@ public:
 
 private:
   void take_hello(const std::string& body);
+  void answer_probe(std::uint64_t disk);
   void let_in(const join_request& request);
   void answer(std::string welcome, bool stay);
   void listen();

@@ -1,5 +1,6 @@
 #include "cluster/link/links.hpp"
 
+#include "cluster/link/exchange.hpp"
 #include "cluster/link/incoming.hpp"
 #include "cluster/link/outgoing.hpp"
 #include "core/host_port.hpp"
@@ -8,7 +9,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <future>
 #include <stdexcept>
 
 #include <pthread.h>
@@ -18,6 +18,19 @@ namespace sluice::link {
 namespace {
 
 constexpr std::size_t greeting_lines_max = 64; // not known yet who they are
+
+/// Makes a stranger's text safe for one line of the log.
+std::string printable(std::string text) {
+  text.resize(std::min<std::size_t>(text.size(), 200));
+  std::replace_if(
+      text.begin(), text.end(), [](unsigned char c) { return c < 0x20 || c == 0x7f; }, '?');
+  return text;
+}
+
+void log_ended_refusals(const std::vector<refused_node>& ended, const char* how) {
+  for (const auto& r : ended)
+    spdlog::info("peer.refusal-ended node={} name={}: {}", r.node, r.name, how);
+}
 
 } // namespace
 
@@ -51,6 +64,8 @@ links::~links() {
 }
 
 void links::start() {
+  if (thread_.joinable())
+    return;
   accept();
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "peers");
@@ -66,6 +81,7 @@ void links::stop() {
     error_code ignored;
     acceptor_.close(ignored);
     accept_again_.cancel();
+    refusal_timer_.cancel();
     std::map<node_id, std::shared_ptr<outgoing>> out;
     {
       std::lock_guard lock{lock_};
@@ -109,7 +125,8 @@ void links::set_peers(std::vector<peer> peers) {
       std::lock_guard lock{lock_};
       peers_ = wanted;
       for (auto at = out_.begin(); at != out_.end();) {
-        if (std::find(wanted.begin(), wanted.end(), at->second->to()) != wanted.end()) {
+        auto listed = std::find_if(wanted.begin(), wanted.end(), [&](const peer& p) { return p.node == at->first; });
+        if (listed != wanted.end() && at->second->continue_as(*listed)) {
           ++at;
           continue;
         }
@@ -139,9 +156,51 @@ void links::set_peers(std::vector<peer> peers) {
   });
 }
 
+void links::set_addresses(std::string addresses) {
+  std::lock_guard lock{lock_};
+  addresses_ = std::move(addresses);
+}
+
 void links::set_removed(std::set<node_id> nodes) {
   std::lock_guard lock{lock_};
   removed_ = std::move(nodes);
+}
+
+// ---- single exchanges ------------------------------------------------------------------------------------------------
+
+std::string links::hello_to(node_id to) const {
+  std::lock_guard lock{lock_};
+  auto hello = hello_from(self_, to);
+  hello.set_addresses(addresses_);
+  return hello.SerializeAsString();
+}
+
+void links::introduce(std::string address, std::chrono::milliseconds timeout, on_done done) {
+  asio::post(context_, [this, address = std::move(address), timeout, done = std::move(done)] {
+    exchange_greetings(context_, tls_, address, hello_to({}), timeout,
+                       [this, done](const std::string& error, const proto::Welcome& welcome) {
+                         if (!error.empty())
+                           return done(error);
+                         if (welcome.addresses().empty())
+                           return done("it answers: " + printable(welcome.refused()));
+                         hears_.addresses_received({}, welcome.addresses());
+                         done({});
+                       });
+  });
+}
+
+void links::probe(std::string address, std::uint64_t disk, std::chrono::milliseconds timeout, on_done done) {
+  asio::post(context_, [this, address = std::move(address), disk, timeout, done = std::move(done)] {
+    proto::Hello hello;
+    hello.set_protocol(1);
+    hello.set_probe(disk);
+    exchange_greetings(context_, tls_, address, hello.SerializeAsString(), timeout,
+                       [disk, done](const std::string& error, const proto::Welcome& welcome) {
+                         if (!error.empty())
+                           return done(error);
+                         done(welcome.disk() == disk ? "" : "another node listens there");
+                       });
+  });
 }
 
 // ---- sending ---------------------------------------------------------------------------------------------------------
@@ -190,6 +249,37 @@ bool links::reads_packed(node_id to) const {
   return line && line->is_open() && line->reads_packed();
 }
 
+bool links::is_connected(node_id node) const {
+  std::lock_guard lock{lock_};
+  auto known = out_.find(node);
+  return known != out_.end() && known->second->is_open() && inbound_.contains(node);
+}
+
+std::vector<node_id> links::connected() const {
+  std::vector<node_id> nodes;
+  std::lock_guard lock{lock_};
+  for (const auto& [node, line] : out_)
+    if (line->is_open() && inbound_.contains(node))
+      nodes.push_back(node);
+  return nodes;
+}
+
+std::set<node_id> links::inbound() const {
+  std::lock_guard lock{lock_};
+  return inbound_;
+}
+
+std::vector<peer_state> links::peer_states() const {
+  std::vector<peer_state> all;
+  std::lock_guard lock{lock_};
+  all.reserve(out_.size());
+  for (const auto& [node, line] : out_) {
+    all.push_back(line->state());
+    all.back().inbound = inbound_.contains(node);
+  }
+  return all;
+}
+
 figures links::count() const {
   figures f{bytes_sent_, bytes_received_, envelopes_sent_, envelopes_received_, refused_, lines_lost_, 0};
   std::lock_guard lock{lock_};
@@ -233,8 +323,17 @@ links::refusal links::refuse(const proto::Hello& hello, const std::string& certi
     return {"this is cluster " + self_.cluster + ", not " + hello.cluster()};
   if (hello.epoch() != self_.epoch)
     return {"this cluster is in epoch " + std::to_string(self_.epoch) + ", not " + std::to_string(hello.epoch())};
-  if (hello.to() != self_.node.value)
-    return {"this is node " + std::to_string(self_.node.value) + ", not " + std::to_string(hello.to())};
+  auto sender = check_sender(hello, certified);
+  if (hello.to() == self_.node.value || (hello.to() == 0 && !sender.why.empty() && hello.node() != self_.node.value))
+    return sender;
+  // After a move, this node may dial itself at what was another node's address.
+  bool is_own = hello.node() == self_.node.value && hello.incarnation() == self_.incarnation &&
+                hello.disk() == self_.disk && (!tls_ || certified == self_.name);
+  return {"this is node " + std::to_string(self_.node.value) + ", not " + std::to_string(hello.to()), unwelcome::no,
+          sender.why.empty() || is_own};
+}
+
+links::refusal links::check_sender(const proto::Hello& hello, const std::string& certified) const {
   if (removed_.contains({hello.node()}))
     return {"node " + std::to_string(hello.node()) + " was removed from this cluster", unwelcome::removed};
   auto known = std::find_if(peers_.begin(), peers_.end(), [&](const peer& p) { return p.node.value == hello.node(); });
@@ -251,46 +350,54 @@ links::refusal links::refuse(const proto::Hello& hello, const std::string& certi
   return {};
 }
 
-/// Not at once: a newcomer may be known elsewhere a moment earlier. Then a line in ten seconds for each, with nothing in it that
-/// could pass for another line.
-void links::tell_refused(std::uint32_t node, const std::string& name, const std::string& why) {
-  auto now = std::chrono::steady_clock::now();
-  if (refused_lately_.size() >= greeting_lines_max && !refused_lately_.contains(node))
-    refused_lately_.clear();
-  auto& r = refused_lately_.try_emplace(node, refusals{now, {}}).first->second;
-  if (r.first + std::chrono::seconds{3} > now || r.told + std::chrono::seconds{10} > now)
-    return;
-  r.told = now;
-  auto plain = [](std::string text) {
-    text.resize(std::min<std::size_t>(text.size(), 200));
-    std::replace_if(
-        text.begin(), text.end(), [](unsigned char c) { return c < 0x20 || c == 0x7f; }, '?');
-    return text;
-  };
+void links::log_refusal(std::uint32_t node, const std::string& name, const std::string& why) {
+  refused_node attempt{node, printable(name), printable(why)};
+  bool was_empty = false;
+  bool has_begun = false;
   {
     std::lock_guard lock{lock_};
-    if (turned_away_.size() >= greeting_lines_max)
-      turned_away_.clear();
-    turned_away_[node] = {"'" + plain(name) + "': " + plain(why), now};
+    was_empty = refusals_.empty();
+    has_begun = refusals_.refuse(attempt, std::chrono::steady_clock::now());
   }
-  spdlog::warn("peer.refused node={} name={} why={}; if it belongs to this cluster, compare its settings with: "
-               "sluicectl cluster status",
-               node, plain(name), plain(why));
+  if (has_begun)
+    spdlog::warn("peer.refused node={} name={} why={}; if it belongs to this cluster, compare its settings with: "
+                 "sluicectl cluster status",
+                 node, attempt.name, attempt.why);
+  if (was_empty)
+    expire_refusals();
+}
+
+/// Repeats every second while there are refusals.
+void links::expire_refusals() {
+  refusal_timer_.expires_after(std::chrono::seconds{1});
+  refusal_timer_.async_wait([this](const error_code& cancelled) {
+    if (cancelled)
+      return;
+    std::unique_lock lock{lock_};
+    auto ended = refusals_.expire(std::chrono::steady_clock::now());
+    bool has_more = !refusals_.empty();
+    lock.unlock();
+    log_ended_refusals(ended, "it has stopped trying");
+    if (has_more)
+      expire_refusals();
+  });
 }
 
 std::vector<std::string> links::turned_away() const {
-  constexpr std::chrono::seconds lately{30};
   std::vector<std::string> told;
   std::lock_guard lock{lock_};
-  for (const auto& [node, what] : turned_away_)
-    if (std::chrono::steady_clock::now() - what.second < lately)
-      told.push_back(what.first);
+  for (const auto& r : refusals_.current())
+    told.push_back("'" + r.name + "': " + r.why);
   return told;
 }
 
 void links::heard_from(node_id node, const std::shared_ptr<incoming>& line) {
   greeting_.erase(line);
-  refused_lately_.erase(node.value);
+  std::unique_lock lock{lock_};
+  inbound_.insert(node);
+  auto ended = refusals_.admit(node.value);
+  lock.unlock();
+  log_ended_refusals(ended, "it is connected");
   auto before = std::exchange(in_[node], line);
   if (before)
     before->close(); // it dialled again
@@ -302,86 +409,12 @@ void links::gone(node_id node, const incoming* line) {
   if (known == in_.end() || known->second.get() != line)
     return; // another one took its place
   in_.erase(known);
+  {
+    std::lock_guard lock{lock_};
+    inbound_.erase(node);
+  }
   if (!stopping_)
     hears_.lost(node);
-}
-
-// ---- before there are lines --------------------------------------------------------------------------------------------
-
-namespace {
-
-/// One greeting, one answer. Throws std::runtime_error.
-proto::Welcome greet(const std::string& address, const tls_files& tls, const std::string& hello,
-                     std::chrono::milliseconds patience) {
-  asio::io_context context;
-  auto secure = make_tls(tls);
-  auto line = std::make_shared<channel>(tcp::socket{context}, secure);
-  auto at = host_port_from(address);
-  if (!at)
-    throw std::runtime_error{"'" + address + "' is not of the form host:port"};
-  std::string answer;
-  std::string why = "no answer in time";
-  auto check = [&](const error_code& e, const char* doing) {
-    if (e)
-      why = std::string{doing} + ": " + e.message();
-    return !e;
-  };
-  tcp::resolver resolver{context};
-  error_code failed;
-  auto where = resolver.resolve(at->host, std::to_string(at->port), failed);
-  if (failed)
-    throw std::runtime_error{"cannot resolve " + address + ": " + failed.message()};
-  asio::async_connect(line->socket(), where, [&](const error_code& e, const auto&) {
-    if (!check(e, "cannot connect"))
-      return;
-    line->handshake(true, [&](const error_code& e2) {
-      if (!check(e2, "the TLS handshake failed"))
-        return;
-      line->write(hello, [&](const error_code& e3) {
-        if (!check(e3, "it closed the connection"))
-          return;
-        line->read(greeting_max, [&](const error_code& e4, std::string body) {
-          if (check(e4, "it closed the connection"))
-            answer = std::move(body);
-        });
-      });
-    });
-  });
-  context.run_for(patience);
-  if (answer.empty())
-    throw std::runtime_error{why};
-  proto::Welcome welcome;
-  if (!welcome.ParseFromString(answer))
-    throw std::runtime_error{"it did not answer like a Sluice node"};
-  return welcome;
-}
-
-} // namespace
-
-std::string ask_to_join(const std::string& address, const tls_files& tls, const std::string& hello,
-                        std::chrono::milliseconds patience) {
-  auto welcome = greet(address, tls, hello, patience);
-  if (!welcome.refused().empty())
-    throw std::runtime_error{welcome.refused()};
-  return welcome.joined();
-}
-
-bool is_running_at(const std::string& address, const tls_files& tls, const self& who,
-                   std::chrono::milliseconds patience) {
-  proto::Hello hello;
-  hello.set_protocol(1);
-  hello.set_cluster(who.cluster);
-  hello.set_epoch(who.epoch);
-  hello.set_node(who.node.value);
-  hello.set_name(who.name);
-  hello.set_disk(who.disk);
-  hello.set_to(who.node.value);
-  try {
-    auto welcome = greet(address, tls, hello.SerializeAsString(), patience);
-    return welcome.unwelcome() == static_cast<std::uint32_t>(unwelcome::twin);
-  } catch (const std::runtime_error&) {
-    return false; // whoever has that address by now is another
-  }
 }
 
 } // namespace sluice::link

@@ -1,8 +1,9 @@
-// A node's lines to the other nodes of its cluster. Each node dials every other one and sends on the line it dialled; what it
-// hears comes on the lines others dialled. So a line has one direction and one end that looks after it.
+// A node's connections to the other nodes of its cluster. Each node dials every other one, sends on the connections that
+// it dialled, and receives on those that the others dialled. Each connection thus has one direction and one owner.
 #pragma once
 
 #include "cluster/link/channel.hpp"
+#include "cluster/link/refusal_log.hpp"
 #include "core/ids.hpp"
 
 #include <atomic>
@@ -33,6 +34,16 @@ struct peer {
   friend bool operator==(const peer&, const peer&) = default;
 };
 
+/// The connections to one peer, for operators.
+struct peer_state {
+  node_id node{};
+  std::string name{};
+  std::string address{}; // the one that this node dials
+  bool outbound = false; // the connection that this node dialled is open
+  bool inbound = false;  // the one that the peer dialled is open
+  std::string error{};   // why `outbound` is false
+};
+
 /// Who we are.
 struct self {
   node_id node;
@@ -45,9 +56,10 @@ struct self {
 
 /// Who asks to be let into the cluster, and with what.
 struct join_request {
-  std::string certified; // the name in its certificate; empty without TLS
-  std::string command;   // a JoinCluster
-  std::string token;     // itself; empty from older programs, whose command has its hash
+  std::string certified;      // the name in its certificate; empty without TLS
+  std::string command;        // a JoinCluster
+  std::string token;          // itself; empty from older programs, whose command has its hash
+  bool answers_probe = false; // see links::probe; false from version 0.2 and older
 };
 
 /// Why a node of the cluster is turned away for good.
@@ -75,6 +87,11 @@ public:
 
   /// Another node does not let us in, and will not. Said again with every try.
   virtual void turned_away(unwelcome) {}
+
+  /// A handshake carried another node's `set_addresses`, which the listener must verify. With `from`, it opened that
+  /// peer's connection to this node, and the bytes are empty if the peer runs version 0.2 or older. `from` is 0 for
+  /// all other handshakes: answers, and members that dialled this address without knowing who listens here.
+  virtual void addresses_received(node_id /*from*/, const std::string& /*addresses*/) {}
 };
 
 struct settings {
@@ -109,17 +126,29 @@ public:
 
   std::uint16_t port() const { return port_; }
 
+  /// Further calls do nothing.
   void start();
   void stop();
 
-  /// Reads the certificate's files again, for lines that open from now on. What is wrong with them, or empty.
+  /// Reads the CA, the certificate and the key again, for new connections. On an error, which it returns, all three
+  /// stay as they were.
   std::string renew_tls();
 
   void set_self(const self& who);
-  /// Lines to nodes no longer named are closed; new ones are dialled.
+  /// Closes the connections to nodes that are no longer listed, and dials new ones. A peer's new address does not end
+  /// an open connection: it applies to the next one.
   void set_peers(std::vector<peer> peers);
+  /// Opaque bytes for every handshake with a member; see listener::addresses_received.
+  void set_addresses(std::string addresses);
   /// Nodes that were removed are told so when they knock.
   void set_removed(std::set<node_id> nodes);
+
+  /// Called on the links' thread; `error` is empty on success.
+  using on_done = std::function<void(const std::string& error)>;
+  /// Exchanges addresses with whichever member listens at `address`.
+  void introduce(std::string address, std::chrono::milliseconds timeout, on_done done);
+  /// Checks that the process with this disk answers at `address`. It need not be a member.
+  void probe(std::string address, std::uint64_t disk, std::chrono::milliseconds timeout, on_done done);
 
   /// Hands an item over, encoded; false: there is no line, or too much waits for it. Items to one node keep their order.
   bool send(node_id to, std::string_view item);
@@ -134,9 +163,18 @@ public:
 
   bool any_open() const { return open_lines_ > 0; }
 
+  /// Whether the connections in both directions are open.
+  bool is_connected(node_id node) const;
+  /// The peers for which that holds, in ascending order.
+  std::vector<node_id> connected() const;
+  /// The peers whose connection to this node is open.
+  std::set<node_id> inbound() const;
+  /// All peers, in ascending order.
+  std::vector<peer_state> peer_states() const;
+
   figures count() const;
 
-  /// Who was refused lately, and why, for people.
+  /// The nodes that are being refused, with the reasons, for operators.
   std::vector<std::string> turned_away() const;
 
 private:
@@ -149,17 +187,17 @@ private:
   struct refusal {
     std::string why; // empty: welcome
     unwelcome is = unwelcome::no;
+    bool is_misdirected = false; // from a member in good standing, which meant to reach another node or any node
   };
 
   refusal refuse(const proto::Hello& hello, const std::string& certified) const;
+  /// The checks of `refuse` that concern the sender. Call with `lock_` held.
+  refusal check_sender(const proto::Hello& hello, const std::string& certified) const;
+  /// With this node's addresses.
+  std::string hello_to(node_id to) const;
 
-  /// How long one that dials again and again was refused, and when that was told.
-  struct refusals {
-    std::chrono::steady_clock::time_point first;
-    std::chrono::steady_clock::time_point told;
-  };
-
-  void tell_refused(std::uint32_t node, const std::string& name, const std::string& why);
+  void log_refusal(std::uint32_t node, const std::string& name, const std::string& why);
+  void expire_refusals();
   void heard_from(node_id node, const std::shared_ptr<incoming>& line);
   void gone(node_id node, const incoming* line);
 
@@ -169,6 +207,7 @@ private:
   asio::io_context context_{1};
   tcp::acceptor acceptor_{context_};
   asio::steady_timer accept_again_{context_};
+  asio::steady_timer refusal_timer_{context_};
   std::uint16_t port_ = 0;
   std::thread thread_;
   std::atomic<bool> stopping_{false};
@@ -178,11 +217,12 @@ private:
   std::vector<peer> peers_;
   std::set<node_id> removed_;
   std::map<node_id, std::shared_ptr<outgoing>> out_;
-  std::map<std::uint32_t, std::pair<std::string, std::chrono::steady_clock::time_point>> turned_away_;
+  std::set<node_id> inbound_; // the keys of `in_`, for other threads
+  std::string addresses_;
+  refusal_log refusals_;
 
-  std::map<node_id, std::shared_ptr<incoming>> in_;  // links' thread only
-  std::set<std::shared_ptr<incoming>> greeting_;     // links' thread only
-  std::map<std::uint32_t, refusals> refused_lately_; // by node number; links' thread only
+  std::map<node_id, std::shared_ptr<incoming>> in_; // links' thread only
+  std::set<std::shared_ptr<incoming>> greeting_;    // links' thread only
 
   mutable std::atomic<std::uint64_t> bytes_sent_{0};
   std::atomic<std::uint64_t> bytes_received_{0};
@@ -195,12 +235,12 @@ private:
 
 /// Whether a process at `address` runs as that very node, from a copy of its folder. False if nobody answers in time. Blocks.
 bool is_running_at(const std::string& address, const tls_files& tls, const self& who,
-                   std::chrono::milliseconds patience);
+                   std::chrono::milliseconds timeout);
 
-/// Asks the node at `address` to let us in; blocks for at most `patience`. Returns a Joined; throws std::runtime_error that
+/// Asks the node at `address` to let us in; blocks for at most `timeout`. Returns a Joined; throws std::runtime_error that
 /// says why not.
 std::string ask_to_join(const std::string& address, const tls_files& tls, const std::string& hello,
-                        std::chrono::milliseconds patience);
+                        std::chrono::milliseconds timeout);
 
 /// host:port as an endpoint; throws std::runtime_error.
 tcp::endpoint endpoint_from(const std::string& text);

@@ -1,9 +1,12 @@
 #include "cluster/link/outgoing.hpp"
 
+#include "cluster/link/exchange.hpp"
 #include "core/host_port.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>
+
+#include <algorithm>
 
 namespace sluice::link {
 
@@ -12,7 +15,7 @@ namespace {
 /// The other end answers whole envelopes: on a slow line a larger one would take longer than silence is borne.
 constexpr std::size_t envelope_enough = 1024 * 1024;
 constexpr std::chrono::seconds refusal_worth_telling{5};
-constexpr std::string_view refuses_us = "it refuses this node: ";
+constexpr std::size_t logged_reasons_max = 8; // per outage
 
 } // namespace
 
@@ -38,25 +41,40 @@ void links::outgoing::reset(const char* why) {
     failed(why);
 }
 
+bool links::outgoing::continue_as(const peer& listed) {
+  if (listed.name != to_.name || listed.disk != to_.disk || (listed.address != to_.address && !open_))
+    return false;
+  std::lock_guard lock{lock_};
+  to_.address = listed.address;
+  return true;
+}
+
+peer_state links::outgoing::state() const {
+  std::lock_guard lock{lock_};
+  return {to_.node, to_.name, to_.address, open_, false, open_ ? std::string{} : error_};
+}
+
 // ---- dialling --------------------------------------------------------------------------------------------------------
 
 void links::outgoing::dial() {
   if (stopped_)
     return;
-  auto at = host_port_from(to_.address);
-  if (!at)
-    return failed("its address '" + to_.address + "' is not of the form host:port");
-  resolver_.async_resolve(at->host, std::to_string(at->port),
-                          [self = shared_from_this()](const error_code& e, const tcp::resolver::results_type& where) {
-                            if (self->stopped_)
-                              return;
-                            if (e)
-                              return self->failed("cannot resolve " + self->to_.address + ": " + e.message());
-                            self->connect(where);
-                          });
+  if (!host_port_from(to_.address))
+    return failed("its address '" + to_.address + "' is not of the form host:port", cause::configuration);
+  // A name is looked up for every attempt, so a peer can move by changing what its name resolves to.
+  resolve(resolver_, to_.address, [self = shared_from_this()](const error_code& e, std::vector<tcp::endpoint> where) {
+    if (self->stopped_)
+      return;
+    if (e)
+      return self->failed("cannot resolve " + self->to_.address, e);
+    self->connect(std::move(where));
+  });
 }
 
-void links::outgoing::connect(const tcp::resolver::results_type& where) {
+void links::outgoing::connect(std::vector<tcp::endpoint> where) {
+  // Begin with another of the name's addresses each time: a dead host uses up the whole timeout.
+  if (!where.empty())
+    std::rotate(where.begin(), where.begin() + static_cast<std::ptrdiff_t>(attempts_++ % where.size()), where.end());
   channel_ = std::make_shared<channel>(tcp::socket{owner_.context_}, owner_.tls_);
   auto line = channel_;
   // A host that is down answers nothing: give up by ourselves.
@@ -69,46 +87,31 @@ void links::outgoing::connect(const tcp::resolver::results_type& where) {
     if (self->channel_ != line || self->stopped_)
       return;
     if (e)
-      return self->failed("cannot reach " + self->to_.address + ": " + e.message());
+      return self->failed("cannot reach " + self->to_.address, e);
     line->handshake(true, [self, line](const error_code& failed) {
       if (self->channel_ != line || self->stopped_)
         return;
       if (failed)
-        return self->failed("the TLS handshake with " + self->to_.address + " failed: " + failed.message());
+        return self->failed("the TLS handshake with " + self->to_.address + " failed", failed);
       self->greet();
     });
   });
 }
 
 void links::outgoing::greet() {
-  auto certified = channel_->peer_name();
-  if (owner_.tls_ && certified != to_.name)
-    return failed(to_.address + " has the certificate of '" + certified + "', not of '" + to_.name + "'");
-  {
-    std::lock_guard lock{owner_.lock_};
-    const auto& self = owner_.self_;
-    proto::Hello hello;
-    hello.set_protocol(1);
-    hello.set_cluster(self.cluster);
-    hello.set_epoch(self.epoch);
-    hello.set_node(self.node.value);
-    hello.set_name(self.name);
-    hello.set_disk(self.disk);
-    hello.set_incarnation(self.incarnation);
-    hello.set_to(to_.node.value);
-    hello_ = hello.SerializeAsString();
-  }
+  // Another node may have this address by now. It is not asked for a connection, but can exchange addresses.
+  hello_ = owner_.hello_to(owner_.tls_ && channel_->peer_name() != to_.name ? node_id{} : to_.node);
   auto line = channel_;
   line->write(hello_, [self = shared_from_this(), line](const error_code& e) {
     if (self->channel_ != line || self->stopped_)
       return;
     if (e)
-      return self->failed("it closed the connection: " + e.message());
+      return self->failed("it closed the connection", e);
     line->read(greeting_max, [self, line](const error_code& failed, const std::string& body) {
       if (self->channel_ != line || self->stopped_)
         return;
       if (failed)
-        return self->failed("it did not answer: " + failed.message());
+        return self->failed("it did not answer", failed);
       self->take_welcome(body);
     });
   });
@@ -117,16 +120,22 @@ void links::outgoing::greet() {
 void links::outgoing::take_welcome(const std::string& body) {
   proto::Welcome welcome;
   if (!welcome.ParseFromString(body))
-    return failed("it did not answer like a Sluice node");
+    return failed("it did not answer like a Sluice node", cause::configuration);
+  if (!welcome.addresses().empty())
+    owner_.hears_.addresses_received({}, welcome.addresses());
+  if (auto certified = channel_->peer_name(); owner_.tls_ && certified != to_.name)
+    return failed(to_.address + " has the certificate of '" + certified + "', not of '" + to_.name + "'",
+                  cause::configuration);
   if (!welcome.refused().empty()) {
     if (auto why = welcome.unwelcome(); why == 1 || why == 2)
       owner_.hears_.turned_away(static_cast<unwelcome>(why));
-    return failed(std::string{refuses_us} + welcome.refused());
+    return failed("it refuses this node: " + welcome.refused(), cause::refusal);
   }
   // One whose disk was replaced takes us for its own; what it would hear from us it could not answer.
   if (welcome.disk() != to_.disk)
     return failed(to_.address + " runs on an old disk of '" + to_.name +
-                  "': a data folder that was replaced must not be started again");
+                      "': a data folder that was replaced must not be started again",
+                  cause::configuration);
   reads_packed_ = welcome.reads_packed();
   opened(welcome.incarnation());
 }
@@ -134,7 +143,8 @@ void links::outgoing::take_welcome(const std::string& body) {
 void links::outgoing::opened(std::uint64_t incarnation) {
   peer_incarnation_ = incarnation;
   heard_ = std::chrono::steady_clock::now();
-  said_.clear();
+  logged_.clear();
+  refused_since_.reset();
   {
     std::lock_guard lock{lock_};
     pending_.assign(1, {});
@@ -223,11 +233,18 @@ void links::outgoing::flush() {
   });
 }
 
-void links::outgoing::failed(const std::string& why) {
+void links::outgoing::failed(const std::string& step, const error_code& e) {
+  // With TLS 1.3, a rejected certificate shows only after the handshake, as the error of a read.
+  bool is_tls = e.category() == asio::error::get_ssl_category();
+  failed(step + ": " + e.message(), is_tls ? cause::configuration : cause::network);
+}
+
+void links::outgoing::failed(const std::string& why, cause kind) {
   bool was_open = false;
   {
     std::lock_guard lock{lock_};
     was_open = open_.exchange(false);
+    error_ = why;
     pending_.assign(1, {});
     queued_ = 0;
   }
@@ -238,21 +255,7 @@ void links::outgoing::failed(const std::string& why) {
   channel_.reset();
   if (stopped_)
     return;
-  // Nodes that have not heard of a new member yet refuse it for a moment.
-  bool refuses = why.starts_with(refuses_us);
-  auto now = std::chrono::steady_clock::now();
-  if (!refuses)
-    refused_since_.reset();
-  else if (!refused_since_)
-    refused_since_ = now;
-  bool may_pass = refuses && now - *refused_since_ < refusal_worth_telling;
-  if (was_open || (why != said_ && !may_pass))
-    spdlog::log(was_open ? spdlog::level::warn : spdlog::level::info, "peer.lost node={} name={} why={}; {}",
-                to_.node.value, to_.name, why,
-                refuses ? "trying again; check that both nodes belong to the same cluster"
-                        : "trying again; check that it is running and can be reached");
-  if (!may_pass)
-    said_ = why;
+  log_failure(why, kind, was_open);
   if (was_open) {
     ++owner_.lines_lost_;
     owner_.hears_.lost(to_.node);
@@ -262,6 +265,24 @@ void links::outgoing::failed(const std::string& why) {
     if (!e)
       self->dial();
   });
+}
+
+/// `peer.opened` marks the end of the outage.
+void links::outgoing::log_failure(const std::string& why, cause kind, bool was_open) {
+  auto now = std::chrono::steady_clock::now();
+  if (kind != cause::refusal)
+    refused_since_.reset();
+  else if (!refused_since_)
+    refused_since_ = now;
+  // Nodes that have not heard of a new member yet refuse it for a moment.
+  if (refused_since_ && now - *refused_since_ < refusal_worth_telling)
+    return;
+  if (logged_.size() >= logged_reasons_max || !logged_.insert(kind == cause::network ? std::string{} : why).second)
+    return;
+  spdlog::log(was_open ? spdlog::level::warn : spdlog::level::info, "peer.lost node={} name={} why={}; {}",
+              to_.node.value, to_.name, why,
+              kind == cause::network ? "trying again; check that it is running and can be reached"
+                                     : "trying again; compare the addresses, certificates and clusters of both nodes");
 }
 
 } // namespace sluice::link

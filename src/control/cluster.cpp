@@ -9,6 +9,7 @@
 #include "control/policy/capacity.hpp"
 #include "domain/feature_level.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace sluice::node {
@@ -37,9 +38,10 @@ void cluster::attach(parts p) {
   };
   h.given_up = parts_.given_up;
   h.let_in = [this](const link::join_request& request, link::listener::on_joined done) {
-    control::handle_join_request({*parts_.who, *parts_.models, *catalogue_, !settings_.cluster_tls.empty()}, request,
-                                 std::move(done));
+    control::handle_join_request({*parts_.who, *parts_.models, *catalogue_, network_, !settings_.cluster_tls.empty()},
+                                 request, std::move(done));
   };
+  h.addresses = [this](node_id from, const std::string& addresses) { network_.learn_addresses(from, addresses); };
   desk_ = std::make_unique<actors::peer_desk>(*parts_.routes, parts_.holds_replicas ? &store_ : nullptr, std::move(h));
   parts_.asked->connect(*desk_);
   desk_->connect(network_.links());
@@ -78,9 +80,12 @@ void cluster::stop_deciding() {
 }
 
 bool cluster::hand_over_all(const std::vector<partition::status>& seen) {
-  auto led = control::transferable_partitions(control::local_replicas(seen));
+  auto replicas = control::local_replicas(seen);
+  auto led = control::transferable_partitions(replicas);
+  auto view = observer_->view();
   for (auto partition : led)
-    control::tell_partition(*parts_.routes, partition, actors::hand_over{node_id{}});
+    control::tell_partition(*parts_.routes, partition,
+                            actors::hand_over{control::successor_of(view, replicas, partition)});
   return led.empty();
 }
 
@@ -114,10 +119,6 @@ std::vector<node_id> cluster::reachable_others() const {
   return others;
 }
 
-std::vector<std::string> cluster::missing() const {
-  return control::missing_nodes(observer_->view());
-}
-
 bool cluster::stands_still(event_number event) const {
   return published_.is_leaderless(parts_.routes->partition_of(event));
 }
@@ -136,12 +137,16 @@ std::string cluster::standing_still() const {
          ": their events stand still until a majority of their voters is running; see: sluicectl cluster status";
 }
 
-/// The earliest report of any node counts, since any of them may handle a customer's payment.
+/// Only leaders charge, and the node that has received a card number.
 std::optional<wall_time> cluster::payments_away_since() const {
   std::int64_t first = 0;
-  for (const auto& [id, status] : observer_->fresh_statuses())
-    if (auto since = status->payments_away_since_ms(); since > 0 && (first == 0 || since < first))
+  for (const auto& [id, status] : observer_->fresh_statuses()) {
+    const auto& replicas = status->replicas();
+    bool charges = id == parts_.who->self ||
+                   std::any_of(replicas.begin(), replicas.end(), [](const auto& r) { return r.leading(); });
+    if (auto since = status->payments_away_since_ms(); charges && since > 0 && (first == 0 || since < first))
       first = since;
+  }
   return first == 0 ? std::nullopt : std::make_optional(wall_time_from_ms(first));
 }
 

@@ -24,6 +24,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sluice::control {
@@ -80,10 +81,16 @@ public:
 
   const link::links& lines() const { return network_.links(); }
 
-  /// Reloads the certificate for new connections. Returns the error, if any.
+  /// The nodes to which this one is connected in both directions, in ascending order.
+  std::vector<node_id> connected_nodes() const { return lines().connected(); }
+
+  /// The other peers, each with the reason. Needs no catalogue.
+  std::vector<link::peer_state> awaited_peers() const { return network_.awaited_peers(); }
+
+  /// Reloads the CA, the certificate and the key for new connections. Returns the error, if any.
   std::string renew_tls() { return network_.links().renew_tls(); }
 
-  /// The nodes whose connections were refused recently, with the reasons.
+  /// The nodes whose connections are being refused, with the reasons.
   std::vector<std::string> turned_away() const { return lines().turned_away(); }
 
   // ---- the state of the cluster, as far as this node knows ----
@@ -104,8 +111,6 @@ public:
   /// Whether this node leads the event's partition.
   bool leads(event_number event) const;
   std::vector<node_id> reachable_others() const;
-  /// The names of active nodes that do not respond.
-  std::vector<std::string> missing() const;
 
   /// The partitions that have had no leader for longer than an election takes.
   std::set<std::uint32_t> leaderless() const { return published_.leaderless(); }
@@ -114,12 +119,18 @@ public:
   bool stands_still(event_number event) const;
   /// A warning that lists them; empty: there are none.
   std::string standing_still() const;
-  /// The earliest time since when the payment provider has not answered some node; empty: it answers all of them.
+  /// The earliest time since when the payment provider has not answered this node or a leader; empty: it answers them.
   std::optional<wall_time> payments_away_since() const;
   /// Sets each partition's flag to whether it must reject joins for lack of memory or disk space.
   void note_full_nodes(std::vector<std::atomic<bool>>& partitions) const;
-  /// The JSON of GET /admin/v1/cluster.
-  std::string describe() const;
+  /// The JSON of GET /admin/v1/cluster. `findings_json` is an array.
+  std::string describe(std::string_view findings_json) const;
+
+  /// The statuses of all nodes. Available after `attach`.
+  const control::cluster_observer& observer() const { return *observer_; }
+
+  /// The controller's decisions that other parts of the node obey.
+  const control::published_state& published() const { return published_; }
 
   // ---- operators' requests (cluster_operations.cpp) ----
 

@@ -16,7 +16,7 @@ struct cluster_options {
   bool bridge = false;                     // holds no replica, only serves HTTP
   std::string peer_listen = "127.0.0.1:0"; // for the other nodes; port 0: any free one, reused after a restart
   std::string peer_address;                // where the other nodes reach this one; empty: peer_listen
-  std::string join;                        // peer address of any node of the cluster to join
+  std::string join; // peer address of any node of the cluster; for a member, one more address to try
   std::string join_token;
   link::tls_files cluster_tls;
   bool insecure_peers = false; // allows other machines to connect as nodes without TLS

@@ -2,6 +2,7 @@
 
 #include "codec/message.hpp"
 #include "control/folder_lock.hpp"
+#include "control/incarnation.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
@@ -78,16 +79,6 @@ std::uint64_t number_fact(storage::log_store& store, const char* name, std::uint
   return text ? std::stoull(*text) : otherwise;
 }
 
-/// A number for this process, higher than that of every earlier one under this name, also on earlier disks: peers drop
-/// messages of older processes. The random low bits tell processes apart if a folder was put back from a backup.
-std::uint64_t next_incarnation(storage::log_store& store, std::uint32_t generation) {
-  auto starts = number_fact(store, "starts", 0) + 1;
-  store.put_fact("starts", std::to_string(starts));
-  std::uint16_t chance = 0;
-  http::fill_random(&chance, sizeof(chance));
-  return std::uint64_t{generation} << 48 | starts << 16 | chance;
-}
-
 void read_seal_key(const std::filesystem::path& data, identity& id) {
   auto file = data / "cluster.key";
   if (auto text = read_secret(file)) {
@@ -150,10 +141,11 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
         "disk is replaced with `sluicectl cluster replace " +
         settings.name + "`"};
   hello.set_join_token(settings.join_token);
+  hello.set_answers_probe(true); // see peer_network's constructor
   proto::Joined joined;
   try {
     auto bytes =
-        link::ask_to_join(settings.join, settings.cluster_tls, hello.SerializeAsString(), std::chrono::seconds{10});
+        link::ask_to_join(settings.join, settings.cluster_tls, hello.SerializeAsString(), std::chrono::seconds{15});
     if (!joined.ParseFromString(bytes) || joined.node() == 0 || joined.seal_key().size() != 32)
       throw start_failure{"the answer is invalid; check that --join is the peer address of a node"};
   } catch (const std::runtime_error& e) {
@@ -187,18 +179,22 @@ std::string too_old_for(std::uint32_t level) {
          std::to_string(domain::feature_level()) + "; install a newer version";
 }
 
+std::uint64_t disk_id(storage::log_store& store) {
+  if (!store.get_fact("disk")) {
+    std::uint64_t disk = 0;
+    http::fill_random(&disk, sizeof(disk));
+    store.put_fact("disk", std::to_string(disk));
+  }
+  return number_fact(store, "disk", 0);
+}
+
 identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
                        const std::string& http_address) {
   if (auto why = too_old_for(static_cast<std::uint32_t>(number_fact(store, "feature-level", 0))); !why.empty())
     throw start_failure{why};
   identity id;
   id.name = settings.name;
-  if (!store.get_fact("disk")) {
-    std::uint64_t disk = 0;
-    http::fill_random(&disk, sizeof(disk));
-    store.put_fact("disk", std::to_string(disk));
-  }
-  id.disk = number_fact(store, "disk", 0);
+  id.disk = disk_id(store);
   if (!store.get_fact("node"))
     store.put_fact("name", settings.name);
   else if (fact(store, "name") != settings.name)
@@ -217,7 +213,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
     store.put_fact("founder", "1");
     store.put_fact("node", "1");
   }
-  if (was_here && !settings.join.empty() && store.get_fact("founder"))
+  if (was_here && !settings.join.empty() && store.get_fact("founder") && fact(store, "peers").empty())
     spdlog::warn(
         "node.join-ignored join={}: this folder belongs to the cluster {} already, which it founded; to join another one, "
         "use an empty folder",
@@ -228,7 +224,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
     throw start_failure{"this cluster was founded with " + std::to_string(id.partitions) +
                         " partitions, which cannot be changed; start without --partitions"};
   id.generation = static_cast<std::uint32_t>(number_fact(store, "generation", 1));
-  id.incarnation = next_incarnation(store, id.generation);
+  id.incarnation = new_incarnation(store, id.generation);
   id.founder = store.get_fact("founder").has_value();
   id.founding_epoch = static_cast<std::uint32_t>(number_fact(store, "founding-epoch", 1));
   id.looked_through = static_cast<std::uint32_t>(number_fact(store, "looked-through", 1));

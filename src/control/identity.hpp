@@ -39,6 +39,9 @@ struct identity {
 identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
                        const std::string& http_address);
 
+/// The random id of the data folder. The first call creates it.
+std::uint64_t disk_id(storage::log_store& store);
+
 /// Gives a folder that was filled from a backup the identity of the first node of a new cluster.
 void found_restored(storage::log_store& store, const std::string& name, std::uint32_t partitions, std::uint32_t epoch);
 

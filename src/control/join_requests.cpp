@@ -1,6 +1,7 @@
 #include "control/join_requests.hpp"
 
 #include "codec/message.hpp"
+#include "control/policy/peer_address.hpp"
 #include "crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
@@ -16,7 +17,9 @@ namespace sluice::control {
 
 namespace {
 
-constexpr std::chrono::seconds join_timeout{8}; // the joining node waits for 10 s
+// The joining node waits for 15 s. Version 0.2 waits for 10 s, and is not probed.
+constexpr std::chrono::seconds probe_timeout{5};
+constexpr std::chrono::seconds join_timeout{8};
 
 std::string welcome_for(const domain::joined_reply& admitted, const join_context& context) {
   auto catalogue = context.models.catalogue();
@@ -39,6 +42,17 @@ std::string welcome_for(const domain::joined_reply& admitted, const join_context
   return joined.SerializeAsString();
 }
 
+void propose_join(const join_context& context, const domain::join_cluster& command, link::listener::on_joined done) {
+  auto on_reply = [context, done = std::move(done)](const std::optional<domain::reply>& reply) {
+    if (!reply)
+      return done({}, "the catalogue has no leader right now; try again");
+    if (const auto* no = std::get_if<domain::refusal>(&*reply))
+      return done({}, no->detail);
+    done(welcome_for(std::get<domain::joined_reply>(*reply), context), {});
+  };
+  context.catalogue.propose(command, join_timeout, std::move(on_reply));
+}
+
 } // namespace
 
 void handle_join_request(const join_context& context, const link::join_request& request,
@@ -57,15 +71,19 @@ void handle_join_request(const join_context& context, const link::join_request& 
     command->token_hash = http::sha256_hex(request.token);
   if (!catalogue->founded)
     return done({}, "this cluster is not founded yet; try again");
+  if (auto why = why_not_admit(command->peer_address, context.who.name, context.network.address()); !why.empty())
+    return done({}, why);
   spdlog::info("cluster.asked-to-join name={} peer-address={}", command->name, command->peer_address);
-  auto on_reply = [context, done = std::move(done)](const std::optional<domain::reply>& reply) {
-    if (!reply)
-      return done({}, "the catalogue has no leader right now; try again");
-    if (const auto* no = std::get_if<domain::refusal>(&*reply))
-      return done({}, no->detail);
-    done(welcome_for(std::get<domain::joined_reply>(*reply), context), {});
+  if (!request.answers_probe || command->disk == 0) // the catalogue refuses disk 0
+    return propose_join(context, *command, std::move(done));
+  auto on_probed = [context, command = *command, done = std::move(done)](const std::string& error) {
+    if (error.empty())
+      return propose_join(context, command, done);
+    done({}, "node '" + context.who.name + "' cannot reach this node at " + command.peer_address + " (" + error +
+                 "); set --peer-address to the host and port at which the other nodes reach --peer-listen, and check "
+                 "the firewall. The join token was not used");
   };
-  context.catalogue.propose(*command, join_timeout, std::move(on_reply));
+  context.network.links().probe(command->peer_address, command->disk, probe_timeout, std::move(on_probed));
 }
 
 } // namespace sluice::control

@@ -3,6 +3,7 @@
 
 #include "cluster/link/links.hpp"
 #include "control/identity.hpp"
+#include "control/peer_network.hpp"
 #include "rpc/catalogue_port.hpp"
 #include "views/read_models.hpp"
 
@@ -12,11 +13,12 @@ struct join_context {
   const node::identity& who;
   const http::read_models& models;
   node::catalogue_port& catalogue;
+  const peer_network& network;
   bool uses_tls = false;
 };
 
-/// Checks the request and proposes it. Calls `done` once, from any thread, with all that the new node needs to start or
-/// with the reason for the refusal.
+/// Checks the request, dials the address that it names, and proposes it. Calls `done` once, from any thread,
+/// with all that the new node needs to start or with the reason for the refusal.
 void handle_join_request(const join_context& context, const link::join_request& request,
                          link::listener::on_joined done);
 

@@ -1,6 +1,7 @@
 #include "control/peer_network.hpp"
 
 #include "control/folder_lock.hpp"
+#include "control/policy/peer_address.hpp"
 #include "core/assert.hpp"
 
 #include <spdlog/spdlog.h>
@@ -48,6 +49,26 @@ peer_network::peer_network(const node::cluster_options& settings, storage::log_s
   }
   if (address_.empty())
     address_ = settings_.peer_listen.substr(0, settings_.peer_listen.rfind(':') + 1) + std::to_string(links_->port());
+  bool is_new = !store_.get_fact("node") && !store_.get_fact("partitions");
+  check_address(is_new);
+  // The member that is asked to admit this node probes its address first. Without a cluster id, the links refuse peers.
+  if (is_new && !settings_.join.empty()) {
+    links_->set_self({{}, settings_.name, node::disk_id(store_), 0, {}, 0});
+    links_->start();
+  }
+}
+
+void peer_network::check_address(bool is_new) const {
+  auto decision = decide_address({.address = address_,
+                                  .is_explicit = !settings_.peer_address.empty(),
+                                  .is_new = is_new,
+                                  .joins = !settings_.join.empty(),
+                                  .has_peers = !store_.get_fact("peers").value_or(std::string{}).empty(),
+                                  .previous = store_.get_fact("peer-address")});
+  if (decision.what == address_decision::action::refuse)
+    throw node::start_failure{decision.message};
+  if (decision.what == address_decision::action::warn)
+    spdlog::warn("peer.undialable address={}: {}", address_, decision.message);
 }
 
 void peer_network::bind() {
@@ -82,29 +103,39 @@ void peer_network::check_for_duplicate(const node::identity& who, node::home_fol
 }
 
 void peer_network::start(const node::identity& who, link::listener& transport, std::function<void()> on_connected) {
-  transport_ = &transport;
   on_connected_ = std::move(on_connected);
+  addresses_ = std::make_unique<address_exchange>(who, address_, settings_.join, *links_, store_);
+  transport_ = &transport;
   links_->set_self({who.self, who.name, who.disk, who.incarnation, who.cluster, who.epoch});
-  links_->set_peers(who.peers);
+  addresses_->start();
   links_->start();
 }
 
+std::vector<link::peer_state> peer_network::awaited_peers() const {
+  auto peers = links_->peer_states();
+  std::erase_if(peers, [](const link::peer_state& p) { return p.outbound && p.inbound; });
+  for (auto& p : peers)
+    if (p.outbound)
+      p.error = "it answers, but does not connect to this node at " + address_;
+  return peers;
+}
+
 void peer_network::received(node_id from, std::uint64_t incarnation, const std::string& envelope) {
-  transport_->received(from, incarnation, envelope);
+  transport_.load()->received(from, incarnation, envelope);
 }
 
 void peer_network::opened(node_id to) {
   duplicate_since_.reset();
-  transport_->opened(to);
+  transport_.load()->opened(to);
   on_connected_();
 }
 
 void peer_network::renewed(node_id from) {
-  transport_->renewed(from);
+  transport_.load()->renewed(from);
 }
 
 void peer_network::lost(node_id peer) {
-  transport_->lost(peer);
+  transport_.load()->lost(peer);
 }
 
 void peer_network::turned_away(link::unwelcome why) {
@@ -119,8 +150,14 @@ void peer_network::turned_away(link::unwelcome why) {
     fail_stop(duplicate_found, __FILE__, __LINE__, "only one of them may run");
 }
 
+void peer_network::addresses_received(node_id from, const std::string& addresses) {
+  learn_addresses(from, addresses);
+}
+
 void peer_network::asked_to_join(const link::join_request& request, on_joined done) {
-  transport_->asked_to_join(request, std::move(done));
+  if (transport_ == nullptr)
+    return done({}, "the node at this address is not a member itself yet; --join must name another, running node");
+  transport_.load()->asked_to_join(request, std::move(done));
 }
 
 } // namespace sluice::control

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
+#include "control/address_exchange.hpp"
 #include "control/cluster_options.hpp"
 #include "control/identity.hpp"
 #include "control/twin.hpp"
@@ -14,6 +15,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace sluice::control {
 
@@ -21,7 +23,7 @@ namespace sluice::control {
 /// join a cluster. This class therefore listens to the links itself and forwards to the transport.
 class peer_network final : private link::listener {
 public:
-  /// Binds the port, but contacts nobody yet. Throws start_failure.
+  /// Binds the port, but contacts nobody yet. Throws start_failure, also for an address that no other node could dial.
   peer_network(const node::cluster_options& settings, storage::log_store& store);
 
   /// Where other nodes reach this one, as host:port.
@@ -34,6 +36,17 @@ public:
   /// Connects to `who.peers` and accepts connections. `on_connected` is called whenever a connection to a peer opens.
   void start(const node::identity& who, link::listener& transport, std::function<void()> on_connected);
 
+  // ---- after `start`; see address_exchange ----
+
+  void set_peers(const std::vector<link::peer>& members) { addresses_->set_members(members); }
+
+  void learn_addresses(node_id from, const std::string& addresses) { addresses_->receive(from, addresses); }
+
+  void tick() { addresses_->tick(); }
+
+  /// The peers that are not connected in both directions, each with an `error`.
+  std::vector<link::peer_state> awaited_peers() const;
+
   link::links& links() const { return *links_; }
 
   /// Whether a peer has said, now or before a restart, that the cluster removed this node.
@@ -43,18 +56,21 @@ public:
 
 private:
   void bind();
+  void check_address(bool is_new) const;
 
   void received(node_id from, std::uint64_t incarnation, const std::string& envelope) override;
   void opened(node_id to) override;
   void renewed(node_id from) override;
   void lost(node_id peer) override;
   void turned_away(link::unwelcome why) override;
+  void addresses_received(node_id from, const std::string& addresses) override;
   void asked_to_join(const link::join_request& request, on_joined done) override;
 
   node::cluster_options settings_;
   storage::log_store& store_;
   std::string address_;
-  link::listener* transport_ = nullptr;
+  std::atomic<link::listener*> transport_{nullptr};
+  std::unique_ptr<address_exchange> addresses_;
   std::function<void()> on_connected_;
   std::atomic<bool> is_removed_{false};
   std::optional<std::chrono::steady_clock::time_point> duplicate_since_; // links' thread only

@@ -8,6 +8,7 @@
 
 #include <condition_variable>
 #include <deque>
+#include <future>
 #include <random>
 
 #include <arpa/inet.h>
@@ -79,6 +80,12 @@ public:
     wake.notify_all();
   }
 
+  void addresses_received(node_id from, const std::string& bytes) override {
+    std::lock_guard guard{lock};
+    addresses.emplace(from, bytes);
+    wake.notify_all();
+  }
+
   template <class Condition>
   bool until(Condition so, std::chrono::milliseconds patience = 5s) {
     std::unique_lock guard{lock};
@@ -89,6 +96,7 @@ public:
   std::mutex lock;
   std::condition_variable wake;
   std::deque<std::pair<node_id, std::string>> heard;
+  std::set<std::pair<node_id, std::string>> addresses;
   int opens = 0;
   int losses = 0;
   int renewals = 0;
@@ -145,6 +153,29 @@ void introduce(end_point& a, end_point& b) {
   a.lines->set_peers({b.as_peer()});
   b.lines->set_peers({a.as_peer()});
 }
+
+/// The error that `start` passes to its callback.
+template <class Start>
+std::string error_of(const Start& start) {
+  auto result = std::make_shared<std::promise<std::string>>();
+  start([result](const std::string& error) { result->set_value(error); });
+  return result->get_future().get();
+}
+
+template <class Condition>
+bool eventually(const Condition& holds) {
+  for (int i = 0; i < 10'000 && !holds(); ++i)
+    std::this_thread::sleep_for(1ms);
+  return holds();
+}
+
+peer at_address(peer p, std::string address) {
+  p.address = std::move(address);
+  return p;
+}
+
+/// Nothing can listen on port 0.
+const char* const nowhere = "127.0.0.1:0";
 
 } // namespace
 
@@ -380,6 +411,140 @@ TEST_CASE("links: of two processes that run as one node the later is turned away
     CHECK(is_running_at(a.as_peer().address, {}, copy.who("the-cluster", 1, 0), 2s));
     CHECK_FALSE(is_running_at(b.as_peer().address, {}, copy.who("the-cluster", 1, 0), 2s));
     CHECK_FALSE(is_running_at("127.0.0.1:1", {}, copy.who("the-cluster", 1, 0), 2s));
+  }
+}
+
+TEST_CASE("links: members exchange addresses in every handshake, others never", "[cluster][links]") {
+  end_point a{1};
+  end_point b{2};
+  a.lines->set_addresses("of a");
+  b.lines->set_addresses("of b");
+  auto know = [&](const peer& p) {
+    b.lines->set_peers({at_address(p, nowhere)});
+    REQUIRE(eventually([&] { return !b.lines->peer_states().empty(); }));
+  };
+  auto introduction = [&](end_point& from) {
+    return error_of([&](auto done) { from.lines->introduce(b.as_peer().address, 10s, done); });
+  };
+  auto has = [](end_point& e, node_id from, const char* bytes) {
+    return e.until([&] { return e.addresses.contains({from, bytes}); });
+  };
+  SECTION("when a connection opens") {
+    know(a.as_peer());
+    a.lines->set_peers({b.as_peer()});
+    CHECK(has(b, {1}, "of a"));
+    CHECK(has(a, {}, "of b"));
+  }
+  SECTION("when another member has the address") {
+    know(a.as_peer());
+    a.lines->set_peers({{{3}, "n3", b.as_peer().address, 7}});
+    CHECK(has(b, {}, "of a"));
+    CHECK(has(a, {}, "of b"));
+    CHECK_FALSE(a.lines->is_open({3}));
+  }
+  SECTION("with whoever listens at an address") {
+    know(a.as_peer());
+    CHECK(introduction(a).empty());
+    CHECK(has(b, {}, "of a"));
+    CHECK(has(a, {}, "of b"));
+    CHECK(b.lines->inbound().empty());
+  }
+  SECTION("not with a replaced disk") {
+    auto known = a.as_peer();
+    known.disk = 8;
+    know(known);
+    CHECK_THAT(introduction(a), Catch::Contains("was replaced"));
+    CHECK(a.addresses.empty());
+    CHECK(b.addresses.empty());
+  }
+  SECTION("not with a copy of a connected node") {
+    know(a.as_peer());
+    a.lines->set_peers({b.as_peer()});
+    REQUIRE(has(b, {1}, "of a"));
+    end_point copy{1};
+    copy.set_self("the-cluster", 1, 2);
+    copy.lines->set_addresses("of the copy");
+    CHECK_THAT(introduction(copy), Catch::Contains("another process"));
+    CHECK(copy.addresses.empty());
+    std::lock_guard guard{b.lock};
+    CHECK_FALSE(b.addresses.contains({node_id{}, "of the copy"}));
+  }
+}
+
+TEST_CASE("links: a new address is dialled at once, but ends no open connection", "[cluster][links]") {
+  settings s;
+  s.silent_max = 1min;
+  end_point a{1, s};
+  end_point b{2, s};
+  a.lines->set_peers({at_address(b.as_peer(), nowhere)});
+  b.lines->set_peers({a.as_peer()});
+  REQUIRE(eventually([&] {
+    auto all = a.lines->peer_states();
+    return !all.empty() && all[0].inbound && all[0].error.starts_with("cannot reach 127.0.0.1:0");
+  }));
+  CHECK(a.lines->connected().empty());
+  CHECK_FALSE(b.lines->is_connected({1}));
+
+  a.lines->set_peers({at_address(b.as_peer(), "localhost:" + std::to_string(b.lines->port()))});
+  REQUIRE(eventually([&] { return a.lines->is_connected({2}); }));
+  CHECK(a.lines->connected() == std::vector<node_id>{node_id{2}});
+  CHECK(a.lines->peer_states().at(0).error.empty());
+
+  a.lines->set_peers({at_address(b.as_peer(), nowhere)});
+  REQUIRE(eventually([&] { return a.lines->peer_states().at(0).address == nowhere; }));
+  CHECK(a.lines->send({2}, item("still open")));
+  CHECK(b.until([&] { return b.heard.size() == 1; }));
+}
+
+TEST_CASE("links: a probe succeeds only where the process with that disk listens", "[cluster][links]") {
+  end_point member{1};
+  end_point joining{0};
+  joining.disk = 9;
+  joining.set_self("", 0);
+  auto probe = [&](const std::string& address, std::chrono::milliseconds timeout = 10s) {
+    return error_of([&](auto done) { member.lines->probe(address, 9, timeout, done); });
+  };
+  CHECK(probe(joining.as_peer().address).empty());
+  CHECK(probe(member.as_peer().address) == "another node listens there");
+  CHECK_THAT(probe(nowhere), Catch::StartsWith("cannot connect"));
+  asio::io_context context;
+  tcp::acceptor silent{context, tcp::endpoint{asio::ip::make_address("127.0.0.1"), 0}};
+  CHECK(probe("127.0.0.1:" + std::to_string(silent.local_endpoint().port()), 50ms) == "no answer in time");
+}
+
+TEST_CASE("refusal_log: a lasting refusal is reported when it starts and when it ends", "[cluster][links]") {
+  refusal_log log;
+  const refusal_log::time_point start{};
+  const refused_node old_disk{2, "n2", "its disk was replaced"};
+  CHECK_FALSE(log.refuse(old_disk, start));
+  SECTION("a short one is not reported at all") {
+    CHECK_FALSE(log.refuse(old_disk, start + 2s));
+    CHECK(log.current().empty());
+    CHECK(log.admit(2).empty());
+    CHECK(log.empty());
+  }
+  SECTION("a long one") {
+    int reports = 0;
+    for (auto t = 1s; t <= 600s; ++t) {
+      reports += log.refuse(old_disk, start + t) ? 1 : 0;
+      REQUIRE(log.expire(start + t).empty());
+    }
+    CHECK(reports == 1);
+    CHECK(log.admit(3).empty());
+    CHECK(log.current() == std::vector{old_disk});
+    SECTION("ends with the node's admission") {
+      CHECK(log.admit(2) == std::vector{old_disk});
+    }
+    SECTION("ends with its attempts") {
+      CHECK(log.expire(start + 610s) == std::vector{old_disk});
+    }
+    CHECK(log.empty());
+  }
+  SECTION("many nodes cost bounded memory") {
+    for (auto t : {0s, 5s})
+      for (std::uint32_t node = 0; node < 1'000; ++node)
+        log.refuse({node, "n", "unknown"}, start + t);
+    CHECK(log.current().size() == refusal_log::entries_max - 1);
   }
 }
 

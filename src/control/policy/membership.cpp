@@ -27,7 +27,7 @@ void membership::on_bootstrap_reply(bool answered) {
 }
 
 void membership::on_announcement_reply(bool accepted) {
-  is_announcement_proposed_ = accepted;
+  is_announced_ = is_announcement_proposed_ = accepted;
 }
 
 bool membership::is_current(const domain::catalogue_update& catalogue) const {
@@ -67,6 +67,8 @@ void membership::follow(const cluster_view& view, actions& out) {
       refused.removed.insert(n.id);
     else if (n.id != view.self)
       peers.push_back({n.id, n.name, n.peer_address, n.disk});
+    else if (is_announced_ && !stored_.address.empty() && n.peer_address != stored_.address)
+      is_announced_ = is_announcement_proposed_ = false; // overwritten by an earlier process, or by a copy
   out.emplace_back(std::move(refused));
   if (stored_.peers != peers) {
     stored_.peers = peers;
@@ -83,14 +85,6 @@ bool is_listed_as_removed(const domain::catalogue_update& catalogue, std::uint32
   return is_current(catalogue, founding_epoch) &&
          std::any_of(catalogue.nodes.begin(), catalogue.nodes.end(),
                      [node](const auto& n) { return n.id == node && n.state == domain::node_state::removed; });
-}
-
-std::vector<std::string> missing_nodes(const cluster_view& view) {
-  std::vector<std::string> names;
-  for (const auto& n : view.catalogue->nodes)
-    if (n.state == domain::node_state::active && !is_responsive(view, n.id))
-      names.push_back(n.name);
-  return names;
 }
 
 /// Needs the report of every partition's leader: a partition without a leader may have its only replica on that node.

@@ -18,13 +18,15 @@ struct stored_membership {
   founding current{};
   std::uint32_t feature_level = 0;
   std::vector<peer_entry> peers{};
+  std::string address{}; // this process's peer address; empty: the catalogue's entry is not compared with it
 };
 
 class membership {
 public:
   explicit membership(stored_membership stored);
 
-  /// Bootstraps the cluster if this node has to. After that, follows the catalogue and announces this node once.
+  /// Bootstraps the cluster if this node has to. After that, follows the catalogue and announces this node: once,
+  /// and again whenever a new catalogue lists it at another address.
   void step(const observation& seen, actions& out);
 
   /// `answered` false: the proposal timed out, and is repeated. A refusal counts: an earlier process bootstrapped.
@@ -43,6 +45,7 @@ private:
   std::shared_ptr<const domain::catalogue_update> followed_;
   bool is_bootstrap_proposed_ = false;
   bool is_announcement_proposed_ = false;
+  bool is_announced_ = false;
   bool is_removal_stored_ = false;
 };
 
@@ -51,9 +54,6 @@ bool is_current(const domain::catalogue_update& catalogue, std::uint32_t foundin
 
 /// Whether the cluster's current catalogue lists the node as removed.
 bool is_listed_as_removed(const domain::catalogue_update& catalogue, std::uint32_t founding_epoch, node_id node);
-
-/// The names of active nodes that are not responsive.
-std::vector<std::string> missing_nodes(const cluster_view& view);
 
 /// Why removing the node could lose data; empty: it certainly holds no replica.
 std::string why_not_remove(const cluster_view& view, node_id node);

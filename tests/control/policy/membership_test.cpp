@@ -117,15 +117,14 @@ TEST_CASE("membership: the node's own removal is stored once", "[control][member
   CHECK(only<store_removal>(step(m, seen)).empty());
 }
 
-TEST_CASE("membership: an active node is missing if it is disconnected or silent", "[control][membership]") {
-  auto view = healthy(6, 1).cluster;
+TEST_CASE("membership: a node is unresponsive if it is disconnected or silent", "[control][membership]") {
+  auto view = healthy(5, 1).cluster;
   view.nodes[{2}].connected = false;
   view.nodes[{3}].report_age = report_lifetime;
   view.nodes[{4}].report_age = report_lifetime - 1ms;
   view.nodes[{5}].report.reset(); // has just connected
-  view.nodes[{6}].connected = false;
-  set_state(view, 6, domain::node_state::draining);
-  CHECK(missing_nodes(view) == std::vector<std::string>{"node-2", "node-3"});
+  for (std::uint32_t node = 1; node <= 5; ++node)
+    CHECK(is_responsive(view, {node}) == (node != 2 && node != 3));
 }
 
 TEST_CASE("membership: a node may be removed only if every leader does without it", "[control][membership]") {
@@ -149,6 +148,21 @@ TEST_CASE("membership: a node may be removed only if every leader does without i
     seen.cluster.nodes[{2}].report_age = report_lifetime;
     CHECK(why_not_remove(seen.cluster, {3}).empty());
   }
+}
+
+TEST_CASE("membership: a node announces itself again if the catalogue lists it elsewhere", "[control][membership]") {
+  membership m{{.address = "host-1:7000"}};
+  auto seen = healthy(3, 1);
+  auto list_at = [&](const char* address) {
+    edit_catalogue(seen.cluster, [&](auto& c) { c.nodes.at(0).peer_address = address; });
+    return only<propose_announcement>(step(m, seen)).size();
+  };
+  CHECK(list_at("before-the-move:7000") == 1);
+  CHECK(list_at("before-the-move:7000") == 0); // the first announcement is still on its way
+  m.on_announcement_reply(true);
+  CHECK(list_at("host-1:7000") == 0);
+  CHECK(list_at("a-copy:7000") == 1);
+  CHECK(step(m, seen).empty());
 }
 
 } // namespace membership_test

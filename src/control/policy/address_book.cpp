@@ -1,0 +1,67 @@
+#include "control/policy/address_book.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::control {
+
+address_book::address_book(const peer_entry& self, std::vector<peer_entry> members,
+                           const std::vector<address_claim>& stored)
+    : own_{self.node, self.disk, 1, self.address}, members_{std::move(members)} {
+  learn(stored, {}, {});
+}
+
+void address_book::set_members(std::vector<peer_entry> members) {
+  members_ = std::move(members);
+  std::erase_if(claims_, [this](const auto& known) { return !is_member(known.second); });
+}
+
+void address_book::learn(const std::vector<address_claim>& claims, node_id sender, const std::set<node_id>& inbound) {
+  for (const auto& claim : claims) {
+    if (claim.node == own_.node) {
+      if (claim.disk == own_.disk)
+        own_.version = std::max(own_.version, claim.version + (claim.address == own_.address ? 0 : 1));
+      continue;
+    }
+    if (!is_member(claim) || (claim.node != sender && inbound.contains(claim.node)))
+      continue;
+    auto& known = claims_.try_emplace(claim.node, claim).first->second;
+    if (claim.version > known.version)
+      known = claim;
+  }
+}
+
+void address_book::forget(node_id peer) {
+  claims_.erase(peer);
+}
+
+std::vector<peer_entry> address_book::peers() const {
+  auto all = members_;
+  for (auto& peer : all)
+    if (auto known = claims_.find(peer.node); known != claims_.end())
+      peer.address = known->second.address;
+  return all;
+}
+
+std::vector<address_claim> address_book::claims() const {
+  std::vector<address_claim> all;
+  all.reserve(claims_.size() + 1);
+  all.push_back(own_);
+  for (const auto& [node, claim] : claims_)
+    all.push_back(claim);
+  return all;
+}
+
+bool address_book::needs_introduction(const std::string& join, const std::set<node_id>& inbound) const {
+  auto all = peers();
+  return !join.empty() && join != own_.address &&
+         std::none_of(all.begin(), all.end(), [&](const peer_entry& p) { return p.address == join; }) &&
+         std::any_of(all.begin(), all.end(), [&](const peer_entry& p) { return !inbound.contains(p.node); });
+}
+
+bool address_book::is_member(const address_claim& claim) const {
+  return std::any_of(members_.begin(), members_.end(),
+                     [&](const peer_entry& p) { return p.node == claim.node && p.disk == claim.disk; });
+}
+
+} // namespace sluice::control
