@@ -1,0 +1,36 @@
+// From observations to findings, as pure functions.
+#pragma once
+
+#include "diagnosis/finding.hpp"
+#include "diagnosis/observation.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <string_view>
+
+namespace sluice::diagnosis {
+
+constexpr std::chrono::days certificate_notice{21};
+/// Far more entries than are in flight in a busy cluster.
+constexpr std::uint64_t lag_max = 10'000;
+constexpr std::chrono::seconds stall_max{15};
+/// For a replica that needs a checkpoint: its index does not change during the transfer.
+constexpr std::chrono::minutes transfer_stall_max{10};
+
+/// Everything that is true at this moment, however briefly. See finding_tracker for what is shown.
+findings diagnose(const observation& o);
+
+// The parts of `diagnose` that are also needed alone:
+
+/// Why the node is not ready, causes before their effects; empty: it is ready.
+findings diagnose_readiness(const readiness_observation& o);
+/// Includes what the other nodes report about themselves.
+findings diagnose_cluster(const cluster_observation& o);
+
+/// Whether all partitions and events are available, apart from those that are leaderless for long.
+bool is_loaded(const readiness_observation& o);
+
+/// The number of partitions that the node leads or holds a replica of.
+std::size_t partitions_held(const cluster_observation& o, node_number node);
+
+} // namespace sluice::diagnosis

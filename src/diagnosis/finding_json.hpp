@@ -1,0 +1,16 @@
+// Findings as JSON, for /readyz, GET /admin/v1/cluster and sluicectl.
+#pragma once
+
+#include "codec/document.hpp"
+#include "diagnosis/finding.hpp"
+
+#include <string>
+
+namespace sluice::diagnosis {
+
+/// An array of objects. Empty texts are left out.
+std::string to_json(const findings& all);
+/// Reads such an array. Unknown codes are kept, and unknown members ignored.
+findings from_json(const codec::document& array);
+
+} // namespace sluice::diagnosis

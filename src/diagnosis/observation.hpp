@@ -1,0 +1,146 @@
+// The input of the diagnosis: what one node knows at one moment, as plain data.
+#pragma once
+
+#include "diagnosis/finding.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace sluice::diagnosis {
+
+// ---- the node itself ------------------------------------------------------------------------------------------------
+
+struct unloaded_event {
+  std::string slug{};
+  std::uint32_t partition = 0;
+};
+
+struct readiness_observation {
+  std::string node{}; // its name
+  bool is_removed = false;
+  bool is_stopping = false;
+  bool has_served = false; // the node has been ready before
+  bool are_replicas_starting = false;
+  bool has_keys = false;
+  bool awaits_comparison = false;        // of restored data with the payment provider
+  bool is_first_start = false;           // the node belonged to no cluster when it started
+  bool are_payments_suspended = false;   // its payment provider is not known to be the cluster's
+  bool is_cut_off_from_provider = false; // which answers another node
+  bool is_comparing_clocks = false;      // for the first time
+  milliseconds clock_error{0};           // how far its clock is ahead of the majority's; 0: they agree
+  std::vector<bool> has_leader{};        // by partition
+  /// The partitions that have had no leader for longer than an election takes.
+  std::set<std::uint32_t> leaderless{};
+  std::vector<std::uint32_t> cut_off{}; // partitions whose leaders it does not hear, although other nodes may
+  std::vector<unloaded_event> unloaded_events{};
+  std::vector<std::string> unconnected_peers{}; // names; needed only while the node is not ready
+};
+
+struct certificate_observation {
+  std::string file{};
+  std::optional<wall_time> expires{}; // the earliest expiry of the certificates that were loaded from the file
+  std::string name{};                 // the subject of that certificate
+  std::string load_error{};           // why the file's present content is not in use; empty: it is
+};
+
+struct connection_observation {
+  std::uint64_t limit = 0;
+  bool is_limit_configured = false; // otherwise it follows from the limit on file descriptors
+  bool reached_limit = false;       // recently
+  bool lacked_descriptors = false;  // recently, when accepting a connection
+};
+
+struct node_observation {
+  wall_time now{};
+  milliseconds clock_jump{0}; // of the machine's clock, which the node has not followed yet; 0: none
+  milliseconds clock_dispute{
+      0}; // how far its clock is ahead of that of `disputing_node`, without a majority for either
+  std::string disputing_node{};
+  std::vector<std::uint32_t> future_partitions{}; // whose log has a wall time far ahead of `now`
+  std::vector<certificate_observation> certificates{};
+  connection_observation connections{};
+  std::vector<std::string> rejected_peers{};           // each with the reason
+  std::vector<std::uint32_t> rolled_back_partitions{}; // that have not caught up yet
+};
+
+// ---- sales ----------------------------------------------------------------------------------------------------------
+
+struct sale_observation {
+  std::string id{};
+  std::uint64_t payments_stuck = 0;
+  bool has_mismatches = false;
+  bool has_stopped_blocks = false;
+  bool is_before_opening = false;
+  std::string warm_up_failure{}; // empty: none
+  bool requires_warm_up = false;
+};
+
+// ---- the cluster ----------------------------------------------------------------------------------------------------
+
+using node_number = std::uint32_t;
+
+/// The setting whose difference is PROVIDER_DIFFERS rather than SETTING_DIFFERS.
+constexpr std::string_view provider_setting = "payment-provider";
+
+/// A node that has not been removed. The fields from `feature_level` on are empty unless its status is fresh.
+struct peer_observation {
+  node_number id = 0;
+  std::string name{};
+  std::string address{};
+  std::string version{};
+  bool is_member = true; // otherwise a bridge
+  bool is_draining = false;
+  bool is_reachable = true; // from the observing node
+  std::uint32_t feature_level = 0;
+  std::uint64_t disk_free = 0; // in bytes
+  bool is_disk_low = false;
+  bool is_disk_full = false;
+  bool is_memory_full = false;
+  std::string provider_away_since{};                // as text; empty: the provider answers it
+  std::optional<std::set<node_number>> connected{}; // empty: it does not report its connections
+  std::map<std::string, std::string> settings{};    // those that must agree
+  findings reported{};                              // what it found about itself; none for the observing node
+};
+
+struct replica_observation {
+  node_number node = 0;
+  bool is_learner = false;
+  bool is_rejoining = false;
+  bool is_halted = false;
+  std::uint64_t applied = 0;
+  std::uint64_t lag = 0;       // committed entries that it has not applied
+  milliseconds stalled_for{0}; // set by progress_watch; 0: it makes progress, or has nothing to apply
+};
+
+struct partition_observation {
+  std::uint32_t id = 0;
+  node_number leader = 0; // 0: none
+  std::uint64_t term = 0;
+  std::uint64_t applied = 0; // this and the next two: at the leader, or else at the most advanced replica
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+  std::vector<node_number> voters{};
+  std::vector<replica_observation> replicas{}; // of the voters and learners whose status is fresh
+  std::vector<std::string> events{};           // needed only without a leader
+};
+
+struct cluster_observation {
+  std::uint32_t replication = 0;
+  std::uint32_t feature_level = 0;
+  std::vector<peer_observation> nodes{}; // includes the observing node
+  std::vector<partition_observation> partitions{};
+};
+
+struct observation {
+  readiness_observation readiness{};
+  node_observation node{};
+  cluster_observation cluster{};
+  std::vector<sale_observation> sales{};
+  std::vector<std::string> consumer_warnings{}; // each begins with the consumer's kind and name
+};
+
+} // namespace sluice::diagnosis
