@@ -3,6 +3,7 @@
 #include "codec/times.hpp"
 #include "control/cluster.hpp"
 #include "control/cluster_observer.hpp"
+#include "control/partition_summary.hpp"
 #include "version/version.hpp"
 
 namespace sluice::node {
@@ -43,74 +44,31 @@ void write_node(codec::json_writer& w, const domain::node_entry& n, const contro
   w.end_object();
 }
 
-struct replica_view {
-  node_id node;
-  const proto::NodeStatus::Replica* said = nullptr;
-};
-
-/// The replica that leads; if several claim to, the one with the newest term. Null: none does.
-const proto::NodeStatus::Replica* leader_of(const std::vector<replica_view>& replicas, node_id& leader) {
-  const proto::NodeStatus::Replica* best = nullptr;
-  for (const auto& r : replicas)
-    if (r.said->leading() && (best == nullptr || r.said->term() > best->term())) {
-      best = r.said;
-      leader = r.node;
-    }
-  return best;
-}
-
-/// The replica status with the partition's latest members: `shown`, or another one that knows a later committed change.
-/// The leader's status may be a second old, and would show a voter that has just become a learner as a voter.
-const proto::NodeStatus::Replica& newest_members(const std::vector<replica_view>& replicas,
-                                                 const proto::NodeStatus::Replica& shown) {
-  const auto* newest = &shown;
-  for (const auto& r : replicas)
-    if (r.said->members_index() <= r.said->commit() && r.said->members_index() > newest->members_index())
-      newest = r.said;
-  return *newest;
-}
-
-void write_partition(codec::json_writer& w, std::uint32_t partition, const std::vector<replica_view>& replicas) {
-  node_id leader;
-  const auto* lead = leader_of(replicas, leader);
-  const proto::NodeStatus::Replica* shown = lead;
-  for (const auto& r : replicas)
-    if (lead == nullptr && (shown == nullptr || r.said->applied() > shown->applied()))
-      shown = r.said;
-  w.begin_object().field("id", partition).field("leader", leader.value);
-  w.field("term", shown->term()).field("index", shown->applied()).field("commitIndex", shown->commit());
-  w.field("checkpointIndex", shown->checkpoint()).field("firstIndex", shown->first());
-  w.field("lag", shown->commit() - shown->applied()).field("activeEntities", shown->active_entities());
-  w.field("movingSlots", shown->moving_slots())
-      .field("openEffects", shown->open_effects())
-      .field("stateHash", std::to_string(shown->hash()));
-  const auto& members = newest_members(replicas, *shown).members();
+void write_partition(codec::json_writer& w, const control::partition_summary& p) {
+  const auto& s = *p.status;
+  w.begin_object().field("id", p.id).field("leader", p.leader.value);
+  w.field("term", s.term()).field("index", s.applied()).field("commitIndex", s.commit());
+  w.field("checkpointIndex", s.checkpoint()).field("firstIndex", s.first());
+  w.field("lag", s.commit() - s.applied()).field("activeEntities", s.active_entities());
+  w.field("movingSlots", s.moving_slots()).field("openEffects", s.open_effects());
+  w.field("stateHash", std::to_string(s.hash()));
   w.key("replicas").begin_array();
-  auto is_in = [](const auto& nodes, node_id n) {
-    return std::find(nodes.begin(), nodes.end(), n.value) != nodes.end();
-  };
-  for (const auto& r : replicas) {
-    auto voter = is_in(members.voters(), r.node);
-    if (!voter && !is_in(members.learners(), r.node))
-      continue;
-    w.begin_object().field("node", r.node.value).field("kind", voter ? "VOTER" : "LEARNER");
-    w.field("index", r.said->applied());
-    w.field("lag", shown->commit() > r.said->applied() ? shown->commit() - r.said->applied() : 0);
-    w.field("rejoining", r.said->rejoining())
-        .field("halted", r.said->halted())
-        .field("stateHash", std::to_string(r.said->hash()))
-        .end_object();
+  for (const auto& r : p.replicas) {
+    w.begin_object().field("node", r.node.value).field("kind", r.is_voter ? "VOTER" : "LEARNER");
+    w.field("index", r.status->applied()).field("lag", r.lag);
+    w.field("rejoining", r.status->rejoining()).field("halted", r.status->halted());
+    w.field("stateHash", std::to_string(r.status->hash())).end_object();
   }
   w.end_array();
   w.key("voters").begin_array();
-  for (auto v : members.voters())
-    w.number(v);
+  for (auto voter : p.voters)
+    w.number(voter.value);
   w.end_array().end_object();
 }
 
 } // namespace
 
-std::string cluster::describe() const {
+std::string cluster::describe(std::string_view findings_json) const {
   auto view = observer_->view();
   const auto& catalogue = view.catalogue;
   auto known = observer_->fresh_statuses();
@@ -123,14 +81,10 @@ std::string cluster::describe() const {
   for (const auto& n : catalogue->nodes)
     write_node(w, n, known, control::is_responsive(view, n.id));
   w.end_array();
-  std::map<std::uint32_t, std::vector<replica_view>> partitions;
-  for (const auto& [node, status] : known)
-    for (const auto& r : status->replicas())
-      partitions[r.partition()].push_back({node, &r});
   w.key("partitions").begin_array();
-  for (const auto& [partition, replicas] : partitions)
-    write_partition(w, partition, replicas);
-  w.end_array().end_object();
+  for (const auto& partition : control::summarise_partitions(known))
+    write_partition(w, partition);
+  w.end_array().key("findings").raw(findings_json).end_object();
   return text;
 }
 

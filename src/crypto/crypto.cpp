@@ -122,17 +122,6 @@ std::optional<std::string> from_base64url(std::string_view text) {
   return bytes;
 }
 
-std::optional<wall_time> certificate_end(const std::string& file) {
-  std::unique_ptr<BIO, decltype(&BIO_free)> in{BIO_new_file(file.c_str(), "r"), &BIO_free};
-  std::unique_ptr<X509, decltype(&X509_free)> found{
-      in ? PEM_read_bio_X509(in.get(), nullptr, nullptr, nullptr) : nullptr, &X509_free};
-  ERR_clear_error();
-  std::tm ends{};
-  if (!found || ASN1_TIME_to_tm(X509_get0_notAfter(found.get()), &ends) != 1)
-    return std::nullopt;
-  return wall_time_from_ms(std::int64_t{timegm(&ends)} * 1000);
-}
-
 std::string sha256_hex(std::string_view bytes) {
   std::array<std::uint8_t, 32> digest{};
   unsigned size = 0;

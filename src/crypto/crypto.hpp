@@ -29,9 +29,6 @@ std::optional<std::string> from_base64url(std::string_view text);
 
 std::string sha256_hex(std::string_view bytes);
 
-/// When the first certificate in a PEM file ends; empty if there is none.
-std::optional<wall_time> certificate_end(const std::string& file);
-
 /// SHA-256 of data that arrives in pieces.
 class sha256_stream {
 public:

@@ -1,6 +1,7 @@
 #include "net/curl_handle.hpp"
 
 #include "core/assert.hpp"
+#include "net/ca_bundle.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -34,6 +35,7 @@ void set_curl_defaults(CURL* handle, const std::string& url, const char* protoco
   curl_easy_setopt(handle, CURLOPT_TIMEOUT_MS, std::max<long>(1, timeout.count())); // 0 would mean no timeout
   // Without this, a transfer that times out during a DNS lookup blocks until the lookup ends.
   curl_easy_setopt(handle, CURLOPT_QUICK_EXIT, 1L);
+  curl_easy_setopt(handle, CURLOPT_CA_CACHE_TIMEOUT, static_cast<long>(ca_cache_age_max().count()));
   if (const char* file = std::getenv("SSL_CERT_FILE"); file != nullptr && *file != '\0')
     curl_easy_setopt(handle, CURLOPT_CAINFO, file);
 }

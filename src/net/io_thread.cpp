@@ -113,6 +113,8 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
   if (ec) {
     // Probably out of file descriptors: pause, or the loop would spin until one is free.
     ++shared_.figures.accept_errors;
+    if (ec == boost::system::errc::too_many_files_open || ec == boost::system::errc::too_many_files_open_in_system)
+      shared_.figures.out_of_descriptors.note(std::chrono::steady_clock::now());
     accept_pause_.expires_after(std::chrono::milliseconds{100});
     accept_pause_.async_wait([this](const boost::system::error_code& cancelled) {
       if (!cancelled)
@@ -131,8 +133,11 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
   auto address = peer.address().to_string();
   bool counted = shared_.counts(client_address::from(address).value_or(client_address{}));
   // Streams left `connections`, but each one uses a file descriptor, too.
-  bool is_full = shared_.figures.connections + shared_.figures.streams >= shared_.limits.connections_max ||
-                 (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_max));
+  bool is_at_limit = shared_.figures.connections + shared_.figures.streams >= shared_.limits.connections_max;
+  if (is_at_limit)
+    shared_.figures.limit_reached.note(now_);
+  bool is_full =
+      is_at_limit || (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_max));
   if (is_full && shared_.figures.spare >= spare_max) {
     turn_away(std::move(socket));
   } else {

@@ -32,6 +32,19 @@ public:
   virtual void tick(std::chrono::steady_clock::time_point now) = 0;
 };
 
+/// When something last happened. Thread-safe.
+class last_occurrence {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  void note(time_point now) { at_ = now; }
+
+  bool is_after(time_point since) const { return at_.load() > since; }
+
+private:
+  std::atomic<time_point> at_{time_point::min()};
+};
+
 /// Metrics of the HTTP edge, updated by all threads.
 struct edge_figures {
   std::atomic<std::uint64_t> connections{0};
@@ -41,6 +54,8 @@ struct edge_figures {
   std::atomic<std::uint64_t> accept_errors{0};
   std::atomic<std::uint64_t> streams{0};
   std::array<std::atomic<std::uint64_t>, 6> answers{}; // by first digit of the status
+  last_occurrence limit_reached;                       // a connection arrived at `connections_max`
+  last_occurrence out_of_descriptors;                  // accepting one failed for lack of a file descriptor
 };
 
 /// Counts the connections of each client address. Thread-safe.

@@ -1,6 +1,7 @@
 #include "net/response.hpp"
 
 #include "codec/document.hpp"
+#include "core/wall_clock.hpp"
 
 #include <ostream> // for Boost's string_view
 
@@ -54,7 +55,7 @@ std::string_view http_date() {
   thread_local std::time_t known = 0;
   thread_local char text[64];
   thread_local std::size_t size = 0;
-  auto now = std::time(nullptr);
+  auto now = std::chrono::system_clock::to_time_t(wall_now());
   if (now != known) {
     known = now;
     std::tm parts{};
@@ -169,6 +170,8 @@ unsigned status_of(errc e) {
   case errc::too_many_connections:
   case errc::storage_failed:
     return 503;
+  case errc::backup_failed:
+    return 507;
   }
   return 500;
 }

@@ -2,6 +2,7 @@
 
 #include "auth/tokens.hpp"
 #include "crypto/crypto.hpp"
+#include "diagnosis/finding_json.hpp"
 
 namespace sluice::node {
 
@@ -35,6 +36,10 @@ void write_peer_metrics(metrics::scrape& out, cluster& peers) {
 
 cluster_admin_service::cluster_admin_service(const parts& p) : parts_{p} {
   p.metrics.add([this](metrics::scrape& out) { write_peer_metrics(out, parts_.peers); });
+}
+
+std::string cluster_admin_service::describe() const {
+  return parts_.peers.describe(diagnosis::to_json(parts_.health.findings(rpc::audience::operators)));
 }
 
 void cluster_admin_service::move(event_number event, partition_id to, rpc::on_moved done) {

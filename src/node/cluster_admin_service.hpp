@@ -5,6 +5,7 @@
 #include "core/metrics.hpp"
 #include "rpc/backups.hpp"
 #include "rpc/cluster_admin.hpp"
+#include "rpc/health.hpp"
 
 namespace sluice::node {
 
@@ -14,12 +15,13 @@ public:
     const identity& who;
     cluster& peers;
     const rpc::backups& backups;
+    const rpc::health& health;
     metrics::registry& metrics;
   };
 
   explicit cluster_admin_service(const parts& p);
 
-  std::string describe() const override { return parts_.peers.describe(); }
+  std::string describe() const override;
 
   void transfer(partition_id partition, node_id to, rpc::on_done done) override {
     parts_.peers.transfer(partition, to, std::move(done));

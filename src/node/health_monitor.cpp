@@ -1,8 +1,18 @@
 #include "node/health_monitor.hpp"
 
+#include "control/policy/connectivity.hpp"
+#include "control/policy/fitness.hpp"
+#include "core/wall_clock.hpp"
+#include "core/wall_correction.hpp"
 #include "domain/feature_level.hpp"
+#include "node/health_observation.hpp"
 #include "node/prometheus_text.hpp"
+#include "node/shared_settings.hpp"
 #include "version/version.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
 
 namespace sluice::node {
 
@@ -32,24 +42,49 @@ void describe_replica(const partition::status& s, std::uint32_t partition, proto
     out.mutable_members()->add_learners(l.value);
 }
 
-sale_observation observe_sale(const http::event_view& event, const domain::event_definition& definition) {
+diagnosis::sale_observation observe_sale(const http::event_view& event, const domain::event_definition& definition) {
   return event.with_board([&](const http::serving_board& board) {
     const auto& f = board.figures();
-    return sale_observation{.id = definition.id,
-                            .payments_stuck = f.payments_stuck,
-                            .has_mismatches = f.found.count > 0,
-                            .has_stopped_blocks = !f.found.stopped.empty(),
-                            .is_before_opening =
-                                f.phase == domain::event_phase::scheduled || f.phase == domain::event_phase::prequeue,
-                            .warm_up_failure = f.warm.failure,
-                            .requires_warm_up = definition.warm_up == domain::warm_up_policy::require};
+    return diagnosis::sale_observation{.id = definition.id,
+                                       .payments_stuck = f.payments_stuck,
+                                       .has_mismatches = f.found.count > 0,
+                                       .has_stopped_blocks = !f.found.stopped.empty(),
+                                       .is_before_opening = f.phase == domain::event_phase::scheduled ||
+                                                            f.phase == domain::event_phase::prequeue,
+                                       .warm_up_failure = f.warm.failure,
+                                       .requires_warm_up = definition.warm_up == domain::warm_up_policy::require};
   });
+}
+
+/// The keys that identify a finding in the log.
+std::string finding_keys(const diagnosis::finding& f) {
+  return "code=" + f.code + (f.node.empty() ? "" : " node=" + f.node) +
+         (f.subject.empty() ? "" : " subject=\"" + f.subject + "\"");
+}
+
+void log_findings(const diagnosis::finding_tracker::changes& changes) {
+  for (const auto& f : changes.ended)
+    spdlog::info("finding.ended {}", finding_keys(f));
+  for (const auto& f : changes.started)
+    spdlog::log(f.severity == diagnosis::severity::notice ? spdlog::level::info : spdlog::level::warn,
+                "finding.started {} severity={}: {}", finding_keys(f), diagnosis::name_of(f.severity),
+                diagnosis::operator_text(f));
 }
 
 } // namespace
 
-readiness_observation health_monitor::observe_readiness() const {
-  readiness_observation o;
+health_monitor::health_monitor(const parts& p)
+    : parts_{p}, shared_settings_{shared_settings(p.settings)}, tracker_{p.who.name} {
+  p.jobs.every(milliseconds{500}, "findings", [this](auto now) { track(now); });
+  p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
+}
+
+// ---- observations ---------------------------------------------------------------------------------------------------
+
+diagnosis::readiness_observation health_monitor::observe_readiness() const {
+  auto time = parts_.clocks.status();
+  diagnosis::readiness_observation o;
+  o.node = parts_.who.name;
   o.is_removed = is_removed();
   o.is_stopping = is_stopping_;
   o.has_served = has_served_;
@@ -57,29 +92,147 @@ readiness_observation health_monitor::observe_readiness() const {
   o.has_keys = parts_.server.secrets() != nullptr;
   o.awaits_comparison = parts_.folder.awaits_comparison();
   o.is_first_start = parts_.who.cluster.empty();
+  o.is_comparing_clocks = time.is_comparing;
+  o.clock_error = time.error;
+  o.are_payments_suspended = parts_.peers.published().verdict().payments_suspended;
+  o.is_cut_off_from_provider = is_cut_off_from_provider_;
+  o.cut_off = parts_.news.cut_off();
+  if (o.cut_off.empty()) {
+    std::lock_guard lock{lock_};
+    o.cut_off = behind_broken_links_;
+  }
   o.leaderless = parts_.peers.leaderless();
   for (std::uint32_t p = 0; p < parts_.who.partitions; ++p)
     o.has_leader.push_back(static_cast<bool>(parts_.routes.leader_of({p})));
-  if (!o.has_served) // they do not matter later, and requests for unknown events take this path
+  // Requests for unknown events take this path, so what a serving node does not need is skipped.
+  if (!o.has_served)
     for (const auto& entry : parts_.models.not_loaded())
       o.unloaded_events.push_back({entry.slug, parts_.routes.partition_of(entry.number).value});
+  if (!o.has_served || !o.cut_off.empty() || !o.leaderless.empty())
+    for (const auto& peer : parts_.peers.awaited_peers())
+      o.unconnected_peers.push_back(peer.name);
   return o;
 }
 
-std::vector<std::string> health_monitor::warnings() const {
-  auto usage = parts_.resources.usage();
-  warning_observation o;
-  o.certificate_warnings = parts_.resources.certificate_warnings();
-  o.consumer_warnings = parts_.consumers.warnings();
+diagnosis::node_observation health_monitor::observe_node() const {
+  auto time = parts_.clocks.status();
+  diagnosis::node_observation o;
+  o.now = wall_now();
+  o.clock_jump = time.held_jump;
+  if (time.disputed_with) {
+    o.clock_dispute = time.dispute;
+    o.disputing_node = parts_.peers.observer().name_of(time.disputed_with);
+  }
+  o.certificates = parts_.resources.certificates();
+  o.connections = parts_.server.observe_connections();
+  o.rejected_peers = parts_.peers.turned_away();
+  auto replicas = parts_.statuses.all();
+  for (std::uint32_t p = 0; p < replicas.size(); ++p) {
+    if (replicas[p].consensus.leader && is_far_ahead(replicas[p].time.wall, o.now))
+      o.future_partitions.push_back(p);
+    if (replicas[p].consensus.rollback_witness && replicas[p].consensus.rejoining)
+      o.rolled_back_partitions.push_back(p);
+  }
+  return o;
+}
+
+diagnosis::cluster_observation health_monitor::observe_peers() const {
+  auto view = parts_.peers.observer().view();
+  auto o = observe_cluster(view, parts_.peers.observer().fresh_statuses());
+  auto usage = parts_.resources.usage(); // newer than this node's last status, and the reason for refused joins
+  for (auto& n : o.nodes)
+    if (n.id == view.self.value) {
+      n.disk_free = usage.disk.free;
+      n.is_disk_low = usage.disk_state.low;
+      n.is_disk_full = usage.disk_state.full;
+      n.is_memory_full = usage.is_memory_full;
+    }
+  for (auto& p : o.partitions) {
+    if (p.leader != 0)
+      continue;
+    for (const auto& event : view.catalogue->events)
+      if (event.defined && parts_.routes.partition_of(event.number).value == p.id)
+        p.events.push_back(event.slug);
+  }
+  return o;
+}
+
+diagnosis::observation health_monitor::observe() const {
+  diagnosis::observation o{.readiness = observe_readiness(),
+                           .node = observe_node(),
+                           .cluster = observe_peers(),
+                           .consumer_warnings = parts_.consumers.warnings()};
   for (const auto& event : parts_.models.all())
     if (auto plan = event->plan())
       o.sales.push_back(observe_sale(*event, plan->definition()));
-  o.unreachable_nodes = parts_.peers.missing();
-  o.rejected_nodes = parts_.peers.turned_away();
-  o.is_memory_full = usage.is_memory_full;
-  o.disk_free = usage.disk.free;
-  o.disk = usage.disk_state;
-  return warnings_for(o);
+  return o;
+}
+
+// ---- findings -------------------------------------------------------------------------------------------------------
+
+std::vector<std::string> health_monitor::not_ready() const {
+  std::vector<std::string> reasons;
+  for (auto& f : diagnosis::diagnose_readiness(observe_readiness()))
+    reasons.push_back(std::move(f.message));
+  return reasons;
+}
+
+diagnosis::findings health_monitor::findings(rpc::audience readers) const {
+  auto seen = observe();
+  {
+    std::lock_guard lock{lock_};
+    progress_.annotate(seen.cluster);
+  }
+  auto present = diagnosis::diagnose(seen);
+  std::lock_guard lock{lock_};
+  return readers == rpc::audience::operators ? tracker_.for_operators(std::move(present))
+                                             : tracker_.for_public(std::move(present));
+}
+
+void health_monitor::track(actors::job_scheduler::time_point now) {
+  // Time in which this process did not run says nothing about how long a condition has lasted.
+  auto elapsed =
+      std::min(std::chrono::duration_cast<milliseconds>(now - tracked_at_.value_or(now)), milliseconds{1'000});
+  tracked_at_ = now;
+  track_obstacles(elapsed);
+  auto seen = observe();
+  std::unique_lock lock{lock_};
+  progress_.step(seen.cluster, elapsed);
+  progress_.annotate(seen.cluster);
+  auto changes = tracker_.step(diagnosis::diagnose(seen), elapsed);
+  lock.unlock();
+  log_findings(changes);
+}
+
+/// The reasons not to be ready that follow from the other nodes' statuses.
+void health_monitor::track_obstacles(milliseconds elapsed) {
+  auto view = parts_.peers.observer().view();
+  is_cut_off_from_provider_ = provider_away_here_.step(control::is_provider_away_here_only(view), elapsed);
+  std::vector<std::uint32_t> partitions;
+  if (auto hidden = control::partitions_behind_broken_links(view); broken_links_.step(!hidden.empty(), elapsed))
+    for (auto partition : hidden)
+      partitions.push_back(partition.value);
+  std::lock_guard lock{lock_};
+  behind_broken_links_.swap(partitions);
+}
+
+diagnosis::findings health_monitor::lasting_findings() const {
+  std::unique_lock lock{lock_};
+  auto lasting = tracker_.lasting();
+  lock.unlock();
+  // A script that sees /readyz succeed asks for the cluster's status next, so do not wait for the tracker's next step.
+  auto blocks = [](const diagnosis::finding& f) { return f.blocks_readiness; };
+  if (std::any_of(lasting.begin(), lasting.end(), blocks) && not_ready().empty())
+    std::erase_if(lasting, blocks);
+  return lasting;
+}
+
+void health_monitor::write_metrics(metrics::scrape& out) const {
+  auto lasting = lasting_findings();
+  for (const auto& info : diagnosis::all_codes())
+    out.gauge("sluice_findings", "findings of this node that have lasted for a few seconds",
+              std::count_if(lasting.begin(), lasting.end(), [&info](const auto& f) { return f.code == info.name; }),
+              {{"code", std::string{info.name}}, {"severity", std::string{diagnosis::name_of(info.severity)}}});
 }
 
 std::string health_monitor::metrics(bool with_revenue) const {
@@ -101,6 +254,19 @@ proto::NodeStatus health_monitor::status() const {
   status.set_disk_full(usage.disk_state.full);
   status.set_disk_free(usage.disk.free);
   status.set_disk_used(usage.disk.used);
+  status.set_reports_health(true);
+  status.set_provider_answers(parts_.payments.provider_answers());
+  auto fresh = parts_.peers.observer().fresh_statuses();
+  for (auto peer : parts_.peers.connected_nodes())
+    if (fresh.contains(peer))
+      status.add_connected_nodes(peer.value);
+  status.set_clock_error_ms(parts_.clocks.status().error.count());
+  for (const auto& [name, value] : shared_settings_) {
+    auto& setting = *status.add_settings();
+    setting.set_name(name);
+    setting.set_value(value);
+  }
+  report_findings(lasting_findings(), status);
   auto all = parts_.statuses.all();
   for (std::uint32_t p = 0; p < all.size(); ++p)
     describe_replica(all[p], p, *status.add_replicas());

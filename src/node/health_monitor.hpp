@@ -1,16 +1,24 @@
-// Gathers the observations for health_rules, and the status that this node sends to the others.
+// Hosts the diagnosis: gathers its observations, logs and counts its findings, and builds the status that this node
+// sends to the others.
 #pragma once
 
 #include "control/cluster.hpp"
 #include "delivery/consumer_watch.hpp"
+#include "diagnosis/debouncer.hpp"
+#include "diagnosis/diagnose.hpp"
+#include "diagnosis/finding_tracker.hpp"
+#include "diagnosis/progress_watch.hpp"
+#include "node/clock_service.hpp"
 #include "node/data_folder.hpp"
-#include "node/health_rules.hpp"
 #include "node/http_server.hpp"
+#include "node/news_monitor.hpp"
 #include "node/payment_service.hpp"
 #include "node/resource_monitor.hpp"
 #include "rpc/health.hpp"
 
 #include <atomic>
+#include <map>
+#include <mutex>
 
 namespace sluice::node {
 
@@ -18,24 +26,28 @@ namespace sluice::node {
 class health_monitor final : public rpc::health {
 public:
   struct parts {
+    const config& settings;
     const identity& who;
     const data_folder& folder;
     const cluster& peers;
+    const clock_service& clocks;
     const actors::cluster_router& routes;
     const http::read_models& models;
     const actors::partition_status_table& statuses;
     http_server& server;
+    const news_monitor& news;
     const resource_monitor& resources;
     const payment_service& payments;
     const consumer_watch& consumers;
-    const metrics::registry& metrics;
+    actors::job_scheduler& jobs;
+    metrics::registry& metrics;
   };
 
-  explicit health_monitor(const parts& p) : parts_{p} {}
+  explicit health_monitor(const parts& p);
 
-  std::vector<std::string> not_ready() const override { return reasons_not_ready(observe_readiness()); }
+  std::vector<std::string> not_ready() const override;
 
-  std::vector<std::string> warnings() const override;
+  diagnosis::findings findings(rpc::audience readers) const override;
 
   std::optional<wall_time> payments_away_since() const override { return parts_.peers.payments_away_since(); }
 
@@ -47,7 +59,7 @@ public:
 
   std::string metrics(bool with_revenue) const override;
 
-  readiness_observation observe_readiness() const;
+  diagnosis::readiness_observation observe_readiness() const;
   proto::NodeStatus status() const;
 
   bool has_served() const { return has_served_; }
@@ -57,9 +69,30 @@ public:
   void mark_stopping() { is_stopping_ = true; }
 
 private:
+  diagnosis::node_observation observe_node() const;
+  diagnosis::cluster_observation observe_peers() const;
+  /// Without the durations of stalls, which `progress_` adds.
+  diagnosis::observation observe() const;
+  void track(actors::job_scheduler::time_point now);
+  void track_obstacles(milliseconds elapsed);
+  diagnosis::findings lasting_findings() const;
+  void write_metrics(metrics::scrape& out) const;
+
   parts parts_;
+  const std::map<std::string, std::string> shared_settings_;
   std::atomic<bool> has_served_{false};
   std::atomic<bool> is_stopping_{false};
+  std::atomic<bool> is_cut_off_from_provider_{false};
+
+  // Used by the job only. The delays keep a failover, and the end of an outage of the provider, from clients.
+  std::optional<actors::job_scheduler::time_point> tracked_at_;
+  diagnosis::debouncer broken_links_{std::chrono::seconds{2}};
+  diagnosis::debouncer provider_away_here_{std::chrono::seconds{2}};
+
+  mutable std::mutex lock_;
+  std::vector<std::uint32_t> behind_broken_links_; // partitions
+  diagnosis::progress_watch progress_;
+  diagnosis::finding_tracker tracker_;
 };
 
 } // namespace sluice::node

@@ -73,6 +73,14 @@ std::string http_server::advertised_address() const {
   return settings_.listen.substr(0, settings_.listen.rfind(':') + 1) + std::to_string(endpoint().port());
 }
 
+diagnosis::connection_observation http_server::observe_connections() const {
+  auto since = std::chrono::steady_clock::now() - std::chrono::seconds{30};
+  return {.limit = edge_.limits.connections_max,
+          .is_limit_configured = settings_.limits.connections_max != 0,
+          .reached_limit = edge_.figures.limit_reached.is_after(since),
+          .lacked_descriptors = edge_.figures.out_of_descriptors.is_after(since)};
+}
+
 void http_server::attach(actors::router& routes, http::read_models& models, http::node_services services) {
   edge_.crowded_partitions = std::vector<std::atomic<bool>>(routes.assigned().partitions());
   pushes_ = std::make_unique<http::push_hub>(edge_, models);
@@ -122,8 +130,8 @@ void http_server::write_metrics(metrics::scrape& out) const {
   out.gauge("sluice_http_connections", "open connections", edge_.figures.connections);
   out.gauge("sluice_http_streams", "open event streams", edge_.figures.streams);
   out.counter("sluice_http_connections_total", "connections accepted", edge_.figures.connections_total);
-  out.counter("sluice_http_connections_refused_total", "connections turned away", edge_.figures.connections_refused);
-  out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for want of descriptors",
+  out.counter("sluice_http_connections_refused_total", "connections refused", edge_.figures.connections_refused);
+  out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for lack of file descriptors",
               edge_.figures.accept_errors);
   out.gauge("sluice_http_requests_in_flight", "requests waiting for a partition", services_->in_flight);
   write_abuse_metrics(out, *services_);

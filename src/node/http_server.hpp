@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/metrics.hpp"
+#include "diagnosis/observation.hpp"
 #include "http/bridge.hpp"
 #include "http/push/push_hub.hpp"
 #include "net/io_thread.hpp"
@@ -30,6 +31,9 @@ public:
   std::string advertised_address() const;
 
   http::edge& edge() { return edge_; }
+
+  /// Whether clients were refused in the last 30 s because the node had too many connections. Thread-safe.
+  diagnosis::connection_observation observe_connections() const;
 
   // Thread-safe, after `attach`:
 

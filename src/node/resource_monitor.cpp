@@ -1,5 +1,6 @@
 #include "node/resource_monitor.hpp"
 
+#include "net/ca_bundle.hpp"
 #include "net/health_call.hpp"
 #include "node/memory_pressure.hpp"
 #include "rpc/wall_clock.hpp"
@@ -59,10 +60,21 @@ resource_monitor::resource_monitor(const parts& p) : parts_{p} {
 }
 
 void resource_monitor::watch_certificates() {
+  const auto& settings = parts_.settings;
   if (parts_.edge.tls)
-    certificates_.add(parts_.settings.tls_certificate, [this] { return parts_.edge.tls->reload(); });
-  if (const auto& tls = parts_.settings.cluster_tls; !tls.empty())
-    certificates_.add(tls.certificate, [this] { return parts_.peers.renew_tls(); });
+    certificates_.add({.certificates = {settings.tls_certificate}, .key = settings.tls_key, .reload = [this] {
+                         return parts_.edge.tls->reload();
+                       }});
+  if (const auto& tls = settings.cluster_tls; !tls.empty())
+    certificates_.add({.certificates = {tls.certificate, tls.ca}, .key = tls.key, .reload = [this] {
+                         return parts_.peers.renew_tls();
+                       }});
+  auto reload_bundle = [] {
+    net::reload_ca_bundle();
+    return std::string{};
+  };
+  if (auto bundle = net::ca_bundle_file(); !bundle.empty())
+    certificates_.add({.certificates = {bundle}, .reload = reload_bundle, .may_be_public_bundle = true});
 }
 
 void resource_monitor::reload_certificates() {
@@ -77,10 +89,6 @@ void resource_monitor::stop() {
 resource_usage resource_monitor::usage() const {
   std::lock_guard lock{lock_};
   return usage_;
-}
-
-std::vector<std::string> resource_monitor::certificate_warnings() const {
-  return certificates_.warnings(wall_now());
 }
 
 void resource_monitor::measure_process(cpu_share::moment now) {
@@ -99,7 +107,7 @@ void resource_monitor::measure_process(cpu_share::moment now) {
   if (parts_.edge.crowded.exchange(pressure.crowded) != pressure.crowded)
     spdlog::warn("node.memory used-mib={} limit-mib={} {}", used >> 20, limit_mib,
                  pressure.crowded
-                     ? "joins=refused: nobody new can join this node's waiting lines; raise --memory-limit-mib, or add "
+                     ? "joins=refused: nobody can join this node's queues; raise --memory-limit-mib, or add "
                        "a node (see: sluicectl cluster advise)"
                      : "joins=taken");
   if (pressure.sleep)
@@ -119,11 +127,11 @@ void resource_monitor::measure_disk() {
   if (state.full != before.full)
     spdlog::warn("node.disk free-mib={} {}", room.free >> 20,
                  state.full
-                     ? "joins=refused: nobody new can join lines led by this node, and it stops when nothing can "
+                     ? "joins=refused: nobody can join the queues that this node leads, and it stops when nothing can "
                        "be written; free some space"
                      : "joins=taken");
   else if (state.low && !before.low)
-    spdlog::warn("node.disk free-mib={}: the disk fills up, and the node stops when it is full; free some space",
+    spdlog::warn("node.disk free-mib={}: the disk is filling up, and the node stops when it is full; free some space",
                  room.free >> 20);
 }
 
@@ -138,16 +146,17 @@ void resource_monitor::add_shop_probe() {
     if (std::lock_guard lock{lock_}; std::exchange(usage_.is_shop_healthy, is_healthy) == is_healthy)
       return interval;
     spdlog::warn("node.sale-health address={} {}", parts_.settings.sale_health,
-                 is_healthy ? "well=true" : "well=false: lines with `adaptive` slow down until it answers 2xx again");
+                 is_healthy ? "well=true" : "well=false: queues with `adaptive` slow down until it answers 2xx again");
     return interval;
   };
   parts_.jobs.add("shop health", std::move(probe), &probes_, interval); // the shop may start after the node
 }
 
 void resource_monitor::write_metrics(metrics::scrape& out) const {
-  for (const auto& [file, ends] : certificates_.ends())
-    out.gauge("sluice_certificate_ends_seconds", "when the certificate in use ends, as Unix time",
-              static_cast<double>(to_ms(ends)) / 1'000, {{"file", file}});
+  for (const auto& c : certificates_.observe())
+    if (c.expires)
+      out.gauge("sluice_certificate_ends_seconds", "earliest expiry of the certificates in use, as Unix time",
+                static_cast<double>(to_ms(*c.expires)) / 1'000, {{"file", c.file}});
   out.gauge("process_resident_memory_bytes", "resident memory", memory_in_use());
 }
 

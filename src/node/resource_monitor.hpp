@@ -49,7 +49,8 @@ public:
 
   /// The latest measurements.
   resource_usage usage() const;
-  std::vector<std::string> certificate_warnings() const;
+
+  std::vector<diagnosis::certificate_observation> certificates() const { return certificates_.observe(); }
 
 private:
   void measure_process(cpu_share::moment now);

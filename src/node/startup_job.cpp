@@ -7,9 +7,19 @@
 
 namespace sluice::node {
 
-startup_job::startup_job(const parts& p) : parts_{p} {
+startup_job::startup_job(const parts& p)
+    : parts_{p}, key_recovery_{{p.settings.data, p.who.name, p.folder.store(), p.models, p.routes}} {
   p.jobs.add(
       "startup", [this](time_point now) { return step(now); }, &pool_);
+  p.jobs.every(
+      milliseconds{250}, "admin key recovery", [this](time_point) { recover_key(); }, &pool_);
+}
+
+/// Waits for the bootstrap, which may delete earlier keys. It does not wait for readiness: an operator may need the key to
+/// fix the node.
+void startup_job::recover_key() {
+  if (auto catalogue = parts_.models.catalogue(); catalogue->founded && catalogue->epoch >= parts_.who.founding_epoch)
+    key_recovery_.step();
 }
 
 milliseconds startup_job::step(time_point now) {
@@ -53,7 +63,7 @@ bool startup_job::awaits_comparison() {
   if (!folder.awaits_comparison())
     return false;
   auto seen = parts_.health.observe_readiness();
-  if (!seen.is_stopping && is_loaded(seen) && parts_.audits.has_compared_all(folder.has_unlisted_payments()))
+  if (!seen.is_stopping && diagnosis::is_loaded(seen) && parts_.audits.has_compared_all(folder.has_unlisted_payments()))
     folder.mark_compared();
   return folder.awaits_comparison();
 }

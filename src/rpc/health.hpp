@@ -1,14 +1,18 @@
-// A node's readiness, warnings and metrics.
+// A node's readiness, findings and metrics.
 #pragma once
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "diagnosis/finding.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace sluice::rpc {
+
+enum class audience : std::uint8_t { anyone, operators };
 
 /// Thread-safe; no function blocks.
 class health {
@@ -17,8 +21,8 @@ public:
 
   /// The reasons why the node is not ready to serve; empty: it is ready.
   virtual std::vector<std::string> not_ready() const = 0;
-  /// Problems that an operator should know about although the node serves.
-  virtual std::vector<std::string> warnings() const = 0;
+  /// What is wrong with the node, the cluster or a sale, including the reasons why the node is not ready.
+  virtual diagnosis::findings findings(audience readers) const = 0;
   /// Since when the payment provider has not answered some node; empty: it answers all of them.
   virtual std::optional<wall_time> payments_away_since() const = 0;
   /// A warning that lists the partitions without a leader; empty: there are none.

@@ -365,7 +365,7 @@ class Described(ContractCase):
     def test_the_node(self):
         http = self.node.client()
         self.assertEqual(http.get("/healthz").status, 200)
-        self.assertEqual(http.get("/readyz").json, {"ready": True, "reasons": [], "warnings": []})
+        self.assertEqual(http.get("/readyz").json, {"ready": True, "reasons": [], "warnings": [], "findings": []})
         metrics = http.get("/metrics")
         self.assertTrue(metrics.headers["Content-Type"].startswith("text/plain"))
         for line in metrics.body.decode().splitlines():

@@ -11,15 +11,19 @@ using namespace sluice::test;
 
 TEST_CASE("services: /readyz fails for a reason, but not for a warning", "[http]") {
   test_node node;
-  node.fakes().health.problems = {"the disk is filling up"};
+  diagnosis::add(node.fakes().health.problems, diagnosis::code::disk_low, "the disk is filling up", "free space");
   auto warned = node.get("/readyz");
   CHECK(warned.status == 200);
-  CHECK(warned.text("/warnings/0") == "the disk is filling up");
+  CHECK(warned.text("/warnings/0") == "the disk is filling up: free space");
+  CHECK(warned.text("/findings/0/code") == "DISK_LOW");
+  CHECK(warned.text("/findings/0/severity") == "WARNING");
 
   node.fakes().health.reasons = {"the node is stopping"};
   auto stopping = node.get("/readyz");
   CHECK(stopping.status == 503);
   CHECK(stopping.text("/reasons/0") == "the node is stopping");
+  CHECK(stopping.text("/warnings/0") == "the disk is filling up: free space");
+  CHECK(stopping.text("/findings/0/code") == "NODE_STOPPING");
 }
 
 TEST_CASE("services: a report's error becomes a problem response", "[http]") {
@@ -41,12 +45,18 @@ TEST_CASE("services: a report's error becomes a problem response", "[http]") {
   CHECK(leaderless.text("/detail") == "partition 0 has no leader");
 }
 
-TEST_CASE("services: a failed backup says why", "[http]") {
+TEST_CASE("services: a failed backup says why, and invites a retry only if that can help", "[http]") {
   test_node node;
-  node.fakes().documents.reply = error{errc::node_not_ready, "the disk is full"};
+  node.fakes().documents.reply = error{errc::node_not_ready, "an event is moving"};
+  auto postponed = node.post("/admin/v1/backups", "{}", test_node::admin_key);
+  CHECK(postponed.problem() == "503 NODE_NOT_READY");
+  CHECK(postponed.text("/detail") == "an event is moving");
+
+  node.fakes().documents.reply = error{errc::backup_failed, "the disk is full"};
   auto failed = node.post("/admin/v1/backups", "{}", test_node::admin_key);
-  CHECK(failed.problem() == "503 NODE_NOT_READY");
+  CHECK(failed.problem() == "507 BACKUP_FAILED");
   CHECK(failed.text("/detail") == "the disk is full");
+  CHECK(failed.field("Retry-After").empty());
 }
 
 } // namespace node_services_test

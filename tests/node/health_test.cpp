@@ -1,6 +1,8 @@
-// A node's readiness, warnings and metrics text.
-#include "node/health_rules.hpp"
+// What a node makes of the statuses of others, its shared settings, and its metrics text.
+#include "diagnosis/diagnose.hpp"
+#include "node/health_observation.hpp"
 #include "node/prometheus_text.hpp"
+#include "node/shared_settings.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -16,98 +18,98 @@ namespace {
 
 using texts = std::vector<std::string>;
 
-readiness_observation ready_node() {
-  readiness_observation o;
-  o.has_keys = true;
-  o.has_leader = {true, true};
-  return o;
-}
+/// Nodes a, b and c, seen from a. All are connected and hold partition 0, which a leads.
+struct three_nodes {
+  three_nodes() {
+    for (std::uint32_t id = 1; id <= 3; ++id) {
+      auto& entry = catalogue->nodes.emplace_back();
+      entry.id = node_id{id};
+      entry.name = std::string(1, static_cast<char>('a' + id - 1));
+      auto& status = statuses[id];
+      status.set_reports_health(true);
+      auto& replica = *status.add_replicas();
+      replica.set_leading(id == 1);
+      for (std::uint32_t other = 1; other <= 3; ++other) {
+        replica.mutable_members()->add_voters(other);
+        if (other != id)
+          status.add_connected_nodes(other);
+      }
+    }
+    catalogue->replication = 3;
+  }
+
+  diagnosis::findings diagnose() const {
+    control::cluster_view view{.self = node_id{1}, .catalogue = catalogue};
+    control::node_statuses fresh;
+    for (const auto& [id, status] : statuses) {
+      view.nodes[node_id{id}].connected = true;
+      fresh[node_id{id}] = std::make_shared<const proto::NodeStatus>(status);
+    }
+    return diagnosis::diagnose_cluster(observe_cluster(view, fresh));
+  }
+
+  texts codes() const {
+    texts all;
+    for (const auto& f : diagnose())
+      all.push_back(f.code);
+    return all;
+  }
+
+  std::shared_ptr<domain::catalogue_update> catalogue = std::make_shared<domain::catalogue_update>();
+  std::map<std::uint32_t, proto::NodeStatus> statuses;
+};
 
 } // namespace
 
-TEST_CASE("readiness: a node lists everything it still lacks", "[node]") {
-  auto o = ready_node();
-  CHECK(reasons_not_ready(o).empty());
-  o.are_replicas_starting = o.is_stopping = true;
-  o.has_leader[1] = false;
-  o.unloaded_events = {{"gala", 0}};
-  CHECK(reasons_not_ready(o) == texts{"partitions are starting", "partition 1 has no leader", "the node is stopping",
-                                      "event gala is not loaded yet"});
-  o.is_removed = true;
-  CHECK(reasons_not_ready(o) == texts{"this node was removed from its cluster"});
-}
+TEST_CASE("health: the statuses of other nodes become findings", "[node]") {
+  three_nodes nodes;
+  CHECK(nodes.codes().empty());
 
-TEST_CASE("readiness: a node without keys says what it waits for", "[node]") {
-  auto o = ready_node();
-  o.has_keys = false;
-  CHECK(reasons_not_ready(o) == texts{"the cluster's shared keys have not arrived yet"});
-  o.is_first_start = true;
-  CHECK(reasons_not_ready(o) == texts{"the cluster is not founded yet"});
-  o.awaits_comparison = true;
-  CHECK(reasons_not_ready(o) == texts{"sales are being compared with the payment provider"});
-  CHECK(is_loaded(o)); // so the comparison can begin
-}
-
-TEST_CASE("readiness: a partition that stays leaderless blocks it only if all do", "[node]") {
-  auto o = ready_node();
-  o.has_leader[1] = false;
-  o.unloaded_events = {{"gala", 1}};
-  CHECK_FALSE(is_loaded(o));
-  o.leaderless = {1};
-  CHECK(reasons_not_ready(o).empty());
-  CHECK(is_loaded(o));
-  o.leaderless = {0, 1};
-  CHECK(reasons_not_ready(o) == texts{"partition 0 has no leader", "partition 1 has no leader"});
-}
-
-TEST_CASE("readiness: an event that loads later does not take a serving node out of service", "[node]") {
-  auto o = ready_node();
-  o.unloaded_events = {{"gala", 0}};
-  CHECK(reasons_not_ready(o).size() == 1);
-  o.has_served = true;
-  CHECK(reasons_not_ready(o).empty());
-}
-
-TEST_CASE("warnings: resources and other nodes", "[node]") {
-  warning_observation o;
-  CHECK(warnings_for(o).empty());
-  o.certificate_warnings = {"certificate"};
-  o.consumer_warnings = {"consumer"};
-  o.unreachable_nodes = {"b"};
-  o.rejected_nodes = {"c"};
-  o.is_memory_full = o.disk.low = true;
-  o.disk_free = std::uint64_t{300} << 20;
-  auto all = warnings_for(o);
-  REQUIRE(all.size() == 6);
-  CHECK(all[0] == "certificate");
-  CHECK(all[1] == "consumer");
-  CHECK(all[2] == "node b cannot be reached");
-  CHECK_THAT(all[3], Contains("turned away, c."));
-  CHECK_THAT(all[4], Contains("memory limit"));
-  CHECK(all[5] == "the disk has 300 MiB left; the node stops when it is full");
-  o.disk = {.low = false, .full = true};
-  CHECK_THAT(warnings_for(o).back(), Contains("nobody new can join"));
-}
-
-TEST_CASE("warnings: a sale", "[node]") {
-  warning_observation o;
-  auto& sale = o.sales.emplace_back();
-  sale.id = "gala";
-  sale.warm_up_failure = "no provider";
-  CHECK(warnings_for(o).empty()); // the sale has opened anyway
-
-  SECTION("a failed warm-up before the opening") {
-    sale.is_before_opening = true;
-    CHECK(warnings_for(o) == texts{"event gala failed its warm-up: no provider"});
-    sale.requires_warm_up = true;
-    CHECK_THAT(warnings_for(o).at(0), Contains("sluicectl event open"));
+  SECTION("a node without connections has broken links, unless its version does not report them") {
+    nodes.statuses[3].clear_connected_nodes();
+    CHECK(nodes.codes() == texts{"LINK_BROKEN", "LINK_BROKEN"});
+    nodes.statuses[3].set_reports_health(false);
+    CHECK(nodes.codes().empty());
   }
-  SECTION("stuck payments and mismatches") {
-    sale.payments_stuck = 2;
-    sale.has_mismatches = sale.has_stopped_blocks = true;
-    CHECK(warnings_for(o) == texts{"event gala has payments whose outcome is unknown: 2 (sluicectl deadletter list)",
-                                   "event gala does not add up, and blocks are off sale (sluicectl reconcile gala)"});
+  SECTION("its resources and its provider") {
+    nodes.statuses[2].set_disk_free(std::uint64_t{1} << 30);
+    nodes.statuses[2].set_disk_used(std::uint64_t{99} << 30);
+    nodes.statuses[2].set_payments_away_since_ms(1);
+    nodes.statuses[2].set_memory_full(true);
+    CHECK(nodes.codes() == texts{"DISK_LOW", "PROVIDER_UNREACHABLE", "MEMORY_FULL"});
   }
+  SECTION("a node reports only what the others cannot observe") {
+    diagnosis::findings own;
+    auto& clock = diagnosis::add(own, diagnosis::code::clock_wrong, "message", "fix");
+    clock.node = "b";
+    clock.subject = "subject";
+    clock.detail = "detail";
+    diagnosis::add(own, diagnosis::code::node_unreachable, "node c cannot be reached");
+    report_findings(own, nodes.statuses[2]);
+    report_findings(own, nodes.statuses[1]); // the observing node makes its own findings anew
+    CHECK(nodes.diagnose() == diagnosis::findings{own.front()});
+  }
+}
+
+TEST_CASE("health: shared settings ignore spelling, and contain no secret", "[node]") {
+  config one;
+  one.payment_provider = "Pay.Example:8090";
+  one.webhook_hosts = {"b", "a", "a"};
+  one.sale_health = "http://shop.example/health?key=secret";
+  one.challenges.secret = "secret";
+  config other;
+  other.payment_provider = "pay.example:8090";
+  other.webhook_hosts = {"a", "b"};
+  other.sale_health = "http://127.0.0.1/health";
+  CHECK(shared_settings(one) == shared_settings(other));
+  for (const auto& [name, value] : shared_settings(one))
+    CHECK_THAT(value, !Contains("secret"));
+
+  other.feed_retention_seconds = 60;
+  CHECK(shared_settings(other).at("feed-retention") == "60s");
+  other.bridge = true;
+  CHECK_FALSE(shared_settings(other).contains("webhook-allow"));
+  CHECK(shared_settings(other).at("payment-provider") == "pay.example:8090");
 }
 
 TEST_CASE("metrics: the samples of all components are grouped by name", "[node]") {

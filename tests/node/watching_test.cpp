@@ -7,6 +7,7 @@
 #include <catch2/catch.hpp>
 
 #include <cstdlib>
+#include <fstream>
 
 namespace watching_test {
 
@@ -38,34 +39,90 @@ TEST_CASE("node: the load is that of this process, over the last minute", "[node
   CHECK(share.percent(at + 300s, 30s, 2) == 0);
 }
 
-TEST_CASE("node: a certificate's end is told weeks ahead, and a new file is read by itself", "[node]") {
-  test::temp_folder folder;
-  auto file = (folder.path() / "node.crt").string();
-  auto make = [&](const std::string& days) {
+namespace {
+
+/// A certificate, its key and a CA bundle, with a `reload` that counts its calls and returns `error`.
+struct watched_files {
+  watched_files() {
+    append_certificate(certificate, "leaf", 100);
+    append_certificate(bundle, "root", 300);
+    std::ofstream{key} << "key";
+  }
+
+  static void append_certificate(const std::string& file, const std::string& name, int days) {
     auto command =
-        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout /dev/null -out " +
-        file + " -days " + days + " 2>/dev/null";
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null -subj /CN=" + name +
+        " -days " + std::to_string(days) + " 2>/dev/null >>" + file;
     REQUIRE(std::system(command.c_str()) == 0); // NOLINT(cert-env33-c,concurrency-mt-unsafe)
-  };
-  make("10");
-  int read = -1; // once at first
+  }
+
+  void start(bool may_be_public_bundle = false) {
+    auto reload = [this] {
+      ++reloads;
+      return error;
+    };
+    watch.add({.certificates = {certificate, bundle},
+               .key = key,
+               .reload = reload,
+               .may_be_public_bundle = may_be_public_bundle});
+    reloads = 0;
+  }
+
+  test::temp_folder folder;
+  std::string certificate = (folder.path() / "node.crt").string();
+  std::string bundle = (folder.path() / "ca.crt").string();
+  std::string key = (folder.path() / "node.key").string();
   certificate_watch watch;
-  watch.add(file, [&] { return ++read == 1 ? std::string{"the key is of another one"} : std::string{}; });
-  auto now = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
-  REQUIRE(watch.warnings(now).size() == 1);
-  CHECK(watch.warnings(now)[0].find(" ends on ") != std::string::npos);
-  CHECK(watch.warnings(now + 240h)[0].find(" ended on ") != std::string::npos);
-  watch.look(now);
-  CHECK(read == 0);
-  make("100");
-  std::filesystem::last_write_time(file, std::filesystem::last_write_time(file) + 5s);
-  watch.look(now); // the key follows a moment later
-  REQUIRE(watch.warnings(now).size() == 1);
-  CHECK(watch.warnings(now)[0].find("the key is of another one") != std::string::npos);
-  watch.look(now);
-  CHECK(watch.warnings(now).empty());
-  watch.look(now);
-  CHECK(read == 2);
+  int reloads = 0;
+  std::string error;
+};
+
+} // namespace
+
+TEST_CASE("certificates: a change of any file reloads them all, and so does a request", "[node]") {
+  watched_files files;
+  files.start();
+  files.watch.look({});
+  CHECK(files.reloads == 0);
+  int expected = 0;
+  for (const auto& file : {files.certificate, files.bundle, files.key}) {
+    std::ofstream{file, std::ios::app} << "\n";
+    files.watch.look({});
+    files.watch.look({});
+    CHECK(files.reloads == ++expected);
+  }
+  files.watch.look({}, true);
+  CHECK(files.reloads == 4);
+}
+
+TEST_CASE("certificates: the earliest expiry in a chain or bundle counts, once it is in use", "[node]") {
+  watched_files files;
+  files.start();
+  auto before = files.watch.observe();
+  REQUIRE(before.size() == 2);
+  CHECK(before[0].name == "/CN=leaf");
+  CHECK(before[1].name == "/CN=root");
+
+  watched_files::append_certificate(files.bundle, "intermediate", 10);
+  files.error = "the key does not match";
+  files.watch.look({});
+  CHECK(files.watch.observe()[0].load_error == "the key does not match");
+  CHECK(files.watch.observe()[1].expires == before[1].expires);
+
+  files.error.clear();
+  files.watch.look({}); // retried without another change
+  auto after = files.watch.observe();
+  CHECK(after[0].load_error.empty());
+  CHECK(after[1].name == "/CN=intermediate");
+  CHECK(std::chrono::round<std::chrono::days>(*before[1].expires - *after[1].expires).count() == 290);
+}
+
+TEST_CASE("certificates: a large bundle of public CAs has no expiry", "[node]") {
+  watched_files files;
+  std::ofstream{files.bundle, std::ios::app} << std::string(certificate_watch::private_bundle_bytes_max, '\n');
+  files.start(true);
+  CHECK(files.watch.observe()[0].expires.has_value());
+  CHECK_FALSE(files.watch.observe()[1].expires.has_value());
 }
 
 } // namespace watching_test

@@ -7,13 +7,19 @@ namespace sluice::test {
 
 struct fake_health final : rpc::health {
   std::vector<std::string> reasons;
-  std::vector<std::string> problems;
+  diagnosis::findings problems;
   std::string leaderless; // not empty: every partition is leaderless
   bool removed = false;
 
   std::vector<std::string> not_ready() const override { return reasons; }
 
-  std::vector<std::string> warnings() const override { return problems; }
+  diagnosis::findings findings(rpc::audience) const override {
+    diagnosis::findings all;
+    for (const auto& reason : reasons)
+      diagnosis::add(all, diagnosis::code::node_stopping, reason);
+    all.insert(all.end(), problems.begin(), problems.end());
+    return all;
+  }
 
   std::optional<wall_time> payments_away_since() const override { return std::nullopt; }
 

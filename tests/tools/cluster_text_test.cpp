@@ -65,35 +65,30 @@ TEST_CASE("cluster status: of a healthy cluster there are tables, and nothing to
 TEST_CASE("cluster status: what is wrong is said in words, with what to do", "[tools][cluster]") {
   SECTION("a node that is away") {
     auto d = json(with(healthy(), b_up, with(b_up, "true", "false")));
-    CHECK(
-        cluster_troubles(d) ==
-        lines{"node b at 10.0.0.2:7070 cannot be reached: start it, or if its disk is lost, replace it with: sluicectl "
-              "cluster replace b"});
+    CHECK(cluster_troubles(d) ==
+          lines{"node b cannot be reached (10.0.0.2:7070): start it or check the network; if its disk is lost, "
+                "replace it with: sluicectl cluster replace b"});
   }
   SECTION("a partition without a leader, while a majority is there") {
     auto d = json(with(healthy(), R"("leader":2)", R"("leader":0)"));
-    CHECK(
-        cluster_troubles(d) ==
-        lines{"partition 1 has no leader in term 6 at index 300, so its events stand still: an election should choose "
-              "one within seconds"});
+    CHECK(cluster_troubles(d) ==
+          lines{"partition 1 has no leader, so its events are unavailable (term 6, index 300): an election should "
+                "choose one within seconds"});
   }
   SECTION("since its voters' states differ") {
     auto text = with(healthy(), R"("leader":2)", R"("leader":0)");
     text = with(text, R"({"node":2,"kind":"VOTER","index":300,)",
                 R"({"node":2,"halted":true,"kind":"VOTER","index":300,)");
-    CHECK(
-        cluster_troubles(json(text)) ==
-        lines{
-            "partition 1 has no leader in term 6 at index 300, so its events stand still: its replicas have different "
-            "data, and no majority agrees. Restart its nodes; if this comes back, restore a backup"});
+    CHECK(cluster_troubles(json(text)) ==
+          lines{"partition 1 has no leader, so its events are unavailable; its replicas have different data, and "
+                "no majority agrees (term 6, index 300): restart its nodes; if this happens again, restore a backup"});
   }
   SECTION("or one replica's does, and the others go on") {
     auto text = with(healthy(), R"({"node":2,"kind":"VOTER","index":300,)",
                      R"({"node":2,"halted":true,"kind":"VOTER","index":300,)");
-    CHECK(
-        cluster_troubles(json(text)) ==
-        lines{"partition 1: the replica on b has stopped, because its data differs from another voter's; the leader is "
-              "at index 300 of term 6: restart that node"});
+    CHECK(cluster_troubles(json(text)) ==
+          lines{"node b has stopped its replica of partition 1, whose data differs from the other voters': "
+                "restart that node"});
   }
   SECTION("and for want of one") {
     auto text = with(healthy(), R"("leader":2)", R"("leader":0)");
@@ -102,9 +97,9 @@ TEST_CASE("cluster status: what is wrong is said in words, with what to do", "[t
     auto told = cluster_troubles(json(text));
     REQUIRE(told.size() == 3);
     CHECK(told[2] ==
-          "partition 1 has no leader in term 6 at index 300, so its events stand still: it needs a majority of its 3 "
-          "voters, and a, b cannot be reached: start them; if they are lost for good, see: sluicectl cluster recover "
-          "--help");
+          "partition 1 has no leader, so its events are unavailable; it needs a majority of its 3 voters, and a, b "
+          "cannot be reached (term 6, index 300): start them; if they are lost for good, see: sluicectl cluster "
+          "recover --help");
   }
   SECTION("also when those that are away said nothing for a while") {
     auto text = with(healthy(), R"("leader":2,"term":6,"index":300,"replicas":[)",
@@ -120,26 +115,23 @@ TEST_CASE("cluster status: what is wrong is said in words, with what to do", "[t
   }
   SECTION("a replica far behind, if its node is there") {
     auto text = with(healthy(), R"("index":19990,"lag":10)", R"("index":5,"lag":19995)");
-    CHECK(
-        cluster_troubles(json(text)) ==
-        lines{
-            "partition 0: the replica on b is 19,995 entries behind index 20000 of term 5: check that node's disk and "
-            "network"});
+    CHECK(cluster_troubles(json(text)) ==
+          lines{"node b is more than 10000 entries behind in partition 0: check its disk and network"});
     CHECK(cluster_troubles(json(with(text, b_up, with(b_up, "true", "false")))).size() == 1);
   }
   SECTION("a disk that fills up") {
     auto d = json(with(healthy(), "53687091200", "536870912"));
     CHECK(cluster_troubles(d) ==
-          lines{"node a has 512 MiB of disk left: free some space, or the node stops when the disk is full"});
+          lines{"node a has 512 MiB left on its disk: free some space; the node stops when the disk is full"});
   }
   SECTION("too few nodes and copies") {
     auto text = with(healthy(), R"("replication":3)", R"("replication":5)");
     CHECK(
         cluster_troubles(json(text)) ==
         lines{
-            "there are 3 active members, but the replication is 5: add a node with: sluicectl cluster token, or keep "
-            "fewer than 5 copies with: sluicectl cluster replication 3",
-            "fewer than 5 voters hold partitions 0, 1: the cluster adds more by itself once there are enough members"});
+            "the cluster has 3 active members, but its replication factor is 5: add a node with: sluicectl "
+            "cluster token, or lower the replication factor with: sluicectl cluster replication 3",
+            "fewer than 5 voters hold partitions 0, 1: the cluster adds replicas by itself once it has enough members"});
   }
   SECTION("and nothing a node sends can steer the terminal") {
     auto d = json(with(healthy(), "10.0.0.1:7070", "\\u001b[2J"));
@@ -160,12 +152,10 @@ TEST_CASE("cluster status: what goes on is told, too", "[tools][cluster]") {
     for (int i = 0; i < 2; ++i)
       text = with(text, R"({"node":3,)", R"({"node":2,)");
     CHECK(held_by(json(text), "c") == 0);
-    CHECK(
-        cluster_notes(json(text)) ==
-        lines{
-            "node c is draining: it holds no partition: stop it, take it back with: sluicectl cluster activate c, or remove it for good with: sluicectl cluster "
-            "remove c",
-            "more than 1 voter for partitions 0, 1: a replica has moved, and its old copy is removed soon"});
+    CHECK(cluster_notes(json(text)) ==
+          lines{"node c is draining: it holds no partition and can be stopped: to use it again, run it and: "
+                "sluicectl cluster activate c; to remove it: sluicectl cluster remove c",
+                "more than 1 voter for partitions 0, 1: a replica has moved, and its old copy is removed soon"});
   }
   SECTION("an upgrade") {
     CHECK(cluster_notes(json(with(healthy(), b_up, with(b_up, "1.0", "1.1")))) ==
@@ -175,8 +165,9 @@ TEST_CASE("cluster status: what goes on is told, too", "[tools][cluster]") {
     auto text = with(healthy(), R"({"node":3,"kind":"VOTER","index":20000,"lag":0})",
                      R"({"node":3,"kind":"LEARNER","index":0,"lag":20000})");
     CHECK(cluster_notes(json(text)) == lines{"node c is copying partition 0"});
-    CHECK(cluster_troubles(json(text)) ==
-          lines{"fewer than 3 voters hold partition 0: the cluster adds more by itself once there are enough members"});
+    CHECK(
+        cluster_troubles(json(text)) ==
+        lines{"fewer than 3 voters hold partition 0: the cluster adds replicas by itself once it has enough members"});
   }
   SECTION("a replica that lost its log") {
     auto text = with(healthy(), R"({"node":2,"kind":"VOTER","index":300,)",
@@ -198,7 +189,7 @@ TEST_CASE("cluster status: who has just come and said nothing yet is not well", 
   CHECK(cluster_troubles(json(text)).empty());
   text = with(text, R"({"node":2,"kind":"VOTER","index":300,"lag":0},)", "");
   CHECK(cluster_troubles(json(text)) ==
-        lines{"node b has not reported its state of partition 1 yet: look again in a second"});
+        lines{"node b has not reported its state of partition 1 yet: wait for it to finish starting"});
 }
 
 TEST_CASE("cluster status: a node without memory is told, and what to do", "[tools][cluster]") {
@@ -235,6 +226,38 @@ TEST_CASE("cluster status: what all nodes understand and nobody began to use is 
   CHECK(cluster_notes(json(with(text, R"("featureLevel":3,"name":"b")", R"("name":"b")"))).empty());
   CHECK(cluster_notes(json(with(text, R"("featureLevel":2)", R"("featureLevel":3)"))).empty());
   CHECK(cluster_troubles(d).empty());
+}
+
+TEST_CASE("cluster status: it shows the findings of a node that reports them", "[tools][cluster]") {
+  auto reporting = [](const std::string& findings) {
+    return json(with(healthy(), R"("epoch":2)", R"("epoch":2,"findings":[)" + findings + "]"));
+  };
+  CHECK(finding_lines(reporting("")) == lines{"all is well"});
+
+  auto newer = reporting(R"({"code":"NEW","severity":"NEW","scope":"NODE","node":"b","message":"it is\u001b odd",
+                             "fix":"look","detail":"why"})");
+  REQUIRE(cluster_troubles(newer).size() == 1);
+  CHECK(finding_lines(newer) == lines{"! " + cluster_troubles(newer)[0]});
+  CHECK_THAT(cluster_troubles(newer)[0],
+             Catch::StartsWith("node b: it is") && Catch::EndsWith(" odd (why): look") && !Catch::Contains("\x1b"));
+
+  auto sale = reporting(R"({"code":"CONSUMER_FAILING","severity":"WARNING","scope":"SALE","message":"it is paused"})");
+  CHECK(cluster_troubles(sale).empty());
+  REQUIRE(finding_lines(sale).size() == 2);
+  CHECK(finding_lines(sale)[0] == "! it is paused");
+  CHECK_THAT(finding_lines(sale)[1], !Catch::Contains("all is well"));
+}
+
+TEST_CASE("cluster status: --wait ends once all nodes serve and no replica is being copied", "[tools][cluster]") {
+  auto text = healthy();
+  for (const char* name : {"a", "b", "c"}) {
+    CHECK_FALSE(is_settled(json(text)));
+    text = with(text, R"("name":")" + std::string{name} + R"(","role")",
+                R"("name":")" + std::string{name} + R"(","serving":true,"role")");
+  }
+  CHECK(is_settled(json(text)));
+  CHECK_FALSE(is_settled(json(with(text, R"("leader":2)", R"("leader":0)"))));
+  CHECK_FALSE(is_settled(json(with(text, R"({"node":2,)", R"({"node":2,"rejoining":true,)"))));
 }
 
 TEST_CASE("cluster token: the command for the new node is complete", "[tools][cluster]") {

@@ -31,7 +31,7 @@ void advise_on_node(const codec::document& n, std::vector<advice>& out) {
   if (flag_in(n, "memoryFull"))
     out.push_back(
         {"add", name,
-         "it has used 95 % of its memory limit, so nobody new can join its waiting lines: add a member to take over "
+         "it has used 95 % of its memory limit, so nobody can join its queues: add a member to take over "
          "partitions, or raise --memory-limit-mib"});
   auto load = number_in(n, "loadPercent");
   if (load >= 85)

@@ -77,9 +77,9 @@ void drain_node(const settings& s, const std::string& node, unsigned wait_second
   admin_api api{s};
   api.send(verb::post, std::string{actions} + "drain", node_body(node));
   if (!s.json)
-    for (const auto& trouble : cluster_troubles(api.get("/admin/v1/cluster").body))
-      if (trouble.find("active member") != std::string::npos)
-        say("sluicectl: warning: " + trouble);
+    for (const auto& f : cluster_findings(api.get("/admin/v1/cluster").body))
+      if (diagnosis::is(f, diagnosis::code::too_few_members))
+        say("sluicectl: warning: " + printable(diagnosis::operator_text(f)));
   if (wait_seconds == 0)
     return tell(s, "node", node, "draining");
   auto until = clock::now() + std::chrono::seconds{wait_seconds};

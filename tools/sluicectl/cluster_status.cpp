@@ -1,7 +1,8 @@
-// cluster status: nodes and partitions as tables, then problems and notes as sentences. --watch redraws them in place on a
+// cluster status: nodes and partitions as tables, then the findings as sentences. --watch redraws them in place on a
 // terminal.
 #include "cluster_text.hpp"
 #include "commands.hpp"
+#include "diagnosis/finding_json.hpp"
 #include "fields.hpp"
 
 #include <algorithm>
@@ -16,14 +17,8 @@ using clock = std::chrono::steady_clock;
 std::vector<std::string> lines_of(const codec::document& cluster) {
   auto lines = cluster_lines(cluster);
   lines.emplace_back();
-  auto troubles = cluster_troubles(cluster);
-  for (const auto& text : troubles)
-    lines.push_back("! " + text);
-  for (const auto& text : cluster_notes(cluster))
-    lines.push_back("- " + text);
-  auto thin = thin_replication(cluster);
-  if (troubles.empty())
-    lines.push_back(thin.empty() ? "all is well" : "all is well until a node is lost: " + thin);
+  for (auto& line : finding_lines(cluster))
+    lines.push_back(std::move(line));
   return lines;
 }
 
@@ -36,9 +31,10 @@ void print(const settings& s, const admin_api::answer& got) {
     for (const auto& trouble : cluster_troubles(got.body))
       w.string(trouble);
     w.end_array().key("notes").begin_array();
-    for (const auto& note : cluster_notes(got.body))
-      w.string(note);
-    w.end_array().end_object();
+    for (const auto& notes : {sale_troubles(got.body), cluster_notes(got.body)})
+      for (const auto& note : notes)
+        w.string(note);
+    w.end_array().key("findings").raw(diagnosis::to_json(cluster_findings(got.body))).end_object();
     text += '\n';
   } else {
     for (const auto& line : lines_of(got.body))
@@ -84,18 +80,36 @@ void watch(const settings& s, const cluster_watch& options) {
     throw *lost;
 }
 
+/// The first answer that shows a settled cluster, or the last one before the deadline.
+admin_api::answer await_settled(const settings& s, unsigned seconds) {
+  auto deadline = clock::now() + std::chrono::seconds{seconds};
+  for (;; std::this_thread::sleep_for(std::chrono::milliseconds{200})) {
+    try {
+      admin_api api{s}; // anew each time: a node that is starting may not have written its key yet
+      auto got = api.get("/admin/v1/cluster");
+      if (clock::now() >= deadline || is_settled(got.body))
+        return got;
+    } catch (const failure& why) {
+      if (clock::now() >= deadline || (why.code() != exit_code::unreachable && why.code() != exit_code::not_ready))
+        throw;
+    }
+  }
+}
+
 } // namespace
 
 void show_cluster(const settings& s, const cluster_watch& options) {
   if (options.watch)
     return watch(s, options);
-  admin_api api{s};
-  auto got = api.get("/admin/v1/cluster");
+  auto got = await_settled(s, options.wait_seconds);
   print(s, got);
   auto troubles = cluster_troubles(got.body).size();
   if (troubles > 0)
     throw failure{exit_code::refused, troubles == 1 ? "the cluster has 1 problem"
                                                     : "the cluster has " + std::to_string(troubles) + " problems"};
+  if (options.wait_seconds > 0 && !is_settled(got.body))
+    throw failure{exit_code::refused, "after " + std::to_string(options.wait_seconds) +
+                                          " s a node is still starting or copying a partition; wait longer"};
 }
 
 } // namespace sluice::ctl

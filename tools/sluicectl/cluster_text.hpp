@@ -2,6 +2,7 @@
 #pragma once
 
 #include "codec/document.hpp"
+#include "diagnosis/finding.hpp"
 
 #include <cstdint>
 #include <string>
@@ -9,8 +10,6 @@
 
 namespace sluice::ctl {
 
-/// Entries a replica may be behind before it is reported: far more than are normally in flight in a busy cluster.
-constexpr std::int64_t lag_worth_telling = 10'000;
 /// Free disk space below which a node is reported, in bytes.
 constexpr std::int64_t disk_worth_telling = std::int64_t{2} << 30;
 
@@ -18,8 +17,20 @@ constexpr std::int64_t disk_worth_telling = std::int64_t{2} << 30;
 /// /admin/v1/cluster.
 std::vector<std::string> cluster_lines(const codec::document& cluster);
 
-/// The problems and what to do about each; empty: all is well.
+/// The node's findings. For a node of version 0.2 or older, which reports none, they are derived from its figures.
+diagnosis::findings cluster_findings(const codec::document& cluster);
+
+/// The problems of nodes and partitions, each with its fix. `cluster status` fails if there is one.
 std::vector<std::string> cluster_troubles(const codec::document& cluster);
+
+/// The problems of events and consumers. They do not make `cluster status` fail, since they do not delay a restart.
+std::vector<std::string> sale_troubles(const codec::document& cluster);
+
+/// All findings and the verdict, one string per line.
+std::vector<std::string> finding_lines(const codec::document& cluster);
+
+/// Whether the cluster has no problem, all running nodes serve, and no replica is being moved or copied.
+bool is_settled(const codec::document& cluster);
 
 /// What is in progress and no problem: drains, upgrades, replicas being copied.
 std::vector<std::string> cluster_notes(const codec::document& cluster);
@@ -34,7 +45,7 @@ struct advice {
 /// Whether to add, replace or remove a node, and why. The thresholds are in cluster_advice.cpp.
 std::vector<advice> cluster_advice(const codec::document& cluster);
 
-/// That there could be more copies, as there are nodes enough; empty: all is as it should be.
+/// Advice to raise the replication factor; empty: none.
 std::string thin_replication(const codec::document& cluster);
 
 /// Number of partitions that the node with this name leads or holds a replica of.

@@ -287,6 +287,14 @@ void add_node_commands(CLI::App& app, arguments& a) {
       ->type_name("FILE");
   auto* remove = add(key, a, "delete", "Delete a key", [&a] { delete_key(a.common, a.name); });
   remove->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
+  auto* recover =
+      add(key, a, "recover",
+          "Create a new admin key when all are lost; run it on a node's machine, as root or as the owner of "
+          "its data directory",
+          [&a] { recover_key(a.common, a.text, a.output); });
+  recover->add_option("--data", a.text, "Data directory of any node, running or stopped")->required()->type_name("DIR");
+  recover->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
+      ->type_name("FILE");
 }
 
 void add_node(CLI::App* command, arguments& a) {
@@ -339,6 +347,11 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
       add(cluster, a, "status", "Show nodes, partitions, leaders, lag and problems; exits with 1 if there is a problem",
           [&a] { show_cluster(a.common, a.cluster); });
   status->add_flag("--watch", a.cluster.watch, "Refresh the status until interrupted");
+  status
+      ->add_option("--wait", a.cluster.wait_seconds,
+                   "Wait up to this many seconds until there is no problem and no replica is being copied")
+      ->type_name("SECONDS")
+      ->excludes("--watch");
   status->add_option("--count", a.cluster.count, "With --watch: stop after N updates")->type_name("N");
   status->add_option("--interval-ms", a.cluster.interval_ms, "With --watch: update interval in milliseconds")
       ->check(CLI::Range(100u, 3'600'000u))

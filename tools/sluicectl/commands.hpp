@@ -66,12 +66,15 @@ void list_keys(const settings& s);
 void create_key(const settings& s, const std::string& name, const std::string& role,
                 const std::filesystem::path& output);
 void delete_key(const settings& s, const std::string& name);
+/// Needs no key, but write access to a node's data folder. `output` empty: prints the key.
+void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output);
 
 // the cluster (cluster_commands.cpp, cluster_status.cpp)
 struct cluster_watch {
   bool watch = false;
   std::uint64_t count = 0; // 0: until interrupted
   std::uint32_t interval_ms = 1000;
+  unsigned wait_seconds = 0; // for the cluster to settle, without `watch`
 };
 
 void show_cluster(const settings& s, const cluster_watch& options);

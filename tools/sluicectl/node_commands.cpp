@@ -1,15 +1,11 @@
-// status, verify, audit and key.
+// status, verify, fairness and audit.
 #include "commands.hpp"
+#include "diagnosis/finding_json.hpp"
 #include "feed_commands.hpp"
 #include "fields.hpp"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <thread>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace sluice::ctl {
 
@@ -20,6 +16,7 @@ struct readiness {
   bool ready = false;
   std::vector<std::string> reasons;
   std::vector<std::string> warnings;
+  diagnosis::findings findings; // none from version 0.2 and older
 };
 
 readiness ask_ready(admin_api& api) {
@@ -33,6 +30,8 @@ readiness ask_ready(admin_api& api) {
     r.reasons.push_back(reason.text);
   for (const auto& warning : list_in(a.body, "warnings"))
     r.warnings.push_back(warning.text);
+  if (const auto* findings = a.body.find("findings"))
+    r.findings = diagnosis::from_json(*findings);
   if (!r.ready && r.reasons.empty())
     r.reasons.push_back(text_in(a.body, "detail"));
   return r;
@@ -92,13 +91,16 @@ void show_status(const settings& s, unsigned wait_seconds) {
     w.end_array().key("warnings").begin_array();
     for (const auto& warning : now.warnings)
       w.string(warning);
-    w.end_array();
+    w.end_array().key("findings").raw(diagnosis::to_json(now.findings));
     if (cluster)
       w.key("cluster").raw(cluster->text);
     w.end_object();
     put_line(text);
   } else {
     std::string text = "url      " + api.address().text() + "\nready    " + (now.ready ? "yes" : "no") + "\n";
+    for (const auto& f : now.findings)
+      if (f.blocks_readiness)
+        text += "reason   " + printable(diagnosis::public_text(f)) + "\n";
     for (const auto& warning : now.warnings)
       text += "warning  " + printable(warning) + "\n";
     if (cluster) {
@@ -271,76 +273,6 @@ void show_cluster_audit(const settings& s, const std::string& seal) {
            text_in(r, "by")});
   t.print();
   show_seal(audit.body, seal);
-}
-
-// ---- keys ------------------------------------------------------------------------------------------------------------
-
-void list_keys(const settings& s) {
-  admin_api api{s};
-  auto keys = api.get("/admin/v1/keys");
-  if (s.json)
-    return put_line(keys.text);
-  table t{{"NAME", "ROLE"}};
-  for (const auto& key : list_in(keys.body, "keys"))
-    t.add({text_in(key, "name"), text_in(key, "role")});
-  t.print();
-}
-
-void create_key(const settings& s, const std::string& name, const std::string& role,
-                const std::filesystem::path& output) {
-  admin_api api{s};
-  // Create the file first, so that no key is made that cannot be saved.
-  int fd = -1;
-  if (!output.empty()) {
-    fd = ::open(output.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd < 0)
-      throw failure{exit_code::refused, "cannot create " + output.string() + ": " + std::strerror(errno)};
-  }
-  admin_api::answer made;
-  try {
-    std::string body;
-    codec::json_writer{body}.begin_object().field("name", name).field("role", role).end_object();
-    made = api.send(verb::post, "/admin/v1/keys", body);
-  } catch (...) {
-    if (fd >= 0) {
-      ::close(fd);
-      ::unlink(output.c_str());
-    }
-    throw;
-  }
-  auto key = text_in(made.body, "key");
-  if (fd < 0) {
-    put_line(s.json ? made.text : key);
-    if (!s.json)
-      say("sluicectl: store the key of '" + name + "' (" + role + ") now: it is not shown again");
-    return;
-  }
-  auto line = key + "\n";
-  bool kept = ::write(fd, line.data(), line.size()) == static_cast<ssize_t>(line.size()) && ::fsync(fd) == 0;
-  ::close(fd);
-  if (!kept)
-    throw failure{exit_code::refused,
-                  "cannot write " + output.string() + "; delete the key '" + name + "' and try again"};
-  if (!s.json)
-    return put_line(name + ": created, " + role + ", saved in " + output.string());
-  std::string text;
-  codec::json_writer{text}
-      .begin_object()
-      .field("name", name)
-      .field("role", role)
-      .field("file", output.string())
-      .end_object();
-  put_line(text);
-}
-
-void delete_key(const settings& s, const std::string& name) {
-  admin_api api{s};
-  api.send(verb::delete_, "/admin/v1/keys/" + url_part(name));
-  if (!s.json)
-    return put_line(name + ": deleted");
-  std::string text;
-  codec::json_writer{text}.begin_object().field("name", name).field("result", "deleted").end_object();
-  put_line(text);
 }
 
 } // namespace sluice::ctl

@@ -1,9 +1,12 @@
 // The node itself: health, metrics, the OpenAPI document, public token keys, and the web page.
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
+#include "diagnosis/finding_json.hpp"
 #include "http/pages.hpp"
 #include "http/routes.hpp"
 #include "net/way_back.hpp"
+
+#include <algorithm>
 
 namespace sluice::http::routes {
 
@@ -54,28 +57,25 @@ void healthz(bridge& b, const call_ptr& c) {
 }
 
 void readyz(bridge& b, const call_ptr& c) {
-  auto reasons = b.services().node.health->not_ready();
-  std::string text;
-  codec::json_writer w{text};
-  w.begin_object().field("ready", reasons.empty()).key("reasons").begin_array();
-  for (const auto& reason : reasons)
-    w.string(reason);
+  const auto& health = *b.services().node.health;
+  auto found = health.findings(rpc::audience::anyone);
+  bool is_ready = std::none_of(found.begin(), found.end(), [](const auto& f) { return f.blocks_readiness; });
+  response r;
+  codec::json_writer w{r.body};
+  w.begin_object().field("ready", is_ready).key("reasons").begin_array();
+  for (const auto& f : found)
+    if (f.blocks_readiness)
+      w.string(f.message);
   w.end_array().key("warnings").begin_array();
-  if (auto still = b.services().node.health->leaderless_warning(); !still.empty())
-    w.string(still);
-  for (const auto& warning : b.services().node.health->warnings())
-    w.string(warning);
-  auto away = b.services().node.health->payments_away_since();
-  if (away)
-    w.string("the payment provider has not answered since " + codec::to_text(*away));
-  w.end_array();
-  if (away)
+  for (const auto& f : found)
+    if (!f.blocks_readiness)
+      w.string(diagnosis::public_text(f));
+  w.end_array().key("findings").raw(diagnosis::to_json(found));
+  if (auto away = health.payments_away_since())
     w.field("paymentProviderAwaySince", codec::to_text(*away));
   w.end_object();
-  response r;
-  r.status = reasons.empty() ? 200 : 503;
-  r.body = std::move(text);
-  if (!reasons.empty())
+  r.status = is_ready ? 200 : 503;
+  if (!is_ready)
     r.field("Retry-After", "1");
   b.answer(c, std::move(r));
 }

@@ -1,0 +1,104 @@
+#include "node/health_observation.hpp"
+
+#include "codec/times.hpp"
+#include "control/partition_summary.hpp"
+#include "node/disk_pressure.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+constexpr int reported_findings_max = 32;
+
+diagnosis::findings reported_findings(const std::string& name, const proto::NodeStatus& status) {
+  diagnosis::findings all;
+  for (const auto& f : status.findings())
+    all.push_back({.code = f.code(),
+                   .severity = diagnosis::severity_from(f.severity()),
+                   .scope = diagnosis::scope::node,
+                   .blocks_readiness = f.blocks_readiness(),
+                   .node = name,
+                   .subject = f.subject(),
+                   .message = f.message(),
+                   .fix = f.fix(),
+                   .detail = f.detail()});
+  return all;
+}
+
+void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observation& out) {
+  out.feature_level = status.feature_level();
+  out.disk_free = status.disk_free();
+  out.is_disk_low = disk_pressure_of(status.disk_free(), status.disk_free() + status.disk_used(), false).low;
+  out.is_disk_full = status.disk_full();
+  out.is_memory_full = status.memory_full();
+  if (auto since = status.payments_away_since_ms(); since > 0)
+    out.provider_away_since = codec::to_text(wall_time_from_ms(since));
+  if (status.reports_health())
+    out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
+  for (const auto& setting : status.settings())
+    out.settings[setting.name()] = setting.value();
+}
+
+diagnosis::partition_observation observe_partition(const control::partition_summary& p) {
+  diagnosis::partition_observation out{.id = p.id,
+                                       .leader = p.leader.value,
+                                       .term = p.status->term(),
+                                       .applied = p.status->applied(),
+                                       .first = p.status->first(),
+                                       .last = p.status->last()};
+  for (auto voter : p.voters)
+    out.voters.push_back(voter.value);
+  for (const auto& r : p.replicas)
+    out.replicas.push_back({.node = r.node.value,
+                            .is_learner = !r.is_voter,
+                            .is_rejoining = r.status->rejoining(),
+                            .is_halted = r.status->halted(),
+                            .applied = r.status->applied(),
+                            .lag = r.lag});
+  return out;
+}
+
+} // namespace
+
+diagnosis::cluster_observation observe_cluster(const control::cluster_view& view,
+                                               const control::node_statuses& statuses) {
+  diagnosis::cluster_observation o{.replication = view.catalogue->replication,
+                                   .feature_level = view.catalogue->feature_level};
+  for (const auto& n : view.catalogue->nodes) {
+    if (n.state == domain::node_state::removed)
+      continue;
+    o.nodes.push_back({.id = n.id.value,
+                       .name = n.name,
+                       .address = n.peer_address,
+                       .version = n.version,
+                       .is_member = n.role == domain::node_role::member,
+                       .is_draining = n.state == domain::node_state::draining,
+                       .is_reachable = control::is_responsive(view, n.id)});
+    auto status = statuses.find(n.id);
+    if (status == statuses.end())
+      continue;
+    read_peer_status(*status->second, o.nodes.back());
+    if (n.id != view.self)
+      o.nodes.back().reported = reported_findings(n.name, *status->second);
+  }
+  for (const auto& p : control::summarise_partitions(statuses))
+    o.partitions.push_back(observe_partition(p));
+  return o;
+}
+
+void report_findings(const diagnosis::findings& own, proto::NodeStatus& status) {
+  for (const auto& f : own) {
+    if (f.scope != diagnosis::scope::node || status.findings_size() >= reported_findings_max)
+      continue;
+    auto& out = *status.add_findings();
+    out.set_code(f.code);
+    out.set_severity(std::string{diagnosis::name_of(f.severity)});
+    out.set_blocks_readiness(f.blocks_readiness);
+    out.set_subject(f.subject);
+    out.set_message(f.message);
+    out.set_fix(f.fix);
+    out.set_detail(f.detail);
+  }
+}
+
+} // namespace sluice::node

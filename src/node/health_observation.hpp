@@ -1,0 +1,16 @@
+// Converts between the statuses that nodes exchange and the plain data of the diagnosis.
+#pragma once
+
+#include "control/cluster_observer.hpp"
+#include "diagnosis/observation.hpp"
+
+namespace sluice::node {
+
+/// `statuses` are the fresh ones. Leaves the partitions' events empty.
+diagnosis::cluster_observation observe_cluster(const control::cluster_view& view,
+                                               const control::node_statuses& statuses);
+
+/// Adds those of a node's findings that other nodes cannot make themselves to its status.
+void report_findings(const diagnosis::findings& own, proto::NodeStatus& status);
+
+} // namespace sluice::node

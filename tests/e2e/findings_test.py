@@ -1,0 +1,114 @@
+"""Findings of real nodes: in /readyz, in the cluster's status, in the log and in the metrics."""
+import json
+import re
+import resource
+import socket
+import subprocess
+
+from cluster import ClusterCase
+from harness import Case, Customer, definition, main, wait_for
+
+PATIENCE = 60
+
+
+def by_code(findings):
+    return {f["code"]: f for f in findings}
+
+
+def public_findings(node):
+    return by_code(node.client().get("/readyz").json["findings"])
+
+
+def await_public(node, code):
+    return wait_for(lambda: public_findings(node).get(code), PATIENCE, lambda: f"{code}; {public_findings(node)}", 0.1)
+
+
+def logged(node, event, code):
+    return len(re.findall(rf" finding\.{event} code={code}\b", node.log_text()))
+
+
+class InACluster(ClusterCase):
+    def status(self, node):
+        done = node.ctl("--json", "cluster", "status")
+        return done.returncode, by_code(json.loads(done.stdout)["findings"])
+
+    def await_finding(self, node, code):
+        return wait_for(lambda: by_code(node.describe()["findings"]).get(code), PATIENCE, f"{node.title} shows {code}", 0.1)
+
+    def assert_recovers(self, event):
+        done = self.cluster[1].ctl("cluster", "status", "--wait", str(PATIENCE))
+        self.assertEqual(done.returncode, 0, done)
+        self.assertIn("all is well", done.stdout)
+        self.cluster.put_event(definition(event))
+        Customer(self.cluster[3], event).enter().buy("A-1-1")
+
+    def test_an_expiring_ca_in_the_bundle_is_noticed_without_a_restart(self):
+        first, second, _ = self.cluster.nodes
+        bundle = self.cluster.certificates / "ca.crt"
+        original = bundle.read_text()
+        expiring = subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                                   "-keyout", str(self.folder / "old-ca.key"), "-subj", "/CN=Old CA", "-days", "2"],
+                                  check=True, capture_output=True, text=True).stdout
+        bundle.write_text(original + expiring)
+        own = await_public(second, "CERTIFICATE_EXPIRING")
+        self.assertEqual((own["node"], own["subject"], own["blocksReadiness"]), ("n2", str(bundle), False))
+        self.assertNotIn("detail", own)
+
+        def reporters():
+            return {f["node"] for f in first.describe()["findings"] if "Old CA" in f.get("detail", "")}
+        wait_for(lambda: reporters() == {"n1", "n2", "n3"}, PATIENCE, "n1 shows what the others found", 0.1)
+        self.assertEqual(self.status(first)[0], 1)
+        self.assertRegex(second.client().get("/metrics").body.decode(), r'(?m)^sluice_findings\{code="CERTIFICATE_EXPIRING".*\} 1$')
+
+        bundle.write_text(original)
+        wait_for(lambda: logged(second, "ended", "CERTIFICATE_EXPIRING"), PATIENCE, "the end is logged", 0.1)
+        self.assertEqual([logged(second, event, "CERTIFICATE_EXPIRING") for event in ("started", "ended")], [1, 1])
+        self.assert_recovers("renewed")
+
+    def test_settings_that_differ(self):
+        first, _, odd = self.cluster.nodes
+        elsewhere = self.make_provider("elsewhere").start()
+        odd.stop()
+        odd.provider_port = elsewhere.port
+        odd.start(wait=False, more=("--feed-retention", "30d"))
+        self.assertIn(f"n3: 127.0.0.1:{elsewhere.port}", self.await_finding(first, "PROVIDER_DIFFERS")["detail"])
+        code, found = self.status(first)
+        self.assertEqual((code, found["SETTING_DIFFERS"]["subject"]), (1, "--feed-retention"))
+        self.assertNotIn(str(elsewhere.port), json.dumps(await_public(first, "PROVIDER_DIFFERS")))
+        self.assertTrue(await_public(odd, "PAYMENTS_SUSPENDED")["blocksReadiness"])
+
+        odd.stop()
+        odd.provider_port = self.provider.port
+        odd.start()
+        self.assert_recovers("agreed")
+
+    def test_the_first_node_after_a_power_cut_names_the_others(self):
+        for node in self.cluster.nodes:
+            node.kill()
+        alone = self.cluster[3].start(wait=False)
+        wait_for(lambda: "waits for nodes n1, n2" in alone.ctl("status").stdout, PATIENCE, alone.not_ready, 0.2)
+        self.assertTrue(await_public(alone, "WAITING_FOR_PEERS")["blocksReadiness"])
+        self.assertIn("waits for nodes n1, n2", alone.ctl("cluster", "status").stderr)
+        for node in self.cluster.nodes[:2]:
+            node.start(wait=False)
+        self.assert_recovers("powered")
+
+
+class OnOneNode(Case):
+    def test_clients_refused_for_lack_of_descriptors(self):
+        node = self.make_node(provider=self.make_provider().start())
+        node.start(preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (400, 400)))
+        node.put_event(definition("show"))
+        self.assertEqual(public_findings(node), {})
+        crowd = [socket.create_connection((node.host, node.port), 10) for _ in range(220)]
+        try:
+            self.assertIn("LimitNOFILE", await_public(node, "DESCRIPTOR_LIMIT_REACHED")["fix"])
+        finally:
+            for connection in crowd:
+                connection.close()
+        wait_for(lambda: node.client().get("/api/v1/events").status == 200, PATIENCE, "clients are served again")
+        Customer(node, "show").enter().buy("A-1-1")
+
+
+if __name__ == "__main__":
+    main()
