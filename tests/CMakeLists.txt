@@ -63,7 +63,7 @@ if(NOT SLUICE_PURE_ONLY)
   sluice_test(net_tests MODULE net LINKS sluice_net sluice_views)
   sluice_test(auth_tests MODULE auth LINKS sluice_auth sluice_views)
   sluice_test(node_tests MODULE node LINKS sluice_node sluice_proto_tests)
-  foreach(module views rpc payments abuse delivery audit admission control gate)
+  foreach(module diagnosis views rpc payments abuse delivery audit admission control gate)
     sluice_test(${module}_tests MODULE ${module} LINKS sluice_${module})
   endforeach()
   # The in-process node is compiled apart, so that editing a route's test does not recompile it.

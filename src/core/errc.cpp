@@ -90,6 +90,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::too_many_connections, "TOO_MANY_CONNECTIONS"},
     {errc::internal, "INTERNAL"},
     {errc::storage_failed, "STORAGE_FAILED"},
+    {errc::backup_failed, "BACKUP_FAILED"},
 });
 
 } // namespace

@@ -112,6 +112,7 @@ enum class errc : std::uint8_t {
   // 140..: the node
   internal = 140,
   storage_failed = 141,
+  backup_failed = 142, // the backup folder or its disk; a retry does not help
 };
 
 /// The stable upper-case word of the HTTP contract, such as "SEAT_NOT_AVAILABLE".

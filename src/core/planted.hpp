@@ -88,6 +88,7 @@ enum class planted : std::uint8_t {
   keeps_old_schedule,   // events are not woken when wall time falls
   token_takes_log_time, // an admission token has the times of the log, however wrong
   refuses_live_token,   // a token counts as expired although its ticket is live
+  trusts_own_clock,     // a node uses its machine's clock, whatever the others show
   // codecs
   codec_drops_fence, // a confirmed hold's fence is not saved
   codec_drops_stage, // whether a turn was claimed is not saved
@@ -142,7 +143,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),
     SLUICE_PLANTED(books_taken_seat), SLUICE_PLANTED(opens_cold), SLUICE_PLANTED(forgets_failed), SLUICE_PLANTED(history_unshifted),
     SLUICE_PLANTED(wall_never_falls), SLUICE_PLANTED(keeps_wall_floor), SLUICE_PLANTED(keeps_old_schedule),
-    SLUICE_PLANTED(token_takes_log_time), SLUICE_PLANTED(refuses_live_token),
+    SLUICE_PLANTED(token_takes_log_time), SLUICE_PLANTED(refuses_live_token), SLUICE_PLANTED(trusts_own_clock),
     SLUICE_PLANTED(lost_note), SLUICE_PLANTED(repeated_note), SLUICE_PLANTED(forgets_effects),
     SLUICE_PLANTED(forgets_deadlines), SLUICE_PLANTED(drops_dirty), SLUICE_PLANTED(late_share),
     SLUICE_PLANTED(unflushed), SLUICE_PLANTED(skips_fsync), SLUICE_PLANTED(arrival_order),

@@ -200,10 +200,14 @@ config read_command_line(int argc, char** argv) {
       ->check(CLI::Range(1u, 3'600u));
   app.add_option("--peer-listen", c.peer_listen, "Address and port for peer connections; port 0 picks a free port")
       ->capture_default_str();
-  app.add_option("--peer-address", c.peer_address, "Peer address advertised to other nodes (default: --peer-listen)");
+  app.add_option(
+      "--peer-address", c.peer_address,
+      "Host and port at which other nodes reach this one (default: --peer-listen); needed if that is 0.0.0.0");
   app.add_option("--http-address", c.http_address,
                  "HTTP address of this node as shown to operators (default: --listen)");
-  app.add_option("--join", c.join, "Peer address of any node in the cluster to join; needed only on the first start");
+  app.add_option(
+      "--join", c.join,
+      "Peer address of any node in the cluster: to join it, and later to find it after its nodes have moved");
   app.add_option("--join-token", c.join_token, "Token printed by `sluicectl cluster token`; needed only once");
   app.add_option(
          "--memory-limit-mib", c.memory_limit_mib,

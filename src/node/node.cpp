@@ -8,12 +8,14 @@
 #include "delivery/feed_server.hpp"
 #include "domain/feature_level.hpp"
 #include "node/backup_service.hpp"
+#include "node/clock_service.hpp"
 #include "node/cluster_admin_service.hpp"
 #include "node/config.hpp"
 #include "node/data_folder.hpp"
 #include "node/health_monitor.hpp"
 #include "node/http_server.hpp"
 #include "node/inspection_service.hpp"
+#include "node/news_monitor.hpp"
 #include "node/payment_service.hpp"
 #include "node/replica_host.hpp"
 #include "node/resource_monitor.hpp"
@@ -61,9 +63,10 @@ struct node::components {
   actors::cluster_router routes{who.self, who.incarnation, who.partitions};
   questions calls{who.self, routes};
   cluster& peers = attach_cluster();
-  replica_host replicas{{settings, who, folder, peers, routes, jobs, metrics}};
+  clock_service clocks{{who, settings.bridge, models, peers.lines(), calls, jobs, metrics}};
+  replica_host replicas{{settings, who, folder, peers, clocks, routes, jobs, metrics}};
   payment_service payments{{settings.payment_provider, server.edge().limits.connections_max, sale_actors.system(),
-                            models, routes, calls, jobs, metrics}};
+                            models, routes, calls, jobs, metrics, peers.published()}};
 
   std::function<bool(event_number)> leads = [this](event_number event) { return peers.leads(event); };
   std::function<std::shared_ptr<const http::credentials>()> secrets = [this] { return server.secrets(); };
@@ -87,12 +90,13 @@ struct node::components {
   edge_watch abuse{
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 
+  news_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
-  health_monitor health{
-      {who, folder, peers, routes, models, replicas.statuses(), server, resources, payments, consumers, metrics}};
-  startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs}};
+  health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
+                         resources, payments, consumers, jobs, metrics}};
+  startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, routes}};
   backup_service backups{{backup_folder_of(settings), who, peers, routes, replicas.statuses(), calls, pools}};
-  cluster_admin_service admin{{who, peers, backups, metrics}};
+  cluster_admin_service admin{{who, peers, backups, health, metrics}};
   sale_report_service reports{{models, routes, calls, event_feeds, audits, queues.order(), leads, secrets, metrics}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };

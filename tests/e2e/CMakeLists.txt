@@ -34,6 +34,10 @@ sluice_program(spoil-state SOURCES spoil_state.cpp LINKS sluice_storage sluice_p
 # For secrets_test.
 sluice_program(store-text SOURCES store_text.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
 
+# For clock_test and future_time_test.
+add_library(shifted-clock MODULE shifted_clock.cpp)
+set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
 e2e_test(contract_test TIMEOUT 120)
 e2e_test(contract_booking_test TIMEOUT 120)
 e2e_test(contract_admin_test TIMEOUT 120)
@@ -80,3 +84,13 @@ e2e_test(webhook_test TIMEOUT 240)
 e2e_test(failure_scenarios_test TIMEOUT 300)
 e2e_test(sale_checks_test TIMEOUT 240)
 e2e_test(secrets_test TIMEOUT 300 CORES 2)
+e2e_test(clock_test TIMEOUT 180 CORES 2)
+e2e_test(future_time_test TIMEOUT 180)
+e2e_test(leadership_test TIMEOUT 300 CORES 2)
+e2e_test(cut_off_test TIMEOUT 180 CORES 2)
+e2e_test(address_test TIMEOUT 240 CORES 2)
+e2e_test(rollback_test TIMEOUT 240 CORES 2)
+e2e_test(findings_test TIMEOUT 240 CORES 2)
+e2e_test(admin_mishaps_test TIMEOUT 180)
+e2e_test(procedures_test TIMEOUT 1800 CORES 2 LONG)
+e2e_test(release_upgrade_test TIMEOUT 600 CORES 2 LONG)
