@@ -76,6 +76,8 @@ void bridge::run(const call_ptr& c, const route& r) {
   if (r.needs.token != token_need::none)
     if (auto why = auth_.authenticate(*c, r.needs))
       return fail(c, *why);
+  if (r.needs.current && !is_current(c))
+    return;
   if (!r.needs.limit || passes_limits(c, *r.needs.limit, c->who.user))
     r.handle(*this, c);
 }
@@ -135,6 +137,16 @@ bool bridge::has_secrets(const call_ptr& c) {
   if (!auth_.has_secrets())
     fail(c, errc::node_not_ready, services_.why_not_ready());
   return auth_.has_secrets();
+}
+
+bool bridge::is_current(const call_ptr& c) {
+  if (!c->event->is_stale())
+    return true;
+  // The visitor is still there, and must not count as away once the leader is back.
+  if (c->who.ticket)
+    c->event->heard_of(c->who.ticket);
+  answer(c, stale_problem(*c));
+  return false;
 }
 
 bool bridge::passes_limits(const call_ptr& c, domain::limited_call what, std::string_view identity) {
@@ -264,6 +276,16 @@ void bridge::fail_with_token(const call_ptr& c, const domain::refusal& why) {
   if (why.why == errc::not_admitted && c->who.expires + clock_grace <= clock().wall())
     return fail(c, errc::token_expired, "the token has expired");
   fail(c, why);
+}
+
+response bridge::stale_problem(const call& c) const {
+  constexpr std::chrono::seconds retry{2};
+  auto r = problem(errc::node_not_ready,
+                   "this node has no news from the event's leader; your place is kept, try again on any node",
+                   c.request_id, c.req.path, {}, retry);
+  r.field("X-Stale", "true");
+  r.close = true; // behind a TCP load balancer, only a new connection can reach another node
+  return r;
 }
 
 std::string bridge::fields_for_origin(const call_ptr& c) const {

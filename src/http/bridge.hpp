@@ -60,6 +60,8 @@ public:
   bool has_secrets(const call_ptr& c);
   /// The block list and the rate limits admit the call, which is counted.
   bool passes_limits(const call_ptr& c, domain::limited_call what, std::string_view identity);
+  /// This node's view of c->event is not stale.
+  bool is_current(const call_ptr& c);
   /// The body has no mistakes.
   bool accept(const call_ptr& c, const std::vector<codec::document_error>& mistakes);
   /// The cluster has reached this feature level.
@@ -94,6 +96,8 @@ public:
   /// Answers with the refusal, or with `token_expired` if an expired token is why the visitor is not admitted. For
   /// routes that accept expired tokens, so that a repeated request gets its first answer.
   void fail_with_token(const call_ptr& c, const domain::refusal& why);
+  /// The 503 for a call whose event is stale on this node.
+  response stale_problem(const call& c) const;
   /// The CORS header lines for the call's event.
   std::string fields_for_origin(const call_ptr& c) const;
 

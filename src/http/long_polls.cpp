@@ -22,7 +22,7 @@ void long_polls::tick(steady_time now) {
   if (sweep)
     swept_ = now;
   for (auto it = waiters_.begin(); it != waiters_.end();) {
-    bool late = it->second.until <= now;
+    bool late = it->second.until <= now || (sweep && it->second.event->is_stale());
     if (!late && !(sweep && !it->second.reply.alive())) {
       ++it;
       continue;
@@ -36,7 +36,7 @@ void long_polls::tick(steady_time now) {
 }
 
 void long_polls::await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done) {
-  waiters_.emplace(id, reservation_waiter{c.reply, c.who.event, c.who.user, until, std::move(done)});
+  waiters_.emplace(id, reservation_waiter{c.reply, c.event, c.who.user, until, std::move(done)});
   ++waiter_count_;
 }
 
@@ -50,7 +50,7 @@ void long_polls::changed(const std::shared_ptr<const domain::reservation_update>
     auto [first, last] = waiters_.equal_range(r.reservation);
     std::vector<on_reservation> woken;
     for (auto it = first; it != last;) {
-      if (it->second.event != update->event || it->second.user != update->user) {
+      if (it->second.event->number() != update->event || it->second.user != update->user) {
         ++it;
         continue;
       }

@@ -27,8 +27,9 @@ public:
   /// Calls `then` on the first tick at or after `due`.
   void at(steady_time due, std::function<void()> then);
 
-  /// Calls `done` once: when the reservation next changes to a state other than PAYING, or with null at `until`. Drops
-  /// the waiter if its client is gone. Reports only reservations of c.who: knowing an id does not prove ownership.
+  /// Calls `done` once: when the reservation next changes to a state other than PAYING, or with null at `until` or
+  /// once c.event is stale. Drops the waiter if its client is gone. Reports only reservations of c.who: knowing an id
+  /// does not prove ownership.
   using on_reservation = std::function<void(const domain::reservation_reply*)>;
   void await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done);
 
@@ -38,7 +39,7 @@ public:
 private:
   struct reservation_waiter {
     exchange reply;
-    event_number event;
+    std::shared_ptr<const event_view> event;
     std::string user;
     steady_time until;
     on_reservation done;

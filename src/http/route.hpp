@@ -21,12 +21,13 @@ enum class body_kind : std::uint8_t { none, json, optional_json, file };
 /// The visitor's token that a route requires.
 enum class token_need : std::uint8_t { none, any, queue, admission };
 
-/// What the bridge checks, in this order, before it calls a route's handler.
+/// What the bridge checks before it calls a route's handler: event, token, staleness and rate limit, in this order.
 struct preconditions {
   bool event = false; // the first path parameter names an event, and a required token is for that event
   token_need token = token_need::none;
   bool may_be_expired = false;                              // the token
   std::optional<domain::limited_call> limit = std::nullopt; // counted for the token's user; needs event and token
+  bool current = false; // the route shows or relies on read models, which must not be stale; needs event
 };
 
 struct route {

@@ -30,6 +30,8 @@ std::vector<route> sale_routes(); // before event_routes, whose actions/{action}
 
 /// For a route whose first path parameter names an event.
 inline constexpr preconditions an_event{.event = true};
+/// The same for a route that shows the present state of the event's queue or stock.
+inline constexpr preconditions a_current_event{.event = true, .current = true};
 
 /// For an admitted visitor's command with an Idempotency-Key. An expired token is accepted, so that a retry still gets
 /// the first answer.

@@ -43,7 +43,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
     answer_ticket(b, c, v, 200, {});
   };
   b.polls().add([&b, c, s, known = std::move(known), until, finish](std::chrono::steady_clock::time_point now) {
-    if (s->over || !c->reply.alive())
+    if (s->over || !c->reply.alive() || !b.is_current(c))
       return true;
     s->presence.note(b.partitions(), *c->event, c->who, now);
     bool time_is_up = now >= until;
@@ -88,7 +88,7 @@ void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
   auto s = std::make_shared<state>();
   auto until = b.clock().steady() + wait;
   b.polls().add([&b, c, s, until, done = std::move(done)](std::chrono::steady_clock::time_point now) {
-    if (s->over || !c->reply.alive())
+    if (s->over || !c->reply.alive() || !b.is_current(c))
       return true;
     s->presence.note(b.partitions(), *c->event, c->who, now);
     auto v = look_up(*c->event, c->who.ticket);

@@ -2,6 +2,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "core/overloaded.hpp"
+#include "core/wall_clock.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -118,7 +119,7 @@ std::string event_view::silence(ticket_number first, ticket_number last) const {
 void event_view::apply(log_index version, const domain::board_update& u) {
   {
     std::lock_guard lock{lock_};
-    auto wall = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
+    auto wall = wall_now();
     auto now = std::chrono::steady_clock::now();
     board_.apply(version, u, wall, now);
     bool watches = u.admission.away_after_seconds > 0;
@@ -156,10 +157,14 @@ void event_view::apply(log_index version, const domain::block_update& u) {
 
 // ---- read_models -----------------------------------------------------------------------------------------------------
 
-void read_models::take(partition_id, const std::vector<partition::publication_out>& publications) {
+void read_models::take(partition_id partition, const std::vector<partition::publication_out>& publications) {
   for (const auto& p : publications)
     std::visit(overloaded{
-                   [&](const domain::board_update& u) { view_of(u.event)->apply(p.index, u); },
+                   [&](const domain::board_update& u) {
+                     auto event = view_of(u.event);
+                     event->set_source(partition);
+                     event->apply(p.index, u);
+                   },
                    [&](const domain::block_update& u) { view_of(u.event)->apply(p.index, u); },
                    [&](const domain::tickets_drawn& u) { view_of(u.event)->apply(u); },
                    [&](const domain::event_placed& u) { view_of(u.event->number)->set_plan(u.event); },
@@ -202,6 +207,8 @@ void read_models::take(partition_id, const std::vector<partition::publication_ou
                    },
                },
                actors::unbox(p.body));
+  if (!publications.empty())
+    news_->heard(partition);
 }
 
 std::shared_ptr<event_view> read_models::find(std::string_view slug) const {
@@ -282,7 +289,7 @@ std::shared_ptr<event_view> read_models::view_of(event_number number) {
   std::unique_lock lock{lock_};
   auto& view = events_[number];
   if (!view)
-    view = std::make_shared<event_view>(number);
+    view = std::make_shared<event_view>(number, news_);
   return view;
 }
 

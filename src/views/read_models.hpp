@@ -4,6 +4,7 @@
 #include "actors/messages.hpp"
 #include "domain/publications.hpp"
 #include "views/ban_list.hpp"
+#include "views/leader_news.hpp"
 #include "views/life_signs.hpp"
 #include "views/serving_board.hpp"
 #include "views/site_use.hpp"
@@ -83,9 +84,17 @@ struct block_view {
 /// One event as published to this node. Thread-safe.
 class event_view {
 public:
-  explicit event_view(event_number number) : number_{number} {}
+  /// `news` null: the view never becomes stale.
+  explicit event_view(event_number number, std::shared_ptr<const leader_news> news = nullptr)
+      : number_{number}, news_{std::move(news)} {}
 
   event_number number() const { return number_; }
+
+  /// This node has had no news from the event's leader for too long: positions and seats may have changed since.
+  bool is_stale() const { return news_ && news_->is_stale(source_.load(std::memory_order_relaxed)); }
+
+  /// Records which partition publishes the event.
+  void set_source(partition_id partition) { source_.store(partition, std::memory_order_relaxed); }
 
   /// Null: not defined yet, or removed. Also until the board and every block have arrived: they come one by one, and a part
   /// of the stock would read as sold out.
@@ -138,6 +147,8 @@ private:
   void show_if_loaded();
 
   event_number number_;
+  std::shared_ptr<const leader_news> news_;
+  std::atomic<partition_id> source_{};
   mutable std::mutex lock_;
   std::shared_ptr<const plan_view> plan_;
   std::shared_ptr<const plan_view> loading_; // at most one of the two is set
@@ -182,6 +193,9 @@ public:
   /// The catalogue's entry for a slug.
   std::optional<domain::catalogue_entry> entry(std::string_view slug) const;
 
+  /// Publications count as news by themselves. The node reports the other news, and the time that passes.
+  leader_news& news() { return *news_; }
+
   /// Not thread-safe: to be called before any publication arrives.
   void add_listener(reservation_listener& listener) { listeners_.push_back(&listener); }
 
@@ -197,6 +211,7 @@ private:
   std::shared_ptr<const domain::ranking_update> ranking_ = std::make_shared<domain::ranking_update>();
   std::shared_ptr<const ban_list> bans_ = std::make_shared<ban_list>();
   std::vector<reservation_listener*> listeners_;
+  std::shared_ptr<leader_news> news_ = std::make_shared<leader_news>();
 };
 
 } // namespace sluice::http

@@ -3,6 +3,7 @@
 #include "codec/times.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
+#include "core/wall_clock.hpp"
 
 #include <algorithm>
 #include <map>
@@ -62,7 +63,7 @@ std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket
     if (auto plan = event.plan(); plan && plan->definition().sale_opens_at) {
       if (plan->definition().raffle) // everybody may be last
         found->users_ahead = std::max(found->waiting, 1u) - 1;
-      auto now = std::chrono::system_clock::now();
+      auto now = wall_now();
       auto closed = std::chrono::ceil<std::chrono::seconds>(*plan->definition().sale_opens_at - now).count();
       auto until = static_cast<std::uint32_t>(std::clamp<std::int64_t>(closed, 0, 604'800));
       found->wait.min_seconds += until;

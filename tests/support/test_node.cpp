@@ -56,11 +56,27 @@ codec::document value_at(const http_response& r, std::string_view pointer, kind 
 }
 
 struct manual_clock final : clock_source {
-  wall_time wall() const override { return wall_time_from_ms(1'800'000'000'000) + passed; } // January 2027
+  wall_time wall() const override { return wall_time_from_ms(1'800'000'000'000) + passed + error; } // January 2027
 
   steady_time steady() const override { return steady_time{std::chrono::hours{1'000}} + passed; }
 
   milliseconds passed{};
+  milliseconds error{};
+};
+
+/// The way from the leader to this node's read models. What it holds back while it is down arrives afterwards.
+struct leader_connection final : actors::publication_port {
+  explicit leader_connection(http::read_models& to) : models{to} {}
+
+  void take(partition_id partition, const std::vector<partition::publication_out>& publications) override {
+    held.insert(held.end(), publications.begin(), publications.end());
+    if (!is_down)
+      models.take(partition, std::exchange(held, {}));
+  }
+
+  http::read_models& models;
+  bool is_down = false;
+  std::vector<partition::publication_out> held;
 };
 
 } // namespace
@@ -166,6 +182,9 @@ public:
   void step(milliseconds time) {
     auto hub_ticks = clock.passed / http::push_hub::tick_every;
     clock.passed += time;
+    models.news().advance(time);
+    if (machines.has_leader)
+      models.news().heard({0});
     machines.tick();
     bridge.tick(clock.steady());
     if (clock.passed / http::push_hub::tick_every != hub_ticks)
@@ -195,7 +214,8 @@ public:
   fake_services fakes;
   http::edge edge;
   http::read_models models;
-  machine_host machines{clock, models};
+  leader_connection from_leader{models};
+  machine_host machines{clock, from_leader};
   http::push_hub pushes{edge, models, clock};
   http::bridge_services services{edge, machines, models, pushes, fakes.for_routes(), clock};
   http::asio::io_context context{1};
@@ -256,12 +276,22 @@ std::int64_t test_node::now() const {
   return host_->clock.wall().time_since_epoch().count();
 }
 
+void test_node::set_clock_error(milliseconds error) {
+  host_->clock.error = error;
+}
+
 void test_node::pause_provider(bool paused) {
   host_->machines.provider_answers = !paused;
 }
 
 void test_node::lose_leader(bool lost) {
   host_->machines.has_leader = !lost;
+}
+
+void test_node::cut_off(bool is_cut_off) {
+  lose_leader(is_cut_off);
+  host_->from_leader.is_down = is_cut_off;
+  host_->from_leader.take({0}, {});
 }
 
 void test_node::put_event(const std::string& id, const std::string& admission, const std::string& more) {

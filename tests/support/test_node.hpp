@@ -89,11 +89,15 @@ public:
   bool within(std::chrono::milliseconds longest, const std::function<bool()>& holds);
   /// Wall time, as milliseconds since 1970.
   std::int64_t now() const;
+  /// From now on, the wall clock of the bridge and the state machines is off by so much.
+  void set_clock_error(std::chrono::milliseconds error);
 
   /// While paused, the payment provider answers nothing.
   void pause_provider(bool paused);
   /// While true, the partition refuses every request with `not_leader`.
   void lose_leader(bool lost);
+  /// While true, the sale goes on but this node hears nothing of it, and its requests find no leader.
+  void cut_off(bool is_cut_off);
 
   /// Creates or changes an event with one block A of seats A-1-1 to A-2-10. `admission` and `more` are JSON members,
   /// of its admission settings and of the event.

@@ -9,9 +9,6 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// A visit that began so lately may have reached only some nodes.
-constexpr std::chrono::seconds news_takes{5};
-
 /// Whose visit the request belongs to, as its cookie or token says, and when that was given; no ticket: nobody's.
 gate_pass pass_of(bridge& b, const call_ptr& c) {
   auto event = c->event->number();
@@ -38,7 +35,8 @@ void turn_away(bridge& b, const call_ptr& c, errc why, std::string_view detail, 
     r = problem(why, detail, c->request_id, c->req.path);
   }
   if (place != nullptr) {
-    r.field("X-Queue-Position", std::to_string(place->users_ahead + 1));
+    if (!c->event->is_stale())
+      r.field("X-Queue-Position", std::to_string(place->users_ahead + 1));
     r.field("Retry-After", std::to_string((poll_after_ms(*place) + 999) / 1000));
   }
   b.answer(c, std::move(r));
@@ -60,6 +58,12 @@ void gate(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::not_found, "this event does not protect another site: set `gate` in its file");
   if (d.gate_when_down == domain::gate_failure::open) // for a gate that finds no node at all
     c->limit_fields = "X-Gate-When-Down: open\r\n";
+  // Proxies turn a 503 into an error page, so a node without news still answers, from what it knew last. The header
+  // tells the built-in gate to look for a better node.
+  bool fails_open =
+      d.gate_when_down == domain::gate_failure::open && b.services().node.health->is_leaderless(c->event->number());
+  if (fails_open || c->event->is_stale())
+    c->limit_fields += "X-Stale: true\r\n";
   if (!b.services().models.bans()->empty())
     if (auto blocked = b.filter().check_block_list(*c, b.filter().caller_of(*c, {})))
       return turn_away(b, c, errc::client_blocked, "blocked for a while", nullptr);
@@ -67,12 +71,12 @@ void gate(bridge& b, const call_ptr& c) {
     return let_pass(b, c, {}); // nobody has to queue
   auto pass = pass_of(b, c);
   bool is_inside = pass.ticket && c->event->with_board([&](const auto& board) { return board.is_inside(pass.ticket); });
-  if (is_inside || (pass.ticket && pass.given + news_takes > b.clock().wall())) {
+  if (is_inside || (pass.ticket && is_fresh_pass(pass.given, b.clock().wall()))) {
     if (d.gate == domain::gate_mode::renewed)
       c->event->visits_used().used(pass.ticket);
     return let_pass(b, c, pass.ticket);
   }
-  if (d.gate_when_down == domain::gate_failure::open && b.services().node.health->is_leaderless(c->event->number())) {
+  if (fails_open) {
     auto who = b.filter().caller_of(*c, {});
     auto client =
         pass.ticket ? "ticket " + std::to_string(pass.ticket.value) : who.named_by(domain::limit_scope::address);

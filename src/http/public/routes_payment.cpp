@@ -74,12 +74,12 @@ void answer_when_settled(bridge& b, const call_ptr& c, const reservation_id& id,
                        });
   };
   // Register the waiter before asking for the state, so that no change in between is missed.
-  b.polls().await_reservation(*c, id, until, [finish, ask, answered](const domain::reservation_reply* r) {
+  b.polls().await_reservation(*c, id, until, [&b, c, finish, ask, answered](const domain::reservation_reply* r) {
     if (*answered)
       return;
     if (r != nullptr)
       finish(*r);
-    else
+    else if (b.is_current(c))
       ask(true);
   });
   ask(false);
@@ -197,7 +197,7 @@ void list_reservations(bridge& b, const call_ptr& c) {
 
 void show_reservation(bridge& b, const call_ptr& c) {
   auto id = reservation_of(b, c);
-  if (!id)
+  if (!id || !b.is_current(c))
     return;
   auto wait = query_wait(c->req, b.limits().wait_max);
   if (!wait)
@@ -213,7 +213,7 @@ void show_reservation(bridge& b, const call_ptr& c) {
 
 void reservation_stream(bridge& b, const call_ptr& c) {
   auto id = reservation_of(b, c);
-  if (!id)
+  if (!id || !b.is_current(c))
     return;
   // Check the reservation first: once a stream has begun, it cannot answer with an error.
   b.partitions().ask(session_of(c), domain::ask_reservation{*id}, [&b, c, id](const domain::reply& reply, log_index) {

@@ -123,7 +123,7 @@ bool has_place(bridge& b, const call_ptr& c) {
   auto token = c->req.cookie_named(cookie_for(c));
   if (token.empty() || !b.has_secrets(c))
     return false;
-  auto who = b.auth().tokens().verify(token, b.clock().wall(), true);
+  auto who = b.auth().tokens().verify(token);
   if (!who || who->event != c->event->number() || b.auth().is_outdated(*c, *who))
     return false;
   c->token = std::string{token};
@@ -155,6 +155,15 @@ void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
   page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page refreshes itself.",
                           "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
   page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 5, std::move(refused));
+}
+
+/// For a position that this node cannot tell. The page keeps the 503, so that a proxy tries another node.
+void show_reconnecting(bridge& b, const call_ptr& c, response refused) {
+  plain_page page{c};
+  page.paragraph(
+      page.say("Your place in line cannot be shown just now. It is kept, and this page refreshes itself.",
+               "지금은 대기 순서를 확인할 수 없습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
+  page.answer(b, page.say("Reconnecting", "다시 연결하는 중입니다"), 3, std::move(refused));
 }
 
 /// The turn has come: back to the site, with the cookie that opens its gate.
@@ -267,17 +276,30 @@ std::string_view reason_for(const plain_page& page, errc why) {
   }
 }
 
+/// Unlike `ask_leader`, this answers a missing leader with a page that refreshes itself.
+void show_place_from_leader(bridge& b, const call_ptr& c) {
+  b.partitions().ask(event_of(c), domain::ask_ticket{c->who.user, c->who.ticket},
+                     [&b, c](const domain::reply& reply, log_index version) {
+                       const auto* refused = std::get_if<domain::refusal>(&reply);
+                       if (refused == nullptr)
+                         show_place(b, c, combine(*c->event, std::get<domain::ticket_reply>(reply), version));
+                       else if (status_of(refused->why) == 503)
+                         show_reconnecting(b, c, problem(refused->why, refused->detail, c->request_id, c->req.path));
+                       else
+                         b.fail(c, *refused);
+                     });
+}
+
 void line(bridge& b, const call_ptr& c) {
   if (has_place(b, c)) {
     note_presence(b.partitions(), *c->event, c->who);
+    if (c->event->is_stale())
+      return show_reconnecting(b, c, b.stale_problem(*c));
     if (auto refused = b.filter().check(*c, domain::limited_call::poll, c->who.user))
       return ask_for_patience(b, c, std::move(*refused));
     if (auto v = look_up(*c->event, c->who.ticket))
       return show_place(b, c, *v);
-    return ask_leader(b, c, [&b, c](const ticket_view& v) {
-      show_place(b, c, v);
-      return true;
-    });
+    return show_place_from_leader(b, c);
   }
   plain_page page{c};
   const auto& d = c->plan->definition();

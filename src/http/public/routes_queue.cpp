@@ -70,19 +70,11 @@ void answer_not_yet(bridge& b, const call_ptr& c, const ticket_view& v) {
 
 void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit, log_index version, bool waited,
                   const domain::reply* held) {
-  claims who;
-  who.is = claims::kind::admission;
-  who.audience = c->who.audience;
-  who.user = c->who.user;
-  who.ticket = visit.ticket;
-  who.event = c->who.event;
-  who.id = visit.id;
-  who.issued = std::max(visit.claimed, c->plan->placed().names_from);
-  who.expires = visit.expires;
+  auto who = b.auth().admission_claims(*c, visit);
   response r;
   codec::json_writer w{r.body};
   w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
-  w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(visit.expires));
+  w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(who.expires));
   if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr)
     w.field("intentRefused", code_of(why->why));
   else if (held)
@@ -187,18 +179,20 @@ std::vector<route> queue_routes() {
   using kind = body_kind;
   constexpr preconditions visitor{.event = true, .token = token_need::any};
   constexpr preconditions queued{.event = true, .token = token_need::queue};
-  constexpr preconditions poll{.event = true, .token = token_need::any, .limit = domain::limited_call::poll};
+  constexpr preconditions present{.event = true, .token = token_need::any, .current = true};
+  constexpr preconditions poll{
+      .event = true, .token = token_need::any, .limit = domain::limited_call::poll, .current = true};
   return {
       {post, "/api/v1/events/{event}/queue", kind::optional_json, {}, join, an_event},
       {get, "/api/v1/events/{event}/queue", kind::none, {}, own_ticket, poll},
       {delete_, "/api/v1/events/{event}/queue", kind::none, {}, leave, visitor},
       {post, "/api/v1/events/{event}/queue/admission", kind::optional_json, {}, claim, queued},
       {post, "/api/v1/events/{event}/queue/complete", kind::optional_json, {}, complete, visitor},
-      {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat, visitor},
+      {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat, present},
       {get, "/api/v1/events/{event}/queue/stream", kind::none, {}, own_ticket_stream, poll},
       {get, "/api/v1/events/{event}/queue/ws", kind::none, {}, own_ticket_socket, poll},
-      {get, "/api/v1/events/{event}/status", kind::none, {}, status, an_event},
-      {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream, an_event},
+      {get, "/api/v1/events/{event}/status", kind::none, {}, status, a_current_event},
+      {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream, a_current_event},
   };
 }
 

@@ -109,7 +109,7 @@ std::string fastest_json(const read_models& models, std::size_t limit) {
     if (auto plan = event->plan())
       event->with_board([&](const serving_board& board) {
         if (const auto& f = board.figures(); f.sold_out != wall_time{})
-          all.push_back({f.sold_out - f.opened, f.sold_out, f.sold, plan});
+          all.push_back({std::max(f.sold_out - f.opened, milliseconds{0}), f.sold_out, f.sold, plan});
       });
   std::sort(all.begin(), all.end(),
             [](const auto& x, const auto& y) { return std::tie(x.took, x.at) < std::tie(y.took, y.at); });
@@ -198,9 +198,9 @@ std::vector<route> stock_routes() {
       {get, "/api/v1/events", kind::none, {}, list_events},
       {get, "/api/v1/events/{event}", kind::none, {}, show_event, an_event},
       {get, "/api/v1/events/{event}/logo", kind::none, {}, logo, an_event},
-      {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, an_event},
-      {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, an_event},
-      {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream, an_event},
+      {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, a_current_event},
+      {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, a_current_event},
+      {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream, a_current_event},
       {get, "/api/v1/concerts/ranking", kind::none, {}, ranking},
       {get, "/api/v1/concerts/{date}/ranking", kind::none, {}, date_ranking},
   };

@@ -58,10 +58,17 @@ std::string ping() {
   return frame;
 }
 
+std::string close_for_retry() {
+  std::string frame;
+  web_socket::append(frame, web_socket::frame::close, "\x03\xF5"); // 1013: try again later
+  return frame;
+}
+
 } // namespace
 
 const push_framing push_framing::server_sent{event_stream_head, server_sent_event,
-                                             [] { return std::string{": still here\n\n"}; }, false};
-const push_framing push_framing::web_socket{web_socket_head, web_socket_event, ping, true};
+                                             [] { return std::string{": still here\n\n"}; },
+                                             [] { return std::string{": reconnect\n\n"}; }, false};
+const push_framing push_framing::web_socket{web_socket_head, web_socket_event, ping, close_for_retry, true};
 
 } // namespace sluice::http

@@ -10,7 +10,8 @@ struct push_framing {
   std::string (*head)(std::string_view fields, std::string_view accept) = nullptr; // the response's header
   std::string (*event)(std::string_view event, std::string_view id, std::string_view json, bool last) = nullptr;
   std::string (*still_here)() = nullptr;
-  bool is_answered = false; // the client sends frames, too
+  std::string (*reconnect)() = nullptr; // the last bytes of a stream that its client should open again
+  bool is_answered = false;             // the client sends frames, too
 
   static const push_framing server_sent;
   static const push_framing web_socket;

@@ -184,6 +184,8 @@ void push_hub::look_at(std::size_t from) {
   for (auto i = from; i < to; ++i) {
     if (streams_[i]->over() || streams_[i]->is_busy(now, shared_.limits.write_timeout))
       continue; // a slow client must first read what was sent
+    if (streams_[i]->end_if_stale())
+      continue;
     streams_[i]->look(now);
     streams_[i]->keep_alive(now);
   }

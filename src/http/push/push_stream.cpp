@@ -52,6 +52,14 @@ void push_stream::keep_alive(std::chrono::steady_clock::time_point now) {
   }
 }
 
+bool push_stream::end_if_stale() {
+  if (!event_ || !event_->is_stale())
+    return false;
+  last_ = true;
+  write(framing_->reconnect());
+  return true;
+}
+
 void push_stream::send(std::string_view event, std::string_view id, std::string_view json, bool last) {
   last_ = last_ || last;
   spoken_ = steady_now();
@@ -149,7 +157,7 @@ void push_stream::close() {
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
 ticket_stream::ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket)}, event_{c->event}, who_{c->who} {}
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who} {}
 
 void ticket_stream::look(std::chrono::steady_clock::time_point now) {
   who_.ticket = event_->current(who_.ticket);
@@ -249,7 +257,7 @@ void ticket_stream::tell_bookings() {
 // ---- the shared board ------------------------------------------------------------------------------------------------
 
 status_stream::status_stream(push_hub& hub, client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket)}, event_{c->event} {}
+    : push_stream{hub, std::move(socket), c->event} {}
 
 void status_stream::look(std::chrono::steady_clock::time_point now) {
   auto changes = event_->board_changes() + event_->stock_changes();
@@ -267,7 +275,7 @@ void status_stream::look(std::chrono::steady_clock::time_point now) {
 // ---- seats -----------------------------------------------------------------------------------------------------------
 
 seats_stream::seats_stream(push_hub& hub, client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket)}, event_{c->event} {}
+    : push_stream{hub, std::move(socket), c->event} {}
 
 void seats_stream::look(std::chrono::steady_clock::time_point) {
   auto changes = event_->stock_changes();
@@ -316,7 +324,7 @@ void seats_stream::look(std::chrono::steady_clock::time_point) {
 // ---- one reservation ---------------------------------------------------------------------------------------------------
 
 reservation_stream::reservation_stream(push_hub& hub, client_socket socket, const call_ptr& c, const reservation_id& id)
-    : push_stream{hub, std::move(socket)}, event_{c->event}, who_{c->who}, id_{id} {}
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, id_{id} {}
 
 void reservation_stream::look(std::chrono::steady_clock::time_point now) {
   if (!watch_.is_due(now, awaits_provider(known_)))

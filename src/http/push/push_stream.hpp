@@ -14,7 +14,9 @@ namespace sluice::http {
 /// Writes events to one client, one write at a time. While a write is pending the hub does not call `look`.
 class push_stream : public std::enable_shared_from_this<push_stream> {
 public:
-  push_stream(push_hub& hub, client_socket socket) : hub_{hub}, socket_{std::move(socket)} {}
+  /// `event`: the one that the stream is about, if any.
+  push_stream(push_hub& hub, client_socket socket, std::shared_ptr<event_view> event = nullptr)
+      : hub_{hub}, event_{std::move(event)}, socket_{std::move(socket)} {}
 
   virtual ~push_stream() = default;
 
@@ -36,6 +38,8 @@ public:
   std::string address; // counts towards the connections per address; empty: exempt
 
   void keep_alive(std::chrono::steady_clock::time_point now);
+  /// Ends the stream if its event is stale on this node, so that the client reconnects to another one. True: it did.
+  bool end_if_stale();
   void close();
 
 protected:
@@ -53,6 +57,7 @@ protected:
   auto executor() { return socket_.get_executor(); }
 
   push_hub& hub_;
+  std::shared_ptr<event_view> event_;
 
   requester& partitions();
   steady_time steady_now() const;
@@ -108,7 +113,6 @@ private:
   void tell_bookings();
   void tell_booking(const domain::reservation_reply& r);
 
-  std::shared_ptr<event_view> event_;
   claims who_;
   std::string known_;
   std::string text_;
@@ -129,7 +133,6 @@ public:
   void look(std::chrono::steady_clock::time_point now) override;
 
 private:
-  std::shared_ptr<event_view> event_;
   std::uint64_t seen_ = ~0ull;
   std::chrono::steady_clock::time_point said_{};
 };
@@ -141,7 +144,6 @@ public:
   void look(std::chrono::steady_clock::time_point now) override;
 
 private:
-  std::shared_ptr<event_view> event_;
   std::uint64_t seen_ = ~0ull;
   std::vector<std::vector<domain::seat_status>> known_; // by block
   std::vector<domain::stock_counts> counts_;
@@ -159,7 +161,6 @@ public:
 private:
   void say(const domain::reservation_reply& r);
 
-  std::shared_ptr<event_view> event_;
   claims who_;
   reservation_id id_;
   domain::reservation_reply known_;

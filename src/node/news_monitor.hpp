@@ -1,0 +1,42 @@
+// The background job that tells the read models which leaders this node still hears from.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "actors/partition_status_table.hpp"
+#include "actors/peer_desk.hpp"
+#include "views/leader_news.hpp"
+
+#include <mutex>
+#include <optional>
+#include <vector>
+
+namespace sluice::node {
+
+class news_monitor {
+public:
+  struct parts {
+    std::uint32_t partitions = 0;
+    const actors::peer_desk& peers;
+    const actors::partition_status_table& statuses;
+    http::leader_news& news;
+    actors::job_scheduler& jobs;
+  };
+
+  explicit news_monitor(const parts& p);
+
+  /// The partitions whose leaders this node does not hear although other nodes may. Not empty: clients should use
+  /// another node. Thread-safe.
+  std::vector<std::uint32_t> cut_off() const;
+
+private:
+  using time_point = actors::job_scheduler::time_point;
+
+  void step(time_point now);
+
+  parts parts_;
+  std::optional<time_point> stepped_;
+  mutable std::mutex lock_;
+  std::vector<bool> is_led_elsewhere_; // by partition; guarded by `lock_`
+};
+
+} // namespace sluice::node
