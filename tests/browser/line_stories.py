@@ -289,7 +289,11 @@ class Line(PageTest):
         self.stack.kill_node()
         told = "return !document.getElementById('banner').hidden"
         self.browser.wait(lambda: self.browser.run(told), "a word about it", 20)
+        self.browser.wait_text("Reconnecting. You keep your place in line.", ".why")
+        self.assertEqual(self.browser.text(".place"), "…", "an old position is not shown as current")
         self.stack.start_node()
+        self.browser.wait(lambda: self.browser.text(".place") == "3", "the unchanged place to be shown again", 60)
+        self.assertTrue(self.browser.run("return document.querySelector('.why').hidden"))
         self.stack.complete(self.event, inside)
         self.browser.wait(lambda: self.browser.text(".place") == "2", "the place to move on", 60)
 

@@ -144,6 +144,10 @@ function show() {
         el('p', {}, el('a', { class: 'button', href: '#/', text: t`All events` })),
       ),
     );
+    if (!problem.passing) return;
+    // Somebody who reloads during an outage must not miss their turn on a page that has given up.
+    const again = setTimeout(() => ((shown = ''), show()), Math.max(problem.retryAfterMs ?? 0, 5_000));
+    context.signal.addEventListener('abort', () => clearTimeout(again));
   });
 }
 

@@ -161,8 +161,9 @@
             proof = { 'X-Challenge': await this.solve(body.challenge) };
             continue;
           }
-          if (status !== 503 && status !== 429 && body.code !== 'CLIENT_BLOCKED') return { status, body };
-          note = body.code === 'CLIENT_BLOCKED' ? this.t.blocked : this.t.busy;
+          if (![429, 502, 503, 504].includes(status) && body.code !== 'CLIENT_BLOCKED') return { status, body };
+          if (body.code === 'CLIENT_BLOCKED') note = this.t.blocked;
+          else if (body.code && body.code !== 'NODE_NOT_READY') note = this.t.busy;
           wait = Math.max(wait, Math.min(body.retryAfterMs ?? 0, 60_000));
         } catch {
           if (this.left.signal.aborted) return { status: 0, body: {} };

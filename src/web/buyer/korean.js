@@ -142,6 +142,7 @@ export const korean = {
   'Places of those who joined before the sale are drawn by lot.': '판매 시작 전에 줄을 선 분들의 순서는 추첨으로 정합니다.',
   Price: '가격',
   Prices: '가격',
+  'Reconnecting. You keep your place in line.': '다시 연결하는 중입니다. 내 대기 순서는 유지됩니다.',
   'Refunded to your card: {0}': '카드로 환불된 금액: {0}',
   'Release them and choose others': '반납하고 다시 선택하기',
   'Release these places': '좌석 선택 취소하기',

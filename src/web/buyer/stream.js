@@ -31,13 +31,16 @@ function followUntilAborted({ path, token, events, on, poll, signal }) {
 
   async function pollAWhile() {
     const until = Date.now() + pollFor;
+    let failures = 0;
     while (!signal.aborted && Date.now() < until) {
       try {
         if (await poll(signal)) return;
+        failures = 0;
       } catch (problem) {
         if (signal.aborted) return;
         if (!(problem instanceof Problem) || !problem.passing) return;
-        await sleep(problem.retryAfterMs ?? 2_000, signal);
+        // A node ends all its streams at once: spread the retries, more widely while the failures last.
+        await sleep((problem.retryAfterMs ?? 2_000) + Math.random() * Math.min(++failures, 4) * 1_000, signal);
       }
     }
     if (!signal.aborted) listen();

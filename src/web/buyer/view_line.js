@@ -121,6 +121,7 @@ export async function mount(root, context) {
   let spoke = 0;
   let welcomed = 0; // back after an absence
   let claiming = false;
+  let isStale = false;
   const following = new AbortController();
   signal.addEventListener('abort', () => following.abort());
 
@@ -152,6 +153,7 @@ export async function mount(root, context) {
   function show(v) {
     if (signal.aborted || following.signal.aborted) return;
     seen = v;
+    isStale = false;
     note.show(v.message);
     if (ends[v.state]) return end(v.state, v.phase);
     const called = v.state === 'ADMITTED' || v.state === 'ACTIVE';
@@ -187,6 +189,18 @@ export async function mount(root, context) {
       if (lots) say(t`You take part in the draw of places.`);
       else say(reason || t`You are number ${v.position} in line. Estimated wait: ${estimate.textContent}.`);
     }
+  }
+
+  /** Hides the position, which may be outdated, until `show` has a new one. */
+  function showStale() {
+    if (waiting.hidden || isStale) return;
+    const reason = t`Reconnecting. You keep your place in line.`;
+    isStale = true;
+    for (const figure of [place, ahead, estimate, behind]) setText(figure, '…');
+    why.hidden = false;
+    setText(why, reason);
+    title(t`In line`);
+    say(reason);
   }
 
   function callIn(v) {
@@ -242,12 +256,17 @@ export async function mount(root, context) {
 
   let etag;
   const poll = async (pollSignal) => {
-    const answer = await longPoll(api.ticketPath(id), { token: own.token, etag, signal: pollSignal }).catch(
-      (problem) => {
-        if (endsVisit(problem) && !pollSignal.aborted) end('EXPIRED');
-        throw problem;
-      },
-    );
+    // Without an ETag a long poll would wait for the next change, and miss one that happened while the page was not connected.
+    const options = { token: own.token, etag, waitMs: etag ? undefined : 0, signal: pollSignal };
+    const answer = await longPoll(api.ticketPath(id), options).catch((problem) => {
+      if (pollSignal.aborted) throw problem;
+      if (endsVisit(problem)) end('EXPIRED');
+      else if (problem.passing && problem.status !== 429) {
+        etag = undefined;
+        showStale();
+      }
+      throw problem;
+    });
     etag = answer.etag ?? etag;
     if (answer.status === 200) show(answer.body);
     await sleep(250, pollSignal);
@@ -264,13 +283,17 @@ export async function mount(root, context) {
   // A lost claim is tried again while the turn waits.
   every(5_000, () => !turn.hidden && document.visibilityState === 'visible' && claim(), signal);
   // The stream says nothing of an opening that does not come.
-  every(1_000, () => !opens.node.hidden && opensLate(event, seen.phase) && show(seen), signal);
+  every(1_000, () => !opens.node.hidden && !isStale && opensLate(event, seen.phase) && show(seen), signal);
   follow({
     path: `${api.ticketPath(id)}/stream`,
     token: own.token,
     events: ['position', 'admitted', 'expired', 'notice'],
     poll,
     signal: following.signal,
-    on: (name, data) => (name === 'notice' ? note.show(data.message) : show(data)),
+    on: (name, data) => {
+      etag = undefined;
+      if (name === 'notice') note.show(data.message);
+      else show(data);
+    },
   });
 }
