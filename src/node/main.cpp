@@ -3,7 +3,9 @@
 #include "control/folder_lock.hpp"
 #include "control/private_files.hpp"
 #include "core/assert.hpp"
+#include "core/wall_clock.hpp"
 #include "gate/gate.hpp"
+#include "node/certificate_watch.hpp"
 #include "node/config.hpp"
 #include "node/log_lines.hpp"
 #include "node/node.hpp"
@@ -22,9 +24,17 @@ namespace {
 int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signals) {
   try {
     sluice::gate::gate gate{settings};
+    sluice::node::certificate_watch certificates;
+    if (!settings.certificate.empty())
+      certificates.add({.certificates = {settings.certificate},
+                        .key = settings.key,
+                        .reload = [&gate] { return gate.reload_certificate(); },
+                        .reloaded_event = "gate.certificate-read",
+                        .kept_event = "gate.certificate-kept"});
+    const timespec interval{2, 0};
     int received = 0;
-    while (sigwait(&signals, &received) == 0 && received == SIGHUP)
-      gate.reload_certificate();
+    while ((received = sigtimedwait(&signals, nullptr, &interval)) != SIGINT && received != SIGTERM)
+      certificates.look(sluice::wall_now(), received == SIGHUP);
     spdlog::info("gate.stopped signal={}", received);
     return 0;
   } catch (const std::runtime_error& e) {

@@ -1,9 +1,11 @@
 // The background job that makes a node ready: it installs the cluster's signing keys, and later each rotation of them.
+// It also hosts `key_recovery`.
 #pragma once
 
 #include "actors/job_scheduler.hpp"
 #include "audit/audit_jobs.hpp"
 #include "node/health_monitor.hpp"
+#include "node/key_recovery.hpp"
 
 #include <optional>
 #include <string>
@@ -22,6 +24,7 @@ public:
     health_monitor& health;
     audit::audit_jobs& audits;
     actors::job_scheduler& jobs;
+    actors::router& routes;
   };
 
   explicit startup_job(const parts& p);
@@ -35,8 +38,10 @@ private:
   milliseconds step(time_point now);
   void install_keys();
   bool awaits_comparison();
+  void recover_key();
 
   parts parts_;
+  key_recovery key_recovery_;
   std::optional<time_point> began_;
   std::string installed_keys_;     // encrypted, as in the catalogue
   actors::worker pool_{"startup"}; // a step may write to the store

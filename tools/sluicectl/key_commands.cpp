@@ -1,0 +1,171 @@
+// key: lists, creates and deletes API keys, and replaces a lost admin key.
+#include "commands.hpp"
+#include "control/key_request.hpp"
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "fields.hpp"
+
+#include <cerrno>
+#include <cstring>
+#include <optional>
+#include <thread>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace sluice::ctl {
+
+namespace {
+
+/// A new file that only its owner can read. It is removed again unless `keep` is called.
+class new_private_file {
+public:
+  explicit new_private_file(std::filesystem::path path)
+      : path_{std::move(path)}, descriptor_{::open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)} {
+    if (descriptor_ < 0)
+      throw failure{exit_code::refused, "cannot create " + path_.string() + ": " + std::strerror(errno)};
+  }
+
+  ~new_private_file() {
+    ::close(descriptor_);
+    if (!is_kept_)
+      ::unlink(path_.c_str());
+  }
+
+  new_private_file(const new_private_file&) = delete;
+  new_private_file& operator=(const new_private_file&) = delete;
+
+  /// Returns once the line is on the disk; false if that fails.
+  bool write_line(const std::string& text) const {
+    auto line = text + "\n";
+    return ::write(descriptor_, line.data(), line.size()) == std::ssize(line) && ::fsync(descriptor_) == 0;
+  }
+
+  bool give_to(uid_t user) const { return ::fchown(descriptor_, user, static_cast<gid_t>(-1)) == 0; }
+
+  void keep() { is_kept_ = true; }
+
+private:
+  std::filesystem::path path_;
+  int descriptor_;
+  bool is_kept_ = false;
+};
+
+/// The user that the folder's node runs as. Every node has a cluster.key, which only that user may read.
+uid_t user_of_node(const std::filesystem::path& data) {
+  struct stat info {};
+
+  if (::stat((data / "cluster.key").c_str(), &info) == 0)
+    return info.st_uid;
+  throw failure{exit_code::refused,
+                errno == EACCES
+                    ? "cannot open " + data.string() + "; run this command as root, or as the folder's owner"
+                    : data.string() + " is not the data folder of a node: it has no cluster.key"};
+}
+
+/// Replaces an earlier request that the node has not read yet.
+void write_key_request(const std::filesystem::path& request, uid_t user, const std::string& hash) {
+  auto temporary = request.string() + '.' + hash.substr(0, 8);
+  new_private_file file{temporary};
+  if (!file.give_to(user) || !file.write_line(hash) || ::rename(temporary.c_str(), request.c_str()) != 0)
+    throw failure{exit_code::refused, "cannot write " + request.string() + ": " + std::strerror(errno)};
+  file.keep();
+}
+
+/// Whether a running node consumes the request within a few seconds.
+bool await_key_request(const std::filesystem::path& request) {
+  auto until = std::chrono::steady_clock::now() + std::chrono::seconds{3};
+  for (std::error_code failed; std::filesystem::exists(request, failed) || failed;) {
+    if (std::chrono::steady_clock::now() >= until)
+      return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds{50});
+  }
+  return true;
+}
+
+} // namespace
+
+void list_keys(const settings& s) {
+  admin_api api{s};
+  auto keys = api.get("/admin/v1/keys");
+  if (s.json)
+    return put_line(keys.text);
+  table t{{"NAME", "ROLE"}};
+  for (const auto& key : list_in(keys.body, "keys"))
+    t.add({text_in(key, "name"), text_in(key, "role")});
+  t.print();
+}
+
+void create_key(const settings& s, const std::string& name, const std::string& role,
+                const std::filesystem::path& output) {
+  admin_api api{s};
+  // Create the file first, so that no key is made that cannot be saved.
+  std::optional<new_private_file> file;
+  if (!output.empty())
+    file.emplace(output);
+  std::string body;
+  codec::json_writer{body}.begin_object().field("name", name).field("role", role).end_object();
+  auto made = api.send(verb::post, "/admin/v1/keys", body);
+  auto key = text_in(made.body, "key");
+  if (!file) {
+    put_line(s.json ? made.text : key);
+    if (!s.json)
+      say("sluicectl: store the key of '" + name + "' (" + role + ") now: it is not shown again");
+    return;
+  }
+  if (!file->write_line(key))
+    throw failure{exit_code::refused,
+                  "cannot write " + output.string() + "; delete the key '" + name + "' and try again"};
+  file->keep();
+  if (!s.json)
+    return put_line(name + ": created, " + role + ", saved in " + output.string());
+  std::string text;
+  codec::json_writer{text}
+      .begin_object()
+      .field("name", name)
+      .field("role", role)
+      .field("file", output.string())
+      .end_object();
+  put_line(text);
+}
+
+void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output) {
+  auto user = user_of_node(data);
+  auto key = "slk_" + base32(http::random_bytes<25>());
+  auto hash = http::sha256_hex(key);
+  auto name = node::recovered_key_name(hash);
+  std::optional<new_private_file> file;
+  if (!output.empty() && !file.emplace(output).write_line(key))
+    throw failure{exit_code::refused, "cannot write " + output.string() + ": " + std::strerror(errno)};
+  auto request = data / node::key_request_file;
+  write_key_request(request, user, hash);
+  if (file)
+    file->keep();
+  if (!s.json) // before the wait, which the operator may interrupt
+    put_line(file ? name + ": saved in " + output.string() : key);
+  bool is_active = await_key_request(request);
+  if (!s.json) {
+    say("sluicectl: the admin key '" + name + "' " +
+        (is_active ? "is valid" : "becomes valid once this node runs and its cluster has a majority") +
+        ". The lost key stays valid until you delete it: sluicectl key list, then sluicectl key delete NAME");
+    return;
+  }
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("name", name).field("role", "admin").field("active", is_active);
+  w.field(file ? "file" : "key", file ? output.string() : key).end_object();
+  put_line(text);
+}
+
+void delete_key(const settings& s, const std::string& name) {
+  admin_api api{s};
+  api.send(verb::delete_, "/admin/v1/keys/" + url_part(name));
+  if (!s.json)
+    return put_line(name + ": deleted");
+  std::string text;
+  codec::json_writer{text}.begin_object().field("name", name).field("result", "deleted").end_object();
+  put_line(text);
+}
+
+} // namespace sluice::ctl
