@@ -3,7 +3,9 @@
 #include "cluster/partition/slots.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
+#include "control/backup_files.hpp"
 #include "core/text_id.hpp"
+#include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
@@ -15,9 +17,6 @@
 #include <sstream>
 #include <stdexcept>
 #include <thread>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace sluice::node {
 
@@ -36,22 +35,12 @@ struct partition_file {
   std::string sha256;
 };
 
-void sync(const fs::path& path) {
-  int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0 || ::fsync(fd) != 0) {
-    if (fd >= 0)
-      ::close(fd);
-    throw std::runtime_error{"cannot write " + path.string() + " to disk"};
-  }
-  ::close(fd);
-}
-
-void append_part(std::ofstream& out, const std::string& part) {
+void append_part(backup_file& out, const std::string& part) {
   auto length = static_cast<std::uint32_t>(part.size());
   char head[4] = {static_cast<char>(length >> 24), static_cast<char>(length >> 16), static_cast<char>(length >> 8),
                   static_cast<char>(length)};
-  out.write(head, sizeof(head));
-  out.write(part.data(), static_cast<std::streamsize>(part.size()));
+  out.append({head, sizeof(head)});
+  out.append(part);
 }
 
 std::string hash_of_file(const fs::path& path, std::uint64_t& bytes) {
@@ -102,7 +91,7 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
     return "it has no leader";
   file.index = begun->index;
   file.term = begun->term;
-  std::ofstream out{folder / file.name, std::ios::binary | std::ios::trunc};
+  backup_file out{folder / file.name};
   proto::PullPart pull;
   pull.set_partition(file.partition);
   pull.set_checkpoint(begun->checkpoint);
@@ -124,10 +113,7 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
   }
   pull.set_checkpoint(0);
   static_cast<void>(ask(request, partition, question::backup_part{pull})); // checkpoint 0 releases the pin
-  out.close();
-  if (!out)
-    throw std::runtime_error{"cannot write " + (folder / file.name).string() + "; is the disk full?"};
-  sync(folder / file.name);
+  out.sync();
   file.sha256 = hash_of_file(folder / file.name, file.bytes);
   return {};
 }
@@ -179,14 +165,14 @@ std::string read_whole(const fs::path& file) {
 } // namespace
 
 std::string make_backup(const backup_request& request) {
-  auto now = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
+  auto now = wall_now();
   auto at = codec::to_text(now);
   auto id = "backup-" + at.substr(0, 10) + "-" + hex(http::random_bytes<4>());
   auto partial = request.folder / (id + ".partial");
   std::error_code failed;
   fs::create_directories(partial, failed);
   if (failed)
-    throw std::runtime_error{"cannot create " + partial.string() + ": " + failed.message()};
+    throw backup_storage_error{"create a backup in", request.folder, failed};
   try {
     auto slots = slots_now(request);
     std::vector<partition_file> files(request.partitions);
@@ -209,15 +195,14 @@ std::string make_backup(const backup_request& request) {
     if (slots_now(request) != slots)
       throw std::runtime_error{"an event moved to another partition during the backup; try again"};
     auto manifest = manifest_text(request, id, at, files);
-    std::ofstream out{partial / "manifest.json"};
-    out << manifest << '\n';
-    out.close();
-    if (!out)
-      throw std::runtime_error{"cannot write " + (partial / "manifest.json").string() + "; is the disk full?"};
-    sync(partial / "manifest.json");
-    sync(partial);
-    fs::rename(partial, request.folder / id);
-    sync(request.folder);
+    backup_file out{partial / "manifest.json"};
+    out.append(manifest + '\n');
+    out.sync();
+    sync_backup_folder(partial);
+    fs::rename(partial, request.folder / id, failed);
+    if (failed)
+      throw backup_storage_error{"rename", partial, failed};
+    sync_backup_folder(request.folder);
     spdlog::info("backup.made id={} folder={}", id, request.folder.string());
     return manifest;
   } catch (...) {
@@ -239,6 +224,8 @@ std::string list_backups(const fs::path& folder) {
     if (codec::parse_json(manifest))
       found.emplace_back(made, std::move(manifest));
   }
+  if (failed && failed != std::errc::no_such_file_or_directory) // the first backup creates the folder
+    throw backup_storage_error{"read", folder, failed};
   std::sort(found.begin(), found.end());
   std::string text;
   codec::json_writer w{text};

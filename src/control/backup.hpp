@@ -36,10 +36,11 @@ struct backup_request {
   questions* leaders = nullptr;
 };
 
-/// Makes a backup and returns its manifest; blocks. On failure it leaves no files and throws std::runtime_error.
+/// Makes a backup and returns its manifest; blocks. On failure it leaves no files, and throws backup_storage_error or,
+/// if a retry may succeed, another std::runtime_error.
 std::string make_backup(const backup_request& request);
 
-/// JSON: {"folder":"…","backups":[manifest, …]}, newest last.
+/// JSON: {"folder":"…","backups":[manifest, …]}, newest last. Throws backup_storage_error.
 std::string list_backups(const std::filesystem::path& folder);
 
 /// Verifies the whole backup, then copies it into the store of an empty data folder, which becomes the first node of a

@@ -1,7 +1,10 @@
 #include "node/backup_service.hpp"
 
 #include "control/backup.hpp"
+#include "control/backup_files.hpp"
 #include "version/version.hpp"
+
+#include <spdlog/spdlog.h>
 
 namespace sluice::node {
 
@@ -38,14 +41,30 @@ result<std::string> backup_service::run() {
                         .version = program_version(),
                         .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
                         .leaders = &parts_.calls});
+  } catch (const backup_storage_error& e) {
+    spdlog::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
+    return storage_failure(e);
   } catch (const std::exception& e) {
     return error{errc::node_not_ready, e.what()};
   }
 }
 
+result<std::string> backup_service::read_list() const {
+  try {
+    return list_backups(parts_.folder);
+  } catch (const backup_storage_error& e) {
+    return storage_failure(e);
+  }
+}
+
+/// Names the node, because the request may have come through a load balancer.
+error backup_service::storage_failure(const std::exception& e) const {
+  return {errc::backup_failed, "node " + parts_.who.name + ' ' + e.what()};
+}
+
 void backup_service::list(rpc::on_text done) {
   constexpr std::size_t waiting_max = 200;
-  if (!parts_.pools.waiting_for_peers.run([this, done] { done(list_backups(parts_.folder)); }, waiting_max))
+  if (!parts_.pools.waiting_for_peers.run([this, done] { done(read_list()); }, waiting_max))
     done(error{errc::overloaded, "too many reports are waiting on this node; try again"});
 }
 

@@ -38,6 +38,8 @@ private:
   using on_checkpoint = questions::on_answer<question::begin_backup>;
 
   result<std::string> run();
+  result<std::string> read_list() const;
+  error storage_failure(const std::exception& e) const;
   void take_checkpoint(partition_id partition, const on_checkpoint& done) const;
 
   parts parts_;

@@ -57,8 +57,14 @@ std::string retry_hint(const codec::document& problem) {
   if (ms == nullptr || ms->integer <= 0)
     return {};
   const auto* detail = problem.find("detail");
-  return (detail != nullptr && detail->text.ends_with("try again") ? " in " : "; try again in ") +
-         std::to_string((ms->integer + 999) / 1000) + " s";
+  auto text = detail != nullptr ? std::string_view{detail->text} : std::string_view{};
+  auto delay = " in " + std::to_string((ms->integer + 999) / 1000) + " s";
+  if (text.ends_with("try again"))
+    return delay;
+  // A node that says what to wait for or what to check knows that a short delay is not enough.
+  bool has_advice =
+      text.find("try again") != std::string_view::npos || text.find("sluicectl ") != std::string_view::npos;
+  return has_advice ? std::string{} : "; try again" + delay;
 }
 
 std::string text_of(const codec::document& d, std::string_view name) {
@@ -182,7 +188,8 @@ void admin_api::refuse(const answer& a) const {
       mistakes.push_back({{}, 0, text_of(e, "pointer"), text_of(e, "detail")});
   std::string hint;
   if (a.status == 401)
-    hint = key_.text.empty() ? "; " + key_.note : "; the key belongs to another cluster, or was deleted";
+    hint = (key_.text.empty() ? "; " + key_.note : "; the key belongs to another cluster, or was deleted") +
+           "; if the admin key is lost, see: sluicectl key recover --help";
   else if (code == "EVENT_UNKNOWN")
     hint = "; see: sluicectl event list";
   else if (a.status == 503 || a.status == 429)
