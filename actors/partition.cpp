@@ -3,6 +3,7 @@
 #include "actors/exceptions.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
+#include "cluster/wire.hpp"
 #include "core/at_work.hpp"
 
 #include <spdlog/spdlog.h>
@@ -200,8 +201,17 @@ void partition_host::write_log() {
 
 // ---- the other replicas ----------------------------------------------------------------------------------------------
 
+/// A leader's time goes into the log, so a node must not win an election with a clock that it has not compared.
+/// Consensus treats the request as lost, and repeats it after the next election timeout.
+bool partition_host::may_send(const raft::send& s) const {
+  return !std::holds_alternative<raft::vote_request>(s.body) || !services_.has_compared_clock ||
+         services_.has_compared_clock(s.to);
+}
+
 void partition_host::replicate() {
   for (auto& s : out_.sends) {
+    if (!may_send(s))
+      continue;
     if (s.after > durable_)
       held_.push_back(std::move(s));
     else if (services_.peers)
@@ -364,6 +374,7 @@ partition::start start_from(const storage::recovered& found, raft::membership bo
     consensus.durable = {found.vote->term, found.vote->vote, found.vote->rejoining};
   consensus.bootstrap = std::move(bootstrap);
   consensus.may_vote = may_vote;
+  consensus.sightings = wire::decode_sightings(found.sightings);
   if (found.checkpoint) {
     start.checkpoint = found.checkpoint->number;
     start.record = found.checkpoint->record;
@@ -397,6 +408,8 @@ storage::log_batch to_batch(partition_id partition, const partition::log_write& 
   for (const auto& e : w.what.append)
     batch.append.push_back(stored_from(e));
   batch.drop_below = w.what.drop_below;
+  if (w.what.sightings)
+    batch.sightings = wire::encode_sightings(*w.what.sightings);
   if (w.commit) {
     batch.checkpoint = record_of(*w.commit);
     batch.forgotten = w.commit->forgotten;

@@ -32,6 +32,8 @@ struct partition_services {
   std::function<void(partition_id, const raft::role_changed&)> role_changed; // for logging; may be empty
   partition_status_table* statuses = nullptr;                                // may be null
   std::function<void()> feed_appended = {}; // called after new feed records were submitted; may be empty
+  /// Whether this node has compared its clock with that node's. Until then it asks for no vote there. May be empty.
+  std::function<bool(node_id)> has_compared_clock = {};
 };
 
 class partition_host final : public partition_actor::base {
@@ -52,6 +54,7 @@ private:
   void carry_out();
   void write_log();
   void replicate();
+  bool may_send(const raft::send& s) const;
   void became_durable_up_to(std::uint64_t write_id, std::chrono::microseconds took);
   void end_all();
   void tell_roles();

@@ -16,7 +16,7 @@ public:
   virtual steady_time steady() const = 0;
 };
 
-/// The machine's clocks. Thread-safe.
+/// `wall_now` and the machine's steady clock. Thread-safe.
 inline const clock_source& machine_clock() {
   struct machine final : clock_source {
     wall_time wall() const override { return wall_now(); }

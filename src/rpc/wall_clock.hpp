@@ -1,14 +1,4 @@
-// The machine's wall clock, for code outside the state machines.
+// `wall_now`, for the modules that use rpc.
 #pragma once
 
-#include "core/time.hpp"
-
-#include <chrono>
-
-namespace sluice {
-
-inline wall_time wall_now() {
-  return std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
-}
-
-} // namespace sluice
+#include "core/wall_clock.hpp"
