@@ -39,6 +39,12 @@ public:
     by_time_.insert({*at, &known->first});
   }
 
+  /// Sets the entity's next deadline, unless it has an earlier one.
+  void set_at_latest(const entity_ref& entity, log_time at) {
+    if (auto known = by_entity_.find(entity); known == by_entity_.end() || known->second.at > at)
+      set(entity, at);
+  }
+
   /// Returns the entities due at `now` whose pulse is not in progress, and marks their pulses as in progress.
   std::vector<entity_ref> take_due(log_time now) {
     std::vector<entity_ref> due;

@@ -59,7 +59,7 @@ void core::begin_entry(const reading& now, outputs& out) {
   commands_total_ += entry->commands.size();
   // The level never falls, even if a new leader has not heard of the latest one yet.
   entry->now.level = std::max(entry->now.level, state_.last.level);
-  state_.last = entry->now;
+  state_.advance(e.index, entry->now);
   notes_seen_.clear();
   steps_.clear();
   entry_hash_ = 0;
@@ -204,6 +204,7 @@ void core::write_feed(log_index index, const entry_time& now,
     return;
   feed.set_log_time_ms(to_ms(now.log));
   feed.set_wall_time_ms(to_ms(now.wall));
+  feed.set_wall_fell_at(state_.wall_fell_at);
   out.feed.push_back({index, feed.SerializeAsString()});
 }
 

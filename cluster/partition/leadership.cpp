@@ -1,12 +1,27 @@
 #include "cluster/partition/leadership.hpp"
 
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
 namespace sluice::partition {
+
+namespace {
+
+milliseconds wall_offset_of(const reading& now) {
+  return now.wall.time_since_epoch() - std::chrono::floor<milliseconds>(now.host.time_since_epoch());
+}
+
+/// The wall time that follows `logged`.
+wall_time wall_after(wall_time logged, const reading& now, std::uint32_t level) {
+  bool falls = now.is_wall_confirmed && corrects_wall(level, logged, now.wall);
+  return falls && !is_planted(planted::wall_never_falls) ? now.wall : std::max(logged, now.wall);
+}
+
+} // namespace
 
 void leadership::begin(const reading& now) {
   leads_ = true;
@@ -19,7 +34,9 @@ void leadership::begin(const reading& now) {
   state_.deadlines.forget_pulses();
   // Schedules go by the wall clock, deadlines by log time, which stood still while nothing was logged. Events count anew.
   unlooked_ = state_.deadlines.events();
-  look_at_ = now.host;
+  look_at_ = watch_at_ = now.host;
+  wall_offset_ = wall_offset_of(now);
+  watch_wall_clock(now);
 }
 
 bool leadership::end(outputs& out) {
@@ -44,12 +61,34 @@ entry_time leadership::present(const reading& now) const {
   const auto& last = state_.last;
   if (!leads_)
     return last;
-  return {std::max(last.log, log_time_at(now.host)), std::max(last.wall, now.wall), last.level};
+  return {std::max(last.log, log_time_at(now.host)), wall_after(last.wall, now, last.level), last.level};
 }
 
 entry_time leadership::stamp(const reading& now) {
-  last_wall_ = std::max(last_wall_, now.wall);
-  return {log_time_at(now.host), last_wall_, std::max(now.level, state_.last.level)};
+  auto level = std::max(now.level, state_.last.level);
+  last_wall_ = wall_after(last_wall_, now, level);
+  return {log_time_at(now.host), last_wall_, level};
+}
+
+void leadership::watch_wall_clock(const reading& now) {
+  constexpr std::chrono::seconds interval{1};
+  constexpr std::chrono::seconds step_min{1};
+  if (now.host < watch_at_)
+    return;
+  watch_at_ = now.host + interval;
+  const auto* ahead = state_.ahead_of(now.wall);
+  bool may_correct = std::max(now.level, state_.last.level) >= wall_correction_level;
+  needs_watch_ = may_correct || ahead != nullptr; // no input announces a new feature level
+  if (!may_correct)
+    return;
+  // Events compute their deadlines from the wall time that is left, which a step of the clock changes.
+  if (auto offset = wall_offset_of(now); std::chrono::abs(offset - wall_offset_) > step_min) {
+    wall_offset_ = offset;
+    unlooked_ = state_.deadlines.events();
+  }
+  // Only an entry corrects the log, and no buyer causes one while the sale looks closed.
+  if (ahead != nullptr && now.is_wall_confirmed && unlooked_.empty() && waiting_.empty())
+    unlooked_.push_back(*ahead);
 }
 
 // ---- proposals -------------------------------------------------------------------------------------------------------
@@ -82,6 +121,7 @@ void leadership::line_up_pulses(const reading& now) {
     p.body = config_.pulse;
     waiting_bytes_ += p.bytes();
   }
+  watch_wall_clock(now);
   if (look_at_ <= now.host)
     look_at_schedules(now.host, pulses);
   if (pulses.empty())
@@ -168,6 +208,8 @@ std::optional<host_time> leadership::next_due(host_time now) const {
     next = host_time_of(*deadline);
   if (!unlooked_.empty())
     next = next ? std::min(*next, look_at_) : look_at_;
+  if (needs_watch_)
+    next = next ? std::min(*next, watch_at_) : watch_at_;
   auto from = std::max(propose_from_, pace_.next().value_or(propose_from_));
   if (!waiting_.empty() && from > now)
     next = next ? std::min(*next, from) : from;

@@ -82,6 +82,8 @@ public:
 
 private:
   bool is_pulse(const proposal& p) const;
+  /// Notices that the wall clock was set, or that the log is far ahead of it.
+  void watch_wall_clock(const reading& now);
   void look_at_schedules(host_time now, std::vector<proposal>& pulses);
 
   const config& config_;
@@ -89,7 +91,10 @@ private:
   bool leads_ = false;
   host_time since_{};
   log_time from_{};
-  wall_time last_wall_{}; // of the latest stamp
+  wall_time last_wall_{};      // of the latest stamp
+  milliseconds wall_offset_{}; // the wall clock minus the host's, when schedules were last looked at
+  host_time watch_at_{};       // when to compare them again
+  bool needs_watch_ = false;   // an idle leader wakes up for that
   pace pace_;
   log_index proposed_ = 0; // index of this leader's latest proposal; 0: none
   log_index committed_to_ = 0;

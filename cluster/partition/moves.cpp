@@ -3,6 +3,7 @@
 #include "cluster/partition/wire.hpp"
 #include "core/hash.hpp"
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -194,6 +195,8 @@ void moves::cancel(slot_number slot, slot_state& s, outputs& out) {
     std::erase(out.left, event); // a replayed log may leave and stay within one `outputs`
   }
   s.time_shift = shift;
+  if (state_.last.level >= wall_correction_level) // it gets no pulses while it leaves, so it may have missed a fall
+    s.wall_floor = s.fenced_at.wall;
   s.where = slot_state::stage::here;
   s.peer = {};
   s.fenced = 0;

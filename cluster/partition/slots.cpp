@@ -3,6 +3,7 @@
 #include "cluster/partition/wire.hpp"
 
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 
@@ -50,6 +51,23 @@ entry_time slot_table::time_of(event_number event, entry_time at) const {
   if (const auto* s = find(event))
     return {at.log + s->time_shift, std::max(at.wall, s->wall_floor), at.level};
   return at;
+}
+
+std::set<slot_number> slot_table::correct_floors(const entry_time& now) {
+  std::set<slot_number> corrected;
+  for (auto& [slot, s] : states_)
+    if (corrects_wall(now.level, s.wall_floor, now.wall) && !is_planted(planted::keeps_wall_floor)) {
+      s.wall_floor = {};
+      corrected.insert(slot);
+    }
+  return corrected;
+}
+
+wall_time slot_table::highest_floor() const {
+  wall_time highest{};
+  for (const auto& [slot, s] : states_)
+    highest = std::max(highest, s.wall_floor);
+  return highest;
 }
 
 log_index slot_table::index_of(event_number event, log_index at) const {

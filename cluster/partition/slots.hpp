@@ -51,7 +51,7 @@ struct slot_state {
   std::uint32_t moves = 0; // times the slot has moved; the partition that knows of more moves is right
 
   // A group's clocks continue when its slot moves: its log time and index are the partition's plus these shifts, and
-  // its wall time is never below `wall_floor`.
+  // its wall time is never below `wall_floor`. A floor that is far in the future is dropped: see `correct_floors`.
   milliseconds time_shift{};
   log_index index_shift = 0;
   wall_time wall_floor{};
@@ -91,6 +91,10 @@ public:
   log_index index_of(event_number event, log_index at) const;
   /// Converts the other way: from the group's log time to this partition's.
   log_time here(event_number event, log_time of_group) const;
+
+  /// Drops the wall floors that are far ahead of this entry, and returns their slots.
+  std::set<slot_number> correct_floors(const entry_time& now);
+  wall_time highest_floor() const;
 
   bool is_shifted(event_number event) const { return find(event) != nullptr; }
 

@@ -2,10 +2,44 @@
 
 #include "cluster/partition/wire.hpp"
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 
 namespace sluice::partition {
+
+namespace {
+
+bool has_schedule(const entity_ref& entity) {
+  return entity.kind == entity_kind::event || entity.kind == entity_kind::consumers;
+}
+
+} // namespace
+
+void state::advance(log_index index, const entry_time& now) {
+  bool fell = now.level >= wall_correction_level && now.wall < last.wall;
+  last = now;
+  if (fell)
+    wall_fell_at = index;
+  auto corrected = slots.correct_floors(now);
+  if ((!fell && corrected.empty()) || is_planted(planted::keeps_old_schedule))
+    return;
+  // An event that the wrong time closed has no deadline left. As deadlines, the pulses survive a failover and a move.
+  // They are spread out, since each entity may have to be loaded.
+  constexpr std::int64_t per_millisecond = 2;
+  std::int64_t count = 0;
+  for (const auto& of : roster)
+    if (has_schedule(of) && slots.is_here(of.event) && (fell || corrected.contains(slot_of(of.event))))
+      deadlines.set_at_latest(of, now.log + milliseconds{count++ / per_millisecond});
+}
+
+const entity_ref* state::ahead_of(wall_time clock) const {
+  if (!is_far_ahead(std::max(last.wall, slots.highest_floor()), clock))
+    return nullptr;
+  auto found = std::find_if(roster.begin(), roster.end(),
+                            [this](const entity_ref& of) { return has_schedule(of) && slots.is_here(of.event); });
+  return found == roster.end() ? nullptr : &*found;
+}
 
 std::set<event_number> state::events_of(slot_number slot) const {
   std::set<event_number> events;
@@ -43,6 +77,7 @@ std::string state::encode() const {
   p.set_log_time_ms(to_ms(last.log));
   p.set_wall_time_ms(to_ms(last.wall));
   p.set_feature_level(last.level);
+  p.set_wall_fell_at(wall_fell_at);
   p.set_state_hash(state_hash);
   for (const auto& [entity, at] : deadlines.all()) {
     if (is_planted(planted::forgets_deadlines))
@@ -92,6 +127,7 @@ bool state::decode(const std::string& bytes) {
   applied = p.index();
   applied_term = p.term();
   last = {log_time_from_ms(p.log_time_ms()), wall_time_from_ms(p.wall_time_ms()), std::max(p.feature_level(), 1u)};
+  wall_fell_at = p.wall_fell_at();
   state_hash = p.state_hash();
   for (const auto& d : p.deadlines())
     deadlines.set(partition::decode(d.entity()), log_time_from_ms(d.at_ms()));

@@ -23,8 +23,9 @@ struct state {
   state(partition_id self, const std::function<partition_id(event_number)>& assigned) : slots{self, assigned} {}
 
   log_index applied = 0;
-  log_term applied_term = 0; // of the entry at `applied`
-  entry_time last;           // the last entry's stamps
+  log_term applied_term = 0;  // of the entry at `applied`
+  entry_time last;            // the last entry's stamps
+  log_index wall_fell_at = 0; // the latest entry whose wall time was below its predecessor's; 0: none
   std::uint64_t state_hash = 0;
   deadline_index deadlines;
   std::map<std::pair<entity_ref, std::string>, std::string> open_effects; // by entity and key
@@ -43,6 +44,13 @@ struct state {
 
   /// The events of the slot that this partition knows of.
   std::set<event_number> events_of(slot_number slot) const;
+
+  /// Takes the stamps of the entry that begins. Where wall time falls, entities with a schedule get a pulse.
+  void advance(log_index index, const entry_time& now);
+
+  /// An entity whose pulse corrects a wall time that is far ahead of `clock`. Null: there is no such time, or no
+  /// schedule that depends on it.
+  const entity_ref* ahead_of(wall_time clock) const;
 
   /// The highest event number ever executed here.
   event_number last_event() const;

@@ -430,7 +430,8 @@ struct outputs {
 struct reading {
   host_time host{};
   wall_time wall{};
-  std::uint32_t level = 1; // the active feature level; a leader stamps it on its entries
+  std::uint32_t level = 1;       // the active feature level; a leader stamps it on its entries
+  bool is_wall_confirmed = true; // a majority's clocks have agreed with `wall`; otherwise it never sets the log back
 };
 
 } // namespace sluice::partition

@@ -2,6 +2,7 @@
 
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
+#include "core/wall_correction.hpp"
 #include "domain/money.hpp"
 #include "rpc/wall_clock.hpp"
 
@@ -185,12 +186,14 @@ comparison compare_sale(const event_feed& feed, const http::event_view& event, c
   if (listed.is != provider_list::outcome::listed)
     return made;
   std::size_t inquiries_left = 100;
+  auto read_at = wall_now();
   for (const auto& b : made.book.all()) {
     auto known = listed.payments.find(b.last.reservation);
     auto payment = known == listed.payments.end() ? std::nullopt : std::optional{known->second};
     bool is_paid = b.last.state == domain::reservation_state::confirmed && b.last.amount > 0;
     bool has_metadata = !b.last.currency.empty();
-    if (b.changed >= asked_at || !has_metadata || !(is_paid || is_undone(b.last.state)))
+    bool is_newer_than_list = b.changed >= asked_at && !is_far_ahead(b.changed, read_at);
+    if (is_newer_than_list || !has_metadata || !(is_paid || is_undone(b.last.state)))
       continue;
     // Lists may lag behind: where the state differs, the payment itself is asked for.
     if (is_paid != (payment && payment->state == domain::payment_state::captured) && inquiries_left > 0) {

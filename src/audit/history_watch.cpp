@@ -13,11 +13,12 @@ namespace sluice::node {
 namespace {
 
 error gap_around(const std::deque<history::stretch>& all, wall_time at) {
-  auto next = std::find_if(all.begin(), all.end(), [at](const auto& s) { return s.from > at; });
-  if (next == all.end())
+  auto before = std::find_if(all.rbegin(), all.rend(), [at](const auto& s) { return s.from <= at; });
+  auto next = before.base();
+  if (before == all.rend() || next == all.end())
     return {errc::node_not_ready, "the history of that time has not been recorded yet"};
-  return {errc::bad_value, "the event's leader has no history between " + codec::to_text(std::prev(next)->until) +
-                               " and " + codec::to_text(next->from) +
+  return {errc::bad_value, "the event's leader has no history between " + codec::to_text(before->until) + " and " +
+                               codec::to_text(next->from) +
                                ": the event moved, or that node was down. Use one of these two times"};
 }
 
@@ -94,6 +95,8 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
     return gap_around({}, at);
   const auto& all = known->second;
   past_entities then{all.front().from};
+  for (const auto& s : all)
+    then.earliest = std::min(then.earliest, s.from);
   if (at < then.earliest)
     return error{errc::bad_value,
                  "the history at the event's leader does not go back to " + codec::to_text(at) +

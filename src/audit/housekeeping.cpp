@@ -1,6 +1,7 @@
 #include "audit/housekeeping.hpp"
 
 #include "audit/archive.hpp"
+#include "core/wall_correction.hpp"
 #include "delivery/feed_text.hpp"
 #include "feed/expiry.hpp"
 #include "rpc/wall_clock.hpp"
@@ -12,10 +13,13 @@ namespace sluice::node {
 namespace {
 
 /// The time of the partition's oldest fact that a consumer has not read, or has a letter about.
-wall_time needed_from(const std::vector<domain::consumer>& all, partition_id partition) {
+wall_time needed_from(const std::vector<domain::consumer>& all, partition_id partition, wall_time now) {
   auto oldest = wall_time::max();
   for (const auto& c : all) {
-    oldest = std::min(oldest, position_in(c.offset, partition).at);
+    auto read_until = position_in(c.offset, partition).at;
+    if (is_far_ahead(read_until, now))
+      return {}; // its unread facts can have any time
+    oldest = std::min(oldest, read_until);
     for (const auto& l : c.letters)
       if (auto id = http::fact_id_from(l.last.fact); id && id->partition == partition)
         oldest = std::min(oldest, id->at);
@@ -84,7 +88,8 @@ void housekeeping::expire_facts() {
   if (retention.count() == 0 || clock::now() < expires_next_)
     return;
   expires_next_ = clock::now() + std::min<milliseconds>(retention / 10, std::chrono::hours{1});
-  auto before = wall_now() - retention * 12 / 10; // readers get 410 from eleven tenths on
+  auto now = wall_now();
+  auto before = now - retention * 12 / 10; // readers get 410 from eleven tenths on
   auto reply = parts_.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
   const auto* told = std::get_if<domain::consumers_reply>(&reply);
   if (told == nullptr)
@@ -92,8 +97,8 @@ void housekeeping::expire_facts() {
   auto is_gone = [this](event_number e) { return is_rehearsal(e) ? !parts_.models->find(e) : deleted_.contains(e); };
   std::size_t records = 0;
   for (partition_id p{0}; p.value < parts_.partitions; ++p.value)
-    for (auto until = std::min(before, needed_from(told->consumers, p)); !stopping_;) {
-      auto found = feed::find_expired(*parts_.store, p, expired_to_[p], until, is_gone);
+    for (auto until = std::min(before, needed_from(told->consumers, p, now)); !stopping_;) {
+      auto found = feed::find_expired(*parts_.store, p, expired_to_[p], until, now, is_gone);
       if (std::exchange(expired_to_[p], found.last) == found.last)
         break;
       parts_.store->put_feed(p, found.emptied);

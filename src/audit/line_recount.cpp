@@ -2,6 +2,8 @@
 
 #include "core/overloaded.hpp"
 
+#include <algorithm>
+
 namespace sluice::node {
 
 line_recount::ticket& line_recount::of(ticket_number t) {
@@ -54,7 +56,7 @@ void line_recount::let_in(wall_time at, ticket_number t) {
   known.is_admitted = true;
   ++admitted;
   last_admitted = at;
-  waits.push_back((at - known.joined).count());
+  waits.push_back(std::max(at - known.joined, milliseconds{0}).count()); // wall time may have fallen
 }
 
 void line_recount::draw(const std::vector<ticket_number>& drawn) {

@@ -1,5 +1,6 @@
 #include "audit/sale_history.hpp"
 
+#include "audit/moment_finder.hpp"
 #include "audit/sale_book.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
@@ -263,14 +264,19 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
   sale_book book;
   std::optional<wall_time> earliest;
   log_index version = 0;
+  moment_finder moment{asked.until};
+  feed.each([&](const told_fact& f) {
+    earliest = std::min(earliest.value_or(f.at), f.at);
+    moment.take(f.index, f.at);
+  });
+  auto last = moment.found();
   feed.each_after(0, [&](const told_fact& f) {
-    earliest = earliest.value_or(f.at);
-    if (f.at <= asked.until && f.what) {
+    if (f.index <= last && f.what) {
       version = f.index;
       then.take(*f.what);
       book.take(f.at, *f.what);
     }
-    return f.at <= asked.until;
+    return f.index <= last;
   });
   auto first = codec::to_text(earliest.value_or(asked.until));
   if (version == 0)

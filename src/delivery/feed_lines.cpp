@@ -49,7 +49,7 @@ bool feed_lines::is_early(const feed::found_fact& f, const event_names& names,
                           const std::optional<domain::fact>& what) const {
   constexpr std::chrono::seconds spreads_within{5};
   bool lacks_names = names.plan ? what && !http::can_name(*names.plan, *what) : names.id.empty();
-  return is_of_an_event(f) && (names.is_listed || (lacks_names && now_ - f.at < spreads_within));
+  return is_of_an_event(f) && (names.is_listed || (lacks_names && std::chrono::abs(now_ - f.at) < spreads_within));
 }
 
 bool feed_lines::is_wanted(const http::feed_line& line) const {

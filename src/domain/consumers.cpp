@@ -2,6 +2,7 @@
 
 #include "core/overloaded.hpp"
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 #include <set>
@@ -65,9 +66,25 @@ void take_outcome(consumer& of, const fact_outcome& outcome, wall_time now) {
   l.retry_at = next_try(l, of.terms, now);
 }
 
-void move_on(consumer& of, partition_id partition, const feed_position& to) {
-  if (position_in(of.offset, partition).is_before(to))
+void move_on(consumer& of, partition_id partition, const feed_position& to, const entry_time& now) {
+  auto from = position_in(of.offset, partition);
+  // A restored position with a time in the future can be ahead of the feed in both index and time.
+  bool is_stranded = is_far_ahead(from.at, now.wall) && to.at < from.at && !is_far_ahead(to.at, now.wall);
+  if (now.level >= wall_correction_level ? may_precede(from, to) || is_stranded : from.is_before(to))
     of.offset[partition] = to;
+}
+
+/// Shortens the waits that began while wall time was in the future.
+void correct_waits(consumer& of, wall_time now) {
+  auto rest_max = longest_rest;
+  for (auto& l : of.letters) {
+    rest_max = std::max(rest_max, l.last.wait);
+    l.since = std::min(l.since, now);
+    if (auto next = next_try(l, of.terms, now); next != wall_time{})
+      l.retry_at = std::min(l.retry_at, next);
+  }
+  of.failing_since = std::min(of.failing_since, now);
+  of.rests_until = std::min(of.rests_until, now + rest_max);
 }
 
 /// The receiver is back, or an operator says so: letters that wait for their next try get it at once.
@@ -115,7 +132,11 @@ void consumers::apply(const moment& at, const consumers_message& m, effects& out
     out.push_back(answer{std::move(said)});
   };
   std::visit(overloaded{
-                 [](const pulse&) {},
+                 [&](const pulse&) { // one follows every fall of wall time
+                   if (at.now.level >= wall_correction_level)
+                     for (auto& [name, c] : state_.all)
+                       correct_waits(c, at.now.wall);
+                 },
                  [&](const add_consumer& c) {
                    once(state_.requests, c.request_id, out, [&] { out.push_back(answer{add(c)}); });
                  },
@@ -232,7 +253,7 @@ reply consumers::on(const moment& at, consumer& of, const commit_offset& c, effe
     member = {at.now.log + std::chrono::seconds{of.terms.lease_seconds}, at.now.log + commit_every, c.request_id};
     for (const auto& [partition, position] : c.offset)
       if (of.gives(c.member, partition) || is_planted(planted::commits_for_others))
-        move_on(of, partition, position);
+        move_on(of, partition, position, at.now);
     for (const auto& outcome : c.outcomes)
       take_outcome(of, outcome, at.now.wall);
   }
@@ -251,7 +272,7 @@ reply consumers::on(const moment& at, consumer& of, const report_sent& c, effect
   }
   auto now = at.now.wall;
   for (const auto& [partition, position] : c.offset)
-    move_on(of, partition, position);
+    move_on(of, partition, position, at.now);
   if (c.delivered > 0) {
     of.delivered += c.delivered;
     if (of.failures >= failures_in_a_row)

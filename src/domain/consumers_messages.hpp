@@ -13,6 +13,13 @@
 
 namespace sluice::domain {
 
+/// Whether a reader at `from` may have moved on to `to`. Indexes repeat after a restore and wall time falls after a
+/// correction, so progress in either counts. If that takes a stale position for a new one, facts are read again; none
+/// is skipped.
+inline bool may_precede(const feed_position& from, const feed_position& to) {
+  return from.is_before(to) || from.index < to.index;
+}
+
 constexpr std::uint32_t consumers_level = 4;
 constexpr const char* generation_over_text =
     "the consumer's members or offset changed: join again, and read from the offset that you get";
@@ -113,7 +120,7 @@ struct consumer {
   feed_offset offset_for(const std::string& member, const feed_offset& own) const {
     auto from = offset;
     for (const auto& [partition, position] : own)
-      if (gives(member, partition) && position_in(offset, partition).is_before(position))
+      if (gives(member, partition) && may_precede(position_in(offset, partition), position))
         from[partition] = position;
     return from;
   }

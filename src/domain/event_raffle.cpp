@@ -14,8 +14,10 @@ void event::time_raffle(const moment& at) {
   auto& r = head_.raffle;
   if (!has_opened(at.now.wall)) {
     bool was_put_off = r.at == closed || (r.at == over && !r.replaced);
-    if (was_put_off)
+    if (was_put_off) { // by the event's file, or because wall time fell
       r = {};
+      board_changed_ = true;
+    }
     return;
   }
   if (r.at == closed && !definition().raffle) { // given up before lots were drawn

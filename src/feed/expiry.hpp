@@ -16,7 +16,8 @@ struct expired {
 };
 
 /// Looks at up to 16 MiB of records behind `after` that are older than `before`. One goes if all its events are gone.
+/// Records dated after `now` stay, and do not hold back the ones behind them.
 expired find_expired(storage::log_store& store, partition_id partition, log_index after, wall_time before,
-                     const std::function<bool(event_number)>& is_gone);
+                     wall_time now, const std::function<bool(event_number)>& is_gone);
 
 } // namespace sluice::feed

@@ -3,6 +3,7 @@
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/state.hpp"
 #include "core/planted.hpp"
+#include "core/wall_correction.hpp"
 #include "core/wire_format.hpp"
 
 #include <algorithm>
@@ -85,15 +86,26 @@ void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& sto
       continue;
     s->last = stored.index;
     s->level = std::max(s->level, entry.now.level);
-    s->until = std::max(s->until, entry.now.wall);
+    if (!has_commands)
+      continue;
+    if (corrects_wall(s->level, s->wall_floor, entry.now.wall))
+      s->wall_floor = {};
+    entry_time now{entry.now.log + s->time_shift, std::max(entry.now.wall, s->wall_floor), s->level};
+    s->has_ended = now.wall < s->until; // a replay stops at the first entry after its moment, so time must not fall
+    s->until = std::max(s->until, now.wall);
     if (!is_for_all && !addressed.contains(s->event))
       continue;
     if (auto own = commands_for(*s, entry); !own.empty()) {
-      entry_time now{entry.now.log + s->time_shift, std::max(entry.now.wall, s->wall_floor), s->level};
       out.emplace_back(storage::with_number(s->entries(), s->last + s->index_shift), partition::encode_entry(now, own));
       s->command_bytes += out.back().second.size();
     }
   }
+}
+
+/// A stretch expires by the start of the next one. A start in the future says nothing about its age.
+bool is_first_expired(const std::deque<stretch>& all, wall_time now) {
+  auto next = std::find_if(all.begin() + 1, all.end(), [now](const stretch& s) { return !is_far_ahead(s.from, now); });
+  return next != all.end() && next->from < now - all.back().kept;
 }
 
 } // namespace
@@ -219,7 +231,7 @@ void recorder::expire(const std::map<event_number, wish>& wishes, const std::map
     bool is_here = wished != wishes.end() && replicas.contains(wished->second.partition);
     if (!is_here && all.back().until < now - all.back().kept)
       over.push_back(event);
-    while (all.size() > 1 && all[1].from < now - all.back().kept) {
+    while (is_first_expired(all, now)) {
       shelf_.erase(all.front().key());
       shelf_.erase(all.front().data());
       all.pop_front();

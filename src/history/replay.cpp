@@ -7,10 +7,14 @@
 namespace sluice::history {
 
 const stretch* stretch_for(const std::deque<stretch>& all, wall_time at) {
-  auto found = std::find_if(all.rbegin(), all.rend(), [at](const stretch& s) { return s.from <= at; });
-  if (found == all.rend())
-    return nullptr;
-  return at <= found->until || (found == all.rbegin() && !found->has_ended) ? &*found : nullptr;
+  // After a jump of the clock several stretches span the moment. The one that began closest before it has it.
+  const stretch* found = nullptr;
+  for (const auto& s : all) {
+    bool is_open = &s == &all.back() && !s.has_ended;
+    if (s.from <= at && (at <= s.until || is_open) && (found == nullptr || s.from >= found->from))
+      found = &s;
+  }
+  return found;
 }
 
 replay::replay(const storage::shelf& shelf, stretch of, wall_time until, const on_fact& told)

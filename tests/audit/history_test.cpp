@@ -1,5 +1,6 @@
 // What a node keeps of sales that are over, on a real store: the shelf, archives, and facts that expire.
 #include "audit/archive.hpp"
+#include "audit/moment_finder.hpp"
 #include "codec/fact.hpp"
 #include "feed/expiry.hpp"
 #include "feed/page.hpp"
@@ -25,6 +26,8 @@ struct disk {
   void add(std::int64_t at, const std::vector<std::uint32_t>& events, const std::string& fact = "fact") {
     proto::FeedRecord record;
     record.set_wall_time_ms(at);
+    fell_at = at < std::exchange(last_at, at) ? last + 1 : fell_at;
+    record.set_wall_fell_at(fell_at);
     for (auto event : events) {
       auto& item = *record.add_items();
       item.set_event(event);
@@ -35,8 +38,8 @@ struct disk {
 
   /// Of event 2, which is deleted. Returns how many records lost their facts.
   std::size_t expire(std::int64_t before) {
-    auto found =
-        feed::find_expired(store, {1}, 0, wall_time_from_ms(before), [](event_number e) { return e.value == 2; });
+    auto found = feed::find_expired(store, {1}, 0, wall_time_from_ms(before), wall_time_from_ms(10'000),
+                                    [](event_number e) { return e.value == 2; });
     store.put_feed({1}, found.emptied);
     store.drop_feed({1}, found.dropped);
     return found.cleared;
@@ -76,6 +79,8 @@ struct disk {
   test::temp_folder folder;
   storage::rocks_store store{{folder.path()}};
   log_index last = 0;
+  std::int64_t last_at = 0;
+  log_index fell_at = 0;
 };
 
 } // namespace
@@ -175,6 +180,45 @@ TEST_CASE_METHOD(disk, "history: a log that a fetched checkpoint is about to rep
   CHECK(copied_to({1, 0}) == 1);
   CHECK(copied_to({2, 7}) == 1);
   CHECK(copied_to({2, 0}) == 2);
+}
+
+TEST_CASE_METHOD(disk, "history: a moment is found on either side of a jump of the clock", "[node]") {
+  std::int64_t wrong = GENERATE(5, 900'000);
+  std::vector<std::int64_t> times{100, 200, wrong, wrong, wrong, 300, 400};
+  for (auto at : times)
+    add(at, {1});
+  auto after = [&](wall_time moment) {
+    node::moment_finder finder{moment};
+    for (std::size_t i = 0; i < times.size(); ++i)
+      finder.take(i + 1, wall_time_from_ms(times[i]));
+    return std::to_string(finder.found()) + ":" + read({0, 0, moment});
+  };
+  CHECK(after(wall_time_from_ms(150)) == "1:234567");
+  CHECK(after(wall_time_from_ms(350)) == "6:7");
+  CHECK(after(wall_time_from_ms(500)) == "7:");
+  CHECK(after(wall_time::max()) == "7:");
+}
+
+TEST_CASE_METHOD(disk, "history: an offset that a restore lost skips nothing, though its time is in the future",
+                 "[node]") {
+  for (auto at : {100, 900'000, 200, 300, 400}) // restored after the second
+    add(at, {1});
+  CHECK(read({4, 0, wall_time_from_ms(900'500)}) == "345");
+}
+
+TEST_CASE_METHOD(disk, "history: a fact dated in the future does not keep older ones from expiring", "[node]") {
+  for (auto at : {10, 900'000, 20, 80})
+    add(at, {2});
+  CHECK(expire(70) == 2);
+  CHECK(read() == "(1)2(3)4");
+}
+
+TEST_CASE("history: after a jump of the clock, a moment belongs to the stretch that began closest to it", "[node]") {
+  std::deque<history::stretch> all;
+  for (auto [from, until] : {std::pair{100, 900'000}, {200, 300}, {5, 400}})
+    all.push_back({{1}, all.size() + 1, {1}, 0, 0, wall_time_from_ms(from), wall_time_from_ms(until), true});
+  CHECK(history::stretch_for(all, wall_time_from_ms(150))->number == 1);
+  CHECK(history::stretch_for(all, wall_time_from_ms(250))->number == 2);
 }
 
 } // namespace history_test

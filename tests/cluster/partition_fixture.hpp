@@ -124,7 +124,7 @@ public:
 
   void handle(input in) {
     outputs out;
-    core_->handle({now_, wall(), level}, std::move(in), out);
+    core_->handle({now_, wall() + clock_error, level, is_clock_confirmed}, std::move(in), out);
     if (out.fatal) { // the process ends: nothing else of it is carried out
       if (!may_end)
         FAIL(*out.fatal);
@@ -218,8 +218,10 @@ public:
 
   std::function<void()> others; // where there are other replicas: their part of a command
   std::uint32_t level = 1;      // the feature level that the host has heard of
-  bool may_end = false;         // the process, by a fatal mistake
-  bool entities_stall = false;  // consensus and the disk go on
+  milliseconds clock_error{};
+  bool is_clock_confirmed = true;
+  bool may_end = false;        // the process, by a fatal mistake
+  bool entities_stall = false; // consensus and the disk go on
   std::map<std::uint64_t, reply> answers;
   std::map<std::uint64_t, errc> refusals;
   std::vector<note_out> notes;

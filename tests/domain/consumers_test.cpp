@@ -185,4 +185,30 @@ TEST_CASE("consumers: addresses that do not exist are dead letters at once, and 
   CHECK(standing_of(r.it(), true) == "ACTIVE");
 }
 
+TEST_CASE("consumers: offsets and retries go on after wall time fell", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = 5;
+  auto right = r.now.wall;
+  auto sent_to = [&](log_index index, wall_time at) {
+    r.run(report_sent{"c", r.it().generation, {{{1}, {index, 0, at}}}});
+    return r.it().offset.at({1}).index;
+  };
+  r.now.wall += 8h;
+  REQUIRE(sent_to(10, r.now.wall) == 10);
+  r.report({failed("f", 90s)});
+  r.now.wall = right;
+  SECTION("the next record has an earlier time") {
+    CHECK(sent_to(11, right) == 11);
+    CHECK(sent_to(9, right - 1s) == 11);
+  }
+  SECTION("a restored feed also has lower indexes") {
+    CHECK(sent_to(8, right) == 8);
+  }
+  SECTION("waits count from the corrected time") {
+    r.run(pulse{});
+    CHECK(r.it().letters.at(0).retry_at == right + 90s);
+    CHECK(r.it().rests_until <= right + 5min);
+  }
+}
+
 } // namespace consumers_test

@@ -54,7 +54,7 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   std::erase_if(declared, is_sent_as_words);
   check.check_all_records_reached(declared, {
                                                 "sluice::wire::detail::map_entry", // how the reader takes any map
-                                                "sluice::feed::record_head",       // reads one field of a FeedRecord
+                                                "sluice::feed::record_head",       // reads two fields of a FeedRecord
                                             });
 }
 
