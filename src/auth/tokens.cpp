@@ -203,6 +203,8 @@ std::string token_office::signing_input(const claims& c) const {
     w.field("jti", to_text(c.id));
   if (!c.intent.empty())
     w.field("int", c.intent);
+  if (c.proven)
+    w.field("prv", *c.proven ? 1 : 0);
   w.field("evn", c.event.value).field("epoch", epoch_).field("iat", seconds(c.issued));
   if (c.is == claims::kind::admission)
     w.field("nbf", seconds(c.issued));
@@ -216,7 +218,7 @@ std::string token_office::signing_input(const claims& c) const {
   return input;
 }
 
-result<claims> token_office::verify(std::string_view token, wall_time now, bool may_be_expired) {
+result<claims> token_office::verify(std::string_view token) {
   auto& known = known_[hash_of(token, seed_) % known_max];
   if (known.bytes != token || token.empty()) {
     auto found = check(token);
@@ -225,12 +227,7 @@ result<claims> token_office::verify(std::string_view token, wall_time now, bool 
     known.bytes = token;
     known.says = std::move(*found);
   }
-  const auto& c = known.says;
-  if (c.issued > now + clock_grace)
-    return error{errc::token_invalid, "the token is not valid here"};
-  if (!may_be_expired && c.expires + clock_grace <= now)
-    return error{errc::token_expired, "the token has expired"};
-  return c;
+  return known.says;
 }
 
 result<claims> token_office::check(std::string_view token) {
@@ -295,6 +292,10 @@ result<claims> token_office::read(std::string_view payload, claims::kind kind) c
   r.read("tkt", c.ticket.value, 1, most, true).read("evn", c.event.value, 1, most, true);
   r.read("epoch", c.epoch, 0, most, true).read("iat", issued, 0, most * 4, true);
   r.read("nbf", not_before, 0, most * 4).read("exp", expires, 0, most * 4, true);
+  std::optional<std::uint32_t> proven;
+  r.read("prv", proven, 0, 1);
+  if (proven)
+    c.proven = *proven == 1;
   if (!mistakes.empty() || issuer != issuer_ || c.epoch != epoch_)
     return invalid;
   if (kind == claims::kind::admission) {

@@ -1,6 +1,7 @@
 // Queue tokens (HS256: only nodes verify them) and admission tokens (Ed25519: any backend can verify them offline).
 #pragma once
 
+#include "auth/token_rules.hpp"
 #include "core/ids.hpp"
 #include "core/result.hpp"
 #include "core/time.hpp"
@@ -60,9 +61,6 @@ private:
   std::string order_secret_;
 };
 
-/// The clock difference tolerated between nodes when they check a token's times.
-constexpr std::chrono::seconds clock_grace{30};
-
 /// The contents of a token. Trust them only if they come from `verify`.
 struct claims {
   enum class kind : std::uint8_t { queue, admission };
@@ -75,8 +73,9 @@ struct claims {
   std::uint32_t epoch = 0;
   admission_id id{};  // admission tokens only
   std::string intent; // queue tokens only: what to hold as soon as the turn is claimed, as JSON
-  wall_time issued{}; // not valid before
+  wall_time issued{};
   wall_time expires{};
+  std::optional<bool> proven{}; // whether the event required proof of the user id; empty: a token of version 0.2
 };
 
 /// Remembers admission tokens that this node signed or verified, so that the slow Ed25519 check runs once per token.
@@ -105,8 +104,8 @@ public:
 
   std::string sign(const claims& c);
 
-  /// Checks signature, issuer, epoch and, with `clock_grace`, the times. `may_be_expired` skips the check of expiry.
-  result<claims> verify(std::string_view token, wall_time now, bool may_be_expired = false);
+  /// Checks signature, issuer and epoch. For the times see token_rules.hpp.
+  result<claims> verify(std::string_view token);
 
 private:
   /// A verified token and its claims. Kept whole, since a lookup compares the bytes.

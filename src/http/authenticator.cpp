@@ -7,6 +7,31 @@
 
 namespace sluice::http {
 
+namespace {
+
+/// The board lists the tickets that wait and the visits that last, but only counts the tickets that are admitted.
+bool may_be_live(const event_view& event, const claims& who) {
+  auto ticket = event.current(who.ticket);
+  return event.with_board([&](const serving_board& board) {
+    if (who.is == claims::kind::admission)
+      return board.is_inside(ticket);
+    return board.users_ahead(ticket) || board.figures().active > 0 || ticket > board.figures().last_ticket;
+  });
+}
+
+claims claims_for(const call& c, claims::kind kind, const token_times& times, wall_time now) {
+  claims who;
+  who.is = kind;
+  who.audience = c.plan->definition().id;
+  who.event = c.event->number();
+  who.proven = c.plan->definition().identity != domain::identity_mode::trusted;
+  who.issued = issue_time(times.issued, c.plan->placed().names_from, now);
+  who.expires = times.expires;
+  return who;
+}
+
+} // namespace
+
 authenticator::signers::signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified)
     : tokens{secrets.keys, secrets.cluster_id, secrets.epoch, std::move(verified)},
       fingerprints{secrets.cluster_keys}, order{*secrets.keys}, gate{*secrets.keys, secrets.epoch} {}
@@ -66,9 +91,12 @@ std::optional<error> authenticator::authenticate(call& c, const preconditions& n
   }
   if (given.empty())
     return error{errc::unauthenticated, "a token is needed: Authorization: Bearer <token>"};
-  auto who = tokens().verify(given, services_.clock.wall(), needs.may_be_expired);
+  auto who = tokens().verify(given);
   if (!who)
     return who.why();
+  auto is_live = [&] { return c.event && c.event->number() == who->event && may_be_live(*c.event, *who); };
+  if (!needs.may_be_expired && has_expired(who->expires, services_.clock.wall(), is_live))
+    return error{errc::token_expired, "the token has expired"};
   if (is_outdated(c, *who))
     return error{errc::token_expired, "the event has changed how people join; join again"};
   if (needs.token == token_need::admission && who->is != claims::kind::admission)
@@ -89,10 +117,32 @@ std::optional<claims> authenticator::recognise(const call& c) {
   auto given = visitor_token(c.req);
   if (given.empty() || !has_secrets())
     return std::nullopt;
-  auto who = tokens().verify(given, services_.clock.wall(), true);
+  auto who = tokens().verify(given);
   if (!who || who->event != c.event->number() || who->audience != c.plan->definition().id || is_outdated(c, *who))
     return std::nullopt;
   return std::move(*who);
+}
+
+claims authenticator::queue_claims(const call& c, const std::string& user, ticket_number ticket) const {
+  auto now = services_.clock.wall();
+  std::chrono::seconds waiting_ttl{c.plan->definition().admission.waiting_ttl_seconds};
+  auto who = claims_for(c, claims::kind::queue, queue_token_times(now, waiting_ttl), now);
+  who.user = user;
+  who.ticket = ticket;
+  return who;
+}
+
+claims authenticator::admission_claims(const call& c, const domain::visit_reply& visit) const {
+  auto now = services_.clock.wall();
+  const auto& d = c.plan->definition();
+  auto times =
+      admission_token_times(now, {visit.claimed, visit.expires}, std::chrono::seconds{d.admission.active_ttl_seconds},
+                            d.gate == domain::gate_mode::renewed);
+  auto who = claims_for(c, claims::kind::admission, times, now);
+  who.user = c.who.user;
+  who.ticket = visit.ticket;
+  who.id = visit.id;
+  return who;
 }
 
 bool authenticator::is_outdated(const call& c, const claims& who) const {
@@ -101,7 +151,8 @@ bool authenticator::is_outdated(const call& c, const claims& who) const {
     auto event = services_.models.find(who.event);
     plan = event ? event->plan() : nullptr;
   }
-  return plan && who.issued < plan->placed().names_from;
+  return plan && plan->definition().identity != domain::identity_mode::trusted &&
+         lacks_proof(who.proven, who.issued, plan->placed().names_from, services_.clock.wall());
 }
 
 } // namespace sluice::http

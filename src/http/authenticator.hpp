@@ -4,6 +4,7 @@
 #include "auth/gate_pass.hpp"
 #include "auth/order_proof.hpp"
 #include "auth/request_seal.hpp"
+#include "domain/replies.hpp"
 #include "http/bridge_services.hpp"
 #include "http/call.hpp"
 #include "http/route.hpp"
@@ -41,6 +42,10 @@ public:
   [[nodiscard]] std::optional<error> authenticate(call& c, const preconditions& needs);
   /// The claims of a valid token for c.event, expired or not; empty without one.
   std::optional<claims> recognise(const call& c);
+  /// The claims of a new queue token for c.event.
+  claims queue_claims(const call& c, const std::string& user, ticket_number ticket) const;
+  /// The claims of an admission token for the visit of c.who.
+  claims admission_claims(const call& c, const domain::visit_reply& visit) const;
   /// True if the token was issued for an unproven user id, before the event began to require proof of identity.
   bool is_outdated(const call& c, const claims& who) const;
 

@@ -33,6 +33,7 @@ claims admission_claims() {
   auto c = queue_claims();
   c.is = claims::kind::admission;
   c.id.bytes[3] = 9;
+  c.proven = false;
   return c;
 }
 
@@ -48,13 +49,14 @@ TEST_CASE("tokens: what was signed reads back, and the same claims give the same
   for (auto c : {queue_claims(), admission_claims()}) {
     auto token = o.sign(c);
     CHECK(o.sign(c) == token);
-    auto who = o.verify(token, now);
+    auto who = o.verify(token);
     REQUIRE(who);
     CHECK(who->is == c.is);
     CHECK(who->user == c.user);
     CHECK(who->ticket == c.ticket);
     CHECK(who->event == c.event);
     CHECK(who->id == c.id);
+    CHECK(who->proven == c.proven);
     CHECK(who->expires == c.expires);
   }
 }
@@ -63,23 +65,18 @@ TEST_CASE("tokens: another node verifies an admission it did not make", "[http][
   auto ring = new_ring();
   auto token = office(ring).sign(admission_claims());
   auto other = office(ring);
-  CHECK(other.verify(token, now));
-  CHECK(other.verify(token, now)); // from the table of those verified
+  CHECK(other.verify(token));
+  CHECK(other.verify(token)); // from the table of those verified
 }
 
-TEST_CASE("tokens: expired, early, foreign or outdated ones are refused", "[http][tokens]") {
+TEST_CASE("tokens: foreign or outdated ones are refused", "[http][tokens]") {
   auto ring = new_ring();
   auto o = office(ring);
   auto token = o.sign(queue_claims());
-  CHECK(o.verify(token, now + 1h + 29s));
-  CHECK(o.verify(token, now + 1h + 31s).why().code == errc::token_expired);
-  CHECK(o.verify(token, now + 24h * 365, true));
-  auto early = admission_claims();
-  early.issued = now + 5min;
-  CHECK_FALSE(o.verify(o.sign(early), now));
-  CHECK_FALSE(office(new_ring()).verify(token, now));
-  CHECK_FALSE(office(ring, "elsewhere").verify(token, now));
-  CHECK_FALSE(office(ring, "here", 2).verify(token, now)); // restored: the epoch moved on
+  CHECK(o.verify(token));
+  CHECK_FALSE(office(new_ring()).verify(token));
+  CHECK_FALSE(office(ring, "elsewhere").verify(token));
+  CHECK_FALSE(office(ring, "here", 2).verify(token)); // restored: the epoch moved on
 }
 
 TEST_CASE("tokens: a header of the sender's choosing is never looked at", "[http][tokens]") {
@@ -92,15 +89,15 @@ TEST_CASE("tokens: a header of the sender's choosing is never looked at", "[http
                       R"({"alg":"HS256","typ":"admission+jwt","kid":"x"})", R"({"alg":"EdDSA","jwk":{}})", ""}) {
     auto signed_part = base64url(header) + "." + payload;
     auto tag = hmac_sha256{ring->admission()[0].pair.public_key()}.sign(signed_part); // the old trick
-    CHECK_FALSE(o.verify(signed_part + "." + base64url({tag.data(), tag.size()}), now));
-    CHECK_FALSE(o.verify(signed_part + ".", now));
+    CHECK_FALSE(o.verify(signed_part + "." + base64url({tag.data(), tag.size()})));
+    CHECK_FALSE(o.verify(signed_part + "."));
   }
   // An admission's claims under the queue's signature are no admission.
   auto admission = o.sign(admission_claims());
   auto stolen = admission.substr(admission.find('.') + 1);
   stolen = token.substr(0, token.find('.') + 1) + stolen.substr(0, stolen.find('.'));
   auto tag = hmac_sha256{ring->queue()[0].secret}.sign(stolen);
-  auto who = o.verify(stolen + "." + base64url({tag.data(), tag.size()}), now);
+  auto who = o.verify(stolen + "." + base64url({tag.data(), tag.size()}));
   CHECK((!who || who->is == claims::kind::queue));
 }
 
@@ -123,12 +120,12 @@ TEST_CASE("tokens: no bent token passes", "[http][tokens]") {
         bent.insert(r() % bent.size(), 1, static_cast<char>(r()));
       }
       if (bent != token)
-        REQUIRE_FALSE(o.verify(bent, now));
+        REQUIRE_FALSE(o.verify(bent));
     }
   }
-  CHECK_FALSE(o.verify(std::string(70'000, 'a'), now));
-  CHECK_FALSE(o.verify("", now));
-  CHECK_FALSE(o.verify("..", now));
+  CHECK_FALSE(o.verify(std::string(70'000, 'a')));
+  CHECK_FALSE(o.verify(""));
+  CHECK_FALSE(o.verify(".."));
 }
 
 TEST_CASE("crypto: sealed keys open with their own key only", "[http][tokens]") {
@@ -163,13 +160,13 @@ TEST_CASE("tokens: the current and the previous keys count, and no others", "[ht
     bool counts = i + 2 >= rings.size();
     auto earlier = office(rings[i]);
     for (const auto& c : {queue_claims(), admission_claims()})
-      CHECK(static_cast<bool>(latest.verify(earlier.sign(c), now)) == counts);
+      CHECK(static_cast<bool>(latest.verify(earlier.sign(c))) == counts);
     CHECK(rings[i]->order_secret() == rings.front()->queue().front().secret);
     auto listed = published.find(base64url(rings[i]->admission().front().pair.public_key()));
     REQUIRE(listed != std::string::npos);
     CHECK((listed < published.find("retiredKeys")) == counts);
   }
-  CHECK_FALSE(office(rings.front()).verify(latest.sign(queue_claims()), now));
+  CHECK_FALSE(office(rings.front()).verify(latest.sign(queue_claims())));
 }
 
 } // namespace tokens_test

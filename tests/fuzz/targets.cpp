@@ -129,8 +129,7 @@ void check_token(std::string_view input) {
                                     "MCowBQYDK2VwAyEA11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=\n"
                                     "-----END PUBLIC KEY-----\n"s;
   auto was_issued = std::count(issuer().issued.begin(), issuer().issued.end(), input) > 0;
-  SLUICE_ASSERT(static_cast<bool>(issuer().office.verify(input, token_time)) == was_issued,
-                "the wrong tokens are accepted");
+  SLUICE_ASSERT(static_cast<bool>(issuer().office.verify(input)) == was_issued, "the wrong tokens are accepted");
   SLUICE_ASSERT(!http::read_user_token(input, unrelated_key, "show", token_time).wrong.empty(),
                 "a token is accepted without its key");
 }

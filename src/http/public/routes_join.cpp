@@ -177,18 +177,9 @@ void join_again(bridge& b, const call_ptr& c, const claims& known, const std::fu
 
 } // namespace
 
-/// A queue token. It expires a day after the longest possible wait; reservations stay readable with it even then.
 std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_number ticket) {
-  claims who;
-  who.is = claims::kind::queue;
-  who.audience = c->plan->definition().id;
-  who.user = j.user;
+  auto who = b.auth().queue_claims(*c, j.user, ticket);
   who.intent = j.intent;
-  who.ticket = ticket;
-  who.event = c->event->number();
-  who.issued = std::max(b.clock().wall(), c->plan->placed().names_from);
-  who.expires =
-      who.issued + std::chrono::seconds{c->plan->definition().admission.waiting_ttl_seconds} + std::chrono::hours{24};
   return b.auth().tokens().sign(who);
 }
 
