@@ -31,6 +31,8 @@ public:
       if (!error) {
         if (site != nullptr && site->answered())
           spdlog::info("gate.site-back site={}", request_.to->text());
+        if (site == nullptr)
+          thread_.nodes.note_response(response_->get().base(), upstream_->socket().get_executor());
         co_return co_await return_response();
       }
       if (is_reused && may_repeat && error != beast::error::timeout)

@@ -129,14 +129,16 @@ gate::~gate() {
     thread.join();
 }
 
-void gate::reload_certificate() {
+std::string gate::reload_certificate() {
   if (machinery_->shared.how.certificate.empty())
-    return;
+    return {};
   try {
     std::atomic_store(&machinery_->certificate, load(machinery_->shared.how));
     spdlog::info("gate.certificate-read file={}", machinery_->shared.how.certificate);
+    return {};
   } catch (const std::runtime_error& e) {
     spdlog::warn("gate.certificate-kept why=\"{}\"", e.what());
+    return e.what();
   }
 }
 

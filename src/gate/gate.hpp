@@ -4,6 +4,7 @@
 #include "gate/settings.hpp"
 
 #include <memory>
+#include <string>
 
 namespace sluice::gate {
 
@@ -13,8 +14,8 @@ public:
   explicit gate(settings s);
   ~gate();
 
-  /// The certificate is read again for new connections.
-  void reload_certificate();
+  /// Reloads the certificate for new connections. Returns the error, if any; the old one then stays in use.
+  std::string reload_certificate();
 
 private:
   struct machinery;

@@ -2,6 +2,10 @@
 
 #include "gate/message_io.hpp"
 
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
+#include <boost/asio/this_coro.hpp>
+
 #include <utility>
 
 namespace sluice::gate {
@@ -45,13 +49,41 @@ asio::awaitable<std::optional<node_client::answer>> node_client::ask(question q,
         busy = std::move(a);
         continue;
       }
-      best_ = at;
+      if (at != first)
+        best_ = at;
+      auto executor = co_await asio::this_coro::executor;
+      note_response(a.base(), executor);
       co_return a;
     } catch (const boost::system::system_error&) {
       continue; // the next one
     }
   }
   co_return busy;
+}
+
+void node_client::note_response(const web::response_header<>& response, const asio::any_io_executor& executor) {
+  if (response.count("X-Stale") == 0 || std::chrono::steady_clock::now() < search_from_)
+    return;
+  search_from_ = std::chrono::steady_clock::time_point::max();
+  asio::co_spawn(executor, find_ready_node(), asio::detached);
+}
+
+asio::awaitable<void> node_client::find_ready_node() {
+  constexpr std::chrono::milliseconds timeout{1'000};
+  auto stale = best_;
+  for (std::size_t step = 1; step < nodes_.size() && best_ == stale; ++step) {
+    auto at = (stale + step) % nodes_.size();
+    question q{web::verb::get, "/readyz", 11};
+    q.set(web::field::host, nodes_[at].text());
+    try {
+      auto a = co_await ask_one(nodes_[at], q, timeout);
+      if (a.result_int() == 200)
+        best_ = at;
+    } catch (const boost::system::system_error&) {
+      continue;
+    }
+  }
+  search_from_ = std::chrono::steady_clock::now() + std::chrono::seconds{1};
 }
 
 } // namespace sluice::gate

@@ -32,12 +32,18 @@ public:
       best_ = (best_ + 1) % nodes_.size();
   }
 
+  /// If a node marks its response as stale, it may be cut off from the others. This then looks for a ready node in the
+  /// background, at most once a second, for later requests.
+  void note_response(const web::response_header<>& response, const asio::any_io_executor& executor);
+
 private:
+  asio::awaitable<void> find_ready_node();
   asio::awaitable<answer> ask_one(const host_port& node, question& q, std::chrono::milliseconds patience);
 
   wires& wires_;
   const std::vector<host_port>& nodes_;
   std::size_t best_ = 0;
+  std::chrono::steady_clock::time_point search_from_{}; // the earliest time of the next search
 };
 
 } // namespace sluice::gate
