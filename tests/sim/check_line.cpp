@@ -1,6 +1,7 @@
 #include "check_line.hpp"
 
 #include "core/sha256.hpp"
+#include "core/wall_correction.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -497,6 +498,44 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   l->visit_changed[k->user] = at.index;
 }
 
+void line_checker::addressed(const entry_stamp& at, event_number event) {
+  if (auto known = lines_.find(event); known != lines_.end() && at.index > known->second.begun_at)
+    known->second.addressed.emplace(at.index, at);
+}
+
+void line_checker::begin_entry(const entry_stamp& at, event_number event) {
+  auto& l = lines_[event];
+  l.begun_at = std::max(l.begun_at, at.index);
+  while (!l.addressed.empty() && l.addressed.begin()->first <= at.index) {
+    auto earlier = l.addressed.extract(l.addressed.begin()).mapped();
+    if (earlier.index == at.index || !l.definition)
+      continue;
+    time_raffle(earlier, l);
+    follow_schedule(earlier, event, l);
+  }
+}
+
+void line_checker::follow_schedule(const entry_stamp& at, event_number event, line& l) {
+  l.was_selling = is_selling(event, l, at.wall);
+  l.awaited_draw = l.raffle == decltype(l.raffle)::awaits_draw;
+  l.seen = at.wall;
+  if (!may_pass(l, at.wall))
+    l.could_pass_since.reset();
+}
+
+bool line_checker::fits_schedule(event_number event, domain::event_phase shown, wall_time now) const {
+  using enum domain::event_phase;
+  const auto& l = lines_.at(event);
+  if (l.removed || !l.definition || l.is_unclear || l.definition->warm_up == domain::warm_up_policy::require)
+    return true;
+  auto is_off_sale = [](domain::event_phase p) { return p == scheduled || p == prequeue || p == closed; };
+  for (auto offset = -2 * wall_lead_max; offset <= 2 * wall_lead_max; ++offset)
+    if (auto counted = phase(event, l, now + offset);
+        counted == shown || (!is_off_sale(counted) && !is_off_sale(shown)))
+      return true;
+  return false;
+}
+
 void line_checker::end_entry(const entry_stamp& at, event_number event) {
   auto found = lines_.find(event);
   if (found == lines_.end() || !found->second.definition)
@@ -504,12 +543,10 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   auto& l = found->second;
   time_raffle(at, l); // the entry may have opened the sale
   check_progress(at, event, l);
-  l.was_selling = is_selling(event, l, at.wall);
-  l.awaited_draw = l.raffle == decltype(l.raffle)::awaits_draw;
+  follow_schedule(at, event, l);
   l.flags_before = l.flags;
   l.opens_before = l.definition->sale_opens_at;
   l.closes_before = l.definition->sale_closes_at;
-  l.seen = std::max(l.seen, at.wall);
   l.available = available(event);
 }
 
@@ -576,8 +613,8 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
   auto opens = before ? l.opens_before : l.definition->sale_opens_at;
   auto closes = before ? l.closes_before : l.definition->sale_closes_at;
   // Blocks hear of a closing hour from the event, hence when it is next addressed: `seen` is when it last was.
-  bool closed = flags.closed || (closes && *closes <= l.seen);
-  bool scheduled = !flags.opened && opens && now < *opens;
+  bool closed = flags.closed || (closes && *closes <= std::min(l.seen, now));
+  bool scheduled = !flags.opened && opens && std::max(l.seen, now) < *opens; // the same after wall time fell
   bool awaits_draw = l.definition->raffle && (before ? l.awaited_draw : l.raffle == decltype(l.raffle)::awaits_draw);
   return !closed && !scheduled && !awaits_draw && !is_cold(l);
 }
@@ -587,6 +624,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   if (found == lines_.end() || found->second.removed)
     return;
   auto& l = found->second;
+  begin_entry(at, board.event);
   time_raffle(at, l);
   if (std::exchange(l.may_be_cold, false) && board.phase == domain::event_phase::scheduled)
     l.was_selling = false;
@@ -601,7 +639,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   if (auto counted = phase(board.event, l, at.wall); board.phase != counted)
     fail(at, board.event,
          "the board says " + std::string{word_of(board.phase)} + ", it is " + std::string{word_of(counted)});
-  l.was_selling = is_selling(board.event, l, at.wall);
+  follow_schedule(at, board.event, l);
   auto differs = [&](const char* what, std::uint64_t told, std::uint64_t counted) {
     if (told != counted)
       fail(at, board.event,

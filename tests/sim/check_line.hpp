@@ -55,6 +55,13 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void end_entry(const entry_stamp& at, event_number event);
 
+  /// The event's machine gets a message, at any replica. It reads its schedule then, which may leave no fact.
+  void addressed(const entry_stamp& at, event_number event);
+  /// Follows the schedule through such entries before this one.
+  void begin_entry(const entry_stamp& at, event_number event);
+  /// Whether bridges may show this phase while no schedule changes near `now`.
+  bool fits_schedule(event_number event, domain::event_phase shown, wall_time now) const;
+
   /// The board as of the end of the entry.
   void compare(const entry_stamp& at, const domain::board_update& board);
   /// Every board in turn, from the leader of this term.
@@ -144,6 +151,8 @@ private:
     std::vector<std::uint64_t> turns;         // by lane
     std::uint32_t in_lanes = 0;               // who wait there
     log_index timed_at = 0;
+    std::map<log_index, entry_stamp> addressed; // after `begun_at`
+    log_index begun_at = 0;
     enum class raffle { gathering, awaits_draw, over, drawn } raffle{};
     bool awaited_draw = false;      // as of the last entry
     std::set<ticket_number> inside; // as gates know, from this leader
@@ -166,6 +175,7 @@ private:
     return false;
   }
 
+  void follow_schedule(const entry_stamp& at, event_number event, line& l);
   void back_to_schedule(line& l);
   void settings_changed(const entry_stamp& at, line& l);
   /// The first one in a lane who is there; nobody: 0.

@@ -1,5 +1,7 @@
 #include "check_replay.hpp"
 
+#include "core/wall_correction.hpp"
+
 #include "sim_disk.hpp"
 
 #include "core/hash.hpp"
@@ -87,8 +89,16 @@ void replay_checker::stamped(partition_id partition, log_index index, const entr
   auto& s = stories_[partition];
   if (index <= s.clock_index)
     return;
-  if (now.log < s.clock.log || now.wall < s.clock.wall)
+  const auto& plan = run_.settings;
+  bool fell = now.wall < s.clock.wall;
+  bool may_fall = now.level >= wall_correction_level && (plan.wall_jump_every > 0 || plan.wrong_clock_every > 0);
+  if (now.log < s.clock.log || (fell && !may_fall))
     fail(partition, index, "time went backwards");
+  run_.counts[deed::wall_corrected] += fell ? 1 : 0;
+  // Schedules go by these stamps alone.
+  if (plan.compares_clocks && (fell || is_far_ahead(now.wall, run_.wall())))
+    run_.fail("clocks", "one wrong clock moved the wall time of partition " + std::to_string(partition.value) +
+                            " at index " + std::to_string(index));
   ++run_.counts.entries;
   s.clock_index = index;
   s.clock = now;

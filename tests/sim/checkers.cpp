@@ -9,8 +9,11 @@
 namespace sluice::simulation {
 
 checkers::checkers(scene& run, const sim_provider& provider)
-    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
-      money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, run_{run} {
+    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster}, money{run, asked,
+                                                                                                            lines,
+                                                                                                            stock,
+                                                                                                            provider},
+      answers{run, asked, lines, stock, money}, replay{run}, tokens{run}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event); };
   lines.available = [this](event_number event) { return stock.available(event); };
   lines.has_any = [this](event_number event, const std::string& user) { return stock.has_any(event, user); };
@@ -75,6 +78,8 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
   bool is_current = follows(leader, partition) && positions_[partition].index >= index;
   if (!is_current)
     ++run_.counts[deed::late_answers];
+  if (const auto* defined = lines.definition(question.to.event))
+    tokens.answered(to.node, *defined, question.to, *question.what, r);
   if (is_query)
     answers.told(at, question.to, *question.what, r, is_current);
   else
@@ -120,6 +125,7 @@ void checkers::tell(const entry_stamp& at, event_number event, std::string_view 
   if (std::holds_alternative<domain::cluster_changed>(*fact))
     return; // of no event
   events_.insert(event);
+  lines.begin_entry(at, event);
   std::visit(
       [&](const auto& f) {
         if constexpr (requires { chairs.on(at, event, f); })
@@ -164,6 +170,8 @@ void checkers::publish(const domain::publication& p) {
     placed_[placed->event->number] = placed->event;
   else if (const auto* removed = std::get_if<domain::event_removed>(&p))
     placed_.erase(removed->event);
+  else if (const auto* board = std::get_if<domain::board_update>(&p))
+    phases_[board->event] = board->phase;
   else if (const auto* ranking = std::get_if<domain::ranking_update>(&p))
     ranking_ = *ranking;
   else if (const auto* catalogue = std::get_if<domain::catalogue_update>(&p))

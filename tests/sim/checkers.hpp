@@ -8,6 +8,7 @@
 #include "check_money.hpp"
 #include "check_replay.hpp"
 #include "check_stock.hpp"
+#include "check_tokens.hpp"
 #include "history.hpp"
 #include "scene.hpp"
 #include "sim_provider.hpp"
@@ -34,6 +35,7 @@ public:
   money_checker money;
   answer_checker answers;
   replay_checker replay;
+  token_checker tokens;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
 
@@ -68,6 +70,8 @@ public:
   /// What bridges know by now.
   const domain::placed_event* placed(event_number event) const;
 
+  const std::map<event_number, domain::event_phase>& phases() const { return phases_; }
+
   const domain::ranking_update& ranking() const { return ranking_; }
 
   const domain::catalogue_update& catalogue() const { return catalogue_; }
@@ -99,6 +103,7 @@ private:
   std::map<std::pair<node_id, std::uint64_t>, std::vector<request>> requests_; // of one life of a bridge, by number - 1
   std::set<event_number> events_;
   std::map<event_number, std::shared_ptr<const domain::placed_event>> placed_;
+  std::map<event_number, domain::event_phase> phases_;
   domain::ranking_update ranking_;
   domain::catalogue_update catalogue_;
 };

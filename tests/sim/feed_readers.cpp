@@ -178,9 +178,12 @@ void feed_readers::check_webhook(const domain::consumer& hook) {
   auto known = received_;
   for (const auto& l : hook.letters)
     known.insert(l.last.fact);
+  auto is_passed = [&](const feed::fact_id& id) { // by index alone: wall time may have fallen
+    auto at = position_in(hook.offset, id.partition);
+    return !at.is_before({id.index, id.item + 1, at.at});
+  };
   for (const auto& [id, nth] : ordinals_)
-    if (!position_in(hook.offset, id.partition).is_before({id.index, id.item + 1, id.at}) &&
-        !known.contains(fact_name(id)))
+    if (is_passed(id) && !known.contains(fact_name(id)))
       return run_.fail("feed",
                        "a webhook went past fact " + fact_name(id) + ", which has neither arrived nor a letter");
 }

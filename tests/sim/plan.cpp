@@ -1,5 +1,7 @@
 #include "plan.hpp"
 
+#include "core/wall_correction.hpp"
+
 #include <algorithm>
 
 namespace sluice::simulation {
@@ -82,6 +84,20 @@ void draw_habits(plan& p, std::uint64_t seed) {
   p.slow_capture = rate(fault::slow_capture, 20, 300);
   auto forgetful = p.faults[static_cast<std::size_t>(fault::forgotten_key)];
   p.key_life = forgetful ? dice.below(2) * dice.between(100, 2'000) * ms : 3'600 * second;
+}
+
+/// Without the comparison of clocks every wrong time reaches the log, as it does when most clocks are wrong.
+void draw_clock_errors(plan& p, const run_options& options) {
+  constexpr auto wrong_clock = static_cast<std::size_t>(fault::wrong_clock);
+  if (options.level_max < wall_correction_level)
+    p.faults.reset(wrong_clock); // older levels do not recover
+  if (!p.faults[wrong_clock])
+    return;
+  chance dice{mix(options.seed) ^ 0xC10C};
+  p.wrong_clock_every = dice.between(4'000, 15'000) * ms;
+  p.compares_clocks = p.nodes >= 3 && dice.below(3) == 0;
+  if (p.compares_clocks)
+    p.wall_jump_every = 0;
 }
 
 } // namespace
@@ -216,6 +232,7 @@ plan plan::of(const run_options& options) {
   while (p.nodes > options.nodes_max)
     p.nodes -= 2;
   p.replicas = std::min(p.replicas, p.nodes);
+  draw_clock_errors(p, options);
   return p;
 }
 

@@ -69,7 +69,9 @@ struct plan {
                 slow_capture = 0; // permille
   micros key_life = 0;            // of the provider's idempotency keys
 
-  micros wall_jump_every = 0; // about; 0: never
+  micros wall_jump_every = 0;   // about; 0: never
+  micros wrong_clock_every = 0; // likewise
+  bool compares_clocks = false; // as nodes do in production; then only one clock is ever wrong
 
   // Between nodes.
   bool links_keep_order = true;                                           // as connections do; else it is free for all

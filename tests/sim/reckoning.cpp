@@ -2,6 +2,7 @@
 
 #include "core/slot.hpp"
 #include "core/text_id.hpp"
+#include "core/wall_correction.hpp"
 
 namespace sluice::simulation {
 
@@ -56,7 +57,12 @@ void reckoning::engine_still_works() {
   };
   auto define = [this, bird, event, join](const domain::registered_reply& r) {
     bird->event = r.number;
-    next<domain::event_reply>("a definition", event(), domain::define_event{bird->book.calm(), 7, "operator"}, join);
+    auto d = bird->book.calm();
+    if (run_.level() >= wall_correction_level) {
+      d.sale_opens_at = run_.wall() - std::chrono::minutes{1};
+      d.sale_closes_at = run_.wall() + std::chrono::minutes{1};
+    }
+    next<domain::event_reply>("a definition", event(), domain::define_event{d, 7, "operator"}, join);
   };
   auto enrol = [this, define](const domain::done&) {
     next<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{"canary"},
@@ -109,6 +115,23 @@ void reckoning::somebody_leads() {
   for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
     if (home_.leader({p}) == nullptr)
       run_.fail("liveness", "partition " + std::to_string(p) + " has no leader 3 s after the storm");
+}
+
+void reckoning::schedules_follow_the_clock() {
+  if (run_.level() < wall_correction_level)
+    return;
+  for (const auto& [event, shown] : checkers_.phases()) {
+    auto is_executed = [&, number = event] {
+      for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
+        if (auto* r = home_.leader({p}); r != nullptr && r->core().slots().is_here(number))
+          return true;
+      return false;
+    };
+    if (checkers_.events().contains(event) && is_executed() &&
+        !checkers_.lines.fits_schedule(event, shown, run_.wall()))
+      run_.fail("clocks", "after the clocks were corrected, event " + std::to_string(event.value) + " still shows " +
+                              std::string{word_of(shown)});
+  }
 }
 
 void reckoning::replicas_agree() {

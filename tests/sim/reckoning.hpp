@@ -19,7 +19,8 @@ class reckoning {
 public:
   reckoning(scene& run, checkers& all, sim_cluster& home, network& net);
 
-  /// A new event, a new customer, one seat: from the join to the confirmation.
+  /// A new event, a new customer, one seat: from the join to the confirmation. From feature level 5 the sale is open
+  /// for only two minutes around the right time.
   void engine_still_works();
   /// No hold outlives its time, no payment runs, no effect or note is open, the sums agree.
   void everything_ended();
@@ -28,6 +29,8 @@ public:
   void all_was_answered();
   /// Every partition has a leader.
   void somebody_leads();
+  /// Bridges show each event as on sale or not according to the right time, without any request from a buyer.
+  void schedules_follow_the_clock();
   /// Every replica has all there is, equal.
   void replicas_agree();
 

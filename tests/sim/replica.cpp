@@ -247,6 +247,8 @@ void replica::deliver(entity& e, const partition::delivery& d) {
     stamps_.clear();
   executing_ = d.index;
   stamps_[e.ref.event] = {id_, d.as_of, d.now.log, d.now.wall};
+  if (e.ref.kind == entity_kind::event)
+    node_.all_checkers().lines.addressed(stamps_[e.ref.event], e.ref.event);
   if (!core_->slots().is_shifted(e.ref.event)) // else it has a clock of its own
     node_.all_checkers().replay.stamped(id_, d.index, d.now);
   auto done = e.shell->deliver(d);
@@ -341,11 +343,16 @@ void replica::open_slot(const partition::slot_opened& o) {
 }
 
 void replica::tell_peers(partition::outputs& out) {
-  for (auto& s : out.sends)
+  const auto* clock = node_.compared_clock();
+  for (auto& s : out.sends) {
+    if (clock != nullptr && std::holds_alternative<raft::vote_request>(s.body) &&
+        !clock->agreement().has_compared_with(s.to))
+      continue; // as in actors/partition.cpp
     if (s.after == 0 || is_planted(planted::sends_early))
       post(s);
     else
       held_.push_back(std::move(s));
+  }
   for (const auto& l : out.loads)
     node_.clock().after(run_.dice.between(10, 3 * ms), [this, l] { load(l); });
   for (const auto& f : out.fetches)

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -40,12 +41,18 @@ public:
   std::set<std::pair<node_id, partition_id>> untrue; // replicas whose state is not what their log says
   std::int64_t wall_offset_ms = 0;                   // of everybody
   std::map<node_id, std::int64_t> node_offsets_ms;   // of one node's clock, beside that
+  std::map<node_id, milliseconds> clock_errors;      // large, and corrected by the end of the storm
+  std::function<wall_time(node_id)> time_used;       // by a node's bridge and replicas
 
+  /// The right time.
   wall_time wall() const { return wall_time_from_ms(1'750'000'000'000 + wall_offset_ms + time.now() / ms); }
 
+  /// What the clock of a node's machine shows.
   wall_time wall(node_id node) const {
     auto known = node_offsets_ms.find(node);
-    return wall() + milliseconds{known == node_offsets_ms.end() ? 0 : known->second};
+    auto wrong = clock_errors.find(node);
+    return wall() + milliseconds{known == node_offsets_ms.end() ? 0 : known->second} +
+           (wrong == clock_errors.end() ? milliseconds{0} : wrong->second);
   }
 
   /// The feature level that is active in the cluster.

@@ -19,9 +19,15 @@ sim_node::sim_node(scene& run, checkers& all, sim_provider& provider, sim_cluste
 
 // ---- clocks ------------------------------------------------------------------------------------------------------------
 
+host_time sim_node::steady() const {
+  return host_time{std::chrono::microseconds{host_offset_ + run_.time.now() * host_rate_ / 1'000}};
+}
+
 partition::reading sim_node::reading() const {
-  auto shown = host_offset_ + run_.time.now() * host_rate_ / 1'000;
-  return {host_time{std::chrono::microseconds{shown}}, run_.wall(id_), run_.level()};
+  if (!compared_clock_)
+    return {steady(), run_.wall(id_), run_.level()};
+  const auto& agreed = compared_clock_->agreement();
+  return {steady(), agreed.time_at(steady()), run_.level(), agreed.status().is_confirmed};
 }
 
 micros sim_node::until(host_time at) const {
@@ -52,6 +58,8 @@ void sim_node::boot() {
     ++run_.counts[fault::clock_drift];
   if (run_.telling())
     run_.say("node " + std::to_string(id_.value) + " boots, incarnation " + std::to_string(incarnation_));
+  if (run_.settings.compares_clocks)
+    compared_clock_ = std::make_unique<clock_host>(run_, *this);
   writer_ = std::make_unique<disk_writer>(
       run_, clock_, disk_, [this](const auto& d) { on_durable(d); },
       [this](partition_id partition, std::uint64_t checkpoint) {
@@ -113,6 +121,7 @@ void sim_node::crash(std::optional<micros> down) {
   up_ = false;
   clock_.next_life();
   replicas_.clear();
+  compared_clock_.reset();
   writer_.reset();
   desk_.reset();
   bridge_.reset(); // connections break; its clients will notice when they lose patience

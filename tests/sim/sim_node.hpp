@@ -3,6 +3,7 @@
 
 #include "bridge.hpp"
 #include "checkers.hpp"
+#include "clock_host.hpp"
 #include "disk_writer.hpp"
 #include "fetcher.hpp"
 #include "node_clock.hpp"
@@ -60,6 +61,11 @@ public:
 
   // ---- for its replicas, its bridge and its fetcher ----
   partition::reading reading() const;
+  host_time steady() const;
+
+  /// Null: the node is down, or the run's nodes do not compare their clocks.
+  const clock_host* compared_clock() const { return compared_clock_.get(); }
+
   /// Of this node's clock, in virtual time.
   micros until(host_time at) const;
 
@@ -139,6 +145,7 @@ private:
   micros host_offset_ = 0;         // the steady clock begins anywhere
   std::int64_t host_rate_ = 1'000; // permille
 
+  std::unique_ptr<clock_host> compared_clock_;
   std::unique_ptr<disk_writer> writer_;
   std::unique_ptr<payment_desk> desk_;
   micros charged_at_ = 0; // the last charge reaches the desk

@@ -4,6 +4,7 @@
 #include "ban_operator.hpp"
 #include "checkers.hpp"
 #include "client.hpp"
+#include "clock_faults.hpp"
 #include "crowd.hpp"
 #include "feed_readers.hpp"
 #include "full_replay.hpp"
@@ -32,6 +33,7 @@ public:
         operators_{run_, net_}, bans_{run_, net_}, crowd_{run_, checkers_, net_, home_} {
     for (std::uint32_t i = 0; i < run_.settings.users; ++i)
       users_.emplace_back(run_, checkers_, net_, operators_, "user" + std::to_string(i + 1));
+    run_.time_used = [this](node_id node) { return home_.node(node).reading().wall; };
     provider_.before_capture = [this](const reservation_id& id) { checkers_.money.before_capture(id); };
   }
 
@@ -47,6 +49,7 @@ public:
     crowd_.begin();
     provider_.begin_outages();
     storms_.begin();
+    clocks_.begin();
     until(run_.settings.storm);
     if (run_.options.speed)
       return report();
@@ -75,10 +78,12 @@ private:
     run_.say("the storm is over");
     run_.stormy = false;
     storms_.end();
+    clocks_.end();
     reckoning last{run_, checkers_, home_, net_};
     until(run_.time.now() + 3 * second);
     last.somebody_leads();
     until(run_.time.now() + 9 * second); // calls that are late arrive
+    last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
     for (int i = 0; i < 20 && going() && provider_.has_loose_ends(); ++i)
@@ -154,6 +159,7 @@ private:
   operator_client operators_;
   ban_operator bans_;
   crowd crowd_;
+  clock_faults clocks_{run_};
   feed_readers readers_{run_, checkers_, net_, home_};
   auditor auditor_{run_, checkers_, net_, operators_};
   historian historian_{run_, checkers_, home_};

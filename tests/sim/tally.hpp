@@ -58,6 +58,8 @@ enum class fault : std::uint8_t {
   provider_proxy,     // something in between answers everything with a 404 for a while, after an effect nobody heard of
   forgotten_key,      // a step comes again and is answered "already done"
   slow_capture,       // the money moves seconds later; until then a repeat is refused, and an inquiry says "authorised"
+  // of clocks
+  wrong_clock, // one clock or all are wrong by minutes to years, and are corrected later
   count_,
 };
 
@@ -106,7 +108,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault::count_)> 
                                                                                             "provider_busy",
                                                                                             "provider_proxy",
                                                                                             "forgotten_key",
-                                                                                            "slow_capture"};
+                                                                                            "slow_capture",
+                                                                                            "wrong_clock"};
 
 /// Operations that succeeded, as the engine answered them.
 enum class deed : std::uint8_t {
@@ -167,18 +170,23 @@ enum class deed : std::uint8_t {
   forced,  // applied, and such seats stayed
   // the cancellation deadline
   cancel_refused,
+  // wrong clocks
+  wall_corrected, // a log's wall time fell
+  token_redated,  // an admission token got other times than the log has
   count_,
 };
 
 constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> deed_names{
-    "defined",    "redefined",      "controlled",    "removed",       "joined",          "admitted",     "claimed",
-    "left",       "crowd_answered", "crowd_put_off", "came_together", "in_a_lane",       "went_away",    "drawn",
-    "came_back",  "renewed",        "completed",     "held",          "held_across",     "held_places",  "contended",
-    "extended",   "released",       "lapsed",        "paying",        "paid_free",       "confirmed",    "failed",
-    "cancelled",  "refunded",       "stuck",         "kept",          "another_card",    "replayed",     "asked",
-    "refused",    "checkpoints",    "restarts",      "passivated",    "replays_checked", "led",          "forwarded",
-    "resent",     "fetched",        "readmitted",    "compared",      "found_untrue",    "late_answers", "slots_opened",
-    "called_off", "vacated",        "guarded",       "forced",        "cancel_refused"};
+    "defined",        "redefined",    "controlled",     "removed",         "joined",        "admitted",
+    "claimed",        "left",         "crowd_answered", "crowd_put_off",   "came_together", "in_a_lane",
+    "went_away",      "drawn",        "came_back",      "renewed",         "completed",     "held",
+    "held_across",    "held_places",  "contended",      "extended",        "released",      "lapsed",
+    "paying",         "paid_free",    "confirmed",      "failed",          "cancelled",     "refunded",
+    "stuck",          "kept",         "another_card",   "replayed",        "asked",         "refused",
+    "checkpoints",    "restarts",     "passivated",     "replays_checked", "led",           "forwarded",
+    "resent",         "fetched",      "readmitted",     "compared",        "found_untrue",  "late_answers",
+    "slots_opened",   "called_off",   "vacated",        "guarded",         "forced",        "cancel_refused",
+    "wall_corrected", "token_redated"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};

@@ -43,6 +43,11 @@ public:
   }
 
   template <message_body Body>
+  const Body* get_if() const {
+    return std::any_cast<Body>(&body_);
+  }
+
+  template <message_body Body>
   const Body& get() const {
     return std::any_cast<const Body&>(body_);
   }
