@@ -30,6 +30,7 @@ policies action_runner::load_policies() const {
                            .founding_epoch = who.founding_epoch,
                            .current = {who.cluster, who.epoch},
                            .feature_level = who.feature_level};
+  stored.address = parts_.network.address();
   for (const auto& p : who.peers)
     stored.peers.push_back({p.node, p.name, p.address, p.disk});
   std::set<partition_id> departed;
@@ -47,10 +48,15 @@ policies action_runner::load_policies() const {
 void action_runner::service_requests() {
   parts_.catalogue.tick();
   parts_.transport.tick();
+  parts_.network.tick();
 }
 
 observation action_runner::observe(host_time now) {
-  parts_.observer.set_own_status(parts_.status());
+  auto status = parts_.status();
+  auto verdict = parts_.published.verdict();
+  status.set_payments_suspended(verdict.payments_suspended);
+  status.set_settings_differ(verdict.settings_differ);
+  parts_.observer.set_own_status(std::move(status));
   return {now, parts_.observer.view(), local_replicas(parts_.replicas())};
 }
 
@@ -142,7 +148,7 @@ void action_runner::run(const set_peers& a) {
   for (const auto& p : a.peers)
     peers.push_back({p.node, p.name, p.address, p.disk});
   node::remember_peers(parts_.store, peers);
-  parts_.network.links().set_peers(std::move(peers));
+  parts_.network.set_peers(std::move(peers));
 }
 
 void action_runner::run(const confirm_following& a) {
@@ -181,8 +187,8 @@ void action_runner::run(const delete_replica& a) {
 }
 
 void action_runner::run(const transfer_leadership& a) {
-  spdlog::info("partition.hand-over partition={} term={} index={} to={}", a.partition.value, a.at.term, a.at.applied,
-               a.to.value);
+  spdlog::info("partition.hand-over partition={} term={} index={} to={}{}", a.partition.value, a.at.term, a.at.applied,
+               a.to.value, a.reason.empty() ? "" : ": this node " + std::string{a.reason});
   tell_partition(parts_.routes, a.partition, actors::hand_over{a.to});
 }
 
@@ -206,6 +212,16 @@ void action_runner::run(const report_takeover& a) {
   spdlog::info("partition.taken-over partitions={} leader={} before={}{}", partitions,
                parts_.observer.name_of(a.leader), parts_.observer.name_of(a.previous),
                a.is_previous_connected ? "" : ": that node cannot be reached");
+}
+
+// ---- settings and the payment provider ------------------------------------------------------------------------------
+
+void action_runner::run(const apply_settings_verdict& a) {
+  parts_.published.set_verdict(a.value);
+}
+
+void action_runner::run(const probe_provider& a) {
+  parts_.published.set_probe_wanted(a.is_wanted);
 }
 
 // ---- lost events ----------------------------------------------------------------------------------------------------

@@ -63,6 +63,8 @@ private:
   void run(const report_leaderless& a);
   void run(const report_led_again& a);
   void run(const report_takeover& a);
+  void run(const apply_settings_verdict& a);
+  void run(const probe_provider& a);
   void run(const store_sweep& a);
 
   parts parts_;

@@ -6,8 +6,23 @@ namespace sluice::control {
 
 namespace {
 
+node_health health_from(const proto::NodeStatus& status) {
+  node_health health{.is_clock_wrong = status.clock_error_ms() != 0,
+                     .provider_answers = status.provider_answers(),
+                     .payments_suspended = status.payments_suspended(),
+                     .settings_differ = status.settings_differ()};
+  for (auto node : status.connected_nodes())
+    health.connected.insert(node_id{node});
+  for (const auto& setting : status.settings())
+    health.settings[setting.name()] = setting.value();
+  return health;
+}
+
 node_report report_from(const proto::NodeStatus& status) {
   node_report report{.serving = status.serving(), .disk_full = status.disk_full(), .memory_full = status.memory_full()};
+  report.provider_away = status.payments_away_since_ms() != 0;
+  if (status.reports_health())
+    report.health = health_from(status);
   for (const auto& r : status.replicas()) {
     raft::membership members;
     for (auto voter : r.members().voters())

@@ -5,6 +5,7 @@
 #include "control/controller.hpp"
 #include "control/event_locator.hpp"
 #include "control/local_partitions.hpp"
+#include "control/policy/fitness.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -44,7 +45,13 @@ void cluster::answer_operations() {
     done(question::accepted{});
   });
   asked.answer_with<question::transfer>([this](const question::transfer& q, const auto& done) {
-    control::tell_partition(*parts_.routes, q.at, actors::hand_over{q.to});
+    if (q.to == parts_.who->self) {
+      controller_->send(control::pin_leader{q.at});
+    } else {
+      auto to =
+          q.to ? q.to : control::successor_of(observer_->view(), control::local_replicas(parts_.replicas()), q.at);
+      control::tell_partition(*parts_.routes, q.at, actors::hand_over{to});
+    }
     done(question::accepted{});
   });
   asked.answer_with<question::know_event>([this](const question::know_event& q, const auto& done) {
@@ -70,21 +77,33 @@ void cluster::note(const domain::note_deed& deed) {
 }
 
 /// Asks the leader to hand over, then waits until this node learns of another leader: only that proves the transfer.
+/// The new leader is then asked to transfer the partition to itself, which pins it there.
 void cluster::transfer(partition_id partition, node_id to, rpc::on_done done) {
   auto from = parts_.routes->leader_of(partition);
   if (!from)
     return done(control::no_leader_message(partition));
-  if (from == to)
+  auto pin = [this, partition](node_id leader) {
+    if (leader)
+      parts_.asked->ask(leader, question::transfer{partition, leader}, [](const auto&) {});
+  };
+  if (from == to) {
+    pin(to);
     return done({});
+  }
+  if (auto why = control::why_not_transfer(observer_->view(), from, to))
+    return done("'" + observer_->name_of(to) + "' " + std::string{control::describe(*why)} +
+                ", so it would hand the partition over again; fix that first; see: sluicectl cluster status");
   parts_.asked->ask(from, question::transfer{partition, to}, [](const auto&) {}); // no answer: see the wait below
   auto is_over = [this, partition, from, to] {
     auto leader = parts_.routes->leader_of(partition);
     return leader && (to ? leader == to : leader != from);
   };
-  await(std::move(is_over), transfer_timeout, [this, partition, to, done = std::move(done)](bool in_time) {
-    if (in_time)
-      return done({});
+  await(std::move(is_over), transfer_timeout, [this, partition, to, pin, done = std::move(done)](bool in_time) {
     auto leader = parts_.routes->leader_of(partition);
+    if (in_time) {
+      pin(to ? to : leader);
+      return done({});
+    }
     done("partition " + std::to_string(partition.value) +
          (leader ? " is led by '" + observer_->name_of(leader) + "'" : " has no leader right now") + "; perhaps " +
          (to ? "'" + observer_->name_of(to) + "' has no voting copy of it, or an outdated one"

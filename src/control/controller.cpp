@@ -39,6 +39,8 @@ void step_policies(controller_pointer self) {
   policy.heartbeat.step(seen, out);
   policy.membership.step(seen, out);
   if (policy.membership.is_current(*seen.cluster.catalogue)) {
+    policy.guard.step(seen, out);
+    policy.balancer.step(seen, out);
     policy.sweeper.step(seen, out);
     policy.placer.track_departures(seen, out);
     policy.monitor.step(seen, policy.placer.departed(), out);
@@ -112,6 +114,7 @@ controller_actor::behavior_type controller(controller_pointer self, controller_p
       [self](const removal_timed_out& m) { self->state.policy.sweeper.on_removal_timeout(m.event); },
       [self](const peer_connected&) { self->state.policy.heartbeat.on_peer_connected(); },
       [self](const rebalance_now&) { balance_leaders(self, leader_balancer::round::forced); },
+      [self](const pin_leader& m) { self->state.policy.balancer.pin(m.partition, now_of(self)); },
       [self](const await_condition& m) {
         if (self->state.waits.size() < controller_state::waits_max)
           self->state.waits.push_back({m, now_of(self) + m.timeout});

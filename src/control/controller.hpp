@@ -8,6 +8,7 @@
 #include "control/policy/lost_event_sweeper.hpp"
 #include "control/policy/membership.hpp"
 #include "control/policy/observation.hpp"
+#include "control/policy/provider_guard.hpp"
 #include "control/policy/replica_placer.hpp"
 
 #include <caf/all.hpp>
@@ -59,6 +60,11 @@ struct peer_connected {};
 
 struct rebalance_now {};
 
+/// An operator has made this node the partition's leader.
+struct pin_leader {
+  partition_id partition;
+};
+
 /// Calls `done` once, on the controller's thread: with true when `condition` holds, with false after `timeout` or if too
 /// many are waiting. Neither function may block.
 struct await_condition {
@@ -77,7 +83,8 @@ using controller_actor =
                      caf::reacts_to<time_to_balance>, caf::reacts_to<bootstrap_replied>,
                      caf::reacts_to<announcement_replied>, caf::reacts_to<event_located>,
                      caf::reacts_to<removal_timed_out>, caf::reacts_to<peer_connected>, caf::reacts_to<rebalance_now>,
-                     caf::reacts_to<await_condition>, caf::reacts_to<stop_deciding>, caf::reacts_to<stop_controller>>;
+                     caf::reacts_to<pin_leader>, caf::reacts_to<await_condition>, caf::reacts_to<stop_deciding>,
+                     caf::reacts_to<stop_controller>>;
 
 /// A weak handle for callbacks, which may run on any thread and after the controller has stopped.
 class controller_ref {
@@ -117,6 +124,7 @@ struct policies {
   replica_placer placer{};
   leader_balancer balancer{};
   leader_monitor monitor{};
+  provider_guard guard{};
   lost_event_sweeper sweeper{std::nullopt};
 };
 
@@ -157,6 +165,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::removal_timed_out)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::start_controller)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::peer_connected)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::rebalance_now)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::pin_leader)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::await_condition)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::stop_deciding)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::control::stop_controller)

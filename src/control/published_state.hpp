@@ -56,8 +56,23 @@ public:
       leaderless_.erase(partition.value);
   }
 
+  settings_verdict verdict() const { return {payments_suspended_, settings_differ_}; }
+
+  void set_verdict(settings_verdict verdict) {
+    payments_suspended_ = verdict.payments_suspended;
+    settings_differ_ = verdict.settings_differ;
+  }
+
+  /// See `probe_provider`.
+  bool is_probe_wanted() const { return is_probe_wanted_; }
+
+  void set_probe_wanted(bool is_wanted) { is_probe_wanted_ = is_wanted; }
+
 private:
   std::atomic<std::uint32_t> feature_level_{1};
+  std::atomic<bool> payments_suspended_{settings_verdict{}.payments_suspended};
+  std::atomic<bool> settings_differ_{false};
+  std::atomic<bool> is_probe_wanted_{false};
   mutable std::mutex lock_;
   founding founding_;
   bool is_following_ = false;

@@ -15,6 +15,9 @@ http::provider_client::settings provider_settings(const payment_service::parts& 
   s.at = *host_port_from(p.provider);
   // Each open request to the provider needs its own connection, and a bank may take a minute to answer.
   s.connections_max = std::clamp<std::size_t>(p.client_connections_max / 8, 64, provider_connections_max);
+  const auto* decisions = &p.decisions;
+  s.is_suspended = [decisions] { return decisions->verdict().payments_suspended; };
+  s.is_probe_wanted = [decisions] { return decisions->is_probe_wanted(); };
   return s;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/payment_desk.hpp"
 #include "actors/settlement.hpp"
+#include "control/published_state.hpp"
 #include "core/metrics.hpp"
 #include "payments/provider_books.hpp"
 #include "payments/provider_client.hpp"
@@ -30,6 +31,7 @@ public:
     questions& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
+    const control::published_state& decisions; // whether this node may call the provider, and should probe it
   };
 
   explicit payment_service(const parts& p);
@@ -47,6 +49,9 @@ public:
 
   /// Since when the provider has not answered this node; empty: it answers.
   std::optional<wall_time> away_since() const { return client_.away_since(); }
+
+  /// Whether the provider has answered this node within the last few seconds.
+  bool provider_answers() const { return client_.count().answers; }
 
   /// How long a call to the provider takes; 0 if there was none in the last minute.
   milliseconds recent_step_duration() const;

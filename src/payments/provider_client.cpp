@@ -1,5 +1,7 @@
 #include "payments/provider_client.hpp"
 
+#include "core/wall_clock.hpp"
+
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/beast/http/parser.hpp>
@@ -16,8 +18,12 @@ namespace {
 constexpr std::chrono::milliseconds tick_every{20};
 constexpr std::uint64_t answer_bytes_max = 64 * 1024;
 constexpr std::chrono::milliseconds connect_patience{2'000}; // if there is another address to try
-constexpr std::chrono::milliseconds away_after{5'000};       // without a valid answer, before it is reported
-constexpr std::chrono::milliseconds ask_every{2'000};        // while the provider gives no valid answer
+/// A node is suspended for a moment when it starts. A call held for longer could arrive after another leader's calls.
+constexpr std::chrono::milliseconds held_max{1'000};
+
+host_time host_time_of(std::chrono::steady_clock::time_point t) {
+  return host_time{std::chrono::duration_cast<host_time::duration>(t.time_since_epoch())};
+}
 
 } // namespace
 
@@ -175,7 +181,7 @@ private:
   void answered(bool usable) {
     const auto& r = parser_->get();
     auto retry_after = r[boost::beast::http::field::retry_after];
-    auto now = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
+    auto now = wall_now();
     finish(read_provider_answer(wanted_->request, {r.result_int(), {retry_after.data(), retry_after.size()}, r.body()},
                                 now),
            usable);
@@ -255,12 +261,30 @@ void provider_client::call(actors::provider_request request, std::function<void(
 void provider_client::submit(wanted w) {
   bool is_bank = w.request.step == domain::charge_step::authorise && !w.request.inquire;
   auto& queue = is_bank ? banks_ : waiting_;
-  if (queue.size() >= settings_.waiting_max) {
+  bool must_hold = is_suspended();
+  if ((must_hold ? held_.size() : queue.size()) >= settings_.waiting_max) {
     ++figures_.failures;
     return w.done({});
   }
+  if (must_hold)
+    return held_.push_back({std::move(w), clock::now() + held_max});
   queue.push_back(std::move(w));
   pump();
+}
+
+/// Fails the calls that were held for too long, and submits the others if the suspension has ended.
+void provider_client::release_held(clock::time_point now) {
+  bool may_send = !held_.empty() && !is_suspended();
+  for (auto& held : std::exchange(held_, {})) {
+    if (std::min(held.until, held.what.deadline) <= now) {
+      ++figures_.failures;
+      held.what.done({});
+    } else if (may_send) {
+      submit(std::move(held.what));
+    } else {
+      held_.push_back(std::move(held));
+    }
+  }
 }
 
 void provider_client::pump() {
@@ -317,6 +341,7 @@ void provider_client::on_tick() {
     l->tick(now);
   drop_late(banks_, now);
   drop_late(waiting_, now);
+  release_held(now);
   look_after(now);
   tick_.expires_after(tick_every);
   tick_.async_wait([this](const boost::system::error_code& cancelled) {
@@ -360,39 +385,35 @@ void provider_client::distrust(const endpoint& at) {
     std::rotate(addresses_.begin(), addresses_.begin() + 1, addresses_.end());
 }
 
-// ---- silence --------------------------------------------------------------------------------------------------------
+// ---- whether the provider answers -----------------------------------------------------------------------------------
 
 void provider_client::note(const actors::provider_request& r, const domain::provider_answer& a) {
   if (r.makes_token)
     return; // not every provider has this call, so its failure says nothing
   if (a.is_told() || a.come_back.count() > 0) {
-    silence_.reset();
+    watch_.on_answer(host_time_of(clock::now()));
     figures_.away_since_ms = 0;
-    return;
+  } else {
+    watch_.on_failure(host_time_of(clock::now()));
   }
-  auto now = clock::now();
-  if (!silence_) {
-    auto wall = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
-    silence_ = silence{now, to_ms(wall), 0, {}, {}};
-  }
-  ++silence_->calls;
-  silence_->last = r.reservation;
-  silence_->ask_at = now + ask_every;
 }
 
 void provider_client::look_after(clock::time_point now) {
-  if (!silence_)
+  auto at = host_time_of(now);
+  bool may_send = !is_suspended();
+  if (!may_send)
+    watch_ = {}; // this may not be the cluster's provider
+  figures_.answers = watch_.answers(at);
+  if (auto since = watch_.away_since(at); !since)
+    figures_.away_since_ms = 0;
+  else if (figures_.away_since_ms == 0)
+    figures_.away_since_ms = to_ms(wall_now() - std::chrono::duration_cast<milliseconds>(at - *since));
+  if (!may_send || !watch_.take_probe(at, settings_.is_probe_wanted && settings_.is_probe_wanted()))
     return;
-  if (silence_->calls > 1 && now - silence_->since >= away_after)
-    figures_.away_since_ms = silence_->since_ms;
-  if (silence_->ask_at > now)
-    return;
-  silence_->ask_at = now + ask_every;
-  actors::provider_request r;
-  r.reservation = silence_->last;
-  r.inquire = true;
-  r.deadline = ask_every;
-  submit({std::move(r), [](const domain::provider_answer&) {}, now + ask_every});
+  actors::provider_request probe; // asks about the reservation id of all zeros, which no payment has
+  probe.inquire = true;
+  probe.deadline = provider_watch::probe_timeout;
+  submit({std::move(probe), [](const domain::provider_answer&) {}, now + provider_watch::probe_timeout});
 }
 
 } // namespace sluice::http

@@ -6,6 +6,7 @@
 #include "core/host_port.hpp"
 #include "net/client_socket.hpp"
 #include "payments/provider_protocol.hpp"
+#include "payments/provider_watch.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -24,13 +25,17 @@
 namespace sluice::http {
 
 /// The provider may have several IPv4 and IPv6 addresses: the client moves on when one fails, and resolves the name
-/// again when all fail. While the provider gives no valid answer, the client sends inquiries to notice its return.
+/// again when all fail. While the provider gives no valid answer, the client probes it to notice its return.
 class provider_client final : public actors::provider_port {
 public:
   struct settings {
     host_port at;
     std::size_t connections_max = 256;
     std::size_t waiting_max = 4'096; // per queue; calls beyond it get an empty answer immediately
+
+    // The client calls these two on its own thread. Empty: never.
+    std::function<bool()> is_suspended{};    // nothing may be sent: a call waits briefly, then gets an empty answer
+    std::function<bool()> is_probe_wanted{}; // although no call of this node has failed
   };
 
   explicit provider_client(const settings& s);
@@ -45,6 +50,7 @@ public:
     std::atomic<std::uint64_t> timeouts{0};
     std::atomic<std::uint64_t> failures{0};
     std::atomic<std::int64_t> away_since_ms{0}; // wall time; 0: the provider answers
+    std::atomic<bool> answers{false};           // it did within the last few seconds
   };
 
   const figures& count() const { return figures_; }
@@ -62,9 +68,18 @@ private:
     clock::time_point deadline;
   };
 
+  struct held_call {
+    wanted what;
+    clock::time_point until;
+  };
+
   class line;
 
   void submit(wanted w);
+
+  bool is_suspended() const { return settings_.is_suspended && settings_.is_suspended(); }
+
+  void release_held(clock::time_point now);
   void pump();
   bool begin_first(std::deque<wanted>& queue, std::size_t lines_max);
   void drop_late(std::deque<wanted>& queue, clock::time_point now);
@@ -92,16 +107,8 @@ private:
   bool look_up_ = true;
   bool looking_up_ = false;
   std::vector<std::function<void()>> finding_;
-
-  struct silence {
-    clock::time_point since;
-    std::int64_t since_ms = 0; // wall time
-    std::uint32_t calls = 0;
-    reservation_id last; // the client's own inquiries ask about this one
-    clock::time_point ask_at;
-  };
-
-  std::optional<silence> silence_;
+  std::deque<held_call> held_; // while suspended
+  provider_watch watch_;
   bool stopping_ = false;
   std::thread thread_;
 };

@@ -79,9 +79,9 @@ private:
 
 TEST_CASE("controller: each policy runs on its own timer", "[control][controller]") {
   hosted_controller node;
+  set_state(node.seen.cluster, 3, domain::node_state::draining);
   node.send(start_controller{});
   node.take();
-  set_state(node.seen.cluster, 3, domain::node_state::draining);
   node.pass(leader_balancer::tenure_min - 100ms);
   auto out = node.take();
   CHECK(node.serviced == 100);
@@ -125,6 +125,18 @@ TEST_CASE("controller: a forced round runs at once and replaces the periodic tim
   CHECK(only<transfer_leadership>(node.take()).empty());
   node.pass(100ms);
   CHECK(only<transfer_leadership>(node.take()).size() == 1);
+}
+
+TEST_CASE("controller: pinned partitions stay until this node is unfit", "[control][controller]") {
+  hosted_controller node;
+  node.send(start_controller{});
+  for (std::uint32_t p = 0; p < node.seen.replicas.size(); ++p)
+    node.send(pin_leader{{p}});
+  node.pass(2 * leader_balancer::tenure_min);
+  CHECK(only<transfer_leadership>(node.take()).empty());
+  health_of(node.seen, 1).is_clock_wrong = true;
+  node.pass(leader_balancer::confirmation_time(fault::wrong_clock) + controller_state::observe_interval);
+  CHECK(only<transfer_leadership>(node.take()).size() == node.seen.replicas.size());
 }
 
 TEST_CASE("controller: the outcome of an action reaches its policy", "[control][controller]") {

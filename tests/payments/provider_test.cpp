@@ -130,6 +130,15 @@ TEST_CASE("provider_client: a provider that is not there is no answer, at once",
   CHECK(std::chrono::steady_clock::now() - began < 1s);
 }
 
+TEST_CASE("provider_client: nothing is sent while payments are suspended", "[http][provider]") {
+  blunt_server server{"127.0.0.1", {"HTTP/1.1 200 OK\r\nContent-Length: 20\r\n\r\n{\"state\":\"CAPTURED\"}"}};
+  std::atomic<bool> is_suspended{true};
+  provider_client client{{.at = {"127.0.0.1", server.port()}, .is_suspended = [&] { return is_suspended.load(); }}};
+  CHECK(call(client, request()) == domain::provider_answer{});
+  is_suspended = false;
+  CHECK(call(client, request()).payment == payment_state::captured); // the server's only answer was still to be had
+}
+
 TEST_CASE("provider: a token is asked for by a call of its own, and nothing else is taken for one",
           "[http][provider]") {
   auto r = request();

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -101,6 +102,7 @@ struct transfer_leadership {
   partition_id partition{};
   node_id to{};
   log_position at{};
+  std::string_view reason{}; // a constant that completes "this node ..."; empty: to balance the load
 };
 
 struct report_leaderless {
@@ -120,6 +122,26 @@ struct report_takeover {
   node_id leader{};
   node_id previous{};
   bool is_previous_connected = false;
+};
+
+// ---- settings and the payment provider ------------------------------------------------------------------------------
+
+/// What a node concludes from comparing its settings with those of the members.
+struct settings_verdict {
+  bool payments_suspended = true; // it must not call its payment provider, which may not be the cluster's
+  bool settings_differ = false;   // more members have another value of some setting
+
+  friend bool operator==(const settings_verdict&, const settings_verdict&) = default;
+};
+
+/// Obey this verdict, and report it in the node's status.
+struct apply_settings_verdict {
+  settings_verdict value{};
+};
+
+/// Start or stop checking whether the payment provider answers this node.
+struct probe_provider {
+  bool is_wanted = false;
 };
 
 // ---- events ---------------------------------------------------------------------------------------------------------
@@ -148,7 +170,7 @@ struct store_sweep {
 using action = std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes,
                             set_peers, confirm_following, store_removal, send_status, change_replicas, store_departure,
                             delete_replica, transfer_leadership, report_leaderless, report_led_again, report_takeover,
-                            locate_event, remove_lost_event, store_sweep>;
+                            apply_settings_verdict, probe_provider, locate_event, remove_lost_event, store_sweep>;
 
 /// Policies append to this, and never clear it.
 using actions = std::vector<action>;

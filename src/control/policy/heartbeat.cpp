@@ -9,6 +9,10 @@ void heartbeat::step(const observation& seen, actions& out) {
     has_news = has_news || (seen.replicas[p].leading && !leading_[p]);
     leading_[p] = seen.replicas[p].leading;
   }
+  if (const auto* own = fresh_health(seen.cluster, seen.cluster.self); own != nullptr && *own != health_) {
+    health_ = *own;
+    has_news = true;
+  }
   if (!has_news && sent_at_ && seen.now - *sent_at_ < interval)
     return;
   sent_at_ = seen.now;

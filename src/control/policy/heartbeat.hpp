@@ -13,8 +13,8 @@ class heartbeat {
 public:
   static constexpr milliseconds interval{500};
 
-  /// Sends the status every `interval`, and at once when this node takes over a partition: until the peers hear of
-  /// that, they show the partition without a leader.
+  /// Sends the status every `interval`, and at once when this node's health changes or it takes over a partition:
+  /// until the peers hear of that, they show the partition without a leader.
   void step(const observation& seen, actions& out);
 
   /// A peer that has just connected has no status of this node, so the next step sends it.
@@ -23,6 +23,7 @@ public:
 private:
   std::optional<host_time> sent_at_;
   std::vector<bool> leading_; // by partition, as of the last step
+  node_health health_;        // as of the last step
 };
 
 } // namespace sluice::control

@@ -1,62 +1,170 @@
 #include "control/policy/leader_balancer.hpp"
 
 #include "cluster/placement.hpp"
+#include "control/policy/connectivity.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::control {
 
 namespace {
 
-bool is_up_to_date_voter(const raft::status& leader, node_id node) {
-  return std::any_of(leader.peers.begin(), leader.peers.end(), [&](const raft::status::peer& peer) {
-    return peer.node == node && !peer.learner && peer.match + leader_balancer::lag_max >= leader.last_index;
-  });
+/// The voter is up to date, and has links to enough voters to win the election.
+bool can_take_over(const cluster_view& view, const raft::status& leader, node_id node) {
+  const auto& voters = leader.members.voters;
+  auto votes = std::count_if(voters.begin(), voters.end(), [&](node_id v) { return are_linked(view, node, v); });
+  return 2 * static_cast<std::size_t>(votes) > voters.size() &&
+         std::any_of(leader.peers.begin(), leader.peers.end(), [&](const raft::status::peer& peer) {
+           return peer.node == node && !peer.learner && peer.match + leader_balancer::lag_max >= leader.last_index;
+         });
 }
 
-/// Each partition's members according to its leader, or its target while it has no leader. The local replicas would not
-/// do: each node holds other partitions, so nodes would prefer different leaders and pass partitions back and forth.
-std::vector<raft::membership> agreed_members(const cluster_view& view) {
-  auto active = active_members(*view.catalogue);
-  auto leaders = leader_reports(view);
-  std::vector<raft::membership> members;
-  members.reserve(leaders.size());
-  for (std::uint32_t p = 0; p < leaders.size(); ++p)
-    members.push_back(leaders[p].replica != nullptr ? leaders[p].replica->members
-                                                    : target_of({p}, active, view.catalogue->replication));
-  return members;
+/// The node runs version 0.2 or older. Its balancer knows only of full disks and draining, and returns partitions to
+/// nodes that are unfit in any other way.
+bool is_legacy(const cluster_view& view, node_id node) {
+  return fresh_health(view, node) == nullptr;
+}
+
+/// The fittest candidates among `nodes`.
+template <class Nodes>
+std::vector<node_id> fittest_of(const Nodes& nodes, const fitness& all) {
+  std::vector<node_id> best;
+  for (auto node : nodes) {
+    auto known = all.candidates.find(node);
+    if (known == all.candidates.end())
+      continue;
+    if (!best.empty() && known->second < all.candidates.at(best.front()))
+      best.clear();
+    if (best.empty() || known->second == all.candidates.at(best.front()))
+      best.push_back(node);
+  }
+  return best;
+}
+
+/// Each partition's preferred leader, chosen among its own fittest voters.
+std::vector<node_id> fittest_leaders(const cluster_view& view, const fitness& all) {
+  auto members = agreed_members(view);
+  for (auto& m : members) {
+    auto best = fittest_of(m.voters, all);
+    m.voters = {best.begin(), best.end()};
+  }
+  return preferred_leaders(members, active_members(*view.catalogue));
+}
+
+/// The provider does not answer some candidate, and another one is still probing it.
+bool is_probe_pending(const cluster_view& view, const fitness& all) {
+  bool is_away = false;
+  bool is_pending = false;
+  for (const auto& [node, faults] : all.candidates) {
+    const auto* report = fresh_report(view, node);
+    if (report == nullptr)
+      continue;
+    is_away = is_away || report->provider_away;
+    is_pending = is_pending || (!report->provider_away && report->health && !report->health->provider_answers &&
+                                !report->health->payments_suspended);
+  }
+  return is_away && is_pending;
 }
 
 } // namespace
 
-std::vector<node_id> eligible_leaders(const cluster_view& view) {
-  auto nodes = active_members(*view.catalogue);
-  // The connection must work in both directions, or transfers to the node would fail again and again.
-  std::erase_if(nodes, [&](node_id n) { return !is_connected(view, n) || fresh_report(view, n) == nullptr; });
-  // A leader with a full disk rejects joins. If all disks are full, moving leadership does not help.
-  auto is_full = [&](node_id n) { return fresh_report(view, n)->disk_full; };
-  if (!std::all_of(nodes.begin(), nodes.end(), is_full))
-    std::erase_if(nodes, is_full);
-  return nodes;
+void leader_balancer::track(const observation& seen) {
+  const auto& view = seen.cluster;
+  auto before = std::exchange(fitness_, assess(view));
+  if (!stable_since_ || before.candidates != fitness_.candidates || is_probe_pending(view, fitness_))
+    stable_since_ = seen.now;
+
+  auto known = std::exchange(fitter_, {});
+  for (const auto& [node, faults] : fitness_.candidates) {
+    auto reason = deciding_fault(fitness_.own, faults);
+    // A node that has not tried the provider may not reach it either.
+    if (!reason ||
+        (reason == fault::provider_away && !is_legacy(view, node) && !fresh_health(view, node)->provider_answers))
+      continue;
+    auto last = known.find(node);
+    fitter_[node] = last != known.end() && last->second.reason == reason ? last->second : advantage{*reason, seen.now};
+  }
+  if (fitness_.own == fault_counts{})
+    to_legacy_.clear();
+
+  for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
+    const auto& r = seen.replicas[p];
+    if (!r.leading)
+      tenures_.erase({p});
+    else if (auto& led = tenures_[{p}]; led.term != r.consensus.term)
+      led = {r.consensus.term, seen.now};
+  }
+  std::erase_if(pins_, [&](const auto& p) { return !tenures_.contains(p.first) && seen.now - p.second >= pin_grace; });
+}
+
+std::vector<node_id> leader_balancer::fitter_voters(const observation& seen, partition_id partition) const {
+  const auto& view = seen.cluster;
+  const auto& consensus = seen.replicas[partition.value].consensus;
+  // A voter that is being removed would have to hand over again, and might never get removed.
+  auto staying = target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
+  auto earlier = to_legacy_.find(partition);
+  bool was_returned = earlier != to_legacy_.end() && earlier->second != consensus.term;
+  std::vector<node_id> nodes;
+  for (const auto& [node, lead] : fitter_) {
+    bool would_return = is_legacy(view, node) && lead.reason != fault::disk_full && lead.reason != fault::draining;
+    if (seen.now - lead.since >= confirmation_time(lead.reason) && staying.contains(node) &&
+        can_take_over(view, consensus, node) && !(would_return && was_returned))
+      nodes.push_back(node);
+  }
+  auto legacy = [&](node_id n) { return is_legacy(view, n); };
+  if (!std::all_of(nodes.begin(), nodes.end(), legacy))
+    std::erase_if(nodes, legacy);
+  return fittest_of(nodes, fitness_);
+}
+
+void leader_balancer::step(const observation& seen, actions& out) {
+  track(seen);
+  if (fitter_.empty())
+    return;
+  std::vector<node_id> preferred;
+  for (auto& [partition, led] : tenures_) {
+    if (partition.value >= std::min(seen.replicas.size(), seen.cluster.leaders.size()) ||
+        (led.handed_over_at && seen.now - *led.handed_over_at < interval))
+      continue;
+    auto nodes = fitter_voters(seen, partition);
+    if (nodes.empty())
+      continue;
+    if (preferred.empty())
+      preferred = fittest_leaders(seen.cluster, fitness_);
+    auto to = preferred[partition.value];
+    if (std::find(nodes.begin(), nodes.end(), to) == nodes.end())
+      to = nodes[partition.value % nodes.size()];
+    led.handed_over_at = seen.now;
+    if (is_legacy(seen.cluster, to))
+      to_legacy_[partition] = led.term;
+    out.emplace_back(transfer_leadership{
+        partition, to, {led.term, seen.replicas[partition.value].applied}, describe(fitter_.at(to).reason)});
+  }
 }
 
 void leader_balancer::balance(const observation& seen, round kind, actions& out) {
-  auto preferred = preferred_leaders(agreed_members(seen.cluster), eligible_leaders(seen.cluster));
-  for (std::uint32_t p = 0; p < std::min(seen.replicas.size(), preferred.size()); ++p) {
-    const auto& r = seen.replicas[p];
-    if (!r.leading) {
-      tenures_.erase({p});
+  track(seen);
+  const auto& view = seen.cluster;
+  bool is_periodic = kind == round::periodic;
+  // A node with a broken link misses reports, so it would prefer other leaders than the rest.
+  if (is_periodic &&
+      (seen.now - *stable_since_ < tenure_min || fitness_.own[static_cast<std::size_t>(fault::broken_links)] > 0))
+    return;
+  if (!is_periodic)
+    pins_.clear();
+  auto preferred = fittest_leaders(view, fitness_);
+  for (const auto& [partition, led] : tenures_) {
+    if (partition.value >= std::min(seen.replicas.size(), preferred.size()))
       continue;
-    }
-    auto& led = tenures_[{p}];
-    if (led.term != r.consensus.term)
-      led = {r.consensus.term, seen.now};
-    auto to = preferred[p];
-    if (!to || to == seen.cluster.self || (kind == round::periodic && seen.now - led.since < tenure_min) ||
-        !is_up_to_date_voter(r.consensus, to))
+    const auto& r = seen.replicas[partition.value];
+    auto to = preferred[partition.value];
+    if (!to || to == view.self || fitness_.own < fitness_.candidates.at(to) || !can_take_over(view, r.consensus, to))
       continue;
-    out.emplace_back(transfer_leadership{{p}, to, {r.consensus.term, r.applied}});
-    if (kind == round::periodic)
+    if (is_periodic && (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to)))
+      continue;
+    out.emplace_back(transfer_leadership{partition, to, {led.term, r.applied}});
+    if (is_periodic)
       return;
   }
 }
@@ -67,6 +175,18 @@ std::vector<partition_id> transferable_partitions(const std::vector<local_replic
     if (replicas[p].leading && replicas[p].consensus.members.voters.size() > 1)
       partitions.push_back({p});
   return partitions;
+}
+
+node_id successor_of(const cluster_view& view, const std::vector<local_replica>& replicas, partition_id partition) {
+  if (partition.value >= replicas.size())
+    return {};
+  const auto& consensus = replicas[partition.value].consensus;
+  std::vector<node_id> able;
+  for (auto voter : consensus.members.voters)
+    if (voter != view.self && is_linked(view, voter) && can_take_over(view, consensus, voter))
+      able.push_back(voter);
+  auto best = fittest_of(able, assess(view));
+  return best.empty() || best.size() == able.size() ? node_id{} : best[partition.value % best.size()];
 }
 
 } // namespace sluice::control

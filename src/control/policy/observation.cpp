@@ -14,6 +14,11 @@ const node_report* fresh_report(const cluster_view& view, node_id node) {
   return &*known->second.report;
 }
 
+const node_health* fresh_health(const cluster_view& view, node_id node) {
+  const auto* report = fresh_report(view, node);
+  return report != nullptr && report->health ? &*report->health : nullptr;
+}
+
 bool is_responsive(const cluster_view& view, node_id node) {
   auto known = view.nodes.find(node);
   bool has_reported = known != view.nodes.end() && known->second.report;

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,12 +30,28 @@ struct replica_report {
   log_term members_term = 0;
 };
 
+/// What a node reports about its own fitness.
+struct node_health {
+  std::set<node_id> connected{};   // in both directions
+  bool is_clock_wrong = false;     // it disagrees with the majority's
+  bool provider_answers = false;   // it did within the last few seconds
+  bool payments_suspended = false; // see `settings_verdict`
+  bool settings_differ = false;    // likewise
+
+  /// By name; those that must be the same on all members.
+  std::map<std::string, std::string> settings{};
+
+  friend bool operator==(const node_health&, const node_health&) = default;
+};
+
 /// The part of a node's status that decisions depend on.
 struct node_report {
   bool serving = false;
   bool disk_full = false;
   bool memory_full = false;
   std::vector<replica_report> replicas{};
+  bool provider_away = false;          // neither this nor `provider_answers`: the node has made no recent call
+  std::optional<node_health> health{}; // empty: version 0.2 or older
 };
 
 struct node_view {
@@ -70,6 +87,8 @@ struct observation {
 bool is_connected(const cluster_view& view, node_id node);
 /// The node's report if it is younger than `report_lifetime`, otherwise null.
 const node_report* fresh_report(const cluster_view& view, node_id node);
+/// The health in the node's fresh report; null if there is none.
+const node_health* fresh_health(const cluster_view& view, node_id node);
 /// Connected, and its reports have not stopped. A node that has just connected has not sent one yet.
 bool is_responsive(const cluster_view& view, node_id node);
 

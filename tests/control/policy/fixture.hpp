@@ -50,6 +50,21 @@ inline node_report& report_of(observation& seen, std::uint32_t node) {
   return *seen.cluster.nodes.at({node}).report;
 }
 
+inline node_health& health_of(observation& seen, std::uint32_t node) {
+  return *report_of(seen, node).health;
+}
+
+/// Breaks the link in both directions, in the reports and in the observer's connections.
+inline void break_link(observation& seen, std::uint32_t a, std::uint32_t b) {
+  for (auto [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+    health_of(seen, from).connected.erase({to});
+    if (from == seen.cluster.self.value) {
+      seen.cluster.nodes.at({to}).connected = false;
+      seen.cluster.nodes.at({to}).report_age = report_lifetime;
+    }
+  }
+}
+
 /// Makes `leader` the only node that leads the partition, in the reports, the router and the local replica. 0: none.
 inline void set_leader(observation& seen, std::uint32_t partition, std::uint32_t leader, log_term term) {
   auto& local = seen.replicas.at(partition);
@@ -88,8 +103,11 @@ inline observation healthy(std::uint32_t node_count, std::uint32_t partitions) {
   seen.cluster.catalogue = std::make_shared<const domain::catalogue_update>(std::move(catalogue));
   seen.cluster.leaders.resize(partitions);
   seen.replicas.assign(partitions, local);
-  for (std::uint32_t n = 1; n <= node_count; ++n)
+  for (std::uint32_t n = 1; n <= node_count; ++n) {
+    report.health = node_health{.connected = local.consensus.members.voters};
+    report.health->connected.erase({n});
     seen.cluster.nodes[{n}] = {true, report};
+  }
   for (std::uint32_t p = 0; p < partitions; ++p)
     set_leader(seen, p, 1, 1);
   return seen;

@@ -22,6 +22,9 @@ TEST_CASE("heartbeat: the status is sent periodically, and at once when there is
   SECTION("this node has taken over a partition") {
     set_leader(seen, 1, 1, 3);
   }
+  SECTION("this node's health has changed") {
+    health_of(seen, 1).is_clock_wrong = true;
+  }
   SECTION("a peer has connected") {
     h.on_peer_connected();
   }

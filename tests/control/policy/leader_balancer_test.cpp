@@ -1,4 +1,4 @@
-// Which nodes may lead, and when leadership is transferred.
+// When leadership is transferred, and to whom.
 #include "control/policy/fixture.hpp"
 #include "control/policy/leader_balancer.hpp"
 
@@ -21,9 +21,19 @@ std::vector<transfer_leadership> balance(leader_balancer& balancer, const observ
   return only<transfer_leadership>(out);
 }
 
-std::set<node_id> eligible(const observation& seen) {
-  auto all = eligible_leaders(seen.cluster);
-  return {all.begin(), all.end()};
+/// The transfers of the first step that makes any, with a step every 100 ms for at most `duration`.
+std::vector<transfer_leadership> hand_over_within(leader_balancer& balancer, observation& seen, milliseconds duration) {
+  for (auto until = seen.now + duration; seen.now <= until; seen.now += 100ms)
+    if (auto transfers = only<transfer_leadership>(step(balancer, seen)); !transfers.empty())
+      return transfers;
+  return {};
+}
+
+std::set<node_id> targets(const std::vector<transfer_leadership>& transfers) {
+  std::set<node_id> all;
+  for (const auto& t : transfers)
+    all.insert(t.to);
+  return all;
 }
 
 /// The number of partitions that a forced round gives to each node.
@@ -36,31 +46,6 @@ std::map<std::uint32_t, int> forced_shares(const observation& seen) {
 }
 
 } // namespace
-
-TEST_CASE("leader_balancer: only healthy active members are eligible", "[control][balancer]") {
-  auto seen = healthy(3, 1);
-  CHECK(eligible(seen) == nodes({1, 2, 3}));
-  SECTION("draining") {
-    set_state(seen.cluster, 3, domain::node_state::draining);
-  }
-  SECTION("no connection to it") {
-    seen.cluster.nodes[{3}].connected = false;
-  }
-  SECTION("no connection from it") {
-    seen.cluster.nodes[{3}].report_age = report_lifetime;
-  }
-  SECTION("a full disk") {
-    report_of(seen, 3).disk_full = true;
-  }
-  CHECK(eligible(seen) == nodes({1, 2}));
-}
-
-TEST_CASE("leader_balancer: a fault that all nodes share excludes none", "[control][balancer]") {
-  auto seen = healthy(3, 1);
-  for (std::uint32_t n = 1; n <= 3; ++n)
-    report_of(seen, n).disk_full = true;
-  CHECK(eligible(seen) == nodes({1, 2, 3}));
-}
 
 TEST_CASE("leader_balancer: a periodic round transfers one partition with a settled leader", "[control][balancer]") {
   leader_balancer balancer;
@@ -120,6 +105,121 @@ TEST_CASE("leader_balancer: a stopping node hands over what another voter can le
   set_leader(seen, 0, 2, 2);
   seen.replicas[1].consensus.members = {nodes({1}), nodes({2})};
   CHECK(transferable_partitions(seen.replicas) == std::vector<partition_id>{partition_id{2}});
+}
+
+TEST_CASE("leader_balancer: a stopping node chooses a successor only to avoid an unfit one", "[control][balancer]") {
+  auto seen = healthy(3, 1);
+  CHECK_FALSE(successor_of(seen.cluster, seen.replicas, {0}));
+  health_of(seen, 2).payments_suspended = true;
+  CHECK(successor_of(seen.cluster, seen.replicas, {0}) == node_id{3});
+}
+
+TEST_CASE("leader_balancer: an unfit leader hands over everything at once", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 6);
+  health_of(seen, 1).is_clock_wrong = true;
+  CHECK(hand_over_within(balancer, seen, leader_balancer::confirmation_time(fault::wrong_clock) - 1ms).empty());
+  auto transfers = hand_over_within(balancer, seen, 0ms);
+  CHECK(transfers.size() == 6);
+  CHECK(targets(transfers) == nodes({2, 3}));
+  SECTION("a transfer that failed is repeated after a pause") {
+    CHECK(hand_over_within(balancer, seen, leader_balancer::interval - 1ms).empty());
+    CHECK(hand_over_within(balancer, seen, 0ms).size() == 6);
+  }
+  SECTION("a partition that it wins later leaves immediately") {
+    set_leader(seen, 4, 1, 3);
+    CHECK(hand_over_within(balancer, seen, 0ms).size() == 1);
+  }
+}
+
+TEST_CASE("leader_balancer: a leader without the provider waits for a node that reaches it", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 6);
+  report_of(seen, 1).provider_away = true;
+  CHECK(hand_over_within(balancer, seen, 30s).empty());
+  CHECK(balance(balancer, seen, round::periodic).empty());
+  health_of(seen, 3).provider_answers = true;
+  auto transfers = hand_over_within(balancer, seen, leader_balancer::confirmation_time(fault::provider_away));
+  CHECK(transfers.size() == 6);
+  CHECK(targets(transfers) == nodes({3}));
+}
+
+TEST_CASE("leader_balancer: a partition goes to the fittest of its own voters", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 1);
+  seen.replicas[0].consensus.members.voters = nodes({1, 2});
+  seen.replicas[0].consensus.peers.pop_back();
+  health_of(seen, 1).payments_suspended = true;
+  report_of(seen, 2).disk_full = true;
+  CHECK(targets(hand_over_within(balancer, seen, 5s)) == nodes({2}));
+}
+
+TEST_CASE("leader_balancer: a node that could not win the election gets nothing", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(5, 1);
+  for (std::uint32_t n : {1U, 3U, 4U, 5U})
+    report_of(seen, n).disk_full = true;
+  for (std::uint32_t n : {3U, 4U, 5U})
+    break_link(seen, 2, n);
+  CHECK(hand_over_within(balancer, seen, 30s).empty());
+}
+
+TEST_CASE("leader_balancer: a node that has just recovered must stay fit to get partitions", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(2, 2);
+  report_of(seen, 2).disk_full = true;
+  CHECK(hand_over_within(balancer, seen, 30s).empty());
+  report_of(seen, 2).disk_full = false;
+  CHECK(balance(balancer, seen, round::periodic).empty());
+  seen.now += leader_balancer::tenure_min;
+  CHECK(balance(balancer, seen, round::periodic).size() == 1);
+}
+
+TEST_CASE("leader_balancer: a pin ends with a forced round or with the leadership", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(2, 2);
+  balancer.pin({0}, seen.now);
+  balancer.pin({1}, seen.now);
+  CHECK(hand_over_within(balancer, seen, 30s).empty());
+  CHECK(balance(balancer, seen, round::periodic).empty());
+  SECTION("a forced round") {
+    CHECK(balance(balancer, seen, round::forced).size() == 1);
+  }
+  SECTION("another node has led meanwhile") {
+    for (std::uint32_t leader : {2U, 1U}) {
+      set_leader(seen, 0, leader, 4 - leader);
+      set_leader(seen, 1, leader, 4 - leader);
+      CHECK(hand_over_within(balancer, seen, 30s).empty());
+    }
+  }
+  CHECK(balance(balancer, seen, round::periodic).size() == 1);
+}
+
+TEST_CASE("leader_balancer: no partition goes back and forth with a node of version 0.2", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 3);
+  report_of(seen, 2).health.reset();
+  SECTION("a newer node is preferred") {
+    health_of(seen, 1).is_clock_wrong = true;
+    CHECK(targets(hand_over_within(balancer, seen, 5s)) == nodes({3}));
+  }
+  SECTION("only a forced round balances towards it") {
+    report_of(seen, 3).health.reset();
+    CHECK(hand_over_within(balancer, seen, 30s).empty());
+    CHECK(balance(balancer, seen, round::periodic).empty());
+    CHECK(balance(balancer, seen, round::forced).size() == 2);
+  }
+  SECTION("a partition that it returns stays, unless it can see the fault") {
+    report_of(seen, 3).health.reset();
+    health_of(seen, 1).is_clock_wrong = true;
+    CHECK(hand_over_within(balancer, seen, 5s).size() == 3);
+    for (std::uint32_t p = 0; p < 3; ++p)
+      set_leader(seen, p, 1, 3);
+    CHECK(hand_over_within(balancer, seen, 30s).empty());
+    health_of(seen, 1).is_clock_wrong = false;
+    report_of(seen, 1).disk_full = true;
+    CHECK(hand_over_within(balancer, seen, 5s).size() == 3);
+  }
 }
 
 } // namespace leader_balancer_test

@@ -1,0 +1,37 @@
+// Compares the settings that must be the same on all nodes. Members vote with their latest report, however old, so
+// that the majority does not change when one of them stops. Bridges are compared, but have no vote.
+#pragma once
+
+#include "control/policy/observation.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::control {
+
+constexpr std::string_view provider_setting = "payment-provider";
+
+struct setting_conflict {
+  std::string name{};
+  std::map<std::string, std::vector<node_id>> nodes_by_value{}; // at least two values
+  std::optional<std::string> majority{};                        // more members have it than any other; empty: a tie
+};
+
+/// The settings on which the nodes disagree, by name. Nodes that do not report a setting are left out.
+std::vector<setting_conflict> compare_settings(const cluster_view& view);
+
+enum class agreement : std::uint8_t {
+  confirmed, // no other value has more members, whatever those that have not reported say
+  unopposed, // no member has reported another value, but too few have reported
+  contested, // the members that have not reported decide
+  outvoted,  // another value has more members
+};
+
+/// How this node's `value` of a setting stands among the members.
+agreement agreement_on(const cluster_view& view, const std::string& name, const std::string& value);
+
+} // namespace sluice::control

@@ -1,0 +1,122 @@
+// The comparison of settings, and when a node may call or must probe its payment provider.
+#include "control/policy/fixture.hpp"
+#include "control/policy/provider_guard.hpp"
+#include "control/policy/shared_settings.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace provider_guard_test {
+
+using namespace control_fixture;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// One letter for each node's provider, from node 1. '?': it has not reported; '-': it runs version 0.2.
+observation with_providers(std::string_view letters) {
+  auto seen = healthy(static_cast<std::uint32_t>(letters.size()), 1);
+  for (std::uint32_t n = 1; n <= letters.size(); ++n) {
+    if (letters[n - 1] == '?')
+      seen.cluster.nodes[{n}] = {};
+    else if (letters[n - 1] == '-')
+      report_of(seen, n).health.reset();
+    else
+      health_of(seen, n).settings[std::string{provider_setting}] = letters.substr(n - 1, 1);
+  }
+  return seen;
+}
+
+struct guarded_node {
+  provider_guard guard;
+  settings_verdict verdict;
+
+  bool may_pay(const observation& seen) {
+    for (const auto& a : only<apply_settings_verdict>(step(guard, seen)))
+      verdict = a.value;
+    return !verdict.payments_suspended;
+  }
+};
+
+} // namespace
+
+TEST_CASE("shared_settings: a conflict names the values, their nodes and the majority", "[control][settings]") {
+  CHECK(compare_settings(with_providers("aa-?").cluster).empty());
+  auto seen = with_providers("aba");
+  auto conflicts = compare_settings(seen.cluster);
+  REQUIRE(conflicts.size() == 1);
+  CHECK(conflicts[0].name == provider_setting);
+  CHECK(conflicts[0].nodes_by_value.at("b") == std::vector<node_id>{node_id{2}});
+  std::string majority = "a";
+  SECTION("a member that has stopped keeps its vote") {
+    seen.cluster.nodes[{3}].report_age = 1h;
+  }
+  SECTION("a bridge has no vote") {
+    edit_catalogue(seen.cluster, [](auto& c) { c.nodes.at(2).role = domain::node_role::bridge; });
+    majority = "tie";
+  }
+  SECTION("nor has a removed node") {
+    set_state(seen.cluster, 3, domain::node_state::removed);
+    majority = "tie";
+  }
+  CHECK(compare_settings(seen.cluster).at(0).majority.value_or("tie") == majority);
+}
+
+TEST_CASE("provider_guard: a node pays once no other provider can have more members", "[control][settings]") {
+  for (const char* letters : {"a", "aaa", "aa?", "aab", "a--", "abc", "aaa??"}) {
+    CAPTURE(letters);
+    CHECK(guarded_node{}.may_pay(with_providers(letters)));
+  }
+  for (const char* letters : {"a??", "ab?", "abb", "aa???", "aab??"}) {
+    CAPTURE(letters);
+    CHECK_FALSE(guarded_node{}.may_pay(with_providers(letters)));
+  }
+}
+
+TEST_CASE("provider_guard: members that are down delay payments only briefly", "[control][settings]") {
+  guarded_node node;
+  auto seen = with_providers("aa???");
+  CHECK_FALSE(node.may_pay(seen));
+  seen.now += report_lifetime;
+  CHECK(node.may_pay(seen));
+  SECTION("a member has connected, and not reported yet") {
+    seen.cluster.nodes[{3}].connected = true;
+  }
+  SECTION("a member reports another provider") {
+    seen.cluster = with_providers("aab??").cluster;
+  }
+  CHECK_FALSE(node.may_pay(seen));
+}
+
+TEST_CASE("provider_guard: in a rolling change, payments follow the majority", "[control][settings]") {
+  guarded_node first;
+  guarded_node last;
+  CHECK_FALSE(first.may_pay(with_providers("baa")));
+  CHECK(first.verdict.settings_differ);
+  CHECK(last.may_pay(with_providers("aba")));
+  // The second node has restarted and connected, and its report is on its way.
+  CHECK_FALSE(first.may_pay(with_providers("b?a")));
+  CHECK(last.may_pay(with_providers("ab?")));
+  CHECK(first.may_pay(with_providers("bba")));
+  CHECK_FALSE(last.may_pay(with_providers("abb")));
+}
+
+TEST_CASE("provider_guard: another setting that differs does not stop payments", "[control][settings]") {
+  auto seen = with_providers("aaa");
+  for (std::uint32_t n = 1; n <= 3; ++n)
+    health_of(seen, n).settings["feed-retention"] = n == 1 ? "60" : "3600";
+  guarded_node node;
+  CHECK(node.may_pay(seen));
+  CHECK(node.verdict.settings_differ);
+}
+
+TEST_CASE("provider_guard: a member probes the provider while another node misses it", "[control][settings]") {
+  provider_guard guard;
+  auto seen = with_providers("aaa");
+  CHECK(only<probe_provider>(step(guard, seen)).empty());
+  report_of(seen, 2).provider_away = true;
+  CHECK(only<probe_provider>(step(guard, seen)).at(0).is_wanted);
+  seen.cluster.nodes[{2}].report_age = report_lifetime;
+  CHECK_FALSE(only<probe_provider>(step(guard, seen)).at(0).is_wanted);
+}
+
+} // namespace provider_guard_test
