@@ -23,10 +23,17 @@ struct raft_item {
   static void fields(const raft_item& m, auto& f) { f(1, m.raft); }
 };
 
+struct stored_sightings {
+  std::vector<raft::sighting> sightings;
+
+  static void fields(auto& m, auto& f) { f(1, m.sightings); }
+};
+
 /// Of the bytes that `m` takes, nearly all are its entries' payloads.
 std::size_t size_of(const raft::message& m) {
   constexpr std::size_t fields_of_one = 48;
   auto size = fields_of_one;
+  size += raft::sightings_in(m).size() * fields_of_one;
   if (const auto* request = std::get_if<raft::append_request>(&m))
     for (const auto& e : request->entries)
       size += e.bytes() + fields_of_one;
@@ -75,6 +82,17 @@ std::optional<raft::message> decode_raft(std::string_view bytes) {
   if (auto* offer = std::get_if<raft::snapshot_offer>(&m); offer != nullptr && !offer->snapshot.manifest)
     offer->snapshot.manifest = std::make_shared<const std::string>();
   return m;
+}
+
+std::string encode_sightings(const std::vector<raft::sighting>& sightings) {
+  return write(stored_sightings{sightings});
+}
+
+std::vector<raft::sighting> decode_sightings(std::string_view bytes) {
+  stored_sightings stored;
+  if (!read(bytes, stored))
+    return {};
+  return std::move(stored.sightings);
 }
 
 } // namespace sluice::wire

@@ -113,7 +113,12 @@ void core::impl::on(tick&) {
 
 void core::impl::on(received& in) {
   auto term = std::visit([](auto& body) { return body.term; }, in.body);
-  if (!in.from || in.from == settings_.self || !sane(in.body) || !within_reach(term) || !fresh(in)) {
+  if (!in.from || in.from == settings_.self || !sane(in.body) || !within_reach(term)) {
+    ++dropped_;
+    return;
+  }
+  exchange_sightings(in);
+  if (!fresh(in)) {
     ++dropped_;
     return;
   }
@@ -129,22 +134,26 @@ bool core::impl::within_reach(log_term term) const {
 
 /// False for a message of an earlier process of the sender. A new process may have lost what the old one had made
 /// durable, so a leader forgets what it knew about that log.
+///
+/// Incarnations go back with a disk that is rolled back, so a lower one is accepted once the higher one is silent. If it
+/// was only a late message, that is as safe as if it had arrived first, and the next one of the higher process undoes it.
 bool core::impl::fresh(const received& in) {
   constexpr std::size_t senders_max = 1024; // strangers must not fill the memory
-  if (incarnations_.size() >= senders_max)
-    std::erase_if(incarnations_, [this](auto& seen) {
-      return !members().voters.contains(seen.first) && !members().learners.contains(seen.first);
-    });
-  auto& seen = incarnations_.try_emplace(in.from, in.incarnation).first->second;
-  if (in.incarnation < seen)
+  if (processes_.size() >= senders_max)
+    std::erase_if(processes_, [this](auto& seen) { return !members().contains(seen.first); });
+  auto& seen = processes_.try_emplace(in.from, peer_process{in.incarnation, now_}).first->second;
+  auto is_silent = now_ - seen.heard > timeout_max_ && !bug(planted_bug::drops_lower_incarnation);
+  if (in.incarnation < seen.incarnation && !is_silent)
     return false;
-  auto restarted = in.incarnation > seen;
+  auto restarted = in.incarnation != seen.incarnation;
   if (bug(planted_bug::life_zero_unseen))
-    restarted = restarted && seen != 0;
-  seen = in.incarnation;
-  auto* p = restarted ? find_peer(in.from) : nullptr;
-  if (p)
+    restarted = restarted && seen.incarnation != 0;
+  seen = {in.incarnation, now_};
+  if (auto* p = restarted ? find_peer(in.from) : nullptr) {
     p->restarted();
+    if (settings_.process)
+      p->shown_round = ++as_leader_.round;
+  }
   return true;
 }
 
@@ -216,6 +225,10 @@ void core::impl::on(start& in) {
   }
   load_log(in);
   writes_.reset(log_.last_index());
+  rollback_.at_start = position();
+  for (const auto& s : in.sightings)
+    sightings_.merge(s, members());
+  sightings_.take_new_incarnation(); // they are stored already
   rejoin_.due = (in.durable.rejoining || !in.may_vote) && !bug(planted_bug::wiped_node_votes);
   if (rejoin_.due && !in.durable.rejoining)
     persist_state(); // it stays so over any number of restarts
@@ -305,6 +318,7 @@ void core::impl::post(node_id to, message m, std::uint64_t after) {
     after = 0;
   if (bug(planted_bug::ack_early) && std::holds_alternative<append_reply>(m))
     after = 0;
+  attach_sightings(to, m);
   out_->sends.push_back({to, std::move(m), after <= writes_.done_id() ? 0 : after});
 }
 
@@ -395,6 +409,8 @@ raft::status core::impl::status() const {
     s.peers.push_back({p.node, p.match, !is_voter(p.node), p.state == flow::snapshot});
   s.dropped_messages = dropped_;
   s.rejoining = rejoin_.due;
+  s.rollback_witness = rollback_.witness;
+  s.highest_incarnation = rollback_.highest_incarnation;
   return s;
 }
 

@@ -8,12 +8,20 @@
 
 #include <chrono>
 #include <memory>
+#include <optional>
 
 namespace sluice::raft {
 
+/// The process that hosts the core.
+struct own_process {
+  std::uint64_t incarnation = 0;   // as the others receive it
+  std::uint64_t earlier_below = 0; // the earlier processes that this disk knows of are below this, and no others are
+};
+
 struct config {
   node_id self;
-  std::uint64_t seed = 1; // spreads election timeouts; another one for each process
+  std::optional<own_process> process{}; // without it, the replica neither keeps nor checks sightings
+  std::uint64_t seed = 1;               // spreads election timeouts; another one for each process
   std::chrono::milliseconds heartbeat{50};
   std::chrono::milliseconds election_timeout_min{300};
   std::chrono::milliseconds election_timeout_max{500};
@@ -51,9 +59,11 @@ struct status {
     bool fetching_snapshot = false;
   };
 
-  std::vector<peer> peers;            // the leader's view
-  std::uint64_t dropped_messages = 0; // bad or outdated input
-  bool rejoining = false;             // may not vote until readmitted
+  std::vector<peer> peers;               // the leader's view
+  std::uint64_t dropped_messages = 0;    // bad or outdated input
+  bool rejoining = false;                // may not vote until readmitted
+  node_id rollback_witness{};            // who showed this process that its disk was rolled back; 0: nobody
+  std::uint64_t highest_incarnation = 0; // of this node, as far as the others have told
 };
 
 class core {

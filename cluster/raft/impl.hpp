@@ -5,6 +5,7 @@
 //   membership.cpp  one server at a time           transfer.cpp     leadership goes to another
 //   snapshot.cpp    compaction, checkpoints        read_index.cpp   reads without the log
 //   rejoin.cpp      after a log was lost, or given up
+//   rollback.cpp    finding out that the disk was rolled back
 // Order within one call: the input changes the state, then settle() draws every consequence once, then everything
 // staged leaves as one write. A message that says something not yet durable names that write.
 #pragma once
@@ -14,6 +15,7 @@
 #include "cluster/raft/log.hpp"
 #include "cluster/raft/planted.hpp"
 #include "cluster/raft/progress.hpp"
+#include "cluster/raft/sighting_table.hpp"
 #include "cluster/raft/write_queue.hpp"
 
 #include <deque>
@@ -213,8 +215,30 @@ private:
   void refuse_reads();
 
   // ---- rejoin.cpp
+  void begin_rejoin();
   void rejoin();
   raft::standing own_standing() const;
+
+  // ---- rollback.cpp
+  struct own_position {
+    log_term term = 0;
+    log_term last_term = 0;
+    log_index last_index = 0;
+  };
+
+  void exchange_sightings(const received& in);
+  void share_sightings();
+  void save_sightings();
+  void attach_sightings(node_id to, message& m);
+  own_position position() const;
+  bool is_behind(const sighting& own) const;
+  void check_own_sighting(node_id witness, const sighting& own);
+
+  /// The process of another node whose messages are accepted.
+  struct peer_process {
+    std::uint64_t incarnation;
+    host_time heard;
+  };
 
   const config settings_;
   const host_clock::duration heartbeat_every_, timeout_min_, timeout_max_;
@@ -239,7 +263,8 @@ private:
   std::uint64_t state_write_ = 0; // the last write with a hard state
   log_index commit_ = 0;
   std::optional<snapshot_ref> snapshot_;
-  std::map<node_id, std::uint64_t> incarnations_;
+  std::map<node_id, peer_process> processes_;
+  sighting_table sightings_;
   std::uint64_t dropped_ = 0;
   role_changed announced_;
   std::optional<host_time> armed_;
@@ -309,14 +334,22 @@ private:
     bool due = false;
     std::optional<log_index> floor; // told by the leader of this term
     host_time ask_at{};
-    std::uint64_t emptied = 0; // how often this process gave up its log
-    log_index given_up = 0;    // and how far it had handed that out
+    std::uint64_t emptied = 0; // how often this process began to rejoin after its start
+    log_index given_up = 0;    // how far it had handed out a log that it gave up
+    bool readmitted = false;   // at least once since this process started
+  };
+
+  struct rollback_state {
+    own_position at_start;
+    node_id witness{};
+    std::uint64_t highest_incarnation = 0;
   };
 
   follower_state as_follower_;
   leader_state as_leader_;
   read_state reads_;
   rejoin_state rejoin_;
+  rollback_state rollback_;
 };
 
 } // namespace sluice::raft

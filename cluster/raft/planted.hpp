@@ -55,6 +55,9 @@ enum class planted_bug : std::uint8_t {
   late_checkpoint,          // a checkpoint of a log that was given up is taken for one of this
   any_term,                 // a message may raise the term to the end of the numbers
   life_zero_unseen,         // a leader does not notice the end of a process of incarnation 0
+  rolled_back_node_votes,   // a replica ignores the proof that its disk was rolled back
+  drops_lower_incarnation,  // a process whose incarnation went back with its disk is never heard
+  reports_unsynced,         // a leader reports a position that a crash can take back, which then looks like a rollback
   count_,
 };
 
@@ -113,6 +116,9 @@ inline constexpr planted_bug_name planted_bug_names[] = {
     SLUICE_BUG(late_checkpoint),
     SLUICE_BUG(any_term),
     SLUICE_BUG(life_zero_unseen),
+    SLUICE_BUG(rolled_back_node_votes),
+    SLUICE_BUG(drops_lower_incarnation),
+    SLUICE_BUG(reports_unsynced),
 };
 #undef SLUICE_BUG
 static_assert(sizeof(planted_bug_names) / sizeof(planted_bug_name) == static_cast<std::size_t>(planted_bug::count_));

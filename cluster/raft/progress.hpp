@@ -35,7 +35,10 @@ struct progress {
   std::uint64_t round = 0; // the newest one it answered; 0: none yet
   // It may have been a member before, and have given up its log since: what it said then is void.
   std::uint64_t since_round;
-  std::uint64_t emptied = 0; // how often its process gave up its log
+  std::uint64_t emptied = 0; // how often its process began to rejoin
+  // Requests from this round on showed its present process the sightings; only a response to one makes it count.
+  std::uint64_t shown_round = 0;
+  bool sightings_due = false; // they have changed: the next request carries them
 
   bool probe_out = false;  // repeated with the next heartbeat
   bool probe_bare = false; // after a rejection or silence a probe carries no entries

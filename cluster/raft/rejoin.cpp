@@ -18,6 +18,13 @@
 
 namespace sluice::raft {
 
+void core::impl::begin_rejoin() {
+  rejoin_.due = true;
+  rejoin_.floor.reset();
+  ++rejoin_.emptied; // a leader may have counted this process already
+  persist_state();
+}
+
 void core::impl::rejoin() {
   if (!rejoin_.due || role_ != role::follower)
     return;
@@ -35,6 +42,7 @@ void core::impl::rejoin() {
   if (configs_.at(known).voters.contains(settings_.self))
     return;
   rejoin_.due = false;
+  rejoin_.readmitted = true;
   persist_state();
 }
 
@@ -62,11 +70,8 @@ void core::impl::on(vacate& in) {
   configs_.reset(0, {});
   writes_.cut(0);
   commit_ = 0;
-  rejoin_.due = true;
-  rejoin_.floor.reset();
-  ++rejoin_.emptied; // a leader may have heard what was in it
   staged().install = snapshot_ref{};
-  persist_state();
+  begin_rejoin();
 }
 
 } // namespace sluice::raft

@@ -185,6 +185,7 @@ void core::impl::heartbeat() {
   as_leader_.heartbeat_at = next_beat();
   as_leader_.members_due = true;
   begin_round();
+  share_sightings();
   for (auto& p : as_leader_.peers)
     heartbeat(p);
 }
@@ -225,7 +226,8 @@ void core::impl::on(node_id from, append_reply& m) {
   }
   p->heard = now_;
   p->round = std::max(p->round, m.round);
-  p->standing = std::max(p->standing, m.standing); // one that says less is late
+  if (m.standing != standing::full || m.round >= p->shown_round)
+    p->standing = std::max(p->standing, m.standing); // one that says less is late
   if (m.success)
     matched(*p, m);
   else

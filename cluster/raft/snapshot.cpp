@@ -28,6 +28,7 @@ void core::impl::on(snapshot_taken& in) {
     staged().drop_below = keep_from;
   }
   configs_.compact_to(index);
+  save_sightings();
 }
 
 // ---- the leader -----------------------------------------------------------------------------------------------------

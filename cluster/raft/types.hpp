@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -19,6 +20,8 @@ namespace sluice::raft {
 struct membership {
   std::set<node_id> voters;
   std::set<node_id> learners;
+
+  bool contains(node_id n) const { return voters.contains(n) || learners.contains(n); }
 
   static void fields(auto& m, auto& f) { f(1, m.voters)(2, m.learners); }
 
@@ -71,6 +74,22 @@ struct snapshot_ref {
   }
 };
 
+/// How far other replicas have seen a replica come. It shows that replica whether its disk was rolled back (rollback.cpp).
+struct sighting {
+  node_id node{};
+  std::uint64_t incarnation = 0; // the highest one seen
+  std::uint64_t previous = 0;    // the second highest: the highest may be the very process that has to be told
+  log_term term = 0;             // in this term it held, durably,
+  log_index index = 0;           // the entry of that term at this index
+  std::uint64_t reached_by = 0;  // the incarnation that did
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.node)(2, m.incarnation)(3, m.previous)(4, m.term)(5, m.index)(6, m.reached_by);
+  }
+
+  friend bool operator==(const sighting&, const sighting&) = default;
+};
+
 // ---- messages between replicas of one partition -------------------------------------------------------------------
 
 struct vote_request {
@@ -78,21 +97,25 @@ struct vote_request {
   log_index last_index = 0; // persisted
   log_term last_term = 0;
   bool pre_vote = false;
-  bool transfer = false; // the leader asked for this election: stickiness does not apply
+  bool transfer = false;             // the leader asked for this election: stickiness does not apply
+  std::vector<sighting> sightings{}; // of the receiver
 
   static constexpr std::uint32_t wire_number = 1;
 
-  static void fields(auto& m, auto& f) { f(1, m.term)(2, m.last_index)(3, m.last_term)(4, m.pre_vote)(5, m.transfer); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.term)(2, m.last_index)(3, m.last_term)(4, m.pre_vote)(5, m.transfer)(6, m.sightings);
+  }
 };
 
 struct vote_reply {
   log_term term = 0;
   bool granted = false;
   bool pre_vote = false;
+  std::vector<sighting> sightings{}; // of the receiver
 
   static constexpr std::uint32_t wire_number = 2;
 
-  static void fields(auto& m, auto& f) { f(1, m.term)(2, m.granted)(3, m.pre_vote); }
+  static void fields(auto& m, auto& f) { f(1, m.term)(2, m.granted)(3, m.pre_vote)(4, m.sightings); }
 };
 
 struct append_request {
@@ -102,15 +125,16 @@ struct append_request {
   log_index commit = 0;
   std::uint64_t round = 0; // of check-quorum and ReadIndex: echoed in the reply
   std::vector<entry> entries;
+  std::vector<sighting> sightings{}; // of all members; left out while the receiver has them
 
   static constexpr std::uint32_t wire_number = 3;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.term)(2, m.prev_index)(3, m.prev_term)(4, m.commit)(5, m.round)(6, m.entries);
+    f(1, m.term)(2, m.prev_index)(3, m.prev_term)(4, m.commit)(5, m.round)(6, m.entries)(7, m.sightings);
   }
 };
 
-/// What a follower's word is worth to its leader. Within one life of a process it only rises.
+/// What a follower's word is worth to its leader. It only rises, as long as the process and `emptied` stay the same.
 enum class standing : std::uint8_t {
   unknown = 0,   // counts in no quorum
   rejoining = 1, // its log was lost: counts in none either
@@ -131,7 +155,7 @@ struct append_reply {
   log_index conflict_first = 0; // its first index of that term, or its last index + 1
   std::uint64_t round = 0;
   raft::standing standing{raft::standing::unknown};
-  std::uint64_t emptied = 0; // how often this process gave up its log: what it acknowledged before is void
+  std::uint64_t emptied = 0; // how often this process began to rejoin: what it acknowledged before is void
 
   static constexpr std::uint32_t wire_number = 4;
 
@@ -199,6 +223,16 @@ struct read_reply {
 using message = std::variant<vote_request, vote_reply, append_request, append_reply, snapshot_offer, snapshot_reply,
                              timeout_now, read_request, read_reply>;
 
+inline std::span<const sighting> sightings_in(const message& m) {
+  if (const auto* request = std::get_if<append_request>(&m))
+    return request->sightings;
+  if (const auto* request = std::get_if<vote_request>(&m))
+    return request->sightings;
+  if (const auto* reply = std::get_if<vote_reply>(&m))
+    return reply->sightings;
+  return {};
+}
+
 // ---- inputs --------------------------------------------------------------------------------------------------------
 
 /// Always the first input, exactly once. `log` holds the durable entries after the snapshot, contiguous.
@@ -210,6 +244,7 @@ struct start {
   // False: the log was found shortened or the disk is new; rejoin as a learner. Said at every start until a write with
   // `rejoining` is durable.
   bool may_vote = true;
+  std::vector<sighting> sightings{}; // as last written
 };
 
 /// Time passed. Also implied by every other input's `now`.
@@ -217,7 +252,7 @@ struct tick {};
 
 struct received {
   node_id from;
-  std::uint64_t incarnation = 0; // of the sender's process, rising with each; an older one than seen before is dropped
+  std::uint64_t incarnation = 0; // of the sender's process; a lower one is dropped while a higher one is being heard
   message body;
 };
 
@@ -287,10 +322,11 @@ using input = std::variant<start, tick, received, propose, written, snapshot_tak
 struct write {
   std::uint64_t id = 0;
   std::optional<hard_state> state;
-  std::optional<log_index> truncate_from; // before `append`
-  std::vector<entry> append;              // contiguous
-  std::optional<snapshot_ref> install;    // a fetched snapshot takes the log's place; index 0: nothing does
-  std::optional<log_index> drop_below;    // entries with a lower index are no longer needed
+  std::optional<log_index> truncate_from;           // before `append`
+  std::vector<entry> append;                        // contiguous
+  std::optional<snapshot_ref> install;              // a fetched snapshot takes the log's place; index 0: nothing does
+  std::optional<log_index> drop_below;              // entries with a lower index are no longer needed
+  std::optional<std::vector<sighting>> sightings{}; // replace the stored ones
 };
 
 /// A message that may leave once write `after` is durable (0: at once).

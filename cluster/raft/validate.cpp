@@ -1,5 +1,6 @@
 #include "cluster/raft/validate.hpp"
 
+#include "cluster/raft/sighting_table.hpp"
 #include "core/overloaded.hpp"
 
 #include <algorithm>
@@ -32,6 +33,11 @@ bool sane_request(const append_request& m) {
   return term <= m.term;
 }
 
+bool sane_sightings(std::span<const sighting> all) {
+  return all.size() <= sighting_table::size_max &&
+         std::all_of(all.begin(), all.end(), [](const sighting& s) { return s.node && sane_place(s.index, s.term); });
+}
+
 } // namespace
 
 bool sane(const membership& m) {
@@ -54,7 +60,7 @@ bool sane(const entry& e) {
 
 bool sane(const message& m) {
   auto term = std::visit([](auto& body) { return body.term; }, m);
-  if (term == 0 || !in_range(term))
+  if (term == 0 || !in_range(term) || !sane_sightings(sightings_in(m)))
     return false;
   return std::visit(
       overloaded{

@@ -1,10 +1,13 @@
 #include "node/replica_host.hpp"
 
 #include "codec/message.hpp"
+#include "control/incarnation.hpp"
+#include "core/wall_clock.hpp"
 #include "node/replica_recovery.hpp"
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <condition_variable>
 #include <memory>
 #include <mutex>
@@ -25,10 +28,9 @@ partition::reading read_clocks() {
   constexpr int tries_max = 3;
   for (int tries = 1;; ++tries) {
     auto steady = steady_clock::now();
-    auto wall = std::chrono::system_clock::now();
+    auto wall = wall_now();
     if (steady_clock::now() - steady <= apart_max || tries == tries_max)
-      return {host_time{std::chrono::duration_cast<microseconds>(steady.time_since_epoch())},
-              std::chrono::time_point_cast<milliseconds>(wall)};
+      return {host_time{std::chrono::duration_cast<microseconds>(steady.time_since_epoch())}, wall};
   }
 }
 
@@ -87,6 +89,7 @@ replica_host::replica_host(const parts& p)
                    },
                    p.settings.checkpoint_mib_per_second * 1024 * 1024} {
   p.jobs.every(std::chrono::seconds{1}, "status waits", [this](auto now) { statuses_.expire(now); });
+  p.jobs.every(std::chrono::seconds{1}, "rollback", [this](auto) { note_rollback(); });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
 
@@ -129,6 +132,7 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
     now.level = parts_.peers.feature_level();
     return now;
   };
+  shared.has_compared_clock = [this](node_id peer) { return parts_.clocks.has_compared_with(peer); };
   shared.role_changed = [](partition_id partition, const raft::role_changed& role) {
     spdlog::debug("partition.role partition={} role={} term={} leader={}", partition.value, static_cast<int>(role.role),
                   role.term, role.leader.value);
@@ -153,6 +157,7 @@ partition::config replica_host::partition_config(partition_id partition) const {
   partition::config c;
   c.partition = partition;
   c.consensus.self = parts_.who.self;
+  c.consensus.process = raft::own_process{parts_.who.incarnation, lowest_of_same_start(parts_.who.incarnation)};
   c.consensus.seed = parts_.who.incarnation + partition.value;
   c.assigned = [map = parts_.routes.assigned()](event_number event) { return map.of_event(event); };
   // Only until the bootstrap is complete: by then every partition has applied this step, and nodes with older programs,
@@ -165,6 +170,27 @@ partition::config replica_host::partition_config(partition_id partition) const {
   c.checkpoint_log_bytes = parts_.settings.checkpoint_log_mib * 1024 * 1024;
   c.entities.active_sessions_max = parts_.settings.active_sessions_max;
   return c;
+}
+
+/// The replicas detect a rollback and rejoin by themselves. This does what concerns the whole node.
+void replica_host::note_rollback() {
+  std::lock_guard lock{rollback_lock_};
+  std::uint64_t highest = 0;
+  node_id witness{};
+  for (const auto& s : statuses_.all()) {
+    highest = std::max(highest, s.consensus.highest_incarnation);
+    witness = witness ? witness : s.consensus.rollback_witness;
+  }
+  if (highest > highest_incarnation_) {
+    skip_incarnations(parts_.folder.store(), parts_.who.incarnation, highest);
+    highest_incarnation_ = highest;
+  }
+  if (witness && !was_rolled_back_.exchange(true))
+    spdlog::warn(
+        "node.rolled-back data={} witness={}: the data folder is older than what this node has told the others, "
+        "as after restoring a disk snapshot. Its replicas catch up, and do not vote until then. If no snapshot "
+        "was restored, check whether the disk loses synced writes",
+        parts_.settings.data.string(), witness.value);
 }
 
 void replica_host::shrink() const {
@@ -199,6 +225,7 @@ void replica_host::stop() {
   for (const auto& p : partitions_)
     caf::anon_send(p, actors::stop_partition{[stopped] { stopped->count_down(); }});
   stopped->wait_for(std::chrono::seconds{5});
+  note_rollback();
   log_.stop();
   checkpoints_.stop();
   partitions_.clear();
@@ -206,6 +233,8 @@ void replica_host::stop() {
 
 void replica_host::write_metrics(metrics::scrape& out) {
   write_partition_metrics(out, statuses_.all(), parts_.peers.leaderless());
+  out.gauge("sluice_node_rolled_back", "1 if this process found that its disk had been rolled back",
+            was_rolled_back_ ? 1 : 0);
   const auto& store = parts_.folder.store();
   auto written = log_.count();
   out.gauge("sluice_log_writer_backlog", "batches waiting for the next sync", written.backlog);

@@ -6,10 +6,14 @@
 #include "actors/partition_status_table.hpp"
 #include "control/cluster.hpp"
 #include "core/metrics.hpp"
+#include "node/clock_service.hpp"
 #include "node/config.hpp"
 #include "node/data_folder.hpp"
 
+#include <atomic>
+#include <cstdint>
 #include <functional>
+#include <mutex>
 #include <vector>
 
 namespace sluice::node {
@@ -21,6 +25,7 @@ public:
     const identity& who;
     data_folder& folder;
     cluster& peers;
+    const clock_service& clocks;
     actors::cluster_router& routes;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
@@ -53,6 +58,7 @@ public:
 private:
   partition::config partition_config(partition_id partition) const;
   void on_durable(const std::vector<storage::durable>& writes);
+  void note_rollback();
   void write_metrics(metrics::scrape& out);
 
   parts parts_;
@@ -60,6 +66,10 @@ private:
   std::vector<actors::partition_actor> partitions_;
   storage::log_writer log_;
   storage::checkpoint_writer checkpoints_;
+
+  std::mutex rollback_lock_;              // `note_rollback` runs as a job and at the stop
+  std::uint64_t highest_incarnation_ = 0; // the next one is known to be above this
+  std::atomic<bool> was_rolled_back_{false};
 };
 
 } // namespace sluice::node

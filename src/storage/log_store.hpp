@@ -61,6 +61,7 @@ struct log_batch {
   std::optional<std::uint64_t> checkpoint_attempt; // a checkpoint of this number begins
   std::optional<checkpoint_record> checkpoint;     // this one is in force from now on
   std::vector<event_number> forgotten;             // placement groups whose pieces go
+  std::optional<std::string> sightings{};          // how far the other replicas have come, encoded
 };
 
 /// What a restart finds of one partition.
@@ -71,6 +72,7 @@ struct recovered {
   std::vector<stored_entry> log; // after the checkpoint, contiguous
   /// Set when durable entries are missing or damaged: what is wrong. The replica must not vote with such a log.
   std::optional<std::string> damage;
+  std::string sightings{}; // as last written
 
   /// Of log or checkpoint; 0: there is neither.
   log_index last_index() const { return !log.empty() ? log.back().index : checkpoint ? checkpoint->index : 0; }

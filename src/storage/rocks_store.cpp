@@ -109,6 +109,8 @@ void rocks_store::add(rocksdb::WriteBatch& out, const log_batch& b, changed_vers
   };
   if (b.vote)
     out.Put(meta_, meta_key('V', b.partition), encode_vote(*b.vote));
+  if (b.sightings)
+    out.Put(meta_, meta_key('S', b.partition), *b.sightings);
   if (b.install)
     add_install(out, b, versions());
   if (b.truncate_from)
@@ -231,6 +233,7 @@ recovered rocks_store::recover(partition_id partition) {
   recovered found;
   if (auto vote = get_meta('V', partition))
     found.vote = decode_vote(*vote);
+  found.sightings = get_meta('S', partition).value_or(std::string{});
   if (auto attempt = get_meta('A', partition))
     found.attempts = read_be<std::uint64_t>(*attempt);
   if (auto bytes = get_meta('C', partition))

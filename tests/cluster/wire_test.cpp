@@ -28,8 +28,12 @@ bool same(const entry& a, const entry& b) {
          (!a.members || *a.members == *b.members);
 }
 
+std::vector<sighting> two_sightings() {
+  return {{{2}, std::uint64_t{1} << 50, 6, 5, 4, 3}, {{3}, 9, 0, 0, 0, 0}};
+}
+
 append_request full_request() {
-  append_request m{7, 41, 6, 40, 99, {}};
+  append_request m{7, 41, 6, 40, 99, {}, two_sightings()};
   m.entries.push_back({42, 6, entry_kind::commands, bytes(std::string("a\0b", 3)), nullptr});
   m.entries.push_back({43, 7, entry_kind::noop, nullptr, nullptr});
   m.entries.push_back({44, 7, entry_kind::members, nullptr, std::make_shared<const membership>(three())});
@@ -38,8 +42,8 @@ append_request full_request() {
 }
 
 std::vector<message> all_kinds() {
-  return {vote_request{5, 10, 4, true, true},
-          vote_reply{5, true, true},
+  return {vote_request{5, 10, 4, true, true, two_sightings()},
+          vote_reply{5, true, true, two_sightings()},
           full_request(),
           append_reply{7, true, 45, 41, 3, 2, 1, 99, standing::rejoining, 2},
           snapshot_offer{7, {100, 6, three(), bytes("12")}, 3},
@@ -93,6 +97,19 @@ TEST_CASE("wire: answers, votes, offers and reads keep every field", "[cluster][
   CHECK(through(read_request{9, 4}).id == 4);
   auto read = through(read_reply{9, 4, 77, 78});
   CHECK((read.term == 9 && read.id == 4 && read.index == 77 && read.last == 78));
+}
+
+TEST_CASE("wire: sightings keep every field, in messages and as they are stored", "[cluster][wire]") {
+  CHECK(through(full_request()).sightings == two_sightings());
+  CHECK(through(vote_request{5, 10, 4, true, true, two_sightings()}).sightings == two_sightings());
+  CHECK(through(vote_reply{5, true, true, two_sightings()}).sightings == two_sightings());
+  auto stored = encode_sightings(two_sightings());
+  CHECK(decode_sightings(stored) == two_sightings());
+  CHECK(decode_sightings(stored.substr(0, stored.size() - 1)).empty());
+  proto::Sightings by_schema;
+  REQUIRE(by_schema.ParseFromString(stored));
+  CHECK(by_schema.sightings(0).reached_by() == 3);
+  CHECK(by_schema.SerializeAsString() == stored);
 }
 
 TEST_CASE("wire: the bytes are those that Protobuf writes from the schema", "[cluster][wire]") {

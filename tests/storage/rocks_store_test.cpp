@@ -32,6 +32,18 @@ TEST_CASE("storage: what was written is there after a power cut, what was not ac
   CHECK(facts == 0); // never flushed: replay writes them again
 }
 
+TEST_CASE("storage: a replica's sightings of the others outlast a power cut and its own log", "[storage]") {
+  shaky_store s;
+  CHECK(s.store->recover({3}).sightings.empty());
+  auto b = append({3}, {entry(1, "one")});
+  b.sightings = "seen";
+  s.store->write({b});
+  s.store->write({forget_everything({3}, s.store->recover({3}))});
+  s.cut_power();
+  CHECK(s.store->recover({3}).sightings == "seen");
+  CHECK(s.store->recover({4}).sightings.empty());
+}
+
 TEST_CASE("storage: truncation and append are one write", "[storage]") {
   shaky_store s;
   s.store->write({append({0}, {entry(1, "a"), entry(2, "b"), entry(3, "c")})});
