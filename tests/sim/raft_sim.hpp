@@ -1,5 +1,5 @@
 // The Raft core alone, simulated: several replicas, a bad network, disks that forget what was not synced, crashes,
-// pauses, splits, membership changes, lost disks. One seed is one run and always the same run; every invariant is
+// pauses, splits, membership changes, lost and rolled-back disks. One seed is one run and always the same run; every invariant is
 // checked after every step; after the faults everything has to work again. Single-threaded.
 #pragma once
 
@@ -24,6 +24,7 @@ struct raft_sim_counts {
   std::uint64_t leaders = 0, crashes = 0, power_cuts = 0, pauses = 0, splits = 0, slow_disks = 0, hints = 0, wipes = 0,
                 absurd = 0;
   std::uint64_t writes_forgotten = 0, transfers = 0, member_changes = 0, readmitted = 0, vacated = 0, scenes = 0;
+  std::uint64_t rollbacks = 0, rollbacks_detected = 0;
   std::uint64_t snapshots = 0, snapshots_offered = 0, snapshots_installed = 0, loads = 0;
 
   raft_sim_counts& operator+=(const raft_sim_counts& other);

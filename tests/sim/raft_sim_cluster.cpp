@@ -144,6 +144,10 @@ void cluster_sim::local_step(const event& e, replica& r) {
       say(std::to_string(r.id.value) + " hears from " + std::to_string(parcel.body.from.value) + ": " +
           as_text(parcel.body.body));
     ++counts_.messages;
+    if (is_rolled_back(r))
+      return deliver_after_rollback(r, std::move(parcel.body));
+    if (weather_.rollback_every > 0)
+      hears(r, parcel.body);
     return give(r, std::move(parcel.body));
   }
   case kind::timer:
@@ -189,8 +193,10 @@ replica& cluster_sim::new_node(raft::membership bootstrap) {
 
 void cluster_sim::boot(replica& r) {
   ++r.life;
+  number_process(r);
   auto config = weather_.core;
   config.self = r.id;
+  config.process = r.process;
   config.seed = dice_.next();
   r.core = std::make_unique<raft::core>(config);
   r.shadow = {};
@@ -208,6 +214,7 @@ void cluster_sim::boot(replica& r) {
   s.snapshot = r.disk.snapshot;
   s.bootstrap = r.bootstrap;
   s.may_vote = !r.lost;
+  s.sightings = r.disk.sightings;
   auto& log = r.disk.log;
   r.shadow.entries.reset(log.base());
   r.shadow.base_term = r.disk.snapshot && log.base() == r.disk.snapshot->index ? r.disk.snapshot->term : 0;
@@ -252,6 +259,7 @@ void cluster_sim::consume(replica& r) {
   for (auto& e : out_.committed)
     apply(r, e);
   for (auto& s : out_.sends) {
+    check_witness(r, s);
     if (s.after != 0)
       r.held.push_back(std::move(s));
     else
@@ -306,6 +314,7 @@ void cluster_sim::new_role(replica& r, const raft::role_changed& now) {
     return;
   ++counts_.leaders;
   safety_.leads(now.term, r.id);
+  highest_led_term_ = std::max(highest_led_term_, now.term);
   // Leader completeness; by log matching the last committed entry speaks for all before it.
   auto top = safety_.committed_before(now.term);
   if (top > r.shadow.entries.base() && r.shadow.term_at(top) != safety_.at(top).term)
@@ -353,7 +362,7 @@ void cluster_sim::post(replica& r, node_id to, raft::message m) {
     ++counts_.lost;
     return;
   }
-  std::uint64_t process = r.life - (weather_.lives_from_zero ? 1 : 0);
+  auto process = r.process.incarnation;
   auto arrival = now_ + dice_.between(weather_.latency_min, weather_.latency_max);
   if (weather_.fifo) {
     arrival = std::max(arrival, last_arrival_[from][target] + 1);

@@ -8,7 +8,10 @@
 #include "cluster/raft/core.hpp"
 
 #include <array>
+#include <map>
 #include <memory>
+#include <optional>
+#include <set>
 
 namespace sluice::sim {
 
@@ -37,6 +40,7 @@ struct event {
     change_members,
     administer,
     wipe,
+    roll_back,
     besiege,
     ambush,
     vacate,
@@ -53,6 +57,30 @@ struct event {
   std::uint32_t slot;
 };
 
+/// A snapshot of a node's disk.
+struct disk_image {
+  sim_disk disk;
+  raft::membership bootstrap;
+  std::uint64_t starts = 0;
+};
+
+/// What a process has heard from another node itself.
+struct heard_of {
+  std::set<std::uint64_t> incarnations;
+  log_position acknowledged;
+};
+
+/// The one replica whose disk was rolled back, for as long as it may be told so.
+struct rollback_case {
+  node_id node{};
+  bool is_unaware = true; // it neither rejoins nor has everything again
+  log_position forgotten; // the end of its log before
+  log_term forgotten_term = 0;
+  log_position found; // the end of its log at its latest start
+  log_term found_term = 0;
+  std::set<std::pair<node_id, std::uint64_t>> first_witnesses; // the processes that had proof at that start
+};
+
 struct replica {
   node_id id;
   std::unique_ptr<raft::core> core; // null: down
@@ -66,6 +94,9 @@ struct replica {
   sim_disk disk;
   raft::membership bootstrap;
   indexed_log<log_term> forgotten; // what a wiped disk once had
+  std::uint64_t starts = 0;        // goes back with a rolled-back disk
+  std::uint64_t starts_max = 0;
+  std::optional<disk_image> image;
 
   // Its clock began elsewhere and runs a little faster or slower.
   std::int64_t clock_zero = 0;
@@ -79,6 +110,10 @@ struct replica {
   std::int64_t when(host_time t) const { return (t.time_since_epoch().count() - clock_zero) * 1000 / clock_rate + 2; }
 
   // Of this life.
+  raft::own_process process;
+  std::map<node_id, heard_of> heard; // only in runs with rollbacks
+  bool may_detect = false;           // that its disk was rolled back
+  bool has_detected = false;
   shadow_log shadow;
   std::deque<raft::send> held; // until their write is durable
   std::uint64_t last_write = 0;
@@ -102,6 +137,7 @@ public:
 
 private:
   static constexpr std::size_t nodes_max = 48;
+  static constexpr int starts_shift = 32; // within an incarnation
   using kind = event::kind;
 
   // ---- raft_sim.cpp: phases
@@ -160,7 +196,9 @@ private:
   void ambush();
   void hint_all();
   void split();
+  bool may_lose_disk();
   void wipe();
+  static void remember_log(replica& r);
   void lose_disk(replica& r, std::int64_t down_for);
   void say_absurd();
   void change_members();
@@ -168,6 +206,25 @@ private:
   void client();
   void reader();
   void again(kind what, std::int64_t mean);
+
+  // ---- raft_sim_rollback.cpp
+  void rollback_fault(const event& e);
+  void snapshot_disk();
+  void roll_back(replica& r);
+  bool is_rolled_back(const replica& r) const;
+  void number_process(replica& r);
+  void check_detection(replica& r);
+  void follow_rollback(replica& r, const raft::hard_state& state);
+  static void hears(replica& r, const raft::received& in);
+  bool is_forgotten_process(std::uint64_t incarnation);
+  bool is_forgotten_entry(log_position entry) const;
+  bool is_proof(const raft::sighting& s);
+  bool has_proof(const raft::message& m);
+  bool is_witness(replica& r);
+  void check_witness(replica& r, const raft::send& s);
+  bool is_newest_term(log_term term) const;
+  bool is_within_limits(const raft::received& in);
+  void deliver_after_rollback(replica& r, raft::received in);
 
   // ---- raft_sim_scenes.cpp: what chance alone would need ages for
   void scene(const event& e);
@@ -223,6 +280,9 @@ private:
   };
 
   std::vector<reading> reads_;
+
+  std::optional<rollback_case> rollback_;
+  log_term highest_led_term_ = 0;
 
   std::uint32_t act_ = 0;     // of the scene
   node_id actor_{};           // who it is about

@@ -8,6 +8,8 @@ void cluster_sim::wrote(replica& r, raft::write w) {
   if (w.id <= r.last_write)
     violated(name + ": write ids do not grow");
   r.last_write = w.id;
+  if (w.state && (w.state->rejoining || r.may_detect))
+    check_detection(r);
   auto& log = r.shadow;
   if (w.install) {
     log.entries.reset(w.install->index);
@@ -99,6 +101,8 @@ void cluster_sim::synced(replica& r, std::uint64_t upto) {
 
 /// A write reaches the disk for good.
 void cluster_sim::perform(replica& r, const raft::write& w) {
+  if (w.state && is_rolled_back(r))
+    follow_rollback(r, *w.state);
   r.disk.perform(w);
   if (w.install && w.install->index == 0)
     r.bootstrap = {}; // it knows no cluster until a leader finds it

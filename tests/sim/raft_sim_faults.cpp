@@ -17,6 +17,7 @@ void cluster_sim::schedule_faults() {
   again(kind::spurious_hint, weather_.hint_every);
   again(kind::change_members, weather_.change_every);
   again(kind::wipe, weather_.wipe_every);
+  again(kind::roll_back, weather_.rollback_every);
   again(kind::administer, 500 * ms);
   again(kind::ambush, weather_.ambush_every);
   again(kind::absurd, weather_.absurd_every);
@@ -129,6 +130,8 @@ void cluster_sim::fault(const event& e) {
   case kind::wipe:
     wipe();
     return again(kind::wipe, weather_.wipe_every);
+  case kind::roll_back:
+    return rollback_fault(e);
   case kind::client:
     client();
     return again(kind::client, second / weather_.proposals_per_second);
@@ -316,9 +319,10 @@ void cluster_sim::split() {
   schedule(now_ + dice_.spread(50 * ms, weather_.split_max), kind::unsplit);
 }
 
-/// A disk loses all or the end of its log. Never those of half of the voters at once, in any configuration that may be in force:
-/// nobody could promise anything.
-void cluster_sim::wipe() {
+/// Never the logs of half of the voters at once, in any configuration that may be in force: nobody could promise anything.
+bool cluster_sim::may_lose_disk() {
+  if (rollback_ && !node(rollback_->node).gone)
+    return false;
   auto fewest = std::min(target_.voters.size(), safety_.members().voters.size());
   std::size_t lost = 1;
   for (auto& r : nodes_) {
@@ -326,7 +330,12 @@ void cluster_sim::wipe() {
     if (!r.gone && !r.shadow.configs.empty() && !r.shadow.configs.back().members->voters.empty())
       fewest = std::min(fewest, r.shadow.configs.back().members->voters.size());
   }
-  if (2 * lost >= fewest)
+  return 2 * lost < fewest;
+}
+
+/// A disk loses all or the end of its log.
+void cluster_sim::wipe() {
+  if (!may_lose_disk())
     return;
   auto* r = random_up();
   if (!r || r->lost || r->disk.log.last() == 0)
@@ -334,13 +343,20 @@ void cluster_sim::wipe() {
   lose_disk(*r, dice_.spread(5 * ms, 2 * second));
 }
 
+/// What it acknowledged may still be counted after its disk has lost it.
+void cluster_sim::remember_log(replica& r) {
+  auto& log = r.disk.log;
+  r.forgotten.reset(log.base());
+  for (auto i = log.base() + 1; i <= log.last(); ++i)
+    r.forgotten.push(log.at(i).term);
+}
+
 void cluster_sim::lose_disk(replica& r, std::int64_t down_for) {
   crash(r, down_for);
   ++counts_.wipes;
   auto& disk = r.disk;
-  r.forgotten.reset(disk.log.base());
-  for (auto i = disk.log.base() + 1; i <= disk.log.last(); ++i)
-    r.forgotten.push(disk.log.at(i).term);
+  remember_log(r);
+  r.image.reset(); // a disk that was replaced is refused before consensus hears of it
   r.lost = true;
   disk.state.rejoining = false;
   if (disk.log.last() == disk.log.base() || dice_.coin()) {
@@ -373,7 +389,7 @@ void cluster_sim::say_absurd() {
   raft::message m = raft::vote_reply{term, false, false};
   if (dice_.coin())
     m = raft::read_request{term, 1};
-  give(*to, raft::received{from->id, from->life - (weather_.lives_from_zero ? 1u : 0u), std::move(m)});
+  give(*to, raft::received{from->id, from->process.incarnation, std::move(m)});
 }
 
 // ---- administration -------------------------------------------------------------------------------------------------

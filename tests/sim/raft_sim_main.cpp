@@ -118,6 +118,7 @@ void print_json(const arguments& a, const totals& t, double real_seconds) {
       n(c.messages), n(c.lost), n(c.duplicated), n(c.proposed), n(c.acknowledged), n(c.committed), n(c.reads),
       n(c.entries_truncated), n(c.leaders), n(c.crashes), n(c.power_cuts), n(c.writes_forgotten), n(c.pauses),
       n(c.splits), n(c.slow_disks), n(c.hints));
+  std::printf("\"rollbacks\":%llu,\"rollbacks_detected\":%llu,", n(c.rollbacks), n(c.rollbacks_detected));
   std::printf(
       "\"wipes\":%llu,\"absurd_terms\":%llu,\"scenes\":%llu,\"readmitted\":%llu,\"vacated\":%llu,\"transfers\":%llu,\"member_changes\":%llu,\"snapshots\":%llu,"
       "\"snapshots_offered\":%llu,\"snapshots_installed\":%llu,\"loads\":%llu,\"leader_max_ms\":%lld,"

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstring>
 #include <deque>
+#include <utility>
 #include <vector>
 
 namespace sluice::sim {
@@ -167,11 +168,15 @@ struct shadow_log {
   }
 };
 
+/// The term and index of an entry. Of two logs, the one that ends with the greater position is newer.
+using log_position = std::pair<log_term, log_index>;
+
 /// A disk with a queue of writes, each atomic. A crash keeps a prefix of the queue.
 struct sim_disk {
   raft::hard_state state;
   std::optional<raft::snapshot_ref> snapshot;
   indexed_log<raft::entry> log;
+  std::vector<raft::sighting> sightings;
   std::deque<raft::write> queue;
   std::uint64_t syncing = 0; // the fsync under way covers writes up to here
   std::int64_t slow_until = 0;
@@ -184,7 +189,14 @@ struct sim_disk {
     return log.has(i) && log.at(i).term == term;
   }
 
+  log_position end() const {
+    auto checkpoint = snapshot ? log_position{snapshot->term, snapshot->index} : log_position{};
+    return log.last() > checkpoint.second ? log_position{log.at(log.last()).term, log.last()} : checkpoint;
+  }
+
   void perform(const raft::write& w) {
+    if (w.sightings)
+      sightings = *w.sightings;
     if (w.state)
       state = *w.state;
     if (w.install) {

@@ -44,6 +44,7 @@ TEST_CASE("raft sim: two thousand bad days, and everything holds", "[sim][raft]"
   CHECK(counts.transfers > 200);
   CHECK(counts.member_changes > 200);
   CHECK(counts.readmitted > 50);
+  CHECK(counts.rollbacks_detected > seeds / 20);
   CHECK(counts.scenes > seeds / 50);
   CHECK(counts.absurd > seeds / 5);
   CHECK(counts.vacated > seeds / 5);

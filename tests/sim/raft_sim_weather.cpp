@@ -224,6 +224,9 @@ weather forecast(chance& dice) {
       w.plot != plot::dance && w.plot < plot::promotion && w.change_every == 0 && w.wipe_every == 0 && w.voters >= 3;
   if (quiet_members && !w.minority_stays_dead && dice.coin())
     (dice.coin() ? w.minority_stays_dead : w.minority_stays_deaf) = true;
+  // A rollback needs what a lost disk needs: three voters throughout, and the others alive in the end.
+  if (w.wipe_every > 0 && w.voters >= 3 && dice.below(3) != 0)
+    w.rollback_every = dice.between(1 * second, 5 * second);
   return w;
 }
 

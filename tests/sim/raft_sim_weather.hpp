@@ -37,6 +37,7 @@ struct weather {
   // Mean time between faults; 0: never.
   std::int64_t crash_every = 0, pause_every = 0, split_every = 0, slow_disk_every = 0, transfer_every = 0;
   std::int64_t change_every = 0, wipe_every = 0, hint_every = 0, ambush_every = 0, absurd_every = 0;
+  std::int64_t rollback_every = 0;
   std::uint64_t leader_bias_permille = 0, many_permille = 0, all_permille = 0;
   std::int64_t restart_max = 0, pause_max = 0, split_max = 0;
   std::uint64_t harass_permille = 0; // a new leader is struck down before it has done much
