@@ -128,7 +128,9 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
   shared.statuses = &statuses_;
   shared.feed_appended = std::move(feed_appended);
   shared.clock = [this] {
+    bool is_confirmed = parts_.clocks.is_confirmed(); // first, so that it holds for the time read below
     auto now = read_clocks();
+    now.is_wall_confirmed = is_confirmed;
     now.level = parts_.peers.feature_level();
     return now;
   };
