@@ -1,5 +1,6 @@
 #include "control/policy/provider_guard.hpp"
 
+#include "control/policy/connectivity.hpp"
 #include "control/policy/shared_settings.hpp"
 
 #include <algorithm>
@@ -9,12 +10,12 @@ namespace sluice::control {
 
 namespace {
 
-/// Whether the node serves and has heard from all that it is connected to. The other members are down, and payments
-/// must not wait for them.
+/// Whether the node has heard from the catalogue's leader and from all that it is connected to. The other members are
+/// down, and payments must not wait for them.
 bool has_heard_all_there_is(const cluster_view& view) {
-  return fresh_report(view, view.self)->serving && std::all_of(view.nodes.begin(), view.nodes.end(), [](const auto& n) {
-           return !n.second.connected || n.second.report;
-         });
+  auto has_reported = [](const auto& n) { return !n.second.connected || n.second.report; };
+  return !view.leaders.empty() && is_linked(view, view.leaders.front()) &&
+         std::all_of(view.nodes.begin(), view.nodes.end(), has_reported);
 }
 
 bool is_probe_needed(const cluster_view& view) {

@@ -75,6 +75,7 @@ TEST_CASE("provider_guard: a node pays once no other provider can have more memb
 TEST_CASE("provider_guard: members that are down delay payments only briefly", "[control][settings]") {
   guarded_node node;
   auto seen = with_providers("aa???");
+  report_of(seen, 1).serving = false; // it cannot be ready while its payments are suspended
   CHECK_FALSE(node.may_pay(seen));
   seen.now += report_lifetime;
   CHECK(node.may_pay(seen));
