@@ -2,7 +2,7 @@
 
 #include "codec/document.hpp"
 #include "codec/times.hpp"
-#include "rpc/wall_clock.hpp"
+#include "core/wall_clock.hpp"
 
 #include <algorithm>
 

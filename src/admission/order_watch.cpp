@@ -6,7 +6,7 @@
 #include "auth/order_proof.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
-#include "rpc/wall_clock.hpp"
+#include "core/wall_clock.hpp"
 
 #include <algorithm>
 

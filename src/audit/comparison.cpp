@@ -2,9 +2,9 @@
 
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
+#include "core/wall_clock.hpp"
 #include "core/wall_correction.hpp"
 #include "domain/money.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

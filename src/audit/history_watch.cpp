@@ -1,8 +1,8 @@
 #include "audit/history_watch.hpp"
 
 #include "codec/times.hpp"
+#include "core/wall_clock.hpp"
 #include "history/replay.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 

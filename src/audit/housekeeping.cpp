@@ -1,10 +1,10 @@
 #include "audit/housekeeping.hpp"
 
 #include "audit/archive.hpp"
+#include "core/wall_clock.hpp"
 #include "core/wall_correction.hpp"
 #include "delivery/feed_text.hpp"
 #include "feed/expiry.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -3,8 +3,8 @@
 #include "auth/order_proof.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
+#include "core/wall_clock.hpp"
 #include "rpc/request_id.hpp"
-#include "rpc/wall_clock.hpp"
 #include "views/views.hpp"
 
 #include <spdlog/spdlog.h>

@@ -2,10 +2,10 @@
 
 #include "codec/document.hpp"
 #include "core/slot.hpp"
+#include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
 #include "domain/placement.hpp"
 #include "rpc/request_id.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "audit/warm_up.hpp"
 
 #include "codec/document.hpp"
+#include "core/wall_clock.hpp"
 #include "rpc/request_id.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 

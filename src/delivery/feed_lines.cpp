@@ -3,8 +3,8 @@
 #include "codec/document.hpp"
 #include "codec/fact.hpp"
 #include "codec/times.hpp"
+#include "core/wall_clock.hpp"
 #include "delivery/feed_text.hpp"
-#include "rpc/wall_clock.hpp"
 #include "views/fact_view.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "delivery/feed_reader.hpp"
 
+#include "core/wall_clock.hpp"
 #include "delivery/feed_lines.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <algorithm>
 #include <mutex>

@@ -1,11 +1,11 @@
 #include "delivery/webhook_sender.hpp"
 
+#include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
 #include "delivery/feed_text.hpp"
 #include "delivery/webhook.hpp"
 #include "net/response.hpp"
 #include "rpc/request_id.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #include "node/resource_monitor.hpp"
 
+#include "core/wall_clock.hpp"
 #include "net/ca_bundle.hpp"
 #include "net/health_call.hpp"
 #include "node/memory_pressure.hpp"
-#include "rpc/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
