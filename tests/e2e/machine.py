@@ -24,14 +24,15 @@ def programs_missing(*names):
 
 
 class Machine:
-    def __init__(self, folder):
+    def __init__(self, folder, own_network=False):
         self.root = folder / "root"  # as the namespace sees it
         self.container = None
         missing = programs_missing("unshare", "nsenter", "setpriv", "chroot")
         if os.geteuid() != 0 or missing:
             raise unittest.SkipTest(f"{', '.join(missing)} is missing" if missing else "only root may mount a machine's files")
-        self.holder = subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "unshare", "--mount", "--propagation", "private", "sh", "-c",
-                                        MOUNTS, "sh", folder], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        self.holder = subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "unshare", "--mount", "--propagation", "private",
+                                        *(["--net"] if own_network else []), "sh", "-c", MOUNTS, "sh", folder],
+                                       stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         if self.holder.stdout.readline() != "mounted\n":
             raise unittest.SkipTest(f"this machine mounts no overlay: {self.holder.communicate()[1].strip()}")
 
@@ -58,14 +59,16 @@ class Machine:
 
     # ---- with systemd as its first process ----
 
-    def boot(self, unit, log):
-        """Boots to `unit` and what it needs; network and ports are this machine's."""
+    def boot(self, unit, log, prefix=(), options=()):
+        """Boots to `unit` and what it needs. Without `own_network`, ports are this machine's. `prefix` and `options` are
+        for systemd-nspawn's command line."""
         if programs_missing("systemd-nspawn"):
             raise unittest.SkipTest("systemd-nspawn is not here (package systemd-container)")
         with open(log, "ab") as out:
             self.container = subprocess.Popen(
-                ["setpriv", "--pdeathsig", "KILL", "nsenter", f"--mount=/proc/{self.holder.pid}/ns/mnt", "systemd-nspawn", "--quiet",
-                 f"--directory={self.root}", "--register=no", "--keep-unit", "--console=pipe", "--boot", f"systemd.unit={unit}"],
+                [*prefix, "setpriv", "--pdeathsig", "KILL", "nsenter", f"--target={self.holder.pid}", "--mount", "--net", "systemd-nspawn",
+                 "--quiet", f"--directory={self.root}", "--register=no", "--keep-unit", "--link-journal=no", "--resolv-conf=off",
+                 "--console=pipe", *options, "--boot", f"systemd.unit={unit}"],
                 stdin=subprocess.DEVNULL, stdout=out, stderr=out)
         try:
             wait_for(lambda: self.container.poll() is not None or self.systemd("is-active", unit, check=False).returncode == 0, 60,

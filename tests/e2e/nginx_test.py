@@ -208,14 +208,14 @@ class Rules(Case):
         ask = lambda name, *what, **more: told.update({name: self.ask(*what, **more)})
         asking = [threading.Thread(target=ask, args=a, kwargs={"plan": "silent,200", **k}) for a, k in [
             (("plain", "GET", self.EVENT + "/status"), {}), (("poll", "GET", self.EVENT + "/queue?waitMs=9000"), {}),
-            (("stream", "GET", self.EVENT + "/queue/stream"), {}),
+            (("stream", "GET", self.EVENT + "/queue/stream"), {}), (("websocket", "GET", self.EVENT + "/queue/ws"), {}),
             (("wait", "POST", self.EVENT + "/holds/h/payment", "k-9"), {"Prefer": "wait=9"})]]
         for thread in asking:
             thread.start()
         for thread in asking:
             thread.join()
         self.assertEqual({name: (answer.status, len(seen)) for name, (answer, seen) in told.items()},
-                         {"plain": (200, 2), "poll": (200, 1), "stream": (200, 1), "wait": (200, 1)})
+                         {"plain": (200, 2), "poll": (200, 1), "stream": (200, 1), "websocket": (200, 1), "wait": (200, 1)})
         time.sleep(BETWEEN_FAILURES)
 
     def test_what_the_nodes_learn_of_the_client(self):
@@ -231,9 +231,19 @@ class Rules(Case):
                           "X-Forwarded-Host": "tickets.example", "X-Request-ID": "mine-1"})
 
     def test_operators_do_not_come_this_way(self):
-        for path in ("/admin/v1/cluster", "/metrics", "//admin/v1/cluster", "/%61dmin/v1/keys", "/api/../admin/v1/keys", "/x/..//metrics"):
-            answer, seen = self.ask("GET", path)
-            self.assertEqual((answer.status, seen), (404, []), path)
+        for path in ("/admin/v1/cluster", "/metrics", "//admin/v1/cluster", "/%61dmin/v1/keys", "/api/../admin/v1/keys", "/x/..//metrics",
+                     "/api/v1/feed", "/api/v1/feed?from=now", "/api/v1/feed/f_1", "/api/v1/%66eed", "/api/v1/feed/..%2Fevents",
+                     "/api/v1/consumers/a/members/b/feed", "/api/v1/consumers/a/members/b/commit"):
+            for method in ("GET", "POST"):
+                answer, seen = self.ask(method, path)
+                self.assertEqual((answer.status, seen), (404, []), (method, path))
+        for path in ("/api/v1/events/feed", "/api/v1/events/admin/status", "/plain/metrics", "/?next=/admin/"):
+            self.assertEqual(self.ask("GET", path)[0].status, 200, path)
+
+    def test_only_the_websocket_route_upgrades(self):
+        for path, passed in ((self.EVENT + "/queue/ws?token=t", ("websocket", "upgrade")), (self.EVENT + "/status", (None, None))):
+            _, seen = self.ask("GET", path, Upgrade="WebSocket", Connection="keep-alive, Upgrade")
+            self.assertEqual((seen[0][3]["Upgrade"], seen[0][3]["Connection"]), passed, path)
 
     def test_in_the_clear_one_is_sent_to_https(self):
         line = http.client.HTTPConnection("127.0.0.1", self.front.redirect_port, timeout=10)

@@ -11,10 +11,10 @@ import tempfile
 import time
 import unittest
 
-from harness import PROGRAMS, SKIPPED, Case, Customer, Node, definition, free_port, main, wait_for
+from debian_package import BUILD, make_package, why_no_package
+from harness import REPOSITORY, SKIPPED, Case, Customer, Node, definition, free_port, main, wait_for
 from machine import Machine, programs_missing
 
-BUILD = PROGRAMS.parent
 UNIT = "usr/lib/systemd/system/sluiced.service"
 CONFIG = "etc/sluice/sluiced.toml"
 FILES = {"usr/bin/sluiced": 0o755, "usr/bin/sluicectl": 0o755, "usr/bin/sandbox-provider": 0o755, UNIT: 0o644, CONFIG: 0o644,
@@ -62,23 +62,10 @@ class PackagedNode(Node):
         return self
 
 
-def missing():
-    """Why no package can be made here; empty if one can."""
-    absent = programs_missing("cpack", "dpkg", "dpkg-deb", "dpkg-shlibdeps", "strip")
-    if absent:
-        return f"{', '.join(absent)} is missing (packages cmake, dpkg-dev, binutils)"
-    return "" if (BUILD / "CPackConfig.cmake").exists() else f"{BUILD} is no build folder to make a package from"
-
-
 def setUpModule():
     made = pathlib.Path(tempfile.mkdtemp(prefix="sluice-package-"))
     unittest.addModuleCleanup(shutil.rmtree, made)
-    # A strict umask must not end in folders the daemon cannot enter.
-    done = subprocess.run(["cpack", "--config", BUILD / "CPackConfig.cmake", "-G", "DEB", "-B", made], capture_output=True, text=True,
-                          timeout=240, umask=0o077)
-    found = sorted(made.glob("*.deb"))
-    assert done.returncode == 0 and len(found) == 1, done
-    PackageCase.package = found[0]
+    PackageCase.package = make_package(made)
 
 
 class PackageCase(Case):
@@ -117,11 +104,17 @@ class Contents(PackageCase):
 
     def test_the_manual_is_what_the_programs_say(self):
         pages = {p.name: gzip.decompress(p.read_bytes()).decode() for p in (self.root / "usr/share/man").rglob("*.gz")}
-        if not pages and programs_missing("help2man"):
-            self.skipTest("help2man is not here")
         self.assertEqual(sorted(pages), ["sandbox-provider.1.gz", "sluicectl.1.gz", "sluiced.8.gz"])
         self.assertIn("payment\\-provider", pages["sluiced.8.gz"])
         self.assertIn("apply", pages["sluicectl.1.gz"])
+
+    def test_no_package_is_made_without_manual_pages(self):
+        staged = shutil.copytree(self.root, self.folder / "staged")
+        (staged / "usr/share/man/man8/sluiced.8.gz").unlink()
+        done = subprocess.run(["cmake", f"-DCPACK_TEMPORARY_DIRECTORY={staged}", "-P", REPOSITORY / "tools/packaging/finish.cmake"],
+                              capture_output=True, text=True, timeout=60)
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("sluiced has no manual page. Install help2man", done.stderr)
 
     def test_cmake_installs_the_three_programs_below_a_prefix(self):
         prefix = self.folder / "prefix"
@@ -327,6 +320,7 @@ class Booted(InstalledCase):
         (folder / "trial.target").write_text("[Unit]\nRequires=sluiced.service\nAfter=sluiced.service\n")
         (folder / "sluiced.service.d").mkdir()
         (folder / "sluiced.service.d/strict.conf").write_text("[Service]\nSystemCallErrorNumber=kill\n")
+        cls.machine.run("rm", "-f", "/bin/kill", "/usr/sbin/policy-rc.d")  # neither is on a minimal Debian
         cls.machine.boot("trial.target", cls.folder / "boot.log")
         cls.node.wait_ready()
 
@@ -372,9 +366,22 @@ class Booted(InstalledCase):
         self.assertEqual((self.shown("Result"), self.shown("ExecMainStatus")), ("success", "0"))
         self.assertFalse(self.node.is_ready())
 
+    def test_5_removal_stops_both_services(self):
+        drop_in = self.machine.path("/etc/systemd/system/sandbox-provider.service.d")
+        drop_in.mkdir()
+        (drop_in / "port.conf").write_text("[Service]\nExecStart=\n"
+                                           "ExecStart=/usr/bin/sandbox-provider --listen 127.0.0.1:0 --data /var/lib/sluice-sandbox\n")
+        self.machine.systemd("daemon-reload")
+        self.machine.systemd("start", "sluiced", "sandbox-provider")
+        states = lambda: self.machine.systemd("is-active", "sluiced", "sandbox-provider", check=False).stdout.split()
+        self.assertEqual(states(), ["active", "active"])
+        subprocess.run(["nsenter", "--all", f"--target={self.machine.leader()}", "dpkg", "-r", "sluice"], check=True, capture_output=True,
+                       timeout=120, env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"})
+        self.assertEqual(states(), ["inactive", "inactive"])
+
 
 if __name__ == "__main__":
-    if why := missing():
+    if why := why_no_package():
         print("SKIPPED:", why)
         sys.exit(SKIPPED)
     main()

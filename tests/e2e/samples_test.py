@@ -6,16 +6,17 @@ import subprocess
 import tomllib
 
 from harness import Case, Customer, definition, main, wait_for
+from manual import GUIDE, Manual, fill
 from programs import PROGRAMS
 from samples import RELEASED_SAMPLES, SAMPLES, Sample, SampleNode
 
 SIZES = {"three-nodes": 3, "five-nodes": 5}
 
 
-def commands():
-    """The lines of the README's shell blocks that run sluicectl."""
-    blocks = re.findall(r"^```sh\n(.*?)^```", (SAMPLES / "README.md").read_text(), re.M | re.S)
-    return [line.strip() for block in blocks for line in block.splitlines() if line.strip().startswith("sluicectl ")]
+def commands(section, **values):
+    """The arguments of each sluicectl command in that section of the README."""
+    lines = [command for block in Manual(GUIDE).blocks(section) for command in block.commands]
+    return [fill(line, values).split()[1:] for line in lines if line.startswith("sluicectl ")]
 
 
 class Files(Case):
@@ -31,7 +32,7 @@ class Files(Case):
                     self.assertEqual(told.get("join"), None if title == "n1" else files["n1"]["peer-address"])
             for own in ("peer-address", "http-address"):
                 self.assertEqual(len({f[own] for f in files.values()}), size)
-            for same in ("payment-provider", "listen", "peer-listen", "data", "cluster-ca"):
+            for same in ("payment-provider", "listen", "peer-listen", "data", "cluster-ca", "trusted-proxy"):
                 self.assertEqual(len({f[same] for f in files.values()}), 1)
 
     def test_a_bridge_is_a_node_without_copies(self):
@@ -101,13 +102,13 @@ class Released(Case):
 
 
 class Story(Case):
-    """The README from its first step to its last, with five nodes."""
+    """The README's sluicectl commands, with five nodes on this machine. procedures_test.py runs all its commands on test hosts."""
 
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
         cls.provider = cls.make_provider().start()
-        cls.sample = Sample(cls.make_folder("five"), "five-nodes", cls.provider)
+        cls.sample = Sample(cls.folder, "five-nodes", cls.provider)
         cls.programs += cls.sample.nodes
 
     def run_ctl(self, *words):
@@ -129,36 +130,25 @@ class Story(Case):
                 p["leader"] and len(p["voters"]) == 3 for p in told)
         wait_for(well, 90, lambda: f"the copies are there; {self.sample[1].admin('GET', '/cluster')['partitions']}", 0.3)
 
+    def follow(self, section, **values):
+        """What the section's last command prints."""
+        return [self.ctl(*words) for words in commands(section, **values)][-1]
+
     def test_1_the_steps(self):
-        """Each command is as in the README; what it says of files and machines is done between them."""
-        sample, done = self.sample, []
-        for line in commands():
-            words = line.split()[1:]
-            what = " ".join(words[:2])
-            done.append(what)
-            if what == "cluster certs":
-                at = words.index("n1")
-                words[at:] = [n.title for n in sample.nodes]
-                words[words.index("--out") + 1] = str(sample.certificates)
-            if what == "cluster token":
-                for node in sample.nodes[1:]:
-                    told = self.ctl(*words)
-                    sample.token(re.search(r"^token +(\S+)", told, re.M)[1], node.number)
-                    node.start()
-                    if node.number == 2:
-                        sample[1].edit("#join", "join")
-                continue
-            if words == ["cluster", "status"]:
-                self.await_all_well()  # runs it; a second run might meet a leader that hands over
-                continue
-            self.ctl(*words)
-            if what == "cluster certs":
-                sample[1].start()
-            if what == "cluster replication":
-                self.put_event()
-            if what == "cluster remove":
-                sample[3].stop()
-        self.assertLessEqual({"cluster certs", "cluster token", "cluster replication", "backup create", "cluster drain"}, set(done))
+        sample = self.sample
+        for node in sample.nodes:
+            self.follow("1. Prepare each node", NODE=node.title)
+        sample[1].start()
+        for node in sample.nodes[1:]:
+            create_token, *_ = commands("3. Join each other node")
+            sample.token(re.search(r"^token +(\S+)", self.ctl(*create_token), re.M)[1], node.number)
+            node.start()
+        sample[1].edit("#join", "join")
+        self.assertIn("all is well", self.follow("4. Replicate the data"))
+        self.put_event()
+        self.assertIn("BYTES", self.follow("Create a backup"))
+        self.assertIn("all is well", self.follow("Remove a node or a bridge", NODE="n3"))
+        sample[3].stop()
         self.assertTrue(sample[1].verify("show")["ok"])
 
     def put_event(self):

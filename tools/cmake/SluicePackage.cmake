@@ -28,12 +28,7 @@ string(TIMESTAMP SLUICE_BUILD_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)
 configure_file("${packaging}/changelog.in" "${made}/changelog" @ONLY)
 execute_process(COMMAND gzip -9nkf "${made}/changelog" COMMAND_ERROR_IS_FATAL ANY)
 
-# A strict umask must not end in folders the daemon cannot enter.
-file(WRITE "${made}/folders.cmake" [[
-file(CHMOD_RECURSE "${CPACK_TEMPORARY_DIRECTORY}/etc" "${CPACK_TEMPORARY_DIRECTORY}/usr" DIRECTORY_PERMISSIONS
-     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
-]])
-set(CPACK_PRE_BUILD_SCRIPTS "${made}/folders.cmake")
+set(CPACK_PRE_BUILD_SCRIPTS "${packaging}/finish.cmake")
 
 # The manual is what the programs say of themselves.
 find_program(HELP2MAN_PROGRAM help2man)
@@ -47,6 +42,8 @@ if(HELP2MAN_PROGRAM)
   add_custom_target(manual ALL DEPENDS ${pages})
   install(FILES "${made}/sluiced.8.gz" DESTINATION share/man/man8 COMPONENT programs)
   install(FILES "${made}/sluicectl.1.gz" "${made}/sandbox-provider.1.gz" DESTINATION share/man/man1 COMPONENT programs)
+else()
+  message(WARNING "help2man is not installed: no manual pages are built, and cpack refuses to make the Debian package")
 endif()
 
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
