@@ -1,4 +1,6 @@
 """Leaders leave a node that cannot reach the payment provider or another node, or that has another provider."""
+import contextlib
+import functools
 import os
 import pathlib
 import socket
@@ -7,6 +9,18 @@ import threading
 from cluster import PARTITIONS, Cluster
 from harness import Case, Customer, definition, main, wait_for
 from nemesis_wires import Relays
+
+
+def has_socket(port, node):
+    """Whether the node's process has the TCP socket with this local port."""
+    process = pathlib.Path("/proc", str(node.process.pid))
+    rows = [row.split() for row in (process / "net/tcp").read_text().splitlines() if f":{port:04X} " in row]
+    sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
+    for descriptor in (process / "fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):  # closed meanwhile
+            if os.readlink(descriptor) in sockets:
+                return True
+    return False
 
 
 class ProviderRelay:
@@ -28,51 +42,43 @@ class ProviderRelay:
                 far = socket.create_connection(self.target)
             except OSError:
                 return
+            is_from = functools.cache(functools.partial(has_socket, port))
             for source, sink in ((near, far), (far, near)):
-                threading.Thread(target=self.copy, args=(source, sink, port), daemon=True).start()
+                threading.Thread(target=self.copy, args=(source, sink, is_from), daemon=True).start()
 
-    def copy(self, source, sink, client_port):
+    def copy(self, source, sink, is_from):
         try:
-            while (data := source.recv(65536)) and not self.is_blocked(client_port):
+            while (data := source.recv(65536)) and not ((node := self.blocked) and is_from(node)):
                 sink.sendall(data)
             sink.shutdown(socket.SHUT_RDWR)
         except OSError:
             pass
         source.close()
 
-    def is_blocked(self, client_port):
-        """Whether the blocked node has the socket with this local port."""
-        if not (node := self.blocked):
-            return False
-        process = pathlib.Path("/proc", str(node.process.pid))
-        rows = [row.split() for row in (process / "net/tcp").read_text().splitlines()[1:]]
-        sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{client_port:04X}")}
-        return any(os.path.basename(os.path.realpath(descriptor)) in sockets for descriptor in (process / "fd").iterdir())
 
-
-class Leadership(Case):
-    """Three members and a bridge. Every buyer sends a card number, which the node that receives it must deal with."""
+class LeadershipCase(Case):
+    """Three members and a bridge. Every buyer sends a card number, which stays on the node that receives it."""
 
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
         cls.provider = cls.make_provider().start()
-        cls.relay = ProviderRelay(cls.provider)
-        cls.addClassCleanup(cls.relay.listener.close)
-        cls.wires = Relays(4)
-        cls.addClassCleanup(cls.wires.close)
-        cls.cluster = Cluster(cls.make_folder("cluster"), cls.relay, 3, tls=False)
+        cls.provider.control(tokens="unknown")
+        cls.seats = (f"A-1-{n}" for n in range(1, 101))
+
+    @classmethod
+    def start_cluster(cls, provider, wires=None):
+        cls.cluster = Cluster(cls.make_folder("cluster"), provider, 3, tls=False)
         cls.members = list(cls.cluster.nodes)
         cls.bridge = cls.cluster.make(4)
-        cls.programs += [*cls.members, cls.bridge]
         for node in (*cls.members, cls.bridge):
-            cls.wires.equip(node)
+            cls.programs.append(node)
+            if wires:
+                wires.equip(node)
         cls.cluster.start()
         cls.cluster.nodes.append(cls.bridge)
         cls.cluster.let_in(cls.bridge, None, "--role", "bridge")
-        cls.provider.control(tokens="unknown")  # so the leader must ask the node that keeps the number
         cls.cluster.put_event(definition("show", rows=1, seats=100))
-        cls.seats = (f"A-1-{n}" for n in range(1, 101))
 
     def make_lead_all(self, node):
         def leads_all():
@@ -93,6 +99,15 @@ class Leadership(Case):
             node.wait_ready()
             Customer(node, "show").enter().buy(next(self.seats))
 
+
+class PaymentProvider(LeadershipCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.relay = ProviderRelay(cls.provider)
+        cls.addClassCleanup(cls.relay.listener.close)
+        cls.start_cluster(cls.relay)
+
     def test_a_leader_that_alone_cannot_reach_the_provider(self):
         unfit, *others = self.members
         self.make_lead_all(unfit)
@@ -108,20 +123,6 @@ class Leadership(Case):
         self.relay.blocked = None
         self.buy_at(unfit)
 
-    def test_a_broken_link(self):
-        one, two, three = self.members
-        self.addCleanup(self.wires.heal)
-        for leader, cut_off, fit in ((one, two, [three]), (three, self.bridge, [one, two])):
-            self.make_lead_all(leader)
-            self.wires.cut(leader.number, cut_off.number)
-            self.await_leaders_among(fit)
-            event = f"new-{leader.title}"  # its definition crosses partitions, and is published to every node
-            fit[0].put_event(definition(event))
-            self.buy_at(*self.cluster.nodes)
-            wait_for(lambda: cut_off.client().get(f"/api/v1/events/{event}").status == 200, 20, "the new event is known")
-            Customer(cut_off, event).enter().buy("A-1-1")
-            self.wires.heal()
-
     def test_a_node_with_another_provider(self):
         *others, odd = self.members
         elsewhere = self.make_provider("other").start()
@@ -136,6 +137,28 @@ class Leadership(Case):
         odd.stop()
         odd.provider_port = self.relay.port
         self.buy_at(odd.start())
+
+
+class Links(LeadershipCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.wires = Relays(4)
+        cls.addClassCleanup(cls.wires.close)
+        cls.start_cluster(cls.provider, cls.wires)
+
+    def test_a_broken_link(self):
+        one, two, three = self.members
+        for leader, cut_off, fit in ((one, two, [three]), (three, self.bridge, [one, two])):
+            self.make_lead_all(leader)
+            self.wires.cut(leader.number, cut_off.number)
+            self.await_leaders_among(fit)
+            event = f"new-{leader.title}"  # its definition crosses partitions, and is published to every node
+            fit[0].put_event(definition(event))
+            self.buy_at(*self.cluster.nodes)
+            wait_for(lambda: cut_off.client().get(f"/api/v1/events/{event}").status == 200, 20, "the new event is known")
+            Customer(cut_off, event).enter().buy("A-1-1")
+            self.wires.heal()
 
 
 if __name__ == "__main__":

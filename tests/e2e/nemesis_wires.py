@@ -130,12 +130,13 @@ class Relays:
     def carry(self, line, target, receiver):
         try:
             line.settimeout(10)
-            greeting = wire.read_frame(line)
-            told = dict(wire.fields(greeting))
+            if not (greeting := wire.read_raw_frame(line)):
+                raise ConnectionError("closed before the handshake")
+            told = dict(wire.fields(greeting[12:]))
             line.settimeout(None)
             sender = 0 if 8 in told else int(told.get(5, b"n0")[1:])  # n1, n2, …: as Cluster names them
             far = socket.create_connection(target, 5)
-            self.pass_on((sender, receiver), far, wire.frame(greeting))
+            self.pass_on((sender, receiver), far, greeting)
         except (OSError, ValueError, IndexError):
             line.close()
             return

@@ -76,8 +76,14 @@ def frame(body, length=None, sum=None):
 
 def read_frame(s):
     """The next frame's body; None at the end. An empty one says that the other side lives."""
+    whole = read_raw_frame(s)
+    return whole[12:] if whole else None
+
+
+def read_raw_frame(s):
+    """The next frame with its header; None at the end."""
     head = _exactly(s, 12)
-    return _exactly(s, struct.unpack_from(">I", head)[0]) if len(head) == 12 else None
+    return head + _exactly(s, struct.unpack_from(">I", head)[0]) if len(head) == 12 else None
 
 
 def _exactly(s, size):
