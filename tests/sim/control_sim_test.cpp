@@ -24,6 +24,11 @@ TEST_CASE("control simulation: every checker holds", "[sim][control][seeds]") {
   }
 }
 
+TEST_CASE("control simulation: seeds that once failed", "[sim][control]") {
+  CHECK(run_seed(13'121).empty()); // a cycle through a node of version 0.2 and two unfit nodes
+  CHECK(run_seed(20'108).empty()); // only one of two nodes receives the reports of a leader that is cut off
+}
+
 TEST_CASE("control simulation: the checkers find each planted bug", "[sim][control][planted]") {
   constexpr std::uint64_t seeds_max = 1'000;
   auto [bug, symptom] = GENERATE(table<planted_bug, std::string>({

@@ -37,9 +37,11 @@ std::vector<raft::membership> agreed_members(const cluster_view& view) {
   auto leaders = leader_reports(view);
   std::vector<raft::membership> members;
   members.reserve(leaders.size());
-  for (std::uint32_t p = 0; p < leaders.size(); ++p)
-    members.push_back(leaders[p].replica != nullptr ? leaders[p].replica->members
-                                                    : target_of({p}, active, view.catalogue->replication));
+  for (std::uint32_t p = 0; p < leaders.size(); ++p) {
+    // A node that is cut off may get its reports through to some nodes only.
+    bool is_known = leaders[p].replica != nullptr && is_linked(view, leaders[p].node);
+    members.push_back(is_known ? leaders[p].replica->members : target_of({p}, active, view.catalogue->replication));
+  }
   return members;
 }
 
@@ -56,7 +58,8 @@ std::vector<partition_id> partitions_behind_broken_links(const cluster_view& vie
     if (leaders[p].replica != nullptr && is_linked(view, leaders[p].node))
       continue;
     const auto& voters = members[p].voters;
-    if (is_hidden(view.leaders[p]) || std::any_of(voters.begin(), voters.end(), is_hidden))
+    if (is_hidden(leaders[p].node) || is_hidden(view.leaders[p]) ||
+        std::any_of(voters.begin(), voters.end(), is_hidden))
       partitions.push_back({p});
   }
   return partitions;

@@ -105,9 +105,13 @@ std::vector<node_id> leader_balancer::fitter_voters(const observation& seen, par
   auto staying = target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
   auto earlier = to_legacy_.find(partition);
   bool was_returned = earlier != to_legacy_.end() && earlier->second != consensus.term;
+  // Even if version 0.2 sees this node's fault, it may return the partition by way of another unfit node.
+  bool has_detour = std::any_of(consensus.members.voters.begin(), consensus.members.voters.end(),
+                                [&](node_id n) { return n != view.self && !is_legacy(view, n); });
   std::vector<node_id> nodes;
   for (const auto& [node, lead] : fitter_) {
-    bool would_return = is_legacy(view, node) && lead.reason != fault::disk_full && lead.reason != fault::draining;
+    bool is_visible = lead.reason == fault::disk_full || lead.reason == fault::draining;
+    bool would_return = is_legacy(view, node) && (!is_visible || has_detour);
     if (seen.now - lead.since >= confirmation_time(lead.reason) && staying.contains(node) &&
         can_take_over(view, consensus, node) && !(would_return && was_returned))
       nodes.push_back(node);
