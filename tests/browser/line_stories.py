@@ -297,6 +297,25 @@ class Line(PageTest):
         self.stack.complete(self.event, inside)
         self.browser.wait(lambda: self.browser.text(".place") == "2", "the place to move on", 60)
 
+    def test_a_page_that_is_opened_during_an_outage_recovers(self):
+        self.sell(CONCERT)
+        handle = self.browser.before_each_page("""
+            const real = window.fetch;
+            window.isStale = true;
+            window.fetch = (path, o) =>
+              window.isStale && path.endsWith('/status')
+                ? Promise.resolve(new Response('{"code":"NODE_NOT_READY"}', { status: 503, headers: { 'Retry-After': '1' } }))
+                : real(path, o);""")
+        try:
+            self.browser.reload()
+            self.browser.wait_text("The server is not ready yet", "main")
+            self.browser.run("window.isStale = false")
+            self.browser.wait_text("Get in line", "main")
+            self.join()
+            self.at_step("seats")
+        finally:
+            self.browser.no_longer_before(handle)
+
     def test_retry_after_is_respected(self):
         self.sell(CONCERT)
         handle = self.browser.before_each_page("""
