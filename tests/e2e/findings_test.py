@@ -1,12 +1,14 @@
 """Findings of real nodes: in /readyz, in the cluster's status, in the log and in the metrics."""
 import json
+import os
 import re
 import resource
 import socket
+import ssl
 import subprocess
 
 from cluster import ClusterCase
-from harness import Case, Customer, definition, main, wait_for
+from harness import Case, Customer, Program, definition, free_port, main, wait_for
 
 PATIENCE = 60
 
@@ -25,6 +27,13 @@ def await_public(node, code):
 
 def logged(node, event, code):
     return len(re.findall(rf" finding\.{event} code={code}\b", node.log_text()))
+
+
+def self_signed(name, days, key_file):
+    """A new certificate as PEM."""
+    return subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                           "-keyout", str(key_file), "-subj", f"/CN={name}", "-days", str(days)],
+                          check=True, capture_output=True, text=True).stdout
 
 
 class InACluster(ClusterCase):
@@ -46,10 +55,7 @@ class InACluster(ClusterCase):
         first, second, _ = self.cluster.nodes
         bundle = self.cluster.certificates / "ca.crt"
         original = bundle.read_text()
-        expiring = subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-                                   "-keyout", str(self.folder / "old-ca.key"), "-subj", "/CN=Old CA", "-days", "2"],
-                                  check=True, capture_output=True, text=True).stdout
-        bundle.write_text(original + expiring)
+        bundle.write_text(original + self_signed("Old CA", 2, self.folder / "old-ca.key"))
         own = await_public(second, "CERTIFICATE_EXPIRING")
         self.assertEqual((own["node"], own["subject"], own["blocksReadiness"]), ("n2", str(bundle), False))
         self.assertNotIn("detail", own)
@@ -108,6 +114,29 @@ class OnOneNode(Case):
                 connection.close()
         wait_for(lambda: node.client().get("/api/v1/events").status == 200, PATIENCE, "clients are served again")
         Customer(node, "show").enter().buy("A-1-1")
+
+    def test_the_ca_file_for_outbound_connections_is_watched(self):
+        bundle, key = self.folder / "outbound.crt", self.folder / "outbound.key"
+        bundle.write_text(self_signed("Shop CA", 2, key))
+        node = self.make_node(name="outbound").start(env={**os.environ, "SSL_CERT_FILE": str(bundle)})
+        self.assertEqual(await_public(node, "CERTIFICATE_EXPIRING")["subject"], str(bundle))
+        bundle.write_text(self_signed("Shop CA", 365, key))
+        wait_for(lambda: not public_findings(node), PATIENCE, "the new file is in use", 0.1)
+
+    def test_a_gate_reloads_its_certificate_without_a_signal(self):
+        certificate, key, port = self.folder / "gate.crt", self.folder / "gate.key", free_port()
+        certificate.write_text(self_signed("first", 365, key))
+        gate = Program("sluiced", self.folder / "gate.log")
+        self.programs.append(gate)
+        gate.launch("--role", "gate", "--listen", f"127.0.0.1:{port}", "--site", f"http://127.0.0.1:{free_port()}", "--lines", "/=shop",
+                    "--nodes", f"127.0.0.1:{free_port()}", "--tls-cert", certificate, "--tls-key", key)
+        wait_for(lambda: "gate.ready" in gate.log_text(), PATIENCE, gate.log_text)
+
+        def serves_the_file():
+            return ssl.get_server_certificate(("127.0.0.1", port)) == certificate.read_text()
+        self.assertTrue(serves_the_file())
+        certificate.write_text(self_signed("second", 365, key))
+        wait_for(serves_the_file, PATIENCE, gate.log_text, 0.1)
 
 
 if __name__ == "__main__":
