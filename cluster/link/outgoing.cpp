@@ -79,8 +79,8 @@ void links::outgoing::connect(std::vector<tcp::endpoint> where) {
   auto line = channel_;
   // A host that is down answers nothing: give up by ourselves.
   timer_.expires_after(owner_.options_.silent_max);
-  timer_.async_wait([line](const error_code& e) {
-    if (!e)
+  timer_.async_wait([self = shared_from_this(), line](const error_code& e) {
+    if (!e && !self->open_) // the timer may have expired just before the Welcome was handled
       line->close();
   });
   asio::async_connect(line->socket(), where, [self = shared_from_this(), line](const error_code& e, const auto&) {
@@ -236,7 +236,8 @@ void links::outgoing::flush() {
 void links::outgoing::failed(const std::string& step, const error_code& e) {
   // With TLS 1.3, a rejected certificate shows only after the handshake, as the error of a read.
   bool is_tls = e.category() == asio::error::get_ssl_category();
-  failed(step + ": " + e.message(), is_tls ? cause::configuration : cause::network);
+  bool has_timed_out = e == asio::error::operation_aborted || e == asio::error::bad_descriptor; // see `connect`
+  failed(step + ": " + (has_timed_out ? "timed out" : e.message()), is_tls ? cause::configuration : cause::network);
 }
 
 void links::outgoing::failed(const std::string& why, cause kind) {

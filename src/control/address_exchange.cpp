@@ -101,16 +101,17 @@ void address_exchange::tick() {
 
 void address_exchange::introduce(clock::time_point now) {
   introduce_at_ = now + introduction_interval;
-  if (!book_.needs_introduction(join_, links_.inbound())) {
-    if (std::exchange(is_join_failing_, false))
-      spdlog::info("peer.join-address-ended join={}: this node no longer needs it", join_);
+  auto addresses = book_.introductions(join_, links_.inbound());
+  if ((addresses.empty() || addresses.front() != join_) && std::exchange(is_join_failing_, false))
+    spdlog::info("peer.join-address-ended join={}: this node no longer needs it", join_);
+  if (addresses.empty())
     return;
-  }
+  const auto& address = addresses[introductions_++ % addresses.size()];
   introduce_at_ = clock::time_point::max(); // one attempt at a time
-  links_.introduce(join_, introduction_timeout, [this](const std::string& error) {
+  links_.introduce(address, introduction_timeout, [this, is_join = address == join_](const std::string& error) {
     std::lock_guard lock{lock_};
     introduce_at_ = clock::now() + introduction_interval;
-    if (std::exchange(is_join_failing_, !error.empty()) == !error.empty())
+    if (!is_join || std::exchange(is_join_failing_, !error.empty()) == !error.empty())
       return;
     if (error.empty())
       spdlog::info("peer.join-address-ended join={}: it answers", join_);

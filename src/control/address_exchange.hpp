@@ -49,6 +49,7 @@ private:
   std::string signed_claims_;
   clock::time_point send_at_{};
   clock::time_point introduce_at_;
+  std::size_t introductions_ = 0; // so far; selects the next address
   bool is_join_failing_ = false;
 };
 

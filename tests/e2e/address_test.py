@@ -59,6 +59,18 @@ class Addresses(ClusterCase):
             node.start(wait=False)
         self.assert_whole(self.cluster[1])
 
+    def test_a_late_node_is_found_at_an_address_that_another_has_left(self):
+        first, second, late = self.cluster.nodes
+        for node in self.cluster.nodes:
+            node.kill()
+        late.host, late.port, late.peer_port = first.host, first.port, first.peer_port
+        self.relocate(first)
+        self.relocate(second)
+        first.start(wait=False)
+        second.start(more=("--join", first.peer_address))
+        late.start(wait=False)  # nobody listens at the addresses that it knows
+        self.assert_whole(late)
+
     def test_a_mistyped_address_is_corrected(self):
         first, node, _ = self.cluster.nodes
         mistyped = f"{node.host}:{free_port(node.host)}"

@@ -5,6 +5,14 @@
 
 namespace sluice::control {
 
+namespace {
+
+bool has_peer_at(const std::vector<peer_entry>& peers, const std::string& address) {
+  return std::any_of(peers.begin(), peers.end(), [&](const peer_entry& p) { return p.address == address; });
+}
+
+} // namespace
+
 address_book::address_book(const peer_entry& self, std::vector<peer_entry> members,
                            const std::vector<address_claim>& stored)
     : own_{self.node, self.disk, 1, self.address}, members_{std::move(members)} {
@@ -12,11 +20,14 @@ address_book::address_book(const peer_entry& self, std::vector<peer_entry> membe
 }
 
 void address_book::set_members(std::vector<peer_entry> members) {
+  auto before = peers();
   members_ = std::move(members);
   std::erase_if(claims_, [this](const auto& known) { return !is_member(known.second); });
+  remember_addresses(before);
 }
 
 void address_book::learn(const std::vector<address_claim>& claims, node_id sender, const std::set<node_id>& inbound) {
+  auto before = peers();
   for (const auto& claim : claims) {
     if (claim.node == own_.node) {
       if (claim.disk == own_.disk)
@@ -29,6 +40,7 @@ void address_book::learn(const std::vector<address_claim>& claims, node_id sende
     if (claim.version > known.version)
       known = claim;
   }
+  remember_addresses(before);
 }
 
 void address_book::forget(node_id peer) {
@@ -52,11 +64,31 @@ std::vector<address_claim> address_book::claims() const {
   return all;
 }
 
-bool address_book::needs_introduction(const std::string& join, const std::set<node_id>& inbound) const {
+std::vector<std::string> address_book::introductions(const std::string& join, const std::set<node_id>& inbound) {
   auto all = peers();
-  return !join.empty() && join != own_.address &&
-         std::none_of(all.begin(), all.end(), [&](const peer_entry& p) { return p.address == join; }) &&
-         std::any_of(all.begin(), all.end(), [&](const peer_entry& p) { return !inbound.contains(p.node); });
+  if (std::all_of(all.begin(), all.end(), [&](const peer_entry& p) { return inbound.contains(p.node); })) {
+    former_.clear();
+    return {};
+  }
+  auto addresses = former_;
+  std::erase(addresses, join);
+  addresses.insert(addresses.begin(), join);
+  std::erase_if(addresses, [&](const std::string& a) { return a.empty() || a == own_.address || has_peer_at(all, a); });
+  return addresses;
+}
+
+void address_book::remember_addresses(const std::vector<peer_entry>& before) {
+  auto now = peers();
+  for (const auto& peer : before) {
+    bool has_moved = std::any_of(now.begin(), now.end(),
+                                 [&](const peer_entry& p) { return p.node == peer.node && p.address != peer.address; });
+    if (!has_moved)
+      continue;
+    std::erase(former_, peer.address);
+    if (former_.size() == former_addresses_max)
+      former_.erase(former_.begin());
+    former_.push_back(peer.address);
+  }
 }
 
 bool address_book::is_member(const address_claim& claim) const {

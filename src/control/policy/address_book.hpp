@@ -5,6 +5,7 @@
 #include "control/policy/actions.hpp"
 #include "core/ids.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -27,6 +28,8 @@ struct address_claim {
 /// highest version, or, without a claim, at the catalogue's address. The host passes in only authenticated claims.
 class address_book {
 public:
+  static constexpr std::size_t former_addresses_max = 16;
+
   /// `stored`: the `claims` of the previous process. If this node's address differs, its claim gets the next version.
   address_book(const peer_entry& self, std::vector<peer_entry> members, const std::vector<address_claim>& stored);
 
@@ -48,15 +51,18 @@ public:
   /// To store and to pass on: this node's claim first.
   std::vector<address_claim> claims() const;
 
-  /// Whether to exchange addresses with whoever listens at `join`: a peer is missing, and nothing else dials it.
-  bool needs_introduction(const std::string& join, const std::set<node_id>& inbound) const;
+  /// While a peer is missing: the addresses at which to exchange claims with whoever listens there, besides those of
+  /// `peers`. They are `join`, and the addresses that peers have left, which the missing one may have received.
+  std::vector<std::string> introductions(const std::string& join, const std::set<node_id>& inbound);
 
 private:
   bool is_member(const address_claim& claim) const;
+  void remember_addresses(const std::vector<peer_entry>& before);
 
   address_claim own_;
   std::vector<peer_entry> members_;
   std::map<node_id, address_claim> claims_; // of members only
+  std::vector<std::string> former_;         // left since all peers were last connected; oldest first
 };
 
 } // namespace sluice::control

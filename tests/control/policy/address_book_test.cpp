@@ -81,10 +81,22 @@ TEST_CASE("address_book: claims make no members, and end with the disk", "[contr
 
 TEST_CASE("address_book: --join is tried only if it may lead to a missing peer", "[control][addresses]") {
   auto book = book_at("a:1");
-  CHECK(book.needs_introduction("new:1", {node_id{2}}));
-  CHECK_FALSE(book.needs_introduction("new:1", {node_id{2}, node_id{3}}));
+  CHECK(book.introductions("new:1", {node_id{2}}) == std::vector<std::string>{"new:1"});
+  CHECK(book.introductions("new:1", {node_id{2}, node_id{3}}).empty());
   for (const char* useless : {"", "a:1", "b:1"})
-    CHECK_FALSE(book.needs_introduction(useless, {}));
+    CHECK(book.introductions(useless, {}).empty());
+}
+
+TEST_CASE("address_book: an address that a peer has left is tried until no peer is missing", "[control][addresses]") {
+  auto book = book_at("a:1");
+  book.learn({claim(2, 2, "b:2")}, {2}, {node_id{2}});
+  book.set_members({listed(2, "b:2"), listed(3, "c:1")});
+  CHECK(book.introductions("new:1", {node_id{2}}) == std::vector<std::string>{"new:1", "b:1"});
+  for (std::uint64_t version = 3; version < 100; ++version)
+    book.learn({claim(2, version, "b:" + std::to_string(version))}, {2}, {node_id{2}});
+  CHECK(book.introductions({}, {node_id{2}}).size() == address_book::former_addresses_max);
+  CHECK(book.introductions({}, {node_id{2}, node_id{3}}).empty());
+  CHECK(book.introductions({}, {node_id{2}}).empty());
 }
 
 } // namespace address_book_test

@@ -197,8 +197,9 @@ private:
 
   void dial_missing(int id) {
     auto& p = running_.at(id);
-    if (bug_ != planted::ignores_the_join_address && p.book.needs_introduction(p.join, inbound(p)))
-      dial(id, {}, p.join);
+    for (const auto& at : p.book.introductions(p.join, inbound(p)))
+      if (bug_ != planted::ignores_the_join_address || at != p.join)
+        dial(id, {}, at);
     for (const auto& peer : p.book.peers())
       if (!p.out.contains(peer.node))
         dial(id, peer.node, peer.address);
