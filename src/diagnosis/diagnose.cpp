@@ -45,10 +45,16 @@ void check_leaders(const readiness_observation& o, findings& out) {
   auto awaited = awaited_partitions(o);
   if (awaited.empty())
     return;
-  if (awaited.size() == o.has_leader.size() && !o.unconnected_peers.empty())
-    add(out, code::waiting_for_peers,
-        "this node has no leader for any partition, and waits for " + named("node", o.unconnected_peers),
-        "start them, or check the network; if they are lost for good, see: sluicectl cluster recover --help");
+  // The fix names the node's own address although it is public: without a leader the admin API is unavailable.
+  if (awaited.size() == o.has_leader.size() && !o.unconnected_peers.empty()) {
+    auto& f =
+        add(out, code::waiting_for_peers,
+            "this node has no leader for any partition, and waits for " + named("node", o.unconnected_peers),
+            "start them, or check the network and that they can reach this node's --peer-address " + o.peer_address +
+                "; if they have all moved, set --join to a new address; if they are lost for good, see: sluicectl "
+                "cluster recover --help");
+    f.detail = o.connection_errors;
+  }
   auto message = "partition " + std::to_string(awaited.front()) + " has no leader";
   awaited.erase(awaited.begin());
   if (!awaited.empty())
@@ -128,8 +134,7 @@ findings diagnose_node(const node_observation& o) {
         "keep the other nodes running until it has caught up");
   if (o.clock_jump.count() != 0)
     add(out, code::clock_jumped,
-        "this machine's clock has jumped, and is " + offset_text(o.clock_jump) + " the time that the node uses",
-        clock_fix);
+        "this machine's clock is " + offset_text(o.clock_jump) + " the time that the node uses", clock_fix);
   if (o.clock_dispute.count() != 0)
     add(out, code::clocks_differ,
         "this node's clock is " + offset_text(o.clock_dispute) + " that of node " + o.disputing_node +

@@ -38,6 +38,8 @@ struct readiness_observation {
   std::vector<std::uint32_t> cut_off{}; // partitions whose leaders it does not hear, although other nodes may
   std::vector<unloaded_event> unloaded_events{};
   std::vector<std::string> unconnected_peers{}; // names; needed only while the node is not ready
+  std::string connection_errors{};              // why they are not connected
+  std::string peer_address{};                   // its own; needed only with `unconnected_peers`
 };
 
 struct certificate_observation {

@@ -109,8 +109,11 @@ diagnosis::readiness_observation health_monitor::observe_readiness() const {
     for (const auto& entry : parts_.models.not_loaded())
       o.unloaded_events.push_back({entry.slug, parts_.routes.partition_of(entry.number).value});
   if (!o.has_served || !o.cut_off.empty() || !o.leaderless.empty())
-    for (const auto& peer : parts_.peers.awaited_peers())
+    for (const auto& peer : parts_.peers.awaited_peers()) {
       o.unconnected_peers.push_back(peer.name);
+      o.connection_errors.append(o.connection_errors.empty() ? "" : "; ").append(peer.name + ": " + peer.error);
+      o.peer_address = parts_.peers.peer_address();
+    }
   return o;
 }
 

@@ -116,6 +116,10 @@ TEST_CASE("readiness: a lone node names the peers that it waits for", "[diagnosi
   o.readiness.has_leader = {false, false};
   CHECK(codes_of(diagnose(o)) == texts{"WAITING_FOR_PEERS", "WAITING_FOR_LEADER"});
   CHECK_THAT(reasons(o).at(0), Contains("waits for nodes b, c"));
+  o.readiness.peer_address = "10.0.0.9:7080";
+  o.readiness.connection_errors = "b: connection refused";
+  CHECK_THAT(diagnose(o).at(0).fix, Contains("--peer-address 10.0.0.9:7080"));
+  CHECK(diagnose(o).at(0).detail == "b: connection refused");
 }
 
 TEST_CASE("readiness: a node that is cut off is not ready", "[diagnosis]") {
