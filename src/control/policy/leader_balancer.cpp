@@ -26,6 +26,12 @@ bool is_legacy(const cluster_view& view, node_id node) {
   return fresh_health(view, node) == nullptr;
 }
 
+/// How often a partition is handed to such a node during one fault. If that node sees the fault, the partition has
+/// probably come back by an election, which deserves another attempt.
+std::size_t legacy_attempts_max(fault reason) {
+  return reason == fault::disk_full || reason == fault::draining ? 3 : 1;
+}
+
 /// The fittest candidates among `nodes`.
 template <class Nodes>
 std::vector<node_id> fittest_of(const Nodes& nodes, const fitness& all) {
@@ -103,19 +109,14 @@ std::vector<node_id> leader_balancer::fitter_voters(const observation& seen, par
   const auto& consensus = seen.replicas[partition.value].consensus;
   // A voter that is being removed would have to hand over again, and might never get removed.
   auto staying = target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
-  auto earlier = to_legacy_.find(partition);
-  bool was_returned = earlier != to_legacy_.end() && earlier->second != consensus.term;
-  // Even if version 0.2 sees this node's fault, it may return the partition by way of another unfit node.
-  bool has_detour = std::any_of(consensus.members.voters.begin(), consensus.members.voters.end(),
-                                [&](node_id n) { return n != view.self && !is_legacy(view, n); });
+  std::size_t returns = 0;
+  if (auto earlier = to_legacy_.find(partition); earlier != to_legacy_.end())
+    returns = earlier->second.size() - earlier->second.count(consensus.term);
   std::vector<node_id> nodes;
-  for (const auto& [node, lead] : fitter_) {
-    bool is_visible = lead.reason == fault::disk_full || lead.reason == fault::draining;
-    bool would_return = is_legacy(view, node) && (!is_visible || has_detour);
+  for (const auto& [node, lead] : fitter_)
     if (seen.now - lead.since >= confirmation_time(lead.reason) && staying.contains(node) &&
-        can_take_over(view, consensus, node) && !(would_return && was_returned))
+        can_take_over(view, consensus, node) && (!is_legacy(view, node) || returns < legacy_attempts_max(lead.reason)))
       nodes.push_back(node);
-  }
   auto legacy = [&](node_id n) { return is_legacy(view, n); };
   if (!std::all_of(nodes.begin(), nodes.end(), legacy))
     std::erase_if(nodes, legacy);
@@ -141,7 +142,7 @@ void leader_balancer::step(const observation& seen, actions& out) {
       to = nodes[partition.value % nodes.size()];
     led.handed_over_at = seen.now;
     if (is_legacy(seen.cluster, to))
-      to_legacy_[partition] = led.term;
+      to_legacy_[partition].insert(led.term);
     out.emplace_back(transfer_leadership{
         partition, to, {led.term, seen.replicas[partition.value].applied}, describe(fitter_.at(to).reason)});
   }

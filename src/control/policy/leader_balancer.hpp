@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace sluice::control {
@@ -65,11 +66,13 @@ private:
   std::vector<node_id> fitter_voters(const observation& seen, partition_id partition) const;
 
   fitness fitness_;
-  std::optional<host_time> stable_since_;      // of `fitness_`
-  std::map<node_id, advantage> fitter_;        // the candidates that are fitter than this node
-  std::map<partition_id, tenure> tenures_;     // of the partitions that this node leads
-  std::map<partition_id, host_time> pins_;     // when each arrived
-  std::map<partition_id, log_term> to_legacy_; // handed to a node of version 0.2 in this term, during the present fault
+  std::optional<host_time> stable_since_;  // of `fitness_`
+  std::map<node_id, advantage> fitter_;    // the candidates that are fitter than this node
+  std::map<partition_id, tenure> tenures_; // of the partitions that this node leads
+  std::map<partition_id, host_time> pins_; // when each arrived
+
+  /// The terms in which each partition was handed to a node of version 0.2, since this node last had no fault.
+  std::map<partition_id, std::set<log_term>> to_legacy_;
 };
 
 /// The partitions that this node leads and another voter could lead: those to hand over before it stops.
