@@ -114,7 +114,7 @@ class Contents(PackageCase):
         done = subprocess.run(["cmake", f"-DCPACK_TEMPORARY_DIRECTORY={staged}", "-P", REPOSITORY / "tools/packaging/finish.cmake"],
                               capture_output=True, text=True, timeout=60)
         self.assertNotEqual(done.returncode, 0)
-        self.assertIn("sluiced has no manual page. Install help2man", done.stderr)
+        self.assertIn("sluiced has no manual page. Install help2man", " ".join(done.stderr.split()))
 
     def test_cmake_installs_the_three_programs_below_a_prefix(self):
         prefix = self.folder / "prefix"
