@@ -22,7 +22,8 @@ void long_polls::tick(steady_time now) {
   if (sweep)
     swept_ = now;
   for (auto it = waiters_.begin(); it != waiters_.end();) {
-    bool late = it->second.until <= now || (sweep && it->second.event->is_stale());
+    const auto& event = it->second.event;
+    bool late = it->second.until <= now || (sweep && event && event->is_stale());
     if (!late && !(sweep && !it->second.reply.alive())) {
       ++it;
       continue;
@@ -50,7 +51,7 @@ void long_polls::changed(const std::shared_ptr<const domain::reservation_update>
     auto [first, last] = waiters_.equal_range(r.reservation);
     std::vector<on_reservation> woken;
     for (auto it = first; it != last;) {
-      if (it->second.event->number() != update->event || it->second.user != update->user) {
+      if (!it->second.event || it->second.event->number() != update->event || it->second.user != update->user) {
         ++it;
         continue;
       }
