@@ -38,7 +38,8 @@ std::string encode_entry(const entry_time& now, const std::vector<proposal>& pro
   out.set_feature_level(now.level);
   out.mutable_commands()->Reserve(static_cast<int>(proposals.size()));
   for (const auto& p : proposals)
-    encode(p, *out.add_commands());
+    if (!p.is_step || !p.body.empty()) // an empty step only asks for an entry, for its stamps
+      encode(p, *out.add_commands());
   return out.SerializeAsString();
 }
 

@@ -76,9 +76,9 @@ void leadership::watch_wall_clock(const reading& now) {
   if (now.host < watch_at_)
     return;
   watch_at_ = now.host + interval;
-  const auto* ahead = state_.ahead_of(now.wall);
+  bool is_ahead = is_far_ahead(std::max(state_.last.wall, state_.slots.highest_floor()), now.wall);
   bool may_correct = std::max(now.level, state_.last.level) >= wall_correction_level;
-  needs_watch_ = may_correct || ahead != nullptr; // no input announces a new feature level
+  needs_watch_ = may_correct || is_ahead; // no input announces a new feature level
   if (!may_correct)
     return;
   // Events compute their deadlines from the wall time that is left, which a step of the clock changes.
@@ -87,8 +87,8 @@ void leadership::watch_wall_clock(const reading& now) {
     unlooked_ = state_.deadlines.events();
   }
   // Only an entry corrects the log, and no buyer causes one while the sale looks closed.
-  if (ahead != nullptr && now.is_wall_confirmed && unlooked_.empty() && waiting_.empty())
-    unlooked_.push_back(*ahead);
+  if (is_ahead && now.is_wall_confirmed && waiting_.empty())
+    propose_step({});
 }
 
 // ---- proposals -------------------------------------------------------------------------------------------------------

@@ -33,14 +33,6 @@ void state::advance(log_index index, const entry_time& now) {
       deadlines.set_at_latest(of, now.log + milliseconds{count++ / per_millisecond});
 }
 
-const entity_ref* state::ahead_of(wall_time clock) const {
-  if (!is_far_ahead(std::max(last.wall, slots.highest_floor()), clock))
-    return nullptr;
-  auto found = std::find_if(roster.begin(), roster.end(),
-                            [this](const entity_ref& of) { return has_schedule(of) && slots.is_here(of.event); });
-  return found == roster.end() ? nullptr : &*found;
-}
-
 std::set<event_number> state::events_of(slot_number slot) const {
   std::set<event_number> events;
   for (const auto& of : roster)

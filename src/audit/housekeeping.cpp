@@ -47,15 +47,21 @@ void housekeeping::look() {
 
 /// Only those that this node saw closing: after a restart or a failover, old events wait for their first search.
 void housekeeping::archive_closed() {
+  constexpr std::chrono::seconds leader_wait{10}; // leadership may be changing at that moment
   for (const auto& event : parts_.models->all()) {
     auto number = event->number();
     auto plan = event->plan();
     if (!plan)
       continue;
-    if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed)
-      on_sale_.insert(number);
-    else if (on_sale_.erase(number) > 0 && parts_.leads(number) && update_archive(number))
-      spdlog::info("event.archived event={}", plan->definition().id);
+    if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed) {
+      on_sale_[number] = clock::now();
+    } else if (auto seen = on_sale_.find(number); seen != on_sale_.end()) {
+      bool is_archived = parts_.leads(number) && update_archive(number);
+      if (is_archived)
+        spdlog::info("event.archived event={}", plan->definition().id);
+      if (is_archived || clock::now() - seen->second > leader_wait)
+        on_sale_.erase(seen);
+    }
   }
 }
 

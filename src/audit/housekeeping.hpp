@@ -7,6 +7,7 @@
 #include "storage/rocks_store.hpp"
 #include "views/read_models.hpp"
 
+#include <map>
 #include <set>
 
 namespace sluice::node {
@@ -42,7 +43,7 @@ private:
   parts parts_;
   std::atomic<bool> stopping_{false};
   // On `worker_` only:
-  std::set<event_number> on_sale_;
+  std::map<event_number, clock::time_point> on_sale_; // when each was last seen open
   std::set<event_number> deleted_;
   std::shared_ptr<const domain::catalogue_update> noted_; // the one that `deleted_` was taken from
   std::map<partition_id, log_index> expired_to_;

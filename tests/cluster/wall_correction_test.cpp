@@ -110,4 +110,14 @@ TEST_CASE("wall time: a slot loses the future time that it brought along", "[clu
   CHECK(p.b().get<ticket_reply>(the_event, join{"ann"}).passed_at_once);
 }
 
+TEST_CASE("wall time: it falls in a partition whose events are gone", "[cluster][partition][clock]") {
+  replica r;
+  open_sale(r, 5);
+  r.clock_error = 8h;
+  r.get<done>(the_event, control_event{event_action::remove, {}, true, "test"});
+  r.clock_error = {};
+  r.pass(2s);
+  CHECK(r.core().status().time.wall < start + 1min);
+}
+
 } // namespace wall_correction_test

@@ -44,6 +44,7 @@ class FutureTime(Case):
 
         await_phase(node, "OPEN")
         Customer(node, "show").enter().buy("A-1-1")
+        early.http.close()
         early.buy("A-1-1")
         everything = ids(facts(node))
         wait_for(lambda: seen.extend(ids(member.read())) or set(everything) <= set(seen), 30, "the consumer reads on")
