@@ -77,7 +77,8 @@ class Addresses(ClusterCase):
         node.kill()
         node.start(wait=False, more=("--peer-address", mistyped))
         wait_for(lambda: f"why=cannot reach {mistyped}" in first.log_text(), 30, "its peers name the wrong address", 0.2)
-        wait_for(lambda: mistyped in str(node.not_ready()), 30, lambda: f"it names it too; {node.not_ready()}", 0.2)
+        wait_for(lambda: mistyped.encode() in node.client().get("/readyz").body, 30,
+                 lambda: f"it names it too; {node.not_ready()}", 0.2)
         self.assertEqual(first.log_text().count(f"name=n2 why=cannot reach {mistyped}"), 1)  # it dials ten times a second
         node.kill()
         node.start(wait=False)
