@@ -132,6 +132,12 @@ result<comparison> reconciler::check(event_number event) {
   if (summary_of(*made, before) == before)
     return made;
   // A leader that was just deposed, or an event that just moved, shows differences that are none: a change has to be seen twice.
+  // A leader that was paused can compare twice before it learns of its successor. Any query prevents that, because only a
+  // leader that a majority confirms answers one.
+  auto unconfirmed =
+      error_in(parts_.commands->send(entity_ref::of_event(event), domain::ask_ticket{{}, ticket_number{1}}));
+  if (unconfirmed && unconfirmed->code != errc::ticket_unknown)
+    return *unconfirmed;
   auto again = compare(event);
   if (!again)
     return again;
