@@ -29,10 +29,9 @@ void advise_on_node(const codec::document& n, std::vector<advice>& out) {
   else if (free > 0 && used > 0 && free * 100 / (free + used) < 10 && free < 50 * gib)
     out.push_back({"free-disk", name, "less than a tenth of its disk is free"});
   if (flag_in(n, "memoryFull"))
-    out.push_back(
-        {"add", name,
-         "it has used 95 % of its memory limit, so nobody can join its queues: add a member to take over "
-         "partitions, or raise --memory-limit-mib"});
+    out.push_back({"add", name,
+                   "it has used 95 % of its memory limit, so nobody can join its queues: add a member to take over "
+                   "partitions, or raise --memory-limit-mib"});
   auto load = number_in(n, "loadPercent");
   if (load >= 85)
     out.push_back({"add", name,
