@@ -82,7 +82,10 @@ void leadership::watch_wall_clock(const reading& now) {
   if (!may_correct)
     return;
   // Events compute their deadlines from the wall time that is left, which a step of the clock changes.
-  if (auto offset = wall_offset_of(now); std::chrono::abs(offset - wall_offset_) > step_min) {
+  // A step back that lasted less than the interval shows only in the log.
+  const auto& last = state_.last;
+  bool is_behind = unlooked_.empty() && is_far_ahead(now.wall, last.wall + (log_time_at(now.host) - last.log));
+  if (auto offset = wall_offset_of(now); is_behind || std::chrono::abs(offset - wall_offset_) > step_min) {
     wall_offset_ = offset;
     unlooked_ = state_.deadlines.events();
   }

@@ -17,20 +17,27 @@ bool has_schedule(const entity_ref& entity) {
 } // namespace
 
 void state::advance(log_index index, const entry_time& now) {
+  // As deadlines, pulses survive a failover and a move. They are spread out, since each entity may have to be loaded.
+  constexpr std::int64_t per_millisecond = 2;
+  std::int64_t count = 0;
+  auto wake = [&](const entity_ref& of) {
+    deadlines.set_at_latest(of, now.log + milliseconds{count++ / per_millisecond});
+  };
   bool fell = now.level >= wall_correction_level && now.wall < last.wall;
+  if (now.level >= wall_correction_level && is_far_ahead(now.wall, last.wall + (now.log - last.log)))
+    for (const auto& [of, at] : deadlines.all()) // wall time leapt, so schedules are nearer than these deadlines say
+      if (of.kind == entity_kind::event && slots.is_here(of.event))
+        wake(of);
   last = now;
   if (fell)
     wall_fell_at = index;
   auto corrected = slots.correct_floors(now);
   if ((!fell && corrected.empty()) || is_planted(planted::keeps_old_schedule))
     return;
-  // An event that the wrong time closed has no deadline left. As deadlines, the pulses survive a failover and a move.
-  // They are spread out, since each entity may have to be loaded.
-  constexpr std::int64_t per_millisecond = 2;
-  std::int64_t count = 0;
+  // An event that the wrong time closed has no deadline left.
   for (const auto& of : roster)
     if (has_schedule(of) && slots.is_here(of.event) && (fell || corrected.contains(slot_of(of.event))))
-      deadlines.set_at_latest(of, now.log + milliseconds{count++ / per_millisecond});
+      wake(of);
 }
 
 std::set<event_number> state::events_of(slot_number slot) const {

@@ -45,12 +45,8 @@ struct state {
   /// The events of the slot that this partition knows of.
   std::set<event_number> events_of(slot_number slot) const;
 
-  /// Takes the stamps of the entry that begins. Where wall time falls, entities with a schedule get a pulse.
+  /// Takes the stamps of the entry that begins. Where wall time jumps, entities with a schedule get a pulse.
   void advance(log_index index, const entry_time& now);
-
-  /// An entity whose pulse corrects a wall time that is far ahead of `clock`. Null: there is no such time, or no
-  /// schedule that depends on it.
-  const entity_ref* ahead_of(wall_time clock) const;
 
   /// The highest event number ever executed here.
   event_number last_event() const;

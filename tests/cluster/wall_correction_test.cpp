@@ -120,4 +120,19 @@ TEST_CASE("wall time: it falls in a partition whose events are gone", "[cluster]
   CHECK(r.core().status().time.wall < start + 1min);
 }
 
+// Found by simulation: the sale stayed scheduled, because the leader never saw its clock step forward again.
+TEST_CASE("wall time: a clock that is behind for a few entries does not postpone a sale",
+          "[cluster][partition][clock]") {
+  replica r;
+  open_sale(r, 5);
+  r.clock_error = -8h;
+  REQUIRE(r.get<refusal>(the_event, join{"early"}).why == errc::event_not_open);
+  r.pass(50ms);
+  r.clock_error = {};
+  if (GENERATE(false, true)) // an entry with the right time, for another entity
+    r.get<refusal>(session_of("ann"), hold_of(1, 1, {1}));
+  r.pass(2s);
+  CHECK(shown_by(r) == event_phase::open);
+}
+
 } // namespace wall_correction_test
