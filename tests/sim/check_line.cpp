@@ -499,17 +499,18 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
 }
 
 void line_checker::addressed(const entry_stamp& at, event_number event) {
-  if (auto known = lines_.find(event); known != lines_.end() && at.index > known->second.begun_at)
-    known->second.addressed.emplace(at.index, at);
+  if (auto& l = lines_[event]; at.index > l.begun_at)
+    l.addressed.emplace(at.index, at);
 }
 
 void line_checker::begin_entry(const entry_stamp& at, event_number event) {
   auto& l = lines_[event];
   l.begun_at = std::max(l.begun_at, at.index);
-  while (!l.addressed.empty() && l.addressed.begin()->first <= at.index) {
+  while (!l.addressed.empty() && l.addressed.begin()->first < at.index) {
     auto earlier = l.addressed.extract(l.addressed.begin()).mapped();
-    if (earlier.index == at.index || !l.definition)
+    if (!l.definition)
       continue;
+    l.seen = earlier.wall;
     time_raffle(earlier, l);
     follow_schedule(earlier, event, l);
   }
@@ -518,7 +519,6 @@ void line_checker::begin_entry(const entry_stamp& at, event_number event) {
 void line_checker::follow_schedule(const entry_stamp& at, event_number event, line& l) {
   l.was_selling = is_selling(event, l, at.wall);
   l.awaited_draw = l.raffle == decltype(l.raffle)::awaits_draw;
-  l.seen = at.wall;
   if (!may_pass(l, at.wall))
     l.could_pass_since.reset();
 }
@@ -604,7 +604,7 @@ domain::event_phase line_checker::phase(event_number event, const line& l, wall_
 
 bool line_checker::sale_open(event_number event, wall_time now, bool before) const {
   auto found = lines_.find(event);
-  if (found == lines_.end())
+  if (found == lines_.end() || !found->second.definition)
     return false;
   const auto& l = found->second;
   if (l.is_unclear)
@@ -621,7 +621,7 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
 
 void line_checker::compare(const entry_stamp& at, const domain::board_update& board) {
   auto found = lines_.find(board.event);
-  if (found == lines_.end() || found->second.removed)
+  if (found == lines_.end() || !found->second.definition || found->second.removed)
     return;
   auto& l = found->second;
   begin_entry(at, board.event);

@@ -1,6 +1,7 @@
 #include "check_money.hpp"
 
 #include "core/text_id.hpp"
+#include "core/wall_correction.hpp"
 #include "domain/session.hpp"
 
 #include <algorithm>
@@ -142,8 +143,10 @@ bool money_checker::may_decide_cancellation(const entry_stamp& at, event_number 
 }
 
 void money_checker::end_entry(const entry_stamp& at, event_number event) {
+  // A run that activates level 5 late has distant deadlines. Only a wrong clock passes them, maybe before they count.
+  bool may_be_exempt = run_.settings.level_5_from > 0 && is_far_ahead(at.wall, run_.wall());
   for (const auto& id : std::exchange(cancelled_by_buyers_[event], {}))
-    if (!may_decide_cancellation(at, event, true))
+    if (!may_be_exempt && !may_decide_cancellation(at, event, true))
       return fail(at, id, "its buyer cancelled it, although the event's cancelUntil forbids that");
   for (const auto& id : touched_) {
     const auto& b = bookings_.at(id);

@@ -2,6 +2,7 @@
 
 #include "core/wall_correction.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace sluice::simulation {
@@ -29,6 +30,7 @@ void clock_faults::strike() {
   const auto& plan = run_.settings;
   ++run_.counts[fault::wrong_clock];
   auto size = dice_.one_of(sizes);
+  run_.clock_error_max = std::max(run_.clock_error_max, size);
   auto error = dice_.coin() ? size : -size;
   bool strikes_all = !plan.compares_clocks && dice_.coin();
   auto victim = 1 + (plan.compares_clocks ? run_.options.seed % plan.nodes : dice_.below(plan.nodes));

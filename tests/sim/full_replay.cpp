@@ -97,7 +97,7 @@ private:
 
   void handle(partition::input in) {
     partition::outputs out;
-    core_.handle({}, std::move(in), out);
+    core_.handle({.is_wall_confirmed = false}, std::move(in), out); // it has no clock to correct the log by
     if (out.fatal)
       return run_.fail("replay", *out.fatal);
     for (const auto& w : out.writes)

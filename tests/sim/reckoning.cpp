@@ -3,6 +3,7 @@
 #include "core/slot.hpp"
 #include "core/text_id.hpp"
 #include "core/wall_correction.hpp"
+#include "domain/ranking.hpp"
 
 namespace sluice::simulation {
 
@@ -120,6 +121,12 @@ void reckoning::somebody_leads() {
 void reckoning::schedules_follow_the_clock() {
   if (run_.level() < wall_correction_level)
     return;
+  for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
+    if (auto* r = home_.leader({p});
+        r != nullptr &&
+        is_far_ahead(std::max(r->core().status().time.wall, r->core().slots().highest_floor()), run_.wall()))
+      run_.fail("clocks",
+                "after the clocks were corrected, partition " + std::to_string(p) + " keeps a time in the future");
   for (const auto& [event, shown] : checkers_.phases()) {
     auto is_executed = [&, number = event] {
       for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
@@ -168,6 +175,8 @@ void reckoning::check_catalogue() {
 }
 
 void reckoning::check_ranking() {
+  if (run_.clock_error_max >= domain::ranking::retention && !run_.settings.compares_clocks)
+    return; // dates expire by wall time, and a correction does not bring them back
   std::map<std::string, std::uint64_t> counted;
   for (auto event : checkers_.events())
     if (!checkers_.lines.removed(event) && checkers_.money.sold(event) > 0)

@@ -42,6 +42,7 @@ public:
   std::int64_t wall_offset_ms = 0;                   // of everybody
   std::map<node_id, std::int64_t> node_offsets_ms;   // of one node's clock, beside that
   std::map<node_id, milliseconds> clock_errors;      // large, and corrected by the end of the storm
+  milliseconds clock_error_max{};                    // the largest there was
   std::function<wall_time(node_id)> time_used;       // by a node's bridge and replicas
 
   /// The right time.

@@ -50,6 +50,8 @@ public:
     provider_.begin_outages();
     storms_.begin();
     clocks_.begin();
+    if (run_.settings.wrong_clock_every > 0)
+      open_idle_sale();
     until(run_.settings.storm);
     if (run_.options.speed)
       return report();
@@ -69,6 +71,24 @@ private:
     }
     if (going())
       run_.time.pass_to(end);
+  }
+
+  /// Nobody visits it, so only its partition can make it follow a corrected clock.
+  void open_idle_sale() {
+    auto d = definition_book{run_, "idle"}.calm();
+    d.sale_opens_at = run_.wall() - std::chrono::hours{2};
+    d.sale_closes_at = run_.wall() + std::chrono::hours{2};
+    auto define = [this, d](const outcome& o) {
+      if (const auto* made = o.as<domain::registered_reply>())
+        net_.call(
+            entity_ref::of_event(made->number),
+            [d] {
+              return domain::define_event{d, 7, "operator"};
+            },
+            [](const outcome&) {});
+    };
+    net_.call(
+        entity_ref::of_catalogue(), [] { return domain::register_event{"idle"}; }, define);
   }
 
   /// Faults and people rest; what has begun must end.
