@@ -102,6 +102,22 @@ TEST_CASE_METHOD(waiting_visitor, "cut off: streams and long polls end", "[http]
   }
 }
 
+TEST_CASE_METHOD(waiting_visitor, "cut off: a payment that has begun is reported as accepted", "[http][stale]") {
+  node.pause_provider(true);
+  auto payment = node.begin("POST", inside.hold({"A-1-1"}) + "/payment", R"({"method":"card","token":"tok_test"})",
+                            inside.admission, {{"Idempotency-Key", "payment"}, {"Prefer", "wait=25"}});
+  node.cut_off(true);
+  node.pass(until_stale);
+  auto accepted = payment->response().value();
+  CHECK(accepted.status == 202);
+  CHECK(accepted.text("/state") == "PAYING");
+
+  node.cut_off(false);
+  node.pause_provider(false);
+  node.pass(1s);
+  CHECK(node.get(accepted.field("Location"), inside.admission).text("/state") == "CONFIRMED");
+}
+
 TEST_CASE_METHOD(waiting_visitor, "cut off: an event in which nothing happens stays current", "[http][stale]") {
   auto stream = open("/queue/stream");
   node.pass(1min);

@@ -45,6 +45,15 @@ void answer_reservation(bridge& b, const call_ptr& c, const domain::reservation_
   b.answer(c, std::move(out));
 }
 
+void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id, domain::reservation_state state) {
+  response out;
+  out.status = 202;
+  codec::json_writer w{out.body};
+  w.begin_object().field("reservationId", to_text(id)).field("state", word_of(state)).end_object();
+  out.field("Location", reservation_path(id));
+  b.answer(c, std::move(out));
+}
+
 bool is_pending(domain::reservation_state s) {
   return s == domain::reservation_state::paying;
 }
@@ -74,14 +83,19 @@ void answer_when_settled(bridge& b, const call_ptr& c, const reservation_id& id,
                        });
   };
   // Register the waiter before asking for the state, so that no change in between is missed.
-  b.polls().await_reservation(*c, id, until, [&b, c, finish, ask, answered](const domain::reservation_reply* r) {
-    if (*answered)
-      return;
-    if (r != nullptr)
-      finish(*r);
-    else if (b.is_current(c))
-      ask(true);
-  });
+  b.polls().await_reservation(
+      *c, id, until, [&b, c, id, preferred, finish, ask, answered](const domain::reservation_reply* r) {
+        if (*answered)
+          return;
+        if (r != nullptr)
+          return finish(*r);
+        if (preferred && c->event->is_stale()) { // the payment has begun, and a client could take 503 for "not paid"
+          *answered = true;
+          return answer_accepted(b, c, id, domain::reservation_state::paying);
+        }
+        if (b.is_current(c))
+          ask(true);
+      });
   ask(false);
 }
 
@@ -130,12 +144,7 @@ void begin_payment(bridge& b, const call_ptr& c, const domain::pay_hold& command
     const auto& r = std::get<domain::reservation_reply>(reply);
     if (auto wait = preferred_wait(c->req, b.limits().wait_max))
       return answer_when_settled(b, c, r.reservation, b.clock().steady() + *wait, 202, true);
-    response out;
-    out.status = 202;
-    codec::json_writer w{out.body};
-    w.begin_object().field("reservationId", to_text(r.reservation)).field("state", word_of(r.state)).end_object();
-    out.field("Location", reservation_path(r.reservation));
-    b.answer(c, std::move(out));
+    answer_accepted(b, c, r.reservation, r.state);
   });
 }
 
