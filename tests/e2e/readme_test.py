@@ -165,7 +165,7 @@ class Readme(unittest.TestCase):
             done = subprocess.run([REPOSITORY / "tools/run", *arguments], capture_output=True, text=True, timeout=60)
             self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
             return done.stderr
-        self.assertIn("something listens", refused("--port", str(self.port), "--data", str(self.folder / "other")))
+        self.assertIn("another process listens", refused("--port", str(self.port), "--data", str(self.folder / "other")))
         self.assertIn("another node uses the data folder", refused("--port", str(free_port(beside=[10])), "--data", str(self.data)))
 
     def test_3_a_signal_stops_all_of_it(self):
