@@ -1,5 +1,6 @@
 #include "cluster/wire.hpp"
 
+#include "cluster/stored_sightings.hpp"
 #include "core/wire_format.hpp"
 
 #include <memory>
@@ -21,12 +22,6 @@ struct raft_item {
   addressed raft;
 
   static void fields(const raft_item& m, auto& f) { f(1, m.raft); }
-};
-
-struct stored_sightings {
-  std::vector<raft::sighting> sightings;
-
-  static void fields(auto& m, auto& f) { f(1, m.sightings); }
 };
 
 /// Of the bytes that `m` takes, nearly all are its entries' payloads.

@@ -1,5 +1,6 @@
 // The records of the log, of checkpoints and of replication against libprotobuf, on random content.
 #include "cluster/raft/types.hpp"
+#include "cluster/stored_sightings.hpp"
 #include "codec/reply.hpp"
 #include "codec/written_area.hpp"
 #include "codec/written_block_update.hpp"
@@ -46,6 +47,7 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
   check.compare<domain::fact>(proto::Fact{});
   check.compare<domain::charge>(proto::Charge{});
   check.compare<raft::message>(proto::RaftMessage{});
+  check.compare<wire::stored_sightings>(proto::Sightings{});
 
   check.compare<codec::written_head<domain::event_head, domain::waiting_room::counters>>(proto::EventHead{});
   check.compare<domain::placed_event>(proto::PlacedEvent{});
