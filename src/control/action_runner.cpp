@@ -148,7 +148,7 @@ void action_runner::run(const set_peers& a) {
   for (const auto& p : a.peers)
     peers.push_back({p.node, p.name, p.address, p.disk});
   node::remember_peers(parts_.store, peers);
-  parts_.network.set_peers(std::move(peers));
+  parts_.network.set_peers(peers);
 }
 
 void action_runner::run(const confirm_following& a) {
