@@ -21,10 +21,12 @@ struct provider_request {
   std::int64_t amount = 0;
   std::string currency;
   std::string card;
-  std::chrono::milliseconds deadline{};        // from the call on, including the wait for a connection
-  bool makes_token = false;                    // only exchange `card` for a one-time token
-  std::vector<domain::priced_part> parts = {}; // what an authorisation pays for
-  std::string metadata = {};                   // the same as the provider is told it
+  std::chrono::milliseconds deadline{};            // from the call on, including the wait for a connection
+  bool makes_token = false;                        // only exchange `card` for a one-time token
+  std::vector<domain::priced_part> parts = {};     // what an authorisation pays for
+  std::string metadata = {};                       // the same as the provider is told it
+  domain::charge_details details = {};             // `ref` includes what earlier answers of this charge revealed
+  std::optional<domain::payment_state> found = {}; // as the last answer of this charge reported it
 };
 
 /// Thread-safe. Calls `done` once, from any thread, at the latest shortly after the deadline.

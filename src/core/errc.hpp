@@ -59,7 +59,13 @@ enum class errc : std::uint8_t {
   idempotency_key_invalid = 59,
 
   // 60..: paying
-  cards_declined = 60, // so often that the hold ended
+  cards_declined = 60,   // so often that the hold ended
+  amount_mismatch = 61,  // a shop's order is not for the hold's amount
+  order_conflict = 62,   // the hold is booked under another order id
+  refund_too_large = 63, // more than is left of the payment
+  not_refundable = 64,
+  payment_unavailable = 65, // the event's payment account is missing on this node, or the provider refuses its key
+  signature_invalid = 66,   // of a payment provider's webhook
 
   // 70..: credentials
   unauthenticated = 70,

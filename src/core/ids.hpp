@@ -42,7 +42,8 @@ using log_term = std::uint64_t;
 using seat_index = std::uint32_t;
 
 /// A hold or reservation id: routes by itself, and cannot be guessed.
-/// Layout: slot (2 bytes, big endian), event number (4 bytes, big endian), 112 random bits.
+/// Layout: slot (2 bytes, big endian), event number (4 bytes, big endian), 80 random bits, and the buyer's queue entry
+/// (4 bytes, big endian). Older ids, and those without a buyer, have random bits there too.
 template <class Tag>
 struct routed_id {
   std::array<std::uint8_t, 20> bytes{};
@@ -54,6 +55,14 @@ struct routed_id {
   event_number event() const {
     return {static_cast<std::uint32_t>(bytes[2]) << 24 | static_cast<std::uint32_t>(bytes[3]) << 16 |
             static_cast<std::uint32_t>(bytes[4]) << 8 | static_cast<std::uint32_t>(bytes[5])};
+  }
+
+  /// Lets a caller who has only the id, such as a shop or a payment provider, find the buyer's session.
+  ticket_number queue_entry() const {
+    std::uint32_t number = 0;
+    for (unsigned i = 16; i < bytes.size(); ++i)
+      number = number << 8 | bytes[i];
+    return {number};
   }
 };
 
@@ -70,6 +79,16 @@ Id make_routed_id(slot_number slot, event_number event, const std::array<std::ui
     made.bytes[2 + i] = static_cast<std::uint8_t>(event.value >> (24 - 8 * i));
   for (unsigned i = 0; i < random.size(); ++i)
     made.bytes[6 + i] = random[i];
+  return made;
+}
+
+/// The same for a buyer's hold or reservation.
+template <class Id>
+Id make_routed_id(slot_number slot, event_number event, const std::array<std::uint8_t, 14>& random,
+                  ticket_number entry) {
+  auto made = make_routed_id<Id>(slot, event, random);
+  for (unsigned i = 0; i < 4; ++i)
+    made.bytes[16 + i] = static_cast<std::uint8_t>(entry.value >> (24 - 8 * i));
   return made;
 }
 

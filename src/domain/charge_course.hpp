@@ -20,6 +20,12 @@ struct provider_answer {
   std::string reason;                   // the provider's code, if it gave one
   milliseconds come_back{};             // it asks to be left alone for that long
   std::string token{};                  // for a card, if that was asked for
+  payment_report report{};              // what else the provider said of the payment
+  call_fault fault = call_fault::none;
+  std::string detail{};     // the cause of a fault, for operators; never a secret
+  std::string metadata{};   // of a read: as Sluice sent it
+  std::string state_text{}; // of a read: the provider's word for a state that Sluice does not understand
+  std::optional<reservation_id> reservation{}; // of a read by the provider's ids alone
 
   bool is_told() const { return payment.has_value(); }
 

@@ -55,9 +55,10 @@ struct charge {
   std::string currency;
   std::string card;
   std::vector<priced_part> parts = {}; // of an authorisation, for the provider's records; since feature level 4
+  std::optional<charge_details> details = std::nullopt; // of every charge from feature level 5
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.step)(3, m.attempt)(4, m.amount)(5, m.currency)(6, m.card)(7, m.parts);
+    f(1, m.reservation)(2, m.step)(3, m.attempt)(4, m.amount)(5, m.currency)(6, m.card)(7, m.parts)(8, m.details);
   }
 
   friend bool operator==(const charge&, const charge&) = default;

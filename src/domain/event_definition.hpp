@@ -6,6 +6,7 @@
 #include "core/time.hpp"
 #include "domain/call_limit.hpp"
 #include "domain/cancel_policy.hpp"
+#include "domain/payment_types.hpp"
 #include "domain/settings.hpp"
 
 #include <array>
@@ -330,6 +331,7 @@ struct event_definition {
   notice_languages notices = notice_languages::off;
   warm_up_policy warm_up = warm_up_policy::warn;
   history_span history = history_span::off;
+  std::uint32_t checkout_seconds = 600;
   // These are texts.
   std::string identity_key; // PEM; whose signatures count under `signed`
   std::string raffle_value; // names the public value that the draw waits for; empty: it needs none
@@ -338,6 +340,10 @@ struct event_definition {
   std::vector<std::string> origins;   // "https://shop.example": whose pages may call the HTTP API for this event
   std::vector<call_limit> limits;     // of one call and scope there is one
   cancel_policy cancel_until;
+  std::string payment;      // a payment account's name, or `external_payment`; empty: the default account
+  std::string checkout_url; // with `external_payment`: where the pages hand the buyer over; empty: nowhere
+
+  bool pays_externally() const { return payment == external_payment; }
 
   /// The first moment at which a buyer can no longer cancel a reservation. Empty: buyers can never cancel.
   std::optional<wall_time> cancel_deadline() const { return cancel_until.deadline(starts_at); }
@@ -436,7 +442,8 @@ void event_definition::fields(auto& m, auto& f) {
   f(60, m.identity_key)(61, m.raffle_value);
   f(62, m.organiser.name)(63, m.organiser.logo)(64, m.organiser.colour)(65, m.lanes);
   f(66, m.origins)(67, m.limits);
-  f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never);
+  f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never)(71, m.payment)(72,
+                                                                                                       m.checkout_url);
 }
 
 /// By lane, that of everybody without a code first.

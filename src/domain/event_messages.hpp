@@ -179,6 +179,18 @@ struct steer {
   static std::uint32_t level() { return 4; }
 };
 
+/// Command of a node: the admission rate that the payment account's rate limit allows this event; 0: no limit.
+struct cap_admission {
+  std::uint32_t users_per_minute = 0;
+  std::string why;
+
+  static constexpr std::uint32_t wire_number = 72;
+
+  static void fields(auto& m, auto& f) { f(1, m.users_per_minute)(2, m.why); }
+
+  static std::uint32_t level() { return accounts_level; }
+};
+
 /// Command of a node: lots are drawn, see waiting_room::lots. Feature level 4.
 struct draw_places {
   std::string seed; // 64 hexadecimal digits
@@ -300,7 +312,7 @@ using event_message =
     std::variant<pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave,
                  claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
                  count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
-                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline>;
+                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission>;
 
 /// The user's own ticket.
 struct ask_ticket {
@@ -312,6 +324,19 @@ struct ask_ticket {
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.ticket); }
 };
 
-using event_query = std::variant<ask_ticket>;
+/// Whose session has a hold or a reservation; answered with `owner_reply`. Pass the bytes of either id as `reservation`. The
+/// event knows the owners of restored and assigned reservations, and finds all others by the id's `queue_entry`. The answer
+/// can be wrong for an id from before feature level 5, which that session then does not know.
+struct ask_owner {
+  reservation_id reservation;
+
+  static constexpr std::uint32_t wire_number = 70;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation); }
+
+  static std::uint32_t level() { return accounts_level; }
+};
+
+using event_query = std::variant<ask_ticket, ask_owner>;
 
 } // namespace sluice::domain

@@ -182,12 +182,21 @@ struct reservation_moved {
   std::string reason;
   std::string currency = {}; // these two since feature level 4
   std::vector<priced_part> parts = {};
+  // The rest since feature level 5.
+  payment_method method{};
+  payment_account account = {};
+  provider_ref ref = {};
+  std::string order_id = {};
+  bool restored = false; // consumers may have seen this reservation before the cluster was restored
 
   static constexpr std::uint32_t wire_number = 8;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency)(9,
                                                                                                                m.parts);
+    f(10, m.method)
+        .unless(payment_account{}, 11, m.account)
+        .unless(provider_ref{}, 12, m.ref)(13, m.order_id)(14, m.restored);
   }
 };
 
@@ -228,8 +237,38 @@ struct sale_checked {
   static void fields(auto& m, auto& f) { f(1, m.what)(2, m.mismatch)(3, m.detail)(4, m.by)(5, m.stopped); }
 };
 
-using fact = std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined,
-                          stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn,
-                          order_stated, visits_renewed, payment_stepped, user_called, sale_checked>;
+/// A refund was created, or changed its state. Every refund has these, also that of a whole cancellation. Feature level 5.
+struct refund_moved {
+  reservation_id reservation;
+  std::string user;
+  std::string currency;
+  refund_record refund;
+  bool is_new = false; // the first record of this refund: its seats and its amount leave the sale's totals now
+
+  static constexpr std::uint32_t wire_number = 18;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new); }
+};
+
+/// Something happened to a reservation that changes neither its state nor a refund. Feature level 5.
+struct payment_noted {
+  reservation_id reservation;
+  std::string user;   // the owner, from here on
+  std::string what;   // "redirected", "rejected", "disputed", "dispute_won", "dispute_lost" or "assigned"
+  std::string detail; // of "rejected": what did not match the reservation
+  std::string by = {};
+  provider_ref ref = {};
+
+  static constexpr std::uint32_t wire_number = 19;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.user)(3, m.what)(4, m.detail)(5, m.by).unless(provider_ref{}, 6, m.ref);
+  }
+};
+
+using fact =
+    std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined, stock_moved,
+                 reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
+                 visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted>;
 
 } // namespace sluice::domain

@@ -135,6 +135,13 @@ struct board_update {
   mismatches found = {};
   warmth warm = {};
   std::uint64_t sale_key = 0; // tells its payments from those of any other event or cluster; a restore keeps it
+  // The rest since feature level 5.
+  std::uint32_t checkouts_open = 0;  // buyers at the provider's or the shop's checkout; not in `charges_open`
+  std::uint64_t checkouts_total = 0; // payments begun
+  std::uint32_t refunds_failed = 0;  // FAILED or UNCERTAIN, and not resolved
+  std::int64_t money_owed = 0;       // their sum
+  std::optional<cancellation_progress> cancellation = std::nullopt;
+  std::uint32_t admission_cap = 0; // see cap_admission; `admission.users_per_minute` already respects it
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -147,6 +154,8 @@ struct board_update {
     f(27, m.order_statement).steps(28, m.in_lanes)(29, m.lanes);
     f.steps(30, m.entered).steps(31, m.exited)(32, m.payments_stuck)(33, m.opened)(34, m.sold_out);
     f.unless(mismatches{}, 35, m.found).unless(warmth{}, 36, m.warm).fixed(37, m.sale_key);
+    f(38, m.checkouts_open)(39, m.checkouts_total)(40, m.refunds_failed)(41, m.money_owed)(42, m.cancellation)(
+        43, m.admission_cap);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

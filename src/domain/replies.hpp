@@ -63,24 +63,6 @@ struct visit_reply {
   friend bool operator==(const visit_reply&, const visit_reply&) = default;
 };
 
-/// One block's or area's share of a hold or reservation, with the price frozen at the hold.
-struct priced_part {
-  block_number block;
-  bool area = false;
-  std::vector<held_seat> seats;
-  std::uint32_t quantity = 0;
-  std::uint32_t category = 0;
-  std::int64_t price = 0; // each, of an area
-
-  std::uint32_t count() const { return area ? quantity : static_cast<std::uint32_t>(seats.size()); }
-
-  static void fields(auto& m, auto& f) {
-    f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity)(5, m.category)(6, m.price);
-  }
-
-  friend bool operator==(const priced_part&, const priced_part&) = default;
-};
-
 struct hold_reply {
   hold_id hold;
   std::vector<priced_part> parts;
@@ -109,12 +91,25 @@ struct reservation_reply {
   wall_time created{};
   wall_time changed{};
   std::optional<wall_time> silent_since = std::nullopt; // the provider does not answer
+  // The rest since feature level 5.
+  payment_method method{}; // `free` also for a card payment that began below that level
+  payment_account account = {};
+  provider_ref ref = {};
+  std::string redirect_url = {};                      // only while the buyer is to pay there
+  std::optional<wall_time> pay_before = std::nullopt; // while the buyer is at the provider's or the shop's checkout
+  std::string continue_url = {};                      // see checkout_terms
+  std::string order_id = {};                          // the shop's, with the method `external`
+  std::vector<refund_record> refunds = {};            // oldest first
+  dispute_state dispute{};
+  bool restored = false; // rebuilt from the provider's or the shop's records after a restore
 
   static constexpr std::uint32_t wire_number = 6;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.state)(4, m.reason)(5, m.parts)(6, m.amount)(7, m.currency);
     f(8, m.created)(9, m.changed)(10, m.silent_since);
+    f(11, m.method).unless(payment_account{}, 12, m.account).unless(provider_ref{}, 13, m.ref)(14, m.redirect_url);
+    f(15, m.pay_before)(16, m.continue_url)(17, m.order_id)(18, m.refunds)(19, m.dispute)(20, m.restored);
   }
 
   friend bool operator==(const reservation_reply&, const reservation_reply&) = default;
@@ -179,7 +174,18 @@ struct consumers_reply {
   friend bool operator==(const consumers_reply&, const consumers_reply&) = default;
 };
 
+/// Answers `ask_owner`.
+struct owner_reply {
+  std::string user;
+
+  static constexpr std::uint32_t wire_number = 12;
+
+  static void fields(auto& m, auto& f) { f(1, m.user); }
+
+  friend bool operator==(const owner_reply&, const owner_reply&) = default;
+};
+
 using reply = std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
-                           event_reply, registered_reply, joined_reply, consumers_reply>;
+                           event_reply, registered_reply, joined_reply, consumers_reply, owner_reply>;
 
 } // namespace sluice::domain

@@ -4,7 +4,11 @@
 #include "core/errc.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/checkout_messages.hpp"
+#include "domain/parts.hpp"
+#include "domain/payment_types.hpp"
 #include "domain/pulse.hpp"
+#include "domain/refund_messages.hpp"
 
 #include <array>
 #include <cstdint>
@@ -66,18 +70,6 @@ struct idempotency {
   friend bool operator==(const idempotency&, const idempotency&) = default;
 };
 
-/// Seats of one block, or places of one area, as asked for.
-struct wanted_part {
-  block_number block;
-  bool area = false;
-  std::vector<seat_index> seats;
-  std::uint32_t quantity = 0;
-
-  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity); }
-
-  friend bool operator==(const wanted_part&, const wanted_part&) = default;
-};
-
 /// Command of the holder of an admission token; so in all that carry an `admission`.
 struct request_hold {
   idempotency once;
@@ -107,16 +99,6 @@ struct release_hold {
   static constexpr std::uint32_t wire_number = 22;
 
   static void fields(auto& m, auto& f) { f(1, m.admission)(2, m.hold); }
-};
-
-struct held_seat {
-  seat_index seat = 0;
-  std::uint32_t category = 0;
-  std::int64_t price = 0;
-
-  static void fields(auto& m, auto& f) { f(1, m.seat)(2, m.category)(3, m.price); }
-
-  friend bool operator==(const held_seat&, const held_seat&) = default;
 };
 
 /// Tell of a block or area: the part is held.
@@ -155,24 +137,25 @@ struct part_lapsed {
 
 // ---- payment ---------------------------------------------------------------------------------------------------------
 
-enum class payment_method : std::uint8_t { free = 0, card = 1 };
-
-constexpr bool is_known(payment_method m) {
-  return m <= payment_method::card;
-}
-
 struct pay_hold {
   idempotency once;
   admission_id admission;
   hold_id hold;
   reservation_id reservation; // random, from the bridge; the provider's reference
   payment_method method{};
-  std::string card; // what the provider is given: a token, or one of the sandbox's test numbers
+  std::string card;             // what the provider is given: a token, or one of the sandbox's test numbers
+  payment_account account = {}; // the event's, as the bridge knows it; feature level 5
+  std::optional<checkout_terms> checkout = std::nullopt; // with the method `redirect`
 
   static constexpr std::uint32_t wire_number = 23;
 
   static void fields(auto& m, auto& f) {
     f(1, m.once)(2, m.admission)(3, m.hold)(4, m.reservation)(5, m.method)(6, m.card);
+    f.unless(payment_account{}, 7, m.account)(8, m.checkout);
+  }
+
+  std::uint32_t level() const {
+    return method > payment_method::card || account != payment_account{} || checkout ? accounts_level : 1;
   }
 };
 
@@ -194,29 +177,6 @@ struct cancel_deadline_is {
   std::optional<wall_time> deadline; // empty: buyers can never cancel
 };
 
-enum class charge_step : std::uint8_t { authorise = 1, capture = 2, cancel = 3, refund = 4 };
-
-constexpr bool is_known(charge_step s) {
-  return s >= charge_step::authorise && s <= charge_step::refund;
-}
-
-enum class charge_outcome : std::uint8_t {
-  done = 1,    // took effect, durably at the provider
-  refused = 2, // did not take effect and never will
-  unknown = 3, // the desk gave up asking: it may or may not have taken effect
-};
-
-constexpr bool is_known(charge_outcome o) {
-  return o >= charge_outcome::done && o <= charge_outcome::unknown;
-}
-
-/// What a payment is, as the provider reports it.
-enum class payment_state : std::uint8_t { none, authorised, declined, captured, voided, refunded };
-
-constexpr bool is_known(payment_state s) {
-  return s <= payment_state::refunded;
-}
-
 /// Command of the payment desk: the outcome of a charge.
 struct charge_settled {
   reservation_id reservation;
@@ -225,11 +185,21 @@ struct charge_settled {
   charge_outcome outcome{};
   std::string reason;
   std::optional<payment_state> payment = std::nullopt; // empty: the provider did not say
+  // These only in answer to a charge with `details`.
+  std::optional<payment_report> report = std::nullopt;
+  call_fault fault = call_fault::none; // why the outcome is `unknown` or `refused`
 
   static constexpr std::uint32_t wire_number = 25;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.step)(3, m.attempt)(4, m.outcome)(5, m.reason).from_one(6, m.payment);
+    f(7, m.report)(8, m.fault);
+  }
+
+  std::uint32_t level() const {
+    bool is_new =
+        report || fault != call_fault::none || step > charge_step::refund || payment > payment_state::refunded;
+    return is_new ? accounts_level : 1;
   }
 };
 
@@ -246,7 +216,9 @@ struct retry_charge {
 
 using session_message = std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
                                      part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation,
-                                     charge_settled, retry_charge, cancel_deadline_is>;
+                                     charge_settled, retry_charge, cancel_deadline_is, payment_hint, abandon_payment,
+                                     begin_external_checkout, book_external, release_external, refund_reservation,
+                                     resolve_refund, note_provider_change, restore_payment, assign_reservation>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -53,7 +53,8 @@ enum class reservation_state : std::uint8_t {
   cancelled = 5,
   refund_pending = 6,
   refunded = 7,
-  stuck = 8, // the provider owes an answer for longer than the payment window; still being asked
+  stuck = 8,         // the provider owes an answer for longer than the payment window; still being asked
+  refund_failed = 9, // cancelled, and the provider did not return the money; feature level 5
 };
 
 std::string_view word_of(ticket_state s);

@@ -14,6 +14,10 @@ namespace sluice::actors {
 class card_keeper;
 } // namespace sluice::actors
 
+namespace sluice::payments {
+class account_directory;
+} // namespace sluice::payments
+
 namespace sluice::http {
 
 class feed_port;
@@ -29,7 +33,8 @@ struct node_services {
   rpc::backups* backups = nullptr;
   rpc::inspection* inspection = nullptr;
   feed_port* feed = nullptr;
-  actors::card_keeper* cards = nullptr; // null: card numbers go into the log unchanged
+  actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
+  payments::account_directory* accounts = nullptr; // null: only the default account, as a test account
 };
 
 } // namespace sluice::http

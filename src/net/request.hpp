@@ -49,7 +49,8 @@ struct request {
   std::string challenge;     // the answer to one
   std::string if_none_match;
   std::string last_event_id;
-  std::string metadata; // of a payment, at the sandbox provider
+  std::string metadata;           // of a payment, at the sandbox provider
+  std::string provider_signature; // Stripe-Signature
   std::string prefer;
   std::string request_id;
   std::string user_agent;

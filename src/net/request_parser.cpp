@@ -153,6 +153,8 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
     return assign(request_.last_event_id, value);
   if (beast::iequals(name_text, "Sluice-Metadata"))
     return assign(request_.metadata, value);
+  if (beast::iequals(name_text, "Stripe-Signature"))
+    return assign(request_.provider_signature, value);
   if (beast::iequals(name_text, "X-Request-ID"))
     return assign(request_.request_id, value);
   if (beast::iequals(name_text, "Idempotency-Key")) {

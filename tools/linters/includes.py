@@ -29,7 +29,7 @@ USES: dict[str, str] = {
     "audit": "auth payments delivery history",
     "admission": "audit",
     "control": "auth views rpc version",
-    "http": "auth abuse delivery",
+    "http": "auth abuse delivery payments",
     "gate": "crypto net",
     "node": "admission control http gate",
 }

@@ -37,7 +37,7 @@ void make_hold(bridge& b, const call_ptr& c) {
   if (!parts)
     return b.fail(c, parts.why().code, parts.why().detail);
   auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>());
+  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
   b.propose_once(c, domain::request_hold{std::move(*once), c->who.id, id, std::move(*parts)},
                  [&b, c](const domain::reply& reply, log_index) {
                    if (const auto* why = std::get_if<domain::refusal>(&reply))

@@ -162,7 +162,7 @@ void pay(bridge& b, const call_ptr& c) {
   if (!wish)
     return;
   auto event = c->event->number();
-  auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>());
+  auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
   domain::pay_hold command{std::move(*once), c->who.id, *hold, id, wish->method, std::move(wish->token)};
   constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
   if (wish->card.empty())

@@ -100,7 +100,7 @@ void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
     return answer_visit(b, c, visit, version, waited, &refused);
   }
   auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>());
+  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), visit.ticket);
   auto once = plain_fingerprint("intent-" + std::to_string(visit.ticket.value), c->who.intent);
   b.partitions().propose(session_of(c), domain::request_hold{std::move(once), visit.id, id, std::move(*parts)},
                          [&b, c, visit, version, waited](const domain::reply& reply, log_index) {

@@ -1,0 +1,234 @@
+// The vocabulary of payments, shared by the state machines, the payment dispatcher and the providers' adapters. Numbers are in
+// logs and checkpoints: never reuse one.
+#pragma once
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "domain/parts.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::domain {
+
+/// The feature level of payment accounts, redirects, external checkout, and refunds as records.
+constexpr std::uint32_t accounts_level = 5;
+
+/// The value of an event's `payment` for a shop that takes the money itself. No account can have this name.
+constexpr std::string_view external_payment = "external";
+
+enum class payment_method : std::uint8_t {
+  free = 0,
+  card = 1,     // Sluice passes a card token to the provider
+  redirect = 2, // the buyer pays on the provider's page
+  external = 3, // the buyer pays the shop
+};
+
+constexpr bool is_known(payment_method m) {
+  return m <= payment_method::external;
+}
+
+enum class charge_step : std::uint8_t {
+  authorise = 1,
+  capture = 2,
+  cancel = 3, // undo whatever the provider has: expire the checkout, void the authorisation, or refund a late capture
+  refund = 4,
+  open = 5,  // create the provider's checkout page
+  check = 6, // read the payment; `done` whenever the provider reports a state
+};
+
+constexpr bool is_known(charge_step s) {
+  return s >= charge_step::authorise && s <= charge_step::check;
+}
+
+enum class charge_outcome : std::uint8_t {
+  done = 1,    // took effect, durably at the provider
+  refused = 2, // did not take effect and never will
+  unknown = 3, // the dispatcher stopped asking: it may or may not have taken effect
+};
+
+constexpr bool is_known(charge_outcome o) {
+  return o >= charge_outcome::done && o <= charge_outcome::unknown;
+}
+
+/// A payment's state, as the provider reports it. One that is refunded in part is still `captured`.
+enum class payment_state : std::uint8_t {
+  none,
+  authorised,
+  declined,
+  captured,
+  voided,
+  refunded,
+  open,    // the buyer can pay on the provider's page
+  expired, // that page is closed, and nobody paid
+};
+
+constexpr bool is_known(payment_state s) {
+  return s <= payment_state::expired;
+}
+
+/// Why a call did not do what it should, where that is not the bank's decision.
+enum class call_fault : std::uint8_t {
+  none = 0,
+  busy = 1,         // the provider's rate limit, or Sluice's own budget: nothing was done
+  key_refused = 2,  // the provider does not accept the account's credential: nothing was done
+  invalid = 3,      // the provider rejects the request itself, or the account is not configured: nothing was done
+  stored_error = 4, // a server error that the provider replays for this idempotency key
+};
+
+constexpr bool is_known(call_fault f) {
+  return f <= call_fault::stored_error;
+}
+
+enum class account_mode : std::uint8_t { unknown = 0, test = 1, live = 2 };
+
+constexpr bool is_known(account_mode m) {
+  return m <= account_mode::live;
+}
+
+/// The account that a payment was made on. Its secrets are in the nodes' configuration, never in the log.
+struct payment_account {
+  std::string name; // empty: the default account
+  account_mode mode{};
+
+  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.mode); }
+
+  friend bool operator==(const payment_account&, const payment_account&) = default;
+};
+
+/// The provider's own ids of a payment; each is empty until it is known.
+struct provider_ref {
+  std::string checkout; // Stripe's Checkout Session
+  std::string payment;  // Stripe's PaymentIntent; Toss's paymentKey
+
+  static void fields(auto& m, auto& f) { f(1, m.checkout)(2, m.payment); }
+
+  friend bool operator==(const provider_ref&, const provider_ref&) = default;
+};
+
+/// The parameters of the provider's checkout page. They are logged, so that a new leader repeats the call exactly.
+struct checkout_terms {
+  std::string return_url; // Sluice's return route for this reservation, without a query; adapters append `?result=…`
+  std::string continue_url; // where that route sends the buyer
+  std::string title;        // of the order, as the provider shows it
+  std::string language;     // "en" or "ko"; empty: the provider chooses
+  milliseconds window{};    // the buyer's time to pay: the event's `checkoutSeconds`
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.return_url)(2, m.continue_url)(3, m.title)(4, m.language)(5, m.window);
+  }
+
+  friend bool operator==(const checkout_terms&, const checkout_terms&) = default;
+};
+
+enum class refund_state : std::uint8_t {
+  pending = 1,   // not yet sent, or accepted by the provider and not yet paid out
+  succeeded = 2, // can still fail weeks later
+  failed = 3,    // money is owed
+  uncertain = 4, // it may have been paid, and sending it again could pay twice: an operator must check
+  resolved = 5,  // failed or uncertain, and an operator has settled it in another way
+};
+
+constexpr bool is_known(refund_state s) {
+  return s >= refund_state::pending && s <= refund_state::resolved;
+}
+
+enum class refund_source : std::uint8_t {
+  buyer = 1,
+  admin = 2,    // an operator
+  event = 3,    // the event was cancelled
+  provider = 4, // made in the provider's dashboard; only recorded
+  shop = 5,     // external checkout: the shop returns the money; only recorded
+};
+
+constexpr bool is_known(refund_source s) {
+  return s >= refund_source::buyer && s <= refund_source::shop;
+}
+
+enum class dispute_state : std::uint8_t { none = 0, open = 1, won = 2, lost = 3 };
+
+constexpr bool is_known(dispute_state s) {
+  return s <= dispute_state::lost;
+}
+
+struct refund_record {
+  std::uint32_t number = 0; // within its reservation, from 1; the refund's id is "RESERVATION-NUMBER"
+  std::int64_t amount = 0;
+  std::vector<priced_part> parts; // that went back on sale with it
+  refund_state state = refund_state::pending;
+  refund_source source = refund_source::admin;
+  std::string reason;      // why it was made
+  std::string by;          // name of the admin key
+  std::string failure;     // the provider's code
+  std::string provider_id; // of the refund
+  wall_time created{};
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
+    f(9, m.provider_id)(10, m.created);
+  }
+
+  friend bool operator==(const refund_record&, const refund_record&) = default;
+};
+
+/// A refund as the provider reports it.
+struct refund_report {
+  std::string provider_id;
+  std::uint32_t number = 0; // of Sluice's record, from the refund's metadata; 0: Sluice did not make it
+  std::int64_t amount = 0;
+  refund_state state = refund_state::pending; // pending, succeeded or failed
+  std::string failure = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.provider_id)(2, m.number)(3, m.amount)(4, m.state)(5, m.failure); }
+
+  friend bool operator==(const refund_report&, const refund_report&) = default;
+};
+
+/// What the provider says of a payment beside its state. What it does not say stays empty. Amounts are in Sluice's minor
+/// units and the currency is in capitals, whatever the provider uses.
+struct payment_report {
+  provider_ref ref = {};
+  std::string redirect_url = {};
+  std::optional<std::int64_t> amount = std::nullopt; // before refunds
+  std::string currency = {};
+  account_mode mode{};
+  std::optional<std::int64_t> refunded = std::nullopt; // all pending and succeeded refunds together
+  std::vector<refund_report> refunds = {};             // those that the answer names, not necessarily all
+  dispute_state dispute{};
+
+  static void fields(auto& m, auto& f) {
+    f.unless(provider_ref{}, 1, m.ref)(2, m.redirect_url)(3, m.amount)(4, m.currency)(5, m.mode)(6, m.refunded);
+    f(7, m.refunds)(8, m.dispute);
+  }
+
+  friend bool operator==(const payment_report&, const payment_report&) = default;
+};
+
+/// What a charge carries from feature level 5 on. The idempotency key of a call is made of the reservation, the step,
+/// `refund_number` and `generation`.
+struct charge_details {
+  payment_account account = {};
+  provider_ref ref = {};
+  payment_method method = payment_method::card;
+  std::uint32_t generation = 0; // rises when a capture or cancel met `call_fault::stored_error`
+  hold_id hold = {};
+  wall_time created{};                                   // of the reservation; the page's expiry is derived from it
+  std::optional<checkout_terms> checkout = std::nullopt; // of `open`
+  // Of `refund`, whose amount is the charge's:
+  std::uint32_t refund_number = 0;
+  std::int64_t paid = 0;            // the whole payment
+  std::int64_t refunded_before = 0; // by the refunds that the session knows the provider has
+  bool is_rest = false;             // refund whatever is left: less than the charge's amount if the provider has less
+
+  static void fields(auto& m, auto& f) {
+    f.unless(payment_account{}, 1, m.account).unless(provider_ref{}, 2, m.ref)(3, m.method)(4, m.generation)(5, m.hold);
+    f(6, m.created)(7, m.checkout)(8, m.refund_number)(9, m.paid)(10, m.refunded_before)(11, m.is_rest);
+  }
+
+  friend bool operator==(const charge_details&, const charge_details&) = default;
+};
+
+} // namespace sluice::domain
