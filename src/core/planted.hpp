@@ -58,6 +58,24 @@ enum class planted : std::uint8_t {
   forgets_given_up,    // an authorisation that comes after its payment was given up is not voided
   decline_lets_go,     // a declined card loses the seats
   refuses_in_progress, // a capture that is still under way counts as refused
+  // redirects, external checkout and refunds
+  captures_after_expiry,    // an authorisation that comes after the seats were freed is captured
+  captures_wrong_amount,    // an approval of another amount is captured
+  two_open_pages,           // paying again for a hold with an open page opens another
+  books_second_order,       // a hold that is booked takes another order
+  refunds_too_much,         // earlier refunds do not count against what is left
+  partial_return_ignored,   // the seats of a partial refund stay sold
+  cancel_skips_buyer,       // the cancellation of an event leaves out a booking
+  forgets_failed_refund,    // a refund that failed is not counted as owed
+  repeats_spent_key,        // a key whose error the provider stored is used again
+  resends_uncertain_refund, // a partial refund whose outcome cannot be told is sent under a new key
+  new_key_after_silence,    // a call that got no answer is repeated under a new key
+  ignores_provider_cap,     // admission does not follow the provider's limit
+  // reconciliation
+  restarts_list_after_429, // a list that is throttled begins again at its first page
+  accepts_for_good,        // an accepted mismatch hides every later difference of its payment
+  sells_before_lag,        // after a restore, sales resume before the provider's list has caught up
+  stops_at_unknown_state,  // one payment in an unknown state ends the comparison
   // the catalogue
   blocks_again, // a request that comes twice takes effect twice, and blocks somebody who was let go
   // the feed
@@ -139,6 +157,12 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(confirms_unpaid), SLUICE_PLANTED(keeps_sold), SLUICE_PLANTED(cancels_late), SLUICE_PLANTED(removes_in_payment),
     SLUICE_PLANTED(status_decides), SLUICE_PLANTED(believes_proxies), SLUICE_PLANTED(forgets_given_up),
     SLUICE_PLANTED(decline_lets_go), SLUICE_PLANTED(refuses_in_progress),
+    SLUICE_PLANTED(captures_after_expiry), SLUICE_PLANTED(captures_wrong_amount), SLUICE_PLANTED(two_open_pages),
+    SLUICE_PLANTED(books_second_order), SLUICE_PLANTED(refunds_too_much), SLUICE_PLANTED(partial_return_ignored),
+    SLUICE_PLANTED(cancel_skips_buyer), SLUICE_PLANTED(forgets_failed_refund), SLUICE_PLANTED(repeats_spent_key),
+    SLUICE_PLANTED(resends_uncertain_refund), SLUICE_PLANTED(new_key_after_silence), SLUICE_PLANTED(ignores_provider_cap),
+    SLUICE_PLANTED(restarts_list_after_429), SLUICE_PLANTED(accepts_for_good), SLUICE_PLANTED(sells_before_lag),
+    SLUICE_PLANTED(stops_at_unknown_state),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),
     SLUICE_PLANTED(books_taken_seat), SLUICE_PLANTED(opens_cold), SLUICE_PLANTED(forgets_failed), SLUICE_PLANTED(history_unshifted),
