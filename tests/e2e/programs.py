@@ -144,9 +144,10 @@ class Provider(Program):
         self.data = folder / "provider"
         self.host = host
         self.port = port or free_port(host)
+        self.options = ()
 
     def start(self):
-        self.launch("--listen", f"{self.host}:{self.port}", "--data", self.data)
+        self.launch("--listen", f"{self.host}:{self.port}", "--data", self.data, *self.options)
         wait_for(self._alive, 20, "the provider starts")
         return self
 
