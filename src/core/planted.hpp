@@ -60,16 +60,19 @@ enum class planted : std::uint8_t {
   refuses_in_progress, // a capture that is still under way counts as refused
   // redirects, external checkout and refunds
   captures_after_expiry,    // an authorisation that comes after the seats were freed is captured
-  captures_wrong_amount,    // an approval of another amount is captured
-  two_open_pages,           // paying again for a hold with an open page opens another
+  captures_wrong_amount,    // a payment's amount, currency and mode are not compared
+  two_open_pages,           // the hold returns before its page is closed
   books_second_order,       // a hold that is booked takes another order
   refunds_too_much,         // earlier refunds do not count against what is left
-  partial_return_ignored,   // the seats of a partial refund stay sold
+  partial_return_ignored,   // a block forgets the fence at the first partial return
   cancel_skips_buyer,       // the cancellation of an event leaves out a booking
-  forgets_failed_refund,    // a refund that failed is not counted as owed
-  repeats_spent_key,        // a key whose error the provider stored is used again
+  forgets_failed_refund,    // a refused refund is recorded as succeeded
+  repeats_spent_key,        // a stored error is not reported, so its key is used again
   resends_uncertain_refund, // a partial refund whose outcome cannot be told is sent under a new key
   new_key_after_silence,    // a call that got no answer is repeated under a new key
+  keeps_late_payment,       // a payment that completes after its event was cancelled is not refunded
+  refunds_twice,            // the key of a refund is not remembered
+  repeats_stored_error,     // a capture keeps its generation after a stored error
   ignores_provider_cap,     // admission does not follow the provider's limit
   // reconciliation
   restarts_list_after_429, // a list that is throttled begins again at its first page
@@ -163,6 +166,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(resends_uncertain_refund), SLUICE_PLANTED(new_key_after_silence), SLUICE_PLANTED(ignores_provider_cap),
     SLUICE_PLANTED(restarts_list_after_429), SLUICE_PLANTED(accepts_for_good), SLUICE_PLANTED(sells_before_lag),
     SLUICE_PLANTED(stops_at_unknown_state),
+    SLUICE_PLANTED(keeps_late_payment), SLUICE_PLANTED(refunds_twice), SLUICE_PLANTED(repeats_stored_error),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),
     SLUICE_PLANTED(books_taken_seat), SLUICE_PLANTED(opens_cold), SLUICE_PLANTED(forgets_failed), SLUICE_PLANTED(history_unshifted),
