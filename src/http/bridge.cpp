@@ -25,6 +25,12 @@ bridge::~bridge() = default;
 body_terms bridge::terms_for(const request& r) {
   auto usual = [this](errc beyond) { return body_terms{limits().body_bytes_max, beyond, nullptr}; };
   const auto* found = router_.find(r.method, r.path).found;
+  if (found != nullptr && found->body == body_kind::webhook) {
+    constexpr std::size_t bytes_max = std::size_t{1024} * 1024;
+    constexpr std::size_t large_ones_max = 16;
+    auto permit = services_.room_for_webhook(large_ones_max);
+    return permit ? body_terms{bytes_max, errc::body_too_large, std::move(permit)} : usual(errc::overloaded);
+  }
   if (found == nullptr || found->body != body_kind::file)
     return usual(errc::body_too_large);
   if (found->role)
@@ -156,9 +162,11 @@ bool bridge::passes_limits(const call_ptr& c, domain::limited_call what, std::st
   return !refused;
 }
 
-/// Admin calls about one event count toward its limits. PUT is exempt, so that the limits can always be changed.
+/// Admin calls about one event count toward its limits. PUT is exempt, so that the limits can always be changed,
+/// and so are a shop's calls, which are purchases.
 bool bridge::passes_admin_limits(const call_ptr& c, const route& r) {
-  if (r.method == method::put || r.pattern.find("/events/{event}") == std::string_view::npos)
+  if (r.method == method::put || r.role == domain::key_role::caller ||
+      r.pattern.find("/events/{event}") == std::string_view::npos)
     return true;
   c->event = services_.models.find(c->parameters.front());
   c->plan = c->event ? c->event->plan() : nullptr;

@@ -2,6 +2,19 @@
 
 namespace sluice::http {
 
+namespace {
+
+/// The permit shares the counter, since it may outlive the services.
+std::shared_ptr<const void> take_permit(const std::shared_ptr<std::atomic<std::size_t>>& taken, std::size_t most) {
+  if (taken->fetch_add(1) >= most) {
+    --*taken;
+    return nullptr;
+  }
+  return {taken.get(), [taken](const void*) { --*taken; }};
+}
+
+} // namespace
+
 std::shared_ptr<const credentials> bridge_services::secrets() const {
   std::lock_guard lock{lock_};
   return secrets_;
@@ -15,12 +28,11 @@ void bridge_services::set_secrets(credentials c) {
 }
 
 std::shared_ptr<const void> bridge_services::room_for_file(std::size_t most) {
-  auto taken = files_; // a permit may outlive this object
-  if (taken->fetch_add(1) >= most) {
-    --*taken;
-    return nullptr;
-  }
-  return {taken.get(), [taken](const void*) { --*taken; }};
+  return take_permit(files_, most);
+}
+
+std::shared_ptr<const void> bridge_services::room_for_webhook(std::size_t most) {
+  return take_permit(webhooks_, most);
 }
 
 std::string bridge_services::why_not_ready() const {

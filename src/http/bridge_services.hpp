@@ -39,6 +39,8 @@ struct bridge_services {
 
   /// A permit for one request body above the usual limit, returned with its last copy. Null: `most` are in use.
   std::shared_ptr<const void> room_for_file(std::size_t most);
+  /// The same for a webhook. Anybody can send one, so these must not use up the permits for files.
+  std::shared_ptr<const void> room_for_webhook(std::size_t most);
 
   /// The detail of a NODE_NOT_READY: the first of the reasons that /readyz lists.
   std::string why_not_ready() const;
@@ -48,6 +50,7 @@ private:
   std::shared_ptr<const credentials> secrets_;
   std::atomic<std::uint64_t> secrets_changes_{0};
   std::shared_ptr<std::atomic<std::size_t>> files_ = std::make_shared<std::atomic<std::size_t>>(0);
+  std::shared_ptr<std::atomic<std::size_t>> webhooks_ = std::make_shared<std::atomic<std::size_t>>(0);
 
 public:
   bridge_services(edge& e, actors::router& r, read_models& m, push_hub& p, node_services n,

@@ -6,6 +6,10 @@
 
 namespace sluice::http {
 
+bool has_arrived(awaited what, const domain::reservation_reply& r) {
+  return r.state != domain::reservation_state::paying || (what == awaited::redirect && !r.redirect_url.empty());
+}
+
 void long_polls::at(steady_time due, std::function<void()> then) {
   add([due, then = std::move(then)](steady_time now) {
     if (now >= due)
@@ -36,8 +40,9 @@ void long_polls::tick(steady_time now) {
   }
 }
 
-void long_polls::await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done) {
-  waiters_.emplace(id, reservation_waiter{c.reply, c.event, c.who.user, until, std::move(done)});
+void long_polls::await_reservation(const call& c, const reservation_id& id, awaited what, steady_time until,
+                                   on_reservation done) {
+  waiters_.emplace(id, reservation_waiter{c.reply, c.event, c.who.user, what, until, std::move(done)});
   ++waiter_count_;
 }
 
@@ -46,12 +51,11 @@ void long_polls::changed(const std::shared_ptr<const domain::reservation_update>
     return;
   asio::post(context_, [this, update] {
     const auto& r = update->reservation;
-    if (r.state == domain::reservation_state::paying)
-      return; // waiters want the outcome of the payment
     auto [first, last] = waiters_.equal_range(r.reservation);
     std::vector<on_reservation> woken;
     for (auto it = first; it != last;) {
-      if (!it->second.event || it->second.event->number() != update->event || it->second.user != update->user) {
+      if (!it->second.event || it->second.event->number() != update->event || it->second.user != update->user ||
+          !has_arrived(it->second.what, r)) {
         ++it;
         continue;
       }

@@ -6,6 +6,7 @@
 #include <boost/asio/io_context.hpp>
 
 #include <atomic>
+#include <cstdint>
 #include <functional>
 #include <list>
 #include <map>
@@ -13,6 +14,11 @@
 #include <utility>
 
 namespace sluice::http {
+
+/// What a request waits for: the end of a payment, or also the link to the provider's page.
+enum class awaited : std::uint8_t { outcome, redirect };
+
+bool has_arrived(awaited what, const domain::reservation_reply& r);
 
 /// All calls except `changed` on the thread that runs `context`.
 class long_polls final : public reservation_listener {
@@ -27,11 +33,11 @@ public:
   /// Calls `then` on the first tick at or after `due`.
   void at(steady_time due, std::function<void()> then);
 
-  /// Calls `done` once: when the reservation next changes to a state other than PAYING, or with null at `until` or
+  /// Calls `done` once: when the reservation next changes and `what` has arrived, or with null at `until` or
   /// once c.event is stale. Drops the waiter if its client is gone. Reports only reservations of c.who: knowing an id
   /// does not prove ownership.
   using on_reservation = std::function<void(const domain::reservation_reply*)>;
-  void await_reservation(const call& c, const reservation_id& id, steady_time until, on_reservation done);
+  void await_reservation(const call& c, const reservation_id& id, awaited what, steady_time until, on_reservation done);
 
   void tick(steady_time now);
   void changed(const std::shared_ptr<const domain::reservation_update>& update) override;
@@ -41,6 +47,7 @@ private:
     exchange reply;
     std::shared_ptr<const event_view> event;
     std::string user;
+    awaited what;
     steady_time until;
     on_reservation done;
   };

@@ -16,7 +16,8 @@ namespace sluice::http {
 class bridge;
 struct call;
 
-enum class body_kind : std::uint8_t { none, json, optional_json, file };
+/// A `file` and a payment provider's `webhook` may exceed the usual size limit.
+enum class body_kind : std::uint8_t { none, json, optional_json, file, webhook };
 
 /// The visitor's token that a route requires.
 enum class token_need : std::uint8_t { none, any, queue, admission };

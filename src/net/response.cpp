@@ -75,6 +75,7 @@ unsigned status_of(errc e) {
   case errc::bad_id:
   case errc::idempotency_key_missing:
   case errc::idempotency_key_invalid:
+  case errc::signature_invalid:
     return 400;
   case errc::unauthenticated:
   case errc::token_invalid:
@@ -125,6 +126,10 @@ unsigned status_of(errc e) {
   case errc::in_a_party:
   case errc::sale_stopped:
   case errc::generation_over:
+  case errc::amount_mismatch:
+  case errc::order_conflict:
+  case errc::refund_too_large:
+  case errc::not_refundable:
     return 409;
   case errc::hold_lapsed:
   case errc::cards_declined:
@@ -169,6 +174,7 @@ unsigned status_of(errc e) {
   case errc::line_full:
   case errc::too_many_connections:
   case errc::storage_failed:
+  case errc::payment_unavailable:
     return 503;
   case errc::backup_failed:
     return 507;
@@ -197,6 +203,8 @@ int retry_seconds(errc why) {
   switch (why) {
   case errc::line_full:
     return 30;
+  case errc::payment_unavailable:
+    return 10;
   case errc::rate_limited: // idempotency keys are forgotten after a day, the oldest perhaps soon
     return 3'600;
   default:

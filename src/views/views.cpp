@@ -30,9 +30,47 @@ void count(domain::stock_counts& counts, domain::seat_status status) {
   }
 }
 
-void write_cancel_deadline(codec::json_writer& w, const domain::event_definition& d) {
+/// `by_shop`: only the shop can cancel, since it has the money.
+void write_cancel_deadline(codec::json_writer& w, const domain::event_definition& d, bool by_shop) {
   auto deadline = d.cancel_deadline();
-  w.field("cancelUntil", deadline ? codec::to_text(*deadline) : "never");
+  w.field("cancelUntil", deadline && !by_shop ? codec::to_text(*deadline) : "never");
+}
+
+void write_payment_offer(codec::json_writer& w, const domain::event_definition& d, const payment_offer& payment) {
+  w.key("payment").begin_object().field("method", word_of(payment.method)).field("test", payment.is_test);
+  if (!d.checkout_url.empty())
+    w.field("checkoutUrl", d.checkout_url);
+  w.end_object();
+}
+
+void write_unless_empty(codec::json_writer& w, std::string_view name, std::string_view text) {
+  if (!text.empty())
+    w.field(name, text);
+}
+
+std::int64_t refundable(const domain::reservation_reply& r) {
+  // A cancellation from before feature level 5 has no record, and refunds everything.
+  bool has_money = r.state == domain::reservation_state::confirmed || !r.refunds.empty();
+  return has_money ? r.amount - domain::refunded_amount(r.refunds) : 0;
+}
+
+void write_operator_details(codec::json_writer& w, const domain::reservation_reply& r) {
+  w.field("refundableAmount", refundable(r));
+  if (r.amount > 0 && r.method != domain::payment_method::external)
+    w.field("account", r.account.name.empty() ? "default" : r.account.name);
+  if (r.account.mode != domain::account_mode::unknown)
+    w.field("mode", word_of(r.account.mode));
+  write_unless_empty(w, "providerCheckoutId", r.ref.checkout);
+  write_unless_empty(w, "providerPaymentId", r.ref.payment);
+}
+
+/// What the buyer has got back, or is about to.
+std::int64_t paid_back(const domain::reservation_reply& r) {
+  auto sum = domain::refunded_amount(r.refunds);
+  for (const auto& refund : r.refunds)
+    if (refund.is_owed())
+      sum -= refund.amount;
+  return sum;
 }
 
 } // namespace
@@ -274,12 +312,15 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
   return text;
 }
 
-void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full) {
+void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
+                 const payment_offer& payment) {
   const auto& d = plan.definition();
   w.begin_object().field("id", d.id).field("name", d.name).field("venue", d.venue);
   w.field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
   w.field("phase", event.with_board([](const serving_board& b) { return word_of(b.figures().phase); }));
   w.field("currency", d.currency).field("capacity", d.capacity());
+  if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
+    w.field("cancelled", true);
   if (!in_full) {
     w.end_object();
     return;
@@ -292,7 +333,8 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   if (d.sale_closes_at)
     w.field("closesAt", codec::to_text(*d.sale_closes_at));
   w.end_object();
-  write_cancel_deadline(w, d);
+  write_cancel_deadline(w, d, d.pays_externally());
+  write_payment_offer(w, d, payment);
   w.field("holdTtlSeconds", d.hold_ttl_seconds).field("limitPerUser", d.limit_per_user);
   w.field("identity", domain::word_of(d.identity));
   if (d.shows_order())
@@ -342,6 +384,19 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   w.end_array().end_object();
 }
 
+void write_payment_figures(codec::json_writer& w, const domain::board_update& figures) {
+  w.field("checkoutsOpen", figures.checkouts_open).field("checkoutsTotal", figures.checkouts_total);
+  w.field("refundsFailed", figures.refunds_failed).field("moneyOwed", figures.money_owed);
+  if (figures.admission_cap > 0)
+    w.field("admissionCap", figures.admission_cap);
+  if (const auto& c = figures.cancellation) {
+    w.key("cancellation").begin_object().field("reason", c->reason).field("beganAt", codec::to_text(c->began));
+    w.field("seats", c->seats).field("amount", c->amount);
+    w.field("seatsLeft", figures.sold).field("amountLeft", figures.revenue);
+    w.field("finished", c->visited_all && figures.charges_open == 0).end_object();
+  }
+}
+
 // ---- holds and reservations --------------------------------------------------------------------------------------------
 
 void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts) {
@@ -373,18 +428,60 @@ void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold
   w.end_object();
 }
 
-void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r) {
-  w.begin_object().field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
+void write_refund(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+                  const domain::refund_record& refund, detail_level level) {
+  w.begin_object().field("id", domain::refund_id(reservation, refund.number));
+  w.field("number", refund.number).field("amount", refund.amount);
+  w.field("state", word_of(refund.state)).field("source", word_of(refund.source));
+  if (refund.replaced_by != 0)
+    w.field("replacedBy", refund.replaced_by);
+  write_parts(w, plan, refund.parts);
+  if (level == detail_level::operators) {
+    write_unless_empty(w, "reason", refund.reason);
+    write_unless_empty(w, "by", refund.by);
+    write_unless_empty(w, "failure", refund.failure);
+    write_unless_empty(w, "providerId", refund.provider_id);
+  }
+  w.field("createdAt", codec::to_text(refund.created)).end_object();
+}
+
+void write_reservation_fields(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+                              detail_level level) {
+  w.field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
   w.field("event", plan.definition().id).field("state", word_of(r.state));
-  if (!r.reason.empty())
-    w.field("reason", r.reason);
+  write_unless_empty(w, "reason", r.reason);
+  if (r.method != domain::payment_method::free)
+    w.field("method", word_of(r.method));
+  write_unless_empty(w, "redirectUrl", r.redirect_url);
+  if (r.pay_before)
+    w.field("payBefore", codec::to_text(*r.pay_before));
+  write_unless_empty(w, "orderId", r.order_id);
   if (r.silent_since)
     w.field("providerSilentSince", codec::to_text(*r.silent_since));
   if (r.state == domain::reservation_state::confirmed)
-    write_cancel_deadline(w, plan.definition());
+    write_cancel_deadline(w, plan.definition(), r.method == domain::payment_method::external);
   write_parts(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency);
-  w.field("createdAt", codec::to_text(r.created)).field("updatedAt", codec::to_text(r.changed)).end_object();
+  if (!r.refunds.empty()) {
+    w.field("refundedAmount", paid_back(r)).key("refunds").begin_array();
+    for (const auto& refund : r.refunds)
+      write_refund(w, plan, r.reservation, refund, level);
+    w.end_array();
+  }
+  if (r.dispute != domain::dispute_state::none)
+    w.field("dispute", word_of(r.dispute));
+  if (r.restored)
+    w.field("restored", true);
+  if (level == detail_level::operators)
+    write_operator_details(w, r);
+  w.field("createdAt", codec::to_text(r.created)).field("updatedAt", codec::to_text(r.changed));
+}
+
+void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+                       detail_level level) {
+  w.begin_object();
+  write_reservation_fields(w, plan, r, level);
+  w.end_object();
 }
 
 void write_counts(codec::json_writer& w, const domain::stock_counts& counts) {

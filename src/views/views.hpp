@@ -44,13 +44,33 @@ std::string etag_of(const ticket_view& v);
 std::string status_json(const event_view& event, const plan_view& plan);
 std::string availability_json(const event_view& event, const plan_view& plan);
 std::string block_json(const event_view& event, const plan_view& plan, const domain::placed_block& block);
-/// One event, either `in_full` or with the fields of the event list only.
-void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full);
+
+/// How an event's buyers pay. It depends on the event's account, which the node's configuration describes.
+struct payment_offer {
+  domain::payment_method method = domain::payment_method::card;
+  bool is_test = false; // no real money moves
+};
+
+/// One event, either `in_full` or with the fields of the event list only, which do not include `payment`.
+void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
+                 const payment_offer& payment = {});
+/// The fields of an event's statistics about checkouts, failed refunds and its cancellation.
+void write_payment_figures(codec::json_writer& w, const domain::board_update& figures);
 
 void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h);
 /// Writes seats with their prices, or area and quantity. Shared by holds and reservations.
 void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts);
-void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r);
+
+/// Operators also see the account, the provider's ids, and each refund's reason and author.
+enum class detail_level : std::uint8_t { buyers, operators };
+
+void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+                       detail_level level = detail_level::buyers);
+/// The same without the braces, for callers that add fields.
+void write_reservation_fields(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+                              detail_level level);
+void write_refund(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+                  const domain::refund_record& refund, detail_level level);
 
 /// The counts of all blocks and areas together, each as `plan_view::listed` gives them.
 domain::stock_counts stock_of(const event_view& event, const plan_view& plan);

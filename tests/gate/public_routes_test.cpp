@@ -7,8 +7,10 @@ namespace public_routes_test {
 using sluice::gate::is_public_route;
 
 TEST_CASE("public routes: visitors' routes pass", "[gate]") {
-  for (const auto* target : {"/", "/?event=shop&to=/../a", "/readyz", "/pages/app.js", "/plain", "/api/v1/events",
-                             "/api/v1/events/shop/queue/stream?token=a.b.c", "/api/v1/reservations/1"}) {
+  for (const auto* target :
+       {"/", "/?event=shop&to=/../a", "/readyz", "/pages/app.js", "/plain", "/api/v1/events",
+        "/api/v1/events/shop/queue/stream?token=a.b.c", "/api/v1/reservations/1", "/api/v1/payments/stripe/webhook",
+        "/api/v1/payments/toss/return/1?result=success&paymentKey=k"}) {
     INFO(target);
     CHECK(is_public_route(target));
   }

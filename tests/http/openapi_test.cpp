@@ -163,7 +163,7 @@ TEST_CASE("openapi: each operation names its path's parameters, a body where one
     CHECK(ids.insert(at(operation, "operationId").text).second);
     CHECK_FALSE(at(operation, "summary").text.empty());
     const auto* body = operation.find("requestBody");
-    if (r.body == http::body_kind::json || r.body == http::body_kind::file) {
+    if (r.body == http::body_kind::json || r.body == http::body_kind::file || r.body == http::body_kind::webhook) {
       REQUIRE(body != nullptr);
       CHECK(at(*body, "required").boolean);
     } else if (r.body == http::body_kind::none) {
@@ -176,7 +176,7 @@ TEST_CASE("openapi: each operation names its path's parameters, a body where one
     CHECK(needs_key == r.role.has_value());
     bool succeeds = false;
     for (const auto& answer : at(operation, "responses").fields)
-      succeeds = succeeds || answer.name.starts_with('2') || answer.name == "101";
+      succeeds = succeeds || answer.name.starts_with('2') || answer.name == "101" || answer.name == "303";
     CHECK(succeeds);
   }
 }
@@ -230,9 +230,11 @@ TEST_CASE("openapi: generators of clients accept it without warnings", "[http][o
     CHECK_FALSE(at(operation, "description").text.empty());
     CHECK(topics.contains(at(operation, "tags").items.at(0).text));
     const auto& answers = at(operation, "responses").fields;
-    for (char kind : {'2', '4'})
-      CHECK(
-          std::any_of(answers.begin(), answers.end(), [&](const auto& answer) { return answer.name.front() == kind; }));
+    auto has = [&](std::string_view status) {
+      return std::any_of(answers.begin(), answers.end(), [&](const auto& one) { return one.name.starts_with(status); });
+    };
+    CHECK((has("2") || has("303")));
+    CHECK(has("4"));
   }
   for (const auto& schema : at(at(specification(), "components"), "schemas").fields) {
     INFO(schema.name);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "http/node_services.hpp"
+#include "support/fake_accounts.hpp"
 
 namespace sluice::test {
 
@@ -94,6 +95,7 @@ struct fake_services {
   fake_health health;
   fake_cluster cluster;
   fake_documents documents;
+  fake_accounts accounts;
 
   /// Without a feed and a card keeper.
   http::node_services for_routes() {
@@ -104,6 +106,7 @@ struct fake_services {
     services.reports = &documents;
     services.backups = &documents;
     services.inspection = &documents;
+    services.accounts = &accounts;
     return services;
   }
 };

@@ -4,6 +4,7 @@
 #include "domain/feature_level.hpp"
 #include "http/bridge.hpp"
 #include "http/push/push_hub.hpp"
+#include "support/fake_provider.hpp"
 #include "support/fake_services.hpp"
 #include "support/machine_host.hpp"
 
@@ -147,6 +148,7 @@ class test_node::host final : public http::connection_owner {
 public:
   host() {
     edge.limits.trusted_proxies = {*http::address_range::from("127.0.0.1"), *http::address_range::from("10.0.0.0/8")};
+    machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
     pushes.connect(machines, services.in_flight);
     domain::node_entry first;
     first.id = {1};
@@ -212,6 +214,7 @@ public:
 
   manual_clock clock;
   fake_services fakes;
+  fake_provider provider;
   http::edge edge;
   http::read_models models;
   leader_connection from_leader{models};
@@ -229,6 +232,10 @@ test_node::~test_node() = default;
 
 fake_services& test_node::fakes() {
   return host_->fakes;
+}
+
+fake_provider& test_node::provider() {
+  return host_->provider;
 }
 
 std::unique_ptr<pending_request> test_node::begin(std::string_view method, const std::string& path,

@@ -1,6 +1,6 @@
 // A node's HTTP side in one thread, for tests of routes: real connections, bridge, streams, read models and state
 // machines. Time passes only when the test says so. There is no log, disk or background job, and the payment provider
-// approves every charge. Misuse throws std::runtime_error, which fails the test.
+// is a fake_provider. Misuse throws std::runtime_error, which fails the test.
 #pragma once
 
 #include <chrono>
@@ -19,6 +19,7 @@ struct bridge_services;
 
 namespace sluice::test {
 
+struct fake_provider;
 struct fake_services;
 
 using header_fields = std::vector<std::pair<std::string, std::string>>;
@@ -107,8 +108,10 @@ public:
   /// AVAILABLE, HELD and so on, for a seat of block A.
   std::string seat_status(const std::string& event, const std::string& seat);
 
-  /// What the routes get from the node's health, cluster, report, backup and inspection services.
+  /// What the routes get from the node's health, cluster, report, backup, inspection and payment account services.
   fake_services& fakes();
+  /// Answers the sessions' charges whenever time passes.
+  fake_provider& provider();
 
   /// For tests of a bridge's parts.
   http::bridge_services& services();

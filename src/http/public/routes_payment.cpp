@@ -1,14 +1,15 @@
 // Payment and reservations.
 #include "actors/card_keeper.hpp"
-#include "actors/card_names.hpp"
 #include "core/text_id.hpp"
+#include "domain/restores.hpp"
+#include "http/public/payment_request.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "views/views.hpp"
 
 #include <boost/asio/post.hpp>
 
-#include <algorithm>
+#include <utility>
 
 namespace sluice::http::routes {
 
@@ -17,11 +18,12 @@ namespace {
 /// Finds the event of the routes under /reservations by the id. Empty: the call was answered.
 std::optional<reservation_id> reservation_of(bridge& b, const call_ptr& c) {
   auto id = reservation_id_from(c->parameters.front());
-  c->event = id ? b.services().models.find(id->event()) : nullptr;
+  auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
+  c->event = id ? b.services().models.find(event) : nullptr;
   c->plan = c->event ? c->event->plan() : nullptr;
-  if (id && !c->plan && b.is_loading(c, b.services().models.exists(id->event())))
+  if (id && !c->plan && b.is_loading(c, b.services().models.exists(event)))
     return std::nullopt;
-  if (!c->plan || c->who.event != id->event()) {
+  if (!c->plan || c->who.event != event) {
     b.fail(c, errc::reservation_unknown, "there is no such reservation");
     return std::nullopt;
   }
@@ -54,37 +56,37 @@ void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id, dom
   b.answer(c, std::move(out));
 }
 
-bool is_pending(domain::reservation_state s) {
-  return s == domain::reservation_state::paying;
-}
-
-/// Answers with the reservation once it is no longer PAYING, or with its present state at `until`.
-void answer_when_settled(bridge& b, const call_ptr& c, const reservation_id& id,
-                         std::chrono::steady_clock::time_point until, unsigned status_if_pending, bool preferred) {
+/// Answers with the reservation once `what` has arrived, or with its present state at `until`. `preferred`: the request began
+/// the payment, with `Prefer: wait`.
+void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, awaited what, steady_time until,
+                       bool preferred) {
   auto answered = std::make_shared<bool>(false);
-  auto finish = [&b, c, answered, status_if_pending, preferred](const domain::reservation_reply& r) {
+  auto finish = [&b, c, answered, what, preferred](const domain::reservation_reply& r) {
     if (std::exchange(*answered, true))
       return;
-    bool pending = is_pending(r.state);
-    bool made = preferred && r.state == domain::reservation_state::confirmed;
-    answer_reservation(b, c, r, pending ? status_if_pending : made ? 201 : 200, preferred && !pending);
+    unsigned status = 200;
+    if (preferred && r.state == domain::reservation_state::paying)
+      status = 202;
+    else if (preferred && r.state == domain::reservation_state::confirmed)
+      status = 201;
+    answer_reservation(b, c, r, status, preferred && has_arrived(what, r));
   };
-  auto ask = [&b, c, id, answered, finish](bool answer_pending) {
+  auto ask = [&b, c, id, what, answered, finish](bool answer_pending) {
     b.partitions().ask(session_of(c), domain::ask_reservation{id},
-                       [&b, c, answered, finish, answer_pending](const domain::reply& reply, log_index) {
+                       [&b, c, what, answered, finish, answer_pending](const domain::reply& reply, log_index) {
                          if (const auto* why = std::get_if<domain::refusal>(&reply)) {
                            if (!std::exchange(*answered, true))
                              b.fail(c, *why);
                            return;
                          }
                          const auto& r = std::get<domain::reservation_reply>(reply);
-                         if (answer_pending || !is_pending(r.state))
+                         if (answer_pending || has_arrived(what, r))
                            finish(r);
                        });
   };
   // Register the waiter before asking for the state, so that no change in between is missed.
   b.polls().await_reservation(
-      *c, id, until, [&b, c, id, preferred, finish, ask, answered](const domain::reservation_reply* r) {
+      *c, id, what, until, [&b, c, id, preferred, finish, ask, answered](const domain::reservation_reply* r) {
         if (*answered)
           return;
         if (r != nullptr)
@@ -99,53 +101,52 @@ void answer_when_settled(bridge& b, const call_ptr& c, const reservation_id& id,
   ask(false);
 }
 
-struct payment_wish {
-  domain::payment_method method{};
-  std::string card;  // the card number, or empty
-  std::string token; // or the provider's one-time token for the card
-};
-
-std::optional<payment_wish> read_payment(bridge& b, const call_ptr& c, const codec::document& body) {
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{body, "", mistakes};
-  payment_wish wish;
-  std::string method;
-  r.read("method", method, true).read("card", wish.card).read("token", wish.token);
-  if (method == "card") {
-    wish.method = domain::payment_method::card;
-    bool digits = std::all_of(wish.card.begin(), wish.card.end(), [](char x) { return x >= '0' && x <= '9'; });
-    if (!wish.token.empty() && !wish.card.empty())
-      r.fail("token", "replaces the card number: send only one of them");
-    else if (!wish.token.empty() && !actors::is_card_token(wish.token))
-      r.fail("token", "must be a token that the payment provider issued for the card");
-    else if (wish.token.empty() && wish.card.empty())
-      r.fail("card", "is required with the method \"card\", or a token", errc::missing_field);
-    else if (!wish.token.empty())
-      wish.card.clear();
-    else if (!digits || wish.card.size() < 12 || wish.card.size() > 19)
-      r.fail("card", "must be 12 to 19 digits");
-  } else if (method == "free") {
-    wish.method = domain::payment_method::free;
-    if (!wish.card.empty() || !wish.token.empty())
-      r.fail(wish.card.empty() ? "token" : "card", "is only allowed with the method \"card\"");
-  } else if (mistakes.empty()) {
-    r.fail("method", "must be \"card\" or \"free\"");
-  }
-  r.finish();
-  if (!b.accept(c, mistakes))
-    return std::nullopt;
-  return wish;
+void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r) {
+  if (auto wait = preferred_wait(c->req, b.limits().wait_max))
+    return answer_on_arrival(b, c, r.reservation, awaited::redirect, b.clock().steady() + *wait, true);
+  answer_accepted(b, c, r.reservation, r.state);
 }
 
 void begin_payment(bridge& b, const call_ptr& c, const domain::pay_hold& command) {
   b.propose_once(c, command, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail_with_token(c, *why);
-    const auto& r = std::get<domain::reservation_reply>(reply);
-    if (auto wait = preferred_wait(c->req, b.limits().wait_max))
-      return answer_when_settled(b, c, r.reservation, b.clock().steady() + *wait, 202, true);
-    answer_accepted(b, c, r.reservation, r.state);
+    answer_begun(b, c, std::get<domain::reservation_reply>(reply));
   });
+}
+
+/// The event or this node's accounts may have changed since a payment began. Its retry must still get the first answer.
+void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key, const error& why) {
+  b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
+                     [&b, c, why](const domain::reply& reply, log_index) {
+                       if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
+                         return answer_begun(b, c, *r);
+                       const auto* refused = std::get_if<domain::refusal>(&reply);
+                       if (refused != nullptr && status_of(refused->why) == 503)
+                         return b.fail(c, *refused);
+                       b.fail(c, why);
+                     });
+}
+
+void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number) {
+  constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
+  if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
+    command.card = std::move(number);
+    return begin_payment(b, c, command);
+  }
+  auto longest = std::chrono::seconds{c->plan->definition().payment_window_seconds};
+  auto account = command.account.name;
+  b.services().node.cards->name_card(
+      std::move(number), longest,
+      [&b, c, command = std::move(command)](std::string name) mutable {
+        asio::post(b.context(), [&b, c, command = std::move(command), name = std::move(name)]() mutable {
+          command.card = std::move(name);
+          if (command.card.empty())
+            return b.fail(c, errc::overloaded, "too many payments are under way; try again");
+          begin_payment(b, c, command);
+        });
+      },
+      account);
 }
 
 void pay(bridge& b, const call_ptr& c) {
@@ -158,29 +159,25 @@ void pay(bridge& b, const call_ptr& c) {
   auto once = b.once(c, *body);
   if (!once)
     return b.fail(c, once.why());
-  auto wish = read_payment(b, c, *body);
-  if (!wish)
+  std::vector<codec::document_error> mistakes;
+  auto request = read_payment_request(*body, mistakes);
+  if (!b.accept(c, mistakes))
     return;
   auto event = c->event->number();
   auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
-  domain::pay_hold command{std::move(*once), c->who.id, *hold, id, wish->method, std::move(wish->token)};
-  constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
-  if (wish->card.empty())
-    return begin_payment(b, c, command);
-  if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
-    command.card = std::move(wish->card);
-    return begin_payment(b, c, command);
+  auto terms = terms_of(request, b.services().node.accounts, c->plan->definition(), id);
+  if (!terms)
+    return refuse_unless_repeated(b, c, *idempotency_key(c->req), terms.why());
+  domain::pay_hold command{std::move(*once), c->who.id, *hold, id, request.method, std::move(request.token)};
+  if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
+    command.account = std::move(terms->account);
+    command.checkout = std::move(terms->checkout);
+  } else if (!terms->account.name.empty()) { // the event's leader was faster than the catalogue's
+    return b.fail(c, errc::node_not_ready, "this node has not yet learned of the cluster's feature level");
   }
-  auto longest = std::chrono::seconds{c->plan->definition().payment_window_seconds};
-  b.services().node.cards->name_card(
-      std::move(wish->card), longest, [&b, c, command = std::move(command)](std::string name) mutable {
-        asio::post(b.context(), [&b, c, command = std::move(command), name = std::move(name)]() mutable {
-          command.card = std::move(name);
-          if (command.card.empty())
-            return b.fail(c, errc::overloaded, "too many payments are under way; try again");
-          begin_payment(b, c, command);
-        });
-      });
+  if (request.card.empty())
+    return begin_payment(b, c, command);
+  pay_with_card_number(b, c, std::move(command), std::move(request.card));
 }
 
 void list_reservations(bridge& b, const call_ptr& c) {
@@ -211,8 +208,12 @@ void show_reservation(bridge& b, const call_ptr& c) {
   auto wait = query_wait(c->req, b.limits().wait_max);
   if (!wait)
     return b.fail(c, wait.why());
+  auto until = c->req.parameter("until").value_or("outcome");
+  if (until != "outcome" && until != "redirect")
+    return b.fail(c, errc::bad_value, "until must be outcome or redirect");
   if (wait->count() > 0)
-    return answer_when_settled(b, c, *id, b.clock().steady() + *wait, 200, false);
+    return answer_on_arrival(b, c, *id, until == "redirect" ? awaited::redirect : awaited::outcome,
+                             b.clock().steady() + *wait, false);
   b.partitions().ask(session_of(c), domain::ask_reservation{*id}, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -232,16 +233,31 @@ void reservation_stream(bridge& b, const call_ptr& c) {
   });
 }
 
+/// Proposes a command about the caller's reservation, and answers 202 with the reservation.
+template <class Command>
+void change_reservation(bridge& b, const call_ptr& c, const Command& command) {
+  b.partitions().propose(session_of(c), command, [&b, c](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail(c, *why);
+    answer_reservation(b, c, std::get<domain::reservation_reply>(reply), 202);
+  });
+}
+
 void cancel_reservation(bridge& b, const call_ptr& c) {
   auto id = reservation_of(b, c);
   if (!id)
     return;
-  b.partitions().propose(session_of(c), domain::cancel_reservation{*id},
-                         [&b, c](const domain::reply& reply, log_index) {
-                           if (const auto* why = std::get_if<domain::refusal>(&reply))
-                             return b.fail(c, *why);
-                           answer_reservation(b, c, std::get<domain::reservation_reply>(reply), 202);
-                         });
+  if (asks_for_a_part(c->req))
+    return b.fail(c, errc::bad_value,
+                  "this cancels the whole reservation: send it without a body, seats or an amount, or ask the "
+                  "organiser to refund a part");
+  change_reservation(b, c, domain::cancel_reservation{*id});
+}
+
+void abandon_payment(bridge& b, const call_ptr& c) {
+  auto id = reservation_of(b, c);
+  if (id && b.is_active(c, domain::accounts_level))
+    change_reservation(b, c, domain::abandon_payment{*id});
 }
 
 } // namespace
@@ -262,6 +278,7 @@ std::vector<route> payment_routes() {
       {get, "/api/v1/reservations/{reservation}", kind::none, {}, show_reservation, owner},
       {get, "/api/v1/reservations/{reservation}/stream", kind::none, {}, reservation_stream, owner},
       {delete_, "/api/v1/reservations/{reservation}", kind::none, {}, cancel_reservation, owner},
+      {delete_, "/api/v1/reservations/{reservation}/payment", kind::none, {}, abandon_payment, owner},
   };
 }
 

@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "http/public/plain_page.hpp"
 #include "http/routes.hpp"
 #include "http/ticket_calls.hpp"
 #include "net/way_back.hpp"
@@ -16,93 +17,6 @@ namespace {
 std::string cookie_for(const call_ptr& c) {
   return "sluice-line-" + c->plan->definition().id;
 }
-
-std::string escaped(std::string_view text) {
-  std::string html;
-  for (char c : text)
-    switch (c) {
-    case '<':
-      html += "&lt;";
-      break;
-    case '>':
-      html += "&gt;";
-      break;
-    case '&':
-      html += "&amp;";
-      break;
-    case '"':
-      html += "&quot;";
-      break;
-    default:
-      html += c;
-    }
-  return html;
-}
-
-/// A proxy may have put these pages into a folder of another site, so links are relative.
-std::string_view root_for(const call_ptr& c) {
-  return c->parameters.empty() ? "" : "../";
-}
-
-/// One page in the language that `lang` in its address names, or else the one that the browser asks for first.
-class plain_page {
-public:
-  explicit plain_page(const call_ptr& c) : call_{c} {
-    auto wished = std::string{own_parameter(c->req.query, "lang")} + ',' + c->req.accept_language;
-    is_korean_ = wished.find("ko") < wished.find("en");
-  }
-
-  std::string_view say(std::string_view english, std::string_view korean) const {
-    return is_korean_ ? korean : english;
-  }
-
-  std::string time(wall_time t, const std::string& time_zone) const {
-    return is_korean_ ? codec::local_digits(t, time_zone) : codec::local_text(t, time_zone);
-  }
-
-  plain_page& add(std::string_view html) {
-    body_ += html;
-    return *this;
-  }
-
-  plain_page& paragraph(std::string_view text) { return add("<p>" + escaped(text) + "</p>"); }
-
-  plain_page& fact(std::string_view name, std::string_view value) {
-    return add("<div><dt>" + escaped(name) + "</dt><dd>" + escaped(value) + "</dd></div>");
-  }
-
-  /// `r`: a refusal whose status and header fields the page keeps.
-  void answer(bridge& b, std::string_view title, unsigned refresh_seconds = 0, response r = {}) const {
-    r.content_type = "text/html; charset=utf-8";
-    r.body = "<!doctype html><html lang=\"" + std::string{say("en", "ko")} +
-             "\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
-             "<meta name=\"color-scheme\" content=\"light dark\"><title>" +
-             escaped(title) + "</title>";
-    for (const auto* sheet : {"base", "controls", "views"})
-      r.body += "<link rel=\"stylesheet\" href=\"" + std::string{root_for(call_)} + "pages/" + sheet + ".css\">";
-    r.body += "</head><body><main id=\"main\"><div class=\"view view-plain\"><h1>" + escaped(title) +
-              "</h1><section class=\"card\">" + body_ + "</section></div></main>" + language_switch() +
-              "</body></html>";
-    if (refresh_seconds > 0)
-      r.field("Refresh", std::to_string(refresh_seconds));
-    r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
-    r.field("Vary", "Accept-Language");
-    r.field("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; "
-                                       "form-action 'self'; frame-ancestors 'none'");
-    b.answer(call_, std::move(r));
-  }
-
-private:
-  std::string language_switch() const {
-    std::string other{say("ko", "en")};
-    return "<footer class=\"foot\"><p><a lang=\"" + other + "\" href=\"" + link_query(call_->req.query, other) + "\">" +
-           std::string{say("한국어", "English")} + "</a></p></footer>";
-  }
-
-  call_ptr call_;
-  bool is_korean_ = false;
-  std::string body_;
-};
 
 /// This page once more, with the way back to where its reader came from.
 std::string address_of(const call_ptr& c) {
@@ -221,13 +135,12 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
   const auto& d = c->plan->definition();
   page.paragraph(d.name + " · " + page.time(d.starts_at, d.time_zone));
   if (!v.text.empty())
-    page.add("<p class=\"message\">" + escaped(v.text) + "</p>");
+    page.add("<p class=\"message\">" + html_escaped(v.text) + "</p>");
   using state = domain::ticket_state;
   if (v.state == state::admitted || v.state == state::active) {
     if (d.gate != domain::gate_mode::off)
       return enter_site(b, c);
-    auto link =
-        std::string{root_for(c)} + "#/continue/" + d.id + "/" + std::to_string(c->who.ticket.value) + "/" + c->token;
+    auto link = root_for(*c) + "#/continue/" + d.id + "/" + std::to_string(c->who.ticket.value) + "/" + c->token;
     page.paragraph(page.say(
         "Seats are chosen on a page that needs JavaScript. Turn it on, or open this link on another "
         "device.",
@@ -235,7 +148,7 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
     page.add("<dl class=\"facts\">");
     page.fact(page.say("Enter before", "입장 마감 시각"), page.time(v.ends, d.time_zone));
     page.add("</dl>");
-    page.add("<p><a class=\"button\" href=\"" + escaped(link) + "\">")
+    page.add("<p><a class=\"button\" href=\"" + html_escaped(link) + "\">")
         .add(page.say("Choose seats", "좌석 선택하기"))
         .add("</a></p>");
     return page.answer(b, page.say("It is your turn", "내 차례입니다"), 15);
@@ -352,7 +265,7 @@ void events(bridge& b, const call_ptr& c) {
   page.add("<ul>");
   for (const auto& event : b.services().models.all())
     if (auto plan = event->plan())
-      page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" + escaped(plan->definition().name) +
+      page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" + html_escaped(plan->definition().name) +
                "</a></li>");
   page.add("</ul>").answer(b, page.say("Events", "행사"));
 }

@@ -1,5 +1,6 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
 #include "codec/times.hpp"
+#include "http/public/payment_request.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "views/views.hpp"
@@ -76,7 +77,7 @@ void list_events(bridge& b, const call_ptr& c) {
 void show_event(bridge& b, const call_ptr& c) {
   std::string text;
   codec::json_writer w{text};
-  write_event(w, *c->event, *c->plan, true);
+  write_event(w, *c->event, *c->plan, true, offer_of(b.services().node.accounts, c->plan->definition()));
   answer_shared(b, c, std::move(text));
 }
 
