@@ -10,6 +10,7 @@ import urllib.error
 import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
+from hosted_provider import HostedProvider  # noqa: E402
 from programs import free_port  # noqa: E402
 
 NEXT_YEAR = time.gmtime().tm_year + 1  # a node refuses a new event that began more than a month ago
@@ -41,6 +42,7 @@ class Stack:
         self.provider_port = free_port()
         self.provider = self._start("sandbox-provider", "--listen", f"127.0.0.1:{self.provider_port}",
                                     "--data", self.data / "provider")
+        self.hosted = HostedProvider(self.data, self.provider_port)  # a client of that process, for the accounts `stripe` and `toss`
         self.port = free_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.node = None
@@ -54,7 +56,8 @@ class Stack:
 
     def start_node(self):
         self.node = self._start("sluiced", "--data", self.data / "node", "--listen", f"127.0.0.1:{self.port}",
-                                "--payment-provider", f"127.0.0.1:{self.provider_port}", "--partitions", "4", *self.options)
+                                "--payment-provider", f"127.0.0.1:{self.provider_port}", "--partitions", "4",
+                                *self.hosted.flags(self.url), *self.options)
         until = time.monotonic() + 30
         while True:
             try:

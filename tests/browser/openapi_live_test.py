@@ -11,11 +11,13 @@ import sys
 import tempfile
 import time
 import unittest
+import urllib.parse
 import urllib.request
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 from node import CONCERT, COURSE, NEXT_YEAR, Stack, http, programs_folder  # noqa: E402
+from programs import wait_for  # noqa: E402
 
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "number": (int, float), "boolean": bool}
 
@@ -164,6 +166,9 @@ class Examples(Running):
         self.send("extendHold", admission, 200)
         self.send("pay", admission, 201)
         self.left.discard("commitOffset")  # an offset is of one cluster; the walk commits one
+        # These need a reservation in a certain state, or another kind of event; the walk has both.
+        self.left -= {"beginCheckout", "bookHold", "resendOrder", "refundOrder", "refundReservation", "resolveRefund",
+                      "assignReservation", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -186,6 +191,8 @@ class Walk(Running):
     def test_every_answer_is_as_described(self):
         self.operators()
         self.customers()
+        self.redirects()
+        self.shops()
         self.mistakes()
         self.readers()
         self.reports()
@@ -274,6 +281,62 @@ class Walk(Running):
         self.ask("POST", f"{event}/queue/complete", 204, {}, token)
         token = self.ask("POST", f"{event}/queue", 200, {"userId": "joan"})["token"]
         self.ask("DELETE", f"{event}/queue", 204, token=token)
+
+    def example(self, method, path):
+        return self.specification.operation(method, path)["requestBody"]["content"]["application/json"]["example"]
+
+    def send_example(self, path, expect, token=None, **changes):
+        return self.ask("POST", path, expect, {**self.example("POST", path), **changes}, token, **self.once())
+
+    def redirects(self):
+        key = self.stack.key
+        self.stack.put_event(**{**CONCERT, "id": "hosted", "payment": "stripe", "checkoutSeconds": 300})
+        self.ask("GET", "/admin/v1/events/hosted", 200, token=key)
+        token, admission = self.stack.enter("hosted", "ada")
+        hold = self.stack.hold("hosted", admission, {"seats": ["A-1-1", "A-1-2"]})[1]["holdId"]
+
+        def begin():
+            return self.ask("POST", f"/api/v1/events/hosted/holds/{hold}/payment", 202, {"method": "redirect"}, admission,
+                            Prefer="wait=10", **self.once())
+        one = "/api/v1/reservations/" + begin()["reservationId"]
+        self.ask("DELETE", one + "/payment", 202, token=token)
+        self.assertEqual(self.ask("GET", one + "?waitMs=15000", 200, token=token)["reason"], "PAYMENT_ABANDONED")
+        paying = begin()
+        back = self.stack.hosted.pay(paying["redirectUrl"])
+        self.assertIn("303", self.specification.operation("GET", urllib.parse.urlsplit(back).path)["responses"])
+        one = "/reservations/" + paying["reservationId"]
+        self.assertEqual(self.ask("GET", f"/api/v1{one}?waitMs=15000", 200, token=token)["state"], "CONFIRMED")
+        self.send_example("/api/v1/payments/toss/webhook", 200)
+        self.send_example("/api/v1/payments/stripe/webhook", 400)
+        self.ask("DELETE", "/api/v1" + one, 422, {"seats": ["A-1-1"]}, token)
+
+        self.stack.hosted.habits(refunds="refuse")
+        self.send_example(f"/admin/v1{one}/refunds", 200, key, seats=["A-1-2"])
+        wait_for(lambda: self.ask("GET", "/admin/v1" + one, 200, token=key)["refunds"][0]["state"] == "FAILED")
+        self.stack.hosted.behave()
+        self.ask("GET", "/admin/v1/events/hosted/refunds?state=owed", 200, token=key)
+        self.send_example(f"/admin/v1{one}/refunds/1/resolve", 200, key)
+        self.send_example(f"/admin/v1{one}/assign", 409, key)
+        self.send_example("/admin/v1/events/hosted/actions/cancel", 204, key)
+        wait_for(lambda: self.ask("GET", "/admin/v1/events/hosted/stats", 200, token=key).get("cancellation", {}).get("finished"))
+        for path in ("/api/v1/events/hosted", "/admin/v1/events/hosted/reservations", "/admin/v1/events/hosted/audit"):
+            self.ask("GET", path, 200, token=key)
+        self.ask("GET", "/admin/v1/payment-accounts", 200, token=key)
+        self.ask("POST", "/admin/v1/payment-accounts/stripe/check", 200, {}, key)
+
+    def shops(self):
+        key = self.stack.key
+        self.stack.put_event(**{**CONCERT, "id": "shop", "payment": "external", "checkoutUrl": "https://shop.example/pay"})
+        event = "/api/v1/events/shop"
+        self.ask("GET", event, 200)
+        seats = ["A-1-1", "A-1-2"]
+        hold = f"{event}/holds/" + self.stack.hold("shop", self.stack.enter("shop", "ada")[1], {"seats": seats})[1]["holdId"]
+        self.send_example(hold + "/checkout", 200, key)
+        self.ask("DELETE", hold + "/checkout", 200, token=key)
+        self.send_example(hold + "/book", 409, key, amount=1)
+        booked = self.send_example(hold + "/book", 200, key)["reservationId"]
+        self.send_example(event + "/orders", 200, key, reservationId=booked, seats=seats)
+        self.send_example(f"{event}/orders/{booked}/refunds", 200, key, seats=seats[1:])
 
     def lines(self, path):
         self.specification.operation("GET", path.split("?")[0])

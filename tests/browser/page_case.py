@@ -48,45 +48,11 @@ class World:
             shutil.rmtree(cls.folder, ignore_errors=True)
 
 
-class PageTest(unittest.TestCase):
-    """One event of its own per story; every view it comes by is looked at for contrast, width and foreign loads."""
-    event = None
-
-    def setUp(self):
-        World.begin()
-        self.stack, self.browser = World.stack, World.browser
-        self.browser.size(1280, 900)
-        self.browser.dark(False)
-        self.browser.open(self.stack.url + "/")
-        self.browser.run("localStorage.clear(); sessionStorage.clear()")
-        self.browser.complaints()
-
-    def tearDown(self):
-        if self.event:
-            token = self.journey().get("token")
-            if token:
-                self.stack.inside.append((self.event, token))
-            self.browser.open("about:blank")
-            for event in (self.event, "course", "quartet"):
-                self.stack.remove(event)
-            self.event = None
-
-    def sell(self, template, **more):
-        self.event = f"{template['id']}-{self._testMethodName[5:].replace('_', '-')}"[:60]
-        self.file = {**template, "id": self.event, **more}
-        self.stack.put_event(**self.file)
-        self.browser.open("about:blank")
-        self.browser.open(f"{self.stack.url}/#/event/{self.event}")
-
-    def change(self, **more):
-        self.file.update(more)
-        self.stack.put_event(**self.file)
+class PageSteps(unittest.TestCase):
+    """A buyer's steps in `self.browser`, for the event `self.event`."""
 
     def journey(self):
         return json.loads(self.browser.run(f"return localStorage.getItem('sluice.journey.{self.event}')") or "{}")
-
-    def own_reservations(self):
-        return self.stack.reservations(self.journey()["token"])
 
     def look(self, name):
         """Judges what is on show, once nothing moves any more, and keeps a picture of it."""
@@ -153,7 +119,52 @@ class PageTest(unittest.TestCase):
         self.card(number)
         self.browser.press("button", "Pay €")
 
+    def pay_at_provider(self):
+        """Ends on the sandbox's hosted page, and returns its URL."""
+        self.wait_seat_map("checkout")
+        self.browser.click(".view-checkout button[type=submit]")
+        self.browser.find("#pay")
+        return self.browser.run("return location.href")
+
     def no_complaints(self, allowed=()):
         said = [e["message"] for e in self.browser.complaints() if e["level"] == "SEVERE"]
         left = [m for m in said if not any(a in m for a in allowed)]
         self.assertEqual(left, [])
+
+
+class PageTest(PageSteps):
+    """One event of its own per story; every view it comes by is looked at for contrast, width and foreign loads."""
+    event = None
+
+    def setUp(self):
+        World.begin()
+        self.stack, self.browser = World.stack, World.browser
+        self.browser.size(1280, 900)
+        self.browser.dark(False)
+        self.browser.open(self.stack.url + "/")
+        self.browser.run("localStorage.clear(); sessionStorage.clear()")
+        self.browser.complaints()
+
+    def tearDown(self):
+        if self.event:
+            token = self.journey().get("token")
+            if token:
+                self.stack.inside.append((self.event, token))
+            self.browser.open("about:blank")
+            for event in (self.event, "course", "quartet"):
+                self.stack.remove(event)
+            self.event = None
+
+    def sell(self, template, **more):
+        self.event = f"{template['id']}-{self._testMethodName[5:].replace('_', '-')}"[:60]
+        self.file = {**template, "id": self.event, **more}
+        self.stack.put_event(**self.file)
+        self.browser.open("about:blank")
+        self.browser.open(f"{self.stack.url}/#/event/{self.event}")
+
+    def change(self, **more):
+        self.file.update(more)
+        self.stack.put_event(**self.file)
+
+    def own_reservations(self):
+        return self.stack.reservations(self.journey()["token"])

@@ -21,6 +21,7 @@ from journey_stories import Journey  # noqa: E402,F401
 from line_stories import Line  # noqa: E402,F401
 from order_stories import Order  # noqa: E402,F401
 from page_case import OUTPUT, World  # noqa: E402
+from payment_stories import Redirect, Refunds, Shop  # noqa: E402,F401
 
 if __name__ == "__main__":
     reason = webdriver.missing()

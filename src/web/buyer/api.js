@@ -148,6 +148,8 @@ export const reservation = (id, token, o) =>
   call('GET', `api/v1/reservations/${id}`, { ...o, token }).then((a) => a.body);
 export const cancel = (id, token, o) =>
   call('DELETE', `api/v1/reservations/${id}`, { ...o, token }).then((a) => a.body);
+export const abandon = (id, token, o) =>
+  call('DELETE', `api/v1/reservations/${id}/payment`, { ...o, token }).then((a) => a.body);
 /// When the payment provider stopped answering; null: it answers, as far as this node knows.
 export const providerAwaySince = (o) =>
   once('GET', 'readyz', o ?? {})

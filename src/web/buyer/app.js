@@ -1,10 +1,11 @@
-// Which view is on: told by the address (#/, #/event/<id>/<step>, #/booking/<id>) and by what is stored about that event.
+// Which view is on: told by the address (#/, #/event/<id>/<step>, #/booking/<id>, #/return/<id>) and by what is stored about that event.
 import { event as askEvent, onTrouble } from './api.js';
 import { wear } from './appearance.js';
 import { el, say, setText } from './dom.js';
 import { chooseLanguage, language, t } from './format.js';
 import { takeOver } from './hand_over.js';
 import { watchHealth } from './health.js';
+import { takeReturn } from './pay_elsewhere.js';
 import { explain } from './problems.js';
 import * as store from './store.js';
 import * as viewBooking from './view_booking.js';
@@ -16,6 +17,7 @@ import * as viewJoin from './view_join.js';
 import * as viewLine from './view_line.js';
 import * as viewOrder from './view_order.js';
 import * as viewReceipt from './view_receipt.js';
+import * as viewReturned from './view_returned.js';
 import * as viewSeats from './view_seats.js';
 import { noteWayBack } from './way_back.js';
 
@@ -47,6 +49,7 @@ function wanted() {
   }
   if (kind === 'order' && id) return { view: viewOrder, id, name: `order:${id}` };
   if (kind === 'booking' && id) return { view: viewBooking, id, name: `booking:${id}` };
+  if (kind === 'return' && id) return { view: viewReturned, id, name: `returned:${id}` };
   return { view: viewEvents, name: 'events' };
 }
 
@@ -105,11 +108,14 @@ function show() {
   const handed = takeOver(place());
   noteWayBack(place()[1] === 'event' ? place()[2] : null);
   if (handed) history.replaceState(null, '', addressOf(handed, 'line')); // the ticket stays out of the history
+  const back = place()[1] === 'return' && place()[2] && takeReturn(place()[2]);
+  if (back) history.replaceState(null, '', back);
   const next = wanted();
   if (next.address && next.address !== location.hash) history.replaceState(null, '', next.address);
   // Whoever waits in front of a site has nothing to look for in the list of events.
   document.querySelector('.brand').href = next.id && store.wayBack(next.id) ? addressOf(next.id, 'join') : '#/';
-  const owner = next.step ? (store.journey(next.id).token ?? '') : store.hiddenBookings().join();
+  const { token, reservation } = next.step ? store.journey(next.id) : { token: store.hiddenBookings().join(), reservation: '' };
+  const owner = [token, reservation].join();
   if (next.name === shown && owner === shownFor) return;
   shownFor = owner;
   const first = shown === '';
@@ -181,6 +187,12 @@ addEventListener('online', () => {
   say(t`You are online again`);
 });
 addEventListener('hashchange', show);
+// Back from a provider's page or a shop, the browser may show this page as it was left. The payment has moved on since.
+addEventListener('pageshow', (e) => {
+  if (!e.persisted || !/^(checkout|receipt|booking):/.test(shown)) return;
+  shown = '';
+  show();
+});
 store.onOtherTab((event) => (place()[1] !== 'event' || place()[2] === event) && show());
 document.querySelector('.skip').addEventListener('click', (e) => {
   e.preventDefault();

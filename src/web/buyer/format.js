@@ -98,13 +98,14 @@ export const canCancel = (cancelUntil, now) => !cancelUntil || (cancelUntil !== 
 
 /**
  * The cancellation terms as a sentence; empty if they are unknown.
- * @param {{timeZone: string}} event
+ * @param {{timeZone: string, payment?: {method: string}}} event
  * @param {string | undefined} cancelUntil
  * @param {number} now
  * @returns {string}
  */
 export function cancelTerms(event, cancelUntil, now) {
   if (!cancelUntil) return '';
+  if (event.payment?.method === 'external' && cancelUntil === 'never') return t`Ask the shop about cancellations.`;
   if (cancelUntil === 'never') return t`Bookings for this event cannot be cancelled.`;
   return canCancel(cancelUntil, now)
     ? t`You can cancel until ${eventMoment(event, cancelUntil)}.`
@@ -155,7 +156,9 @@ export function orderLines(order, event) {
   }
   if (order.area) {
     const area = event?.areas?.find((a) => a.id === order.area);
-    lines.push({ what: places(order.quantity), where: area?.name ?? order.area, amount: order.amount });
+    // The amount stays what was paid, so it is not the price of the places that remain after some were returned.
+    const isRest = order.refunds?.filter((refund) => refund.quantity).length > (order.state === 'CONFIRMED' ? 0 : 1);
+    lines.push({ what: places(order.quantity), where: area?.name ?? order.area, amount: isRest ? null : order.amount });
   }
   return lines;
 }

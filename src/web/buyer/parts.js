@@ -89,7 +89,7 @@ export function orderTable(order, event) {
       'tr',
       {},
       el('th', { scope: 'row' }, line.what, el('small', { class: 'muted', text: line.where })),
-      el('td', { text: money(line.amount, order.currency) }),
+      el('td', { text: line.amount === null ? '' : money(line.amount, order.currency) }),
     ),
   );
   return el(
@@ -100,7 +100,12 @@ export function orderTable(order, event) {
     el(
       'tfoot',
       {},
-      el('tr', {}, el('th', { scope: 'row', text: t`Total` }), el('td', { text: money(order.amount, order.currency) })),
+      el(
+        'tr',
+        {},
+        el('th', { scope: 'row', text: order.refunds && order.amount ? t`Originally paid` : t`Total` }),
+        el('td', { text: money(order.amount, order.currency) }),
+      ),
     ),
   );
 }

@@ -13,7 +13,8 @@ const known = {
   NOT_CANCELLABLE: [t`This booking cannot be cancelled now.`, t`Look again in a moment.`],
   CANCELLATION_CLOSED: [t`This booking can no longer be cancelled.`, t`Ask the organiser.`],
   EXTENSION_LIMIT: [t`The time for these seats cannot be extended any further.`, t`Pay before the time runs out.`],
-  METHOD_NOT_ACCEPTED: [t`This way of paying cannot be used for this amount.`, t`Reload the page and try again.`],
+  METHOD_NOT_ACCEPTED: [t`This way of paying cannot be used for this order.`, t`Reload the page and try again.`],
+  PAYMENT_UNAVAILABLE: [t`Payments cannot be taken at the moment.`, t`Try again in a minute.`],
   SEAT_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],
   AREA_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],
   TOO_MANY_SEATS: [t`These are too many seats for one order.`, t`Choose fewer.`],
@@ -64,6 +65,11 @@ const declined = {
   PROVIDER_UNREACHABLE: [t`The payment provider did not answer in time.`, t`Choose again and try once more.`],
   CARD_NEEDED_AGAIN: [t`Your card number did not reach the bank.`, t`Choose again and pay once more.`],
   PAYMENT_TIMED_OUT: [t`The bank did not answer in time.`, t`Choose again and try once more, or use another card.`],
+  PAYMENT_UNAVAILABLE: [t`Payments cannot be taken at the moment. This is not a problem with your card.`, t`Try again later.`],
+  PAYMENT_ABANDONED: [t`The checkout was ended without a payment.`, t`Choose your seats again.`],
+  PAYMENT_MISMATCH: [t`The payment did not match your order, so we did not accept it.`, t`Choose again and try once more.`],
+  EVENT_CANCELLED: [t`The organiser has cancelled this event.`, t`Look at the other events.`],
+  RESTORED: [t`This payment was interrupted by a problem on our side.`, t`Choose again and try once more.`],
 };
 
 /// {text, next} of anything thrown.
@@ -74,7 +80,9 @@ export function explain(problem) {
 }
 
 /// Why a payment failed, from the reservation's reason.
-export function explainDecline(reason) {
+export function explainDecline(reason, method) {
+  if (reason === 'PAYMENT_TIMED_OUT' && ['redirect', 'external'].includes(method))
+    return { text: t`The time to pay ran out.`, next: t`Choose your seats again.` };
   const [text, next] = declined[reason] ?? declined.PAYMENT_DECLINED;
   return { text, next };
 }

@@ -1,66 +1,21 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from './api.js';
-import { el, every, say, setText, sleep } from './dom.js';
-import { canCancel, cancelTerms, money, t, timeOfDay } from './format.js';
+import { button, el, every, say, setText, sleep } from './dom.js';
+import { canCancel, cancelTerms, t } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
-import { explain, explainDecline } from './problems.js';
+import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
+import { refundList } from './refund_list.js';
+import { headings, stageOf, words } from './reservation_words.js';
 import { seatPictures } from './seat_legend.js';
+import * as store from './store.js';
 import { follow, longPoll } from './stream.js';
 
-const settled = ['CONFIRMED', 'FAILED', 'CANCELLED', 'REFUNDED'];
+const settled = ['CONFIRMED', 'FAILED', 'CANCELLED', 'REFUNDED', 'REFUND_FAILED'];
+const waiting = ['OPENING', 'ABANDONING', 'PAYING', 'REFUND_PENDING'];
 const slowAfter = 6_000;
 
-const headings = {
-  PAYING: t`Your payment is under way`,
-  CONFIRMED: t`Your booking is confirmed`,
-  FAILED: t`The payment failed`,
-  STUCK: t`We are checking your payment`,
-  CANCELLING: t`Your booking is being cancelled`,
-  CANCELLED: t`Your booking is cancelled`,
-  REFUND_PENDING: t`Your refund is on its way`,
-  REFUNDED: t`Your refund is complete`,
-};
-
-/// `kept`: the hold of a failed payment, while it lasts; `ended`: else why not. `away`: since when the node hears nothing.
-function words(r, { kept, ended, away, slow }) {
-  const since = r.providerSilentSince ?? (slow ? away : null);
-  const silent = since ? t`The payment provider has not answered since ${timeOfDay(since)}.` : '';
-  const { text: reason, next } = explainDecline(r.reason);
-  switch (r.state) {
-    case 'PAYING':
-      if (silent) return t`${silent} Your places are kept, and we keep asking. You will not be charged twice.`;
-      return slow
-        ? `${t`Your places are kept while the payment is processed.`} ${t`This takes longer than usual, and we are asking the payment provider again. You may close this page; you will not be charged twice.`}`
-        : t`Your places are kept while the payment is processed.`;
-    case 'CONFIRMED':
-      return r.amount
-        ? t`The payment is complete. Show the number at the entrance.`
-        : t`Confirmed. Show the number at the entrance.`;
-    case 'FAILED':
-      if (kept)
-        return t`${reason} You were not charged, and your places are still kept for you until ${timeOfDay(kept.expiresAt)}. Pay again, or use another card.`;
-      if (ended === 'CARDS_DECLINED') {
-        const { text, next: todo } = explain({ code: ended });
-        return t`${reason} You were not charged. ${text} ${todo}`;
-      }
-      return t`${reason} You were not charged, and your places went back on sale. ${next}`;
-    case 'STUCK':
-      return `${silent} ${t`The payment provider has not confirmed yet whether you paid. Your places stay reserved while we keep asking. You do not need to do anything; please do not pay again.`}`.trim();
-    case 'CANCELLED':
-      return t`The places went back on sale.`;
-    case 'CANCELLING':
-      return t`The places are going back on sale.`;
-    case 'REFUND_PENDING':
-      return t`The places went back on sale. Your refund is on its way to your card: ${money(r.amount, r.currency)}`;
-    case 'REFUNDED':
-      return t`Refunded to your card: ${money(r.amount, r.currency)}`;
-    default:
-      return '';
-  }
-}
-
-/// `actions(reservation, kept)`: what can be done next, as buttons. `findHold(reservation)`: the hold of a failed payment, if
-/// it lasts; throws why it does not. `stored`: {order, event} as they were, for doors without a connection.
+/// `actions(reservation, kept, eventCancelled)`: what can be done next, as buttons. `findHold(reservation)`: the hold of a failed
+/// payment, if it lasts; throws why it does not. `stored`: {order, event} as they were, for doors without a connection.
 export async function showReservation(root, { id, token, signal, title, actions, onState, findHold, stored }) {
   const orStored = (ask, known) =>
     ask({ signal, tries: known ? 1 : undefined }).catch((problem) => {
@@ -68,10 +23,11 @@ export async function showReservation(root, { id, token, signal, title, actions,
       throw problem;
     });
   let r = await orStored((o) => api.reservation(id, token, o), stored?.order);
-  const event = await orStored((o) => api.event(r.event, o), stored?.event);
+  let event = await orStored((o) => api.event(r.event, o), stored?.event);
   const box = problemBox();
   const mark = el('div', { class: 'mark', 'aria-hidden': 'true' });
   const heading = el('h2', {});
+  const note = el('p', { class: 'message', text: t`The organiser has cancelled this event.` });
   const text = el('p', { class: 'lead' });
   const wait = el('progress', { 'aria-label': t`Payment under way` });
   const number = el(
@@ -91,63 +47,120 @@ export async function showReservation(root, { id, token, signal, title, actions,
     shown = '';
     draw();
   });
+  const toPay = timer(t`Time left to pay`, signal);
   const state = el(
     'section',
     { class: 'card state-card' },
     mark,
     heading,
+    note,
     text,
     left.node,
+    toPay.node,
     wait,
     number,
     terms,
     box.node,
     buttons,
   );
-  const order = el('section', { class: 'card' }, el('h2', { text: t`What you booked` }), orderTable(r, event));
-  const head = eventHead(event);
-  root.append(head, el('div', { class: 'columns' }, state, order));
-  if (r.seats.length)
-    seatPictures(r, event, signal)
-      .then((p) => order.append(...p))
-      .catch(() => {});
+  const orderHeading = el('h2', {});
+  const order = el('section', { class: 'card' });
+  root.append(eventHead(event), el('div', { class: 'columns' }, state, order));
 
   const since = Date.now();
   const isSlow = () => r.state === 'PAYING' && Date.now() - since > slowAfter;
+  const isDisputed = () => ['OPEN', 'LOST'].includes(r.dispute);
   let shown = '';
+  let ordered = '';
   let offersCancel = false;
   let kept = null;
   let ended = null;
   let away = null;
-  const show = async (next) => {
+  let leaving = r.method === 'redirect' && store.leavingWith(r.event) === r.holdId;
+  let abandoning = false;
+  const show = async (next, again = false) => {
     if (signal.aborted) return;
+    const wasFailed = r.state === 'FAILED' && shown !== '';
     r = next;
-    if (r.state === 'FAILED' && shown !== 'FAILED') {
+    if (r.state === 'FAILED' && (!wasFailed || again)) {
       kept = await findHold?.(r).catch((problem) => ((ended = problem.code), null));
       if (kept) left.until(api.now() + kept.expiresInSeconds * 1000);
     }
-    if (!signal.aborted) draw();
+    if (signal.aborted) return;
+    draw();
+    if (!leaving || (r.state === 'PAYING' && !r.redirectUrl)) return;
+    leaving = false;
+    store.setLeavingWith(r.event, null);
+    if (r.redirectUrl) leaveFor(r.redirectUrl);
   };
 
+  function drawOrder() {
+    setText(orderHeading, r.state === 'CONFIRMED' ? t`What you booked` : t`Your order`);
+    const content = JSON.stringify([r.seats, r.quantity, r.refunds]);
+    if (ordered === content) return;
+    ordered = content;
+    order.replaceChildren(orderHeading, orderTable(r, event), ...refundList(r));
+    if (r.seats.length)
+      seatPictures(r, event, signal)
+        .then((p) => ordered === content && order.append(...p))
+        .catch(() => {});
+  }
+
   function draw() {
-    setText(heading, headings[r.state] ?? r.state);
-    setText(text, words(r, { kept, ended, away, slow: isSlow() }));
+    const eventCancelled = Boolean(event.cancelled || r.reason === 'EVENT_CANCELLED' || r.refunds?.some((one) => one.source === 'event'));
+    const known = { kept, ended, away, slow: isSlow(), leaving, justPaid: hasJustPaid(r), abandoning, eventCancelled };
+    const stage = stageOf(r, known);
+    setText(heading, headings[stage] ?? stage);
+    setText(text, words(r, known));
+    note.hidden = !eventCancelled;
     left.node.hidden = !kept;
-    setText(terms, cancelTerms(event, r.cancelUntil, api.now()));
-    terms.hidden = !r.cancelUntil;
-    const cancellable = r.state === 'CONFIRMED' && canCancel(r.cancelUntil, api.now());
-    if (shown === r.state && offersCancel === cancellable) return;
-    shown = r.state;
-    offersCancel = cancellable;
-    state.dataset.state = r.state;
-    wait.hidden = r.state !== 'PAYING' && r.state !== 'REFUND_PENDING';
+    const rule = isDisputed()
+      ? t`This payment is disputed with your bank, so the booking cannot be cancelled here.`
+      : cancelTerms(event, r.cancelUntil, api.now());
+    setText(terms, rule);
+    terms.hidden = stage !== 'CONFIRMED' || !rule;
+    drawOrder();
+    offersCancel = stage === 'CONFIRMED' && !isDisputed() && canCancel(r.cancelUntil, api.now());
+    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds]);
+    if (shown === look) return;
+    shown = look;
+    state.dataset.stage = stage;
+    toPay.node.hidden = stage !== 'UNPAID' || !r.payBefore;
+    toPay.until(toPay.node.hidden ? null : r.payBefore);
+    wait.hidden = !waiting.includes(stage);
     number.hidden = r.state === 'FAILED' || r.state === 'PAYING'; // nothing to show at a door yet
-    order.querySelector('h2').textContent = r.state === 'CONFIRMED' ? t`What you booked` : t`Your order`;
-    title(headings[r.state] ?? t`Booking`);
-    buttons.replaceChildren(...actions(r, kept), ...(cancellable ? [cancelButton()] : []));
+    title(headings[stage] ?? t`Booking`);
+    buttons.replaceChildren(...payButtons(stage), ...actions(r, kept, eventCancelled), ...(offersCancel ? [cancelButton()] : []));
     say(`${heading.textContent}. ${text.textContent}`, r.state !== 'PAYING');
     onState?.(r, event);
   }
+
+  /// Only the shop can end its checkout.
+  function payButtons(stage) {
+    const link = r.method === 'external' ? shopUrl(event, r.holdId) : r.redirectUrl;
+    return [
+      stage === 'UNPAID' && link && button(t`Continue payment`, () => leaveFor(link), { class: 'main' }),
+      ['UNPAID', 'OPENING'].includes(stage) && r.method === 'redirect' && abandonButton(),
+    ].filter(Boolean);
+  }
+
+  const abandonButton = () =>
+    askFirst(t`Cancel payment`, {
+      question: t`Cancel this payment?`,
+      keep: t`Keep it`,
+      sure: t`Yes, cancel`,
+      act: async () => {
+        leaving = false;
+        store.setLeavingWith(r.event, null);
+        try {
+          const answer = await api.abandon(id, token, { signal });
+          abandoning = true;
+          if (r.state === 'PAYING') show(answer); // the stream may have been faster
+        } catch (problem) {
+          if (!signal.aborted) box.show(problem);
+        }
+      },
+    });
 
   const cancelButton = () =>
     askFirst(t`Cancel this booking`, {
@@ -181,7 +194,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
       signal: over.signal,
       on: (_, next) => hear(next),
       poll: async (pollSignal) => {
-        const answer = await longPoll(api.reservationPath(id), { token, signal: pollSignal });
+        const until = r.method === 'redirect' && !r.redirectUrl ? 'redirect' : '';
+        const answer = await longPoll(api.reservationPath(id), { token, until, signal: pollSignal });
         hear(answer.body);
         await sleep(1_000, pollSignal);
         return over.signal.aborted;
@@ -189,8 +203,17 @@ export async function showReservation(root, { id, token, signal, title, actions,
     });
   }
 
+  /// A settled reservation has no stream, but the organiser or the shop can still change it.
+  async function lookAgain() {
+    if (document.hidden || !settled.includes(r.state)) return;
+    event = await api.event(r.event, { signal, tries: 1 });
+    await show(await api.reservation(id, token, { signal, tries: 1 }), true);
+    if (!settled.includes(r.state)) listen();
+  }
+
+  document.addEventListener('visibilitychange', () => lookAgain().catch(() => {}), { signal });
   show(r);
   if (!settled.includes(r.state)) listen();
   every(2_000, () => (r.state === 'PAYING' || offersCancel) && draw(), signal);
-  every(5_000, async () => r.state === 'PAYING' && isSlow() && (away = await api.providerAwaySince({ signal })), signal);
+  every(5_000, async () => isSlow() && r.method !== 'redirect' && (away = await api.providerAwaySince({ signal })), signal);
 }

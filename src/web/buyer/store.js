@@ -160,6 +160,14 @@ export function noteBooking(order) {
 export const card = (key) => read(`card.${key}`, () => sessionStorage);
 export const setCard = (key, number) => write(`card.${key}`, number, () => sessionStorage);
 
+/// The hold whose payment this tab began. The tab goes to the provider's page once; Back and other tabs only offer the link.
+export const leavingWith = (/** @type {string} */ event) => read(`leaving.${event}`, () => sessionStorage);
+export const setLeavingWith = (/** @type {string} */ event, /** @type {string | null} */ hold) =>
+  write(`leaving.${event}`, hold, () => sessionStorage);
+/// How this tab last came back from a provider's page: {reservation, paid, at}.
+export const returned = (/** @type {string} */ event) => read(`returned.${event}`, () => sessionStorage);
+export const setReturned = (/** @type {string} */ event, /** @type {object} */ how) => write(`returned.${event}`, how, () => sessionStorage);
+
 export function newKey() {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');

@@ -81,6 +81,6 @@ function followUntilAborted({ path, token, events, on, poll, signal }) {
 }
 
 /// A long poll that answers when the thing changed since `etag`, or after `waitMs`.
-export function longPoll(path, { token, etag, waitMs = 20_000, signal }) {
-  return call('GET', `${path}?waitMs=${waitMs}`, { token, etag, signal, timeout: waitMs + 10_000, tries: 1 });
+export function longPoll(path, { token, etag, waitMs = 20_000, until = '', signal }) {
+  return call('GET', `${path}?waitMs=${waitMs}${until && `&until=${until}`}`, { token, etag, signal, timeout: waitMs + 10_000, tries: 1 });
 }

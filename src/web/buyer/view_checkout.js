@@ -3,22 +3,23 @@ import * as api from './api.js';
 import { busy, button, el, every, isBusy, say } from './dom.js';
 import { cancelTerms, money, t, timeOfDay } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
+import { leaveFor, payByRedirect, reservationOf, shopUrl } from './pay_elsewhere.js';
 import { endsVisit, isGone } from './problems.js';
 import { seatPictures } from './seat_legend.js';
 import * as store from './store.js';
 import { rareTestCards, spaced, testCards } from './test_cards.js';
 
-function cardForm() {
+function cardForm(isTest) {
   const input = el('input', {
     id: 'card',
     name: 'card',
     type: 'text',
     inputmode: 'numeric',
-    autocomplete: 'off',
+    autocomplete: isTest ? 'off' : 'cc-number',
     spellcheck: 'false',
     maxlength: 23,
-    placeholder: '4242 4242 4242 4242',
-    'aria-describedby': 'card-help',
+    placeholder: isTest && '4242 4242 4242 4242',
+    'aria-describedby': isTest && 'card-help',
   });
   const pick = (c) =>
     button(
@@ -36,21 +37,35 @@ function cardForm() {
       b.append(el('code', { text: spaced(c.number) }), el('span', { text: c.what }));
       return el('li', {}, b);
     });
-  const node = el(
-    'div',
-    { class: 'cards' },
-    el('label', { for: 'card', text: t`Card number` }),
-    input,
-    el('p', { id: 'card-help', class: 'muted small', text: t`This is a test site: no money is charged. Choose a test card:` }),
-    el('ul', { class: 'test-cards' }, listed(testCards)),
-    el(
-      'details',
-      {},
-      el('summary', { text: t`Cards that test rare errors` }),
-      el('ul', { class: 'test-cards' }, listed(rareTestCards)),
-    ),
-  );
+  const node = el('div', { class: 'cards' }, el('label', { for: 'card', text: t`Card number` }), input);
+  if (isTest)
+    node.append(
+      el('p', { id: 'card-help', class: 'muted small', text: t`This is a test site: no money is charged. Choose a test card:` }),
+      el('ul', { class: 'test-cards' }, listed(testCards)),
+      el(
+        'details',
+        {},
+        el('summary', { text: t`Cards that test rare errors` }),
+        el('ul', { class: 'test-cards' }, listed(rareTestCards)),
+      ),
+    );
   return { node, input, number: () => input.value.replace(/[\s-]/g, '') };
+}
+
+/// The form's heading, explanation and button, by the method of payment.
+function wording(method, held, shop) {
+  const pay = t`Pay ${money(held.amount, held.currency)}`;
+  if (method === 'free') return [t`Nothing to pay`, t`These places are free of charge. Confirm to book them.`, t`Confirm`];
+  if (method === 'card') return [t`Pay by card`, '', pay];
+  if (method === 'redirect')
+    return [t`Pay by card`, t`You enter your card on the payment provider's page, and then come back here. Your places are kept meanwhile.`, pay];
+  return [
+    t`Finish in the shop`,
+    shop
+      ? t`You complete this order in the organiser's shop. Your booking appears here afterwards.`
+      : t`Go back to the organiser's shop to complete this order. Your booking appears here afterwards.`,
+    t`Continue to the shop`,
+  ];
 }
 
 export async function mount(root, context) {
@@ -61,14 +76,16 @@ export async function mount(root, context) {
   let held = own.hold;
   title(t`Payment`);
   const box = problemBox();
-  const left = timer(t`Held for you for`, signal, () => lapsed({ code: 'HOLD_LAPSED' }));
+  const offered = event.payment?.method ?? 'card';
   const free = held.amount === 0;
-  const card = free ? null : cardForm();
-  const pay = el('button', {
-    type: 'submit',
-    class: 'main',
-    text: free ? t`Confirm` : t`Pay ${money(held.amount, held.currency)}`,
-  });
+  const method = free && offered !== 'external' ? 'free' : offered;
+  const isTest = event.payment?.test === true;
+  const shop = method === 'external' ? shopUrl(event, held.holdId) : null;
+  // A shop may have pinned or booked the hold without this page's knowledge.
+  const left = timer(t`Held for you for`, signal, () => (method === 'external' ? look() : lapsed({ code: 'HOLD_LAPSED' })));
+  const card = method === 'card' ? cardForm(isTest) : null;
+  const [heading, explanation, payText] = wording(method, held, shop);
+  const pay = el('button', { type: 'submit', class: 'main', text: payText, hidden: method === 'external' && !shop });
   const longer = button(t`More time`, extend, { class: 'quiet' });
   const actions = el(
     'p',
@@ -86,8 +103,9 @@ export async function mount(root, context) {
   const form = el(
     'form',
     { novalidate: true },
-    el('h2', { text: free ? t`Nothing to pay` : t`Pay by card` }),
-    card?.node ?? el('p', { class: 'muted', text: t`These places are free of charge. Confirm to book them.` }),
+    el('h2', { text: heading }),
+    card?.node ?? el('p', { class: 'muted', text: explanation }),
+    method === 'redirect' && isTest && el('p', { class: 'message small', text: t`This is a test site: no money is charged.` }),
     away,
     box.node,
     pay,
@@ -111,7 +129,7 @@ export async function mount(root, context) {
       .catch(() => {});
 
   const lookAtProvider = async () => {
-    const since = free ? null : await api.providerAwaySince({ signal });
+    const since = !card ? null : await api.providerAwaySince({ signal });
     away.hidden = !since;
     if (since)
       away.textContent = t`The payment provider has not answered since ${timeOfDay(since)}. A payment may fail for now; your places stay yours until their time runs out.`;
@@ -122,18 +140,20 @@ export async function mount(root, context) {
   form.addEventListener('submit', (e) => {
     e.preventDefault();
     if (isBusy(pay)) return;
+    if (shop) return leaveFor(shop);
     const number = card?.number() ?? '';
     if (card && !/^\d{12,19}$/.test(number)) {
-      box.show({ text: t`A card number has 12 to 19 digits.`, next: t`Check the number, or choose a test card.` });
+      box.show({ text: t`A card number has 12 to 19 digits.`, next: isTest ? t`Check the number, or choose a test card.` : t`Check the number.` });
       card.input.setAttribute('aria-invalid', 'true');
       return card.input.focus();
     }
     card?.input.removeAttribute('aria-invalid');
     // Stored before it is sent. A second click, another tab and a reload all send this very payment again.
     const known = store.journey(id).paying;
-    const same = known?.hold === held.holdId && (free || store.card(known.key) === number);
+    const same = known?.hold === held.holdId && (!card || store.card(known.key) === number);
     const paying = same ? known : { key: store.newKey(), hold: held.holdId };
-    if (!free) store.setCard(paying.key, number);
+    if (card) store.setCard(paying.key, number);
+    if (method === 'redirect') store.setLeavingWith(id, held.holdId);
     store.update(id, { paying });
     send(paying);
   });
@@ -143,11 +163,12 @@ export async function mount(root, context) {
     busy(pay, true);
     rest(true);
     pay.textContent = t`Paying…`;
-    const number = free ? null : store.card(paying.key);
+    const number = card ? store.card(paying.key) : null;
+    const options = { signal, timeout: 20_000 };
     try {
-      if (!free && !number) return await findReservation(); // another tab has the card: see what became of it
-      const body = free ? { method: 'free' } : { method: 'card', card: number };
-      taken(await api.pay(id, paying.hold, token, paying.key, body, { signal, timeout: 20_000 }));
+      if (method === 'redirect') return taken(await payByRedirect(id, paying, token, options));
+      if (method !== 'free' && !number) return await findReservation(); // another tab has the card: see what became of it
+      taken(await api.pay(id, paying.hold, token, paying.key, card ? { method, card: number } : { method }, options));
     } catch (problem) {
       if (signal.aborted) return;
       if (['PAYMENT_RUNNING', 'IDEMPOTENCY_KEY_REUSED', 'HOLD_UNKNOWN'].includes(problem.code))
@@ -159,7 +180,7 @@ export async function mount(root, context) {
   function unpaid(problem) {
     busy(pay, false);
     rest(false);
-    pay.textContent = free ? t`Confirm` : t`Pay ${money(held.amount, held.currency)}`;
+    pay.textContent = payText;
     if (!problem) return;
     if (!problem.passing) store.update(id, { paying: undefined });
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
@@ -172,7 +193,7 @@ export async function mount(root, context) {
   /// The answer to a payment was lost: the list of one's reservations knows.
   async function findReservation(problem) {
     const all = await api.reservations(own.token, { signal });
-    const found = all.find((r) => r.holdId === held.holdId);
+    const found = reservationOf(all, held.holdId);
     if (found) return taken(found);
     store.update(id, { paying: undefined });
     unpaid(problem);
@@ -249,10 +270,15 @@ export async function mount(root, context) {
     } catch (problem) {
       if (signal.aborted) return;
       if (problem.code === 'PAYMENT_RUNNING' || problem.code === 'HOLD_UNKNOWN') return findReservation(problem);
+      // The visit may have ended while the buyer was paying elsewhere. Reservations can still be read then.
+      const found = problem.passing ? null : reservationOf(await api.reservations(own.token, { signal }).catch(() => []), held.holdId);
+      if (signal.aborted) return;
+      if (found && found.state !== 'FAILED') return taken(found);
       lapsed(problem, endsVisit(problem));
     }
   }
 
+  if (method === 'external') document.addEventListener('visibilitychange', () => document.hidden || look(), { signal });
   if (own.expected !== undefined && own.expected !== held.amount)
     box.show({
       text: t`The price has changed since you chose.`,

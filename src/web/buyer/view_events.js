@@ -15,6 +15,7 @@ const became = {
   CANCELLED: t`Cancelled`,
   REFUND_PENDING: t`Cancelled`,
   REFUNDED: t`Cancelled`,
+  REFUND_FAILED: t`Refund not completed`,
 };
 const goOn = {
   line: t`Back to your place in line`,
@@ -29,7 +30,7 @@ function card(event) {
   const isOver = event.phase === 'CLOSED' && at === 'line';
   const step = isOver ? 'join' : store.isUnpaid(event.id) ? 'paying' : at;
   const p = phase(event.phase);
-  const chip = el('span', { class: `chip phase-${event.phase.toLowerCase()}`, text: p.name });
+  const chip = el('span', { class: `chip phase-${event.phase.toLowerCase()}`, text: event.cancelled ? t`Cancelled` : p.name });
   const price = el('span', { class: 'price', text: '\u00a0' });
   const left = el('span', { class: 'left muted', text: '\u00a0' });
   const bar = meter(t`Share of ${event.name} still available`, 0, event.capacity);
@@ -58,7 +59,7 @@ function card(event) {
     node,
     phase(word) {
       chip.className = `chip phase-${word.toLowerCase()}`;
-      setText(chip, phase(word).name);
+      if (!event.cancelled) setText(chip, phase(word).name);
     },
     /// Somebody who waits, and looks at this list meanwhile.
     async turn(signal) {
@@ -91,6 +92,7 @@ export async function mount(root, { signal, title, placeInList }) {
   );
   root.append(list);
   const own = store.bookings();
+  const updates = []; // of bookings that change if their event is cancelled
   if (own.length) {
     root.append(
       el(
@@ -102,8 +104,7 @@ export async function mount(root, { signal, title, placeInList }) {
           {},
           own.map((b) => {
             const chip = el('span', { class: 'chip', text: became[b.state] ?? '', hidden: !became[b.state] });
-            // Nobody may take a payment for open that has been settled since.
-            if (['PAYING', 'STUCK'].includes(b.state))
+            const update = () =>
               api
                 .reservation(b.id, b.token, { signal, tries: 2 })
                 .then((r) => {
@@ -112,6 +113,9 @@ export async function mount(root, { signal, title, placeInList }) {
                   chip.hidden = !became[r.state];
                 })
                 .catch(() => {});
+            // Nobody may take a payment for open that has been settled since.
+            if (['PAYING', 'STUCK', 'REFUND_FAILED'].includes(b.state)) update();
+            else if (b.state === 'CONFIRMED') updates.push({ event: b.event?.id, update });
             return el(
               'li',
               {},
@@ -126,6 +130,7 @@ export async function mount(root, { signal, title, placeInList }) {
   }
 
   let events = await api.events({ signal });
+  for (const { event, update } of updates) if (events.some((e) => e.id === event && e.cancelled)) update();
   list.setAttribute('aria-busy', 'false');
   if (!events.length) {
     list.replaceChildren(

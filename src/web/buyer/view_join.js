@@ -169,7 +169,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       s.phase === 'PREQUEUE'
         ? t`The opening is delayed. You can join the line already.`
         : t`The opening is delayed. You can join here as soon as the sale begins.`;
-    const notOpen = isLate ? delay : `${p.name}. ${outside}`;
+    const notOpen = event.cancelled ? t`The organiser has cancelled this event.` : isLate ? delay : `${p.name}. ${outside}`;
     const isAhead = !isLate && ['SCHEDULED', 'PREQUEUE'].includes(s.phase) && Boolean(event.saleWindow?.opensAt);
     opens.node.hidden = !isAhead;
     if (isAhead) opens.until(event.saleWindow.opensAt);

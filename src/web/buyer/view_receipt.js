@@ -2,6 +2,7 @@
 import * as api from './api.js';
 import { button, el } from './dom.js';
 import { t } from './format.js';
+import { reservationOf } from './pay_elsewhere.js';
 import { showReservation } from './reservation_card.js';
 import * as store from './store.js';
 
@@ -25,6 +26,19 @@ export async function mount(root, { id, signal, go, title, step }) {
     store.update(id, { reservation: undefined, hold: undefined, paying: undefined });
     go();
   };
+  const findHold = async (r) => {
+    try {
+      return await api.ownHold(id, r.holdId, own.admission?.token, { signal });
+    } catch (problem) {
+      // A shop, or another device, may have paid for the hold since this payment failed.
+      const later = reservationOf(await api.reservations(own.token, { signal }), r.holdId);
+      if (later && later.state !== 'FAILED' && !signal.aborted) {
+        store.update(id, { reservation: later.reservationId, outcome: later.state });
+        go();
+      }
+      throw problem;
+    }
+  };
   await showReservation(root, {
     id: own.reservation,
     token: own.token,
@@ -47,8 +61,9 @@ export async function mount(root, { id, signal, go, title, step }) {
         state: r.state,
       });
     },
-    findHold: (r) => api.ownHold(id, r.holdId, own.admission?.token, { signal }),
-    actions: (r, kept) => {
+    findHold,
+    actions: (r, kept, eventCancelled) => {
+      if (eventCancelled) return [el('a', { class: 'button', href: '#/', text: t`All events` })];
       if (r.state === 'FAILED' && kept)
         return [
           button(

@@ -1,0 +1,158 @@
+// What the page says about a reservation in each of its stages.
+import { money, t, timeOfDay } from './format.js';
+import { explain, explainDecline } from './problems.js';
+
+/**
+ * @typedef {{amount: number, state: string, source: string, createdAt: string, seats: {row: string, number: string}[],
+ *   quantity?: number, replacedBy?: number}} Refund
+ * @typedef {{state: string, reason?: string, method?: string, amount: number, currency: string, redirectUrl?: string,
+ *   payBefore?: string, providerSilentSince?: string, refunds?: Refund[], refundedAmount?: number}} Reservation
+ */
+
+/**
+ * What the page knows beside the reservation.
+ * @typedef {object} Circumstances
+ * @property {{expiresAt: string} | null} kept the hold of a failed payment, while it lasts
+ * @property {string | null} ended otherwise the code that says why it does not
+ * @property {string | null} away since when the node has not heard from the provider
+ * @property {boolean} slow
+ * @property {boolean} leaving this tab is about to go to the provider's page
+ * @property {boolean} justPaid the buyer has just come back from there
+ * @property {boolean} abandoning
+ * @property {boolean} eventCancelled
+ */
+
+/** @type {Record<string, string>} */
+export const headings = {
+  OPENING: t`Opening the payment page`,
+  UNPAID: t`Finish your payment`,
+  ABANDONING: t`Your payment is being cancelled`,
+  PAYING: t`Your payment is under way`,
+  CONFIRMED: t`Your booking is confirmed`,
+  ABANDONED: t`The payment was cancelled`,
+  FAILED: t`The payment failed`,
+  STUCK: t`We are checking your payment`,
+  CANCELLING: t`Your booking is being cancelled`,
+  CANCELLED: t`Your booking is cancelled`,
+  REFUND_PENDING: t`Your refund is on its way`,
+  REFUNDED: t`Your refund is complete`,
+  REFUND_FAILED: t`Your refund has not been completed`,
+};
+
+/**
+ * The reservation's state, or a finer stage of it.
+ * @param {Reservation} r
+ * @param {Circumstances} known
+ * @returns {string} a key of `headings`
+ */
+export function stageOf(r, known) {
+  if (r.state === 'FAILED' && r.reason === 'PAYMENT_ABANDONED') return 'ABANDONED';
+  if (r.state === 'STUCK' && r.refunds) return 'REFUND_PENDING';
+  if (r.state === 'CONFIRMED' && known.eventCancelled) return 'CANCELLING';
+  if (r.state !== 'PAYING') return r.state;
+  if (known.abandoning) return 'ABANDONING';
+  if (known.leaving) return 'OPENING';
+  return r.method === 'external' || (r.redirectUrl && !known.justPaid) ? 'UNPAID' : 'PAYING';
+}
+
+/**
+ * @param {Reservation} r
+ * @param {string[]} states
+ * @returns {string} the sum of its refunds in these states; a cancellation without records refunds everything
+ */
+function refundsIn(r, ...states) {
+  const sum = r.refunds?.reduce((all, refund) => all + (states.includes(refund.state) ? refund.amount : 0), 0);
+  return money(sum || r.amount, r.currency);
+}
+
+/**
+ * @param {Reservation} r
+ * @param {Circumstances} known
+ */
+function failure(r, { kept, ended }) {
+  const { text: reason, next } = explainDecline(r.reason, r.method);
+  // Only the shop knows what it has charged.
+  if (r.method === 'external')
+    return kept
+      ? t`${reason} Nothing was booked. Your places are still kept for you until ${timeOfDay(kept.expiresAt)}.`
+      : t`${reason} Nothing was booked. If the shop has charged you, contact the shop.`;
+  if (r.reason === 'EVENT_CANCELLED') return t`You were not charged.`;
+  if (kept && r.method === 'redirect')
+    return t`${reason} You were not charged, and your places are still kept for you until ${timeOfDay(kept.expiresAt)}.`;
+  if (kept)
+    return t`${reason} You were not charged, and your places are still kept for you until ${timeOfDay(kept.expiresAt)}. Pay again, or use another card.`;
+  if (ended === 'CARDS_DECLINED') {
+    const { text, next: todo } = explain({ code: ended });
+    return t`${reason} You were not charged. ${text} ${todo}`;
+  }
+  return t`${reason} You were not charged, and your places went back on sale. ${next}`;
+}
+
+/**
+ * @param {Reservation} r
+ * @param {Circumstances} known
+ * @returns {(string | false)[]}
+ */
+function sentences(r, known) {
+  const since = r.providerSilentSince ?? (known.slow ? known.away : null);
+  const silent = since ? t`The payment provider has not answered since ${timeOfDay(since)}.` : '';
+  const backOnSale = !known.eventCancelled && t`The places went back on sale.`;
+  switch (stageOf(r, known)) {
+    case 'OPENING':
+      return [t`Your places are kept. The payment page opens by itself.`, known.slow && (silent || t`This takes longer than usual.`)];
+    case 'UNPAID':
+      return [
+        Boolean(r.payBefore) && t`Your places are kept until ${timeOfDay(r.payBefore)}.`,
+        t`If you have paid already, your booking will appear here. You will not be charged twice.`,
+      ];
+    case 'ABANDONING':
+      return [t`We are closing the payment page. This takes a few seconds.`];
+    case 'PAYING':
+      if (silent) return [t`${silent} Your places are kept, and we keep asking. You will not be charged twice.`];
+      return [
+        t`Your places are kept while the payment is processed.`,
+        known.slow &&
+          t`This takes longer than usual, and we are asking the payment provider again. You may close this page; you will not be charged twice.`,
+      ];
+    case 'CONFIRMED':
+      return [r.amount ? t`The payment is complete. Show the number at the entrance.` : t`Confirmed. Show the number at the entrance.`];
+    case 'ABANDONED':
+    case 'FAILED':
+      return [
+        failure(r, known),
+        r.method === 'redirect' &&
+          ['PAYMENT_TIMED_OUT', 'PAYMENT_MISMATCH', 'EVENT_CANCELLED'].includes(r.reason ?? '') &&
+          t`If your bank shows a reserved amount, it will be released.`,
+      ];
+    case 'STUCK':
+      return [
+        silent,
+        t`The payment provider has not confirmed yet whether you paid. Your places stay reserved while we keep asking. You do not need to do anything; please do not pay again.`,
+      ];
+    case 'CANCELLING':
+      return [r.amount > 0 && (r.method === 'external' ? t`Ask the shop about your refund.` : t`Your payment will be refunded. You do not need to do anything.`)];
+    case 'CANCELLED':
+      return [backOnSale, r.method === 'external' && r.amount > 0 && t`Ask the shop about your refund.`];
+    case 'REFUND_PENDING':
+      return [backOnSale, t`Your refund is on its way to your card: ${refundsIn(r, 'PENDING')}`];
+    case 'REFUNDED': {
+      const amount = money(r.refundedAmount || r.amount, r.currency);
+      if (r.method === 'external') return [t`Refunded by the shop: ${amount}`];
+      return [r.refunds?.some((refund) => refund.state === 'RESOLVED') ? t`Refunded: ${amount}` : t`Refunded to your card: ${amount}`];
+    }
+    case 'REFUND_FAILED':
+      return [
+        t`Your booking is cancelled, but we could not complete the refund of ${refundsIn(r, 'FAILED', 'UNCERTAIN')}.`,
+        t`Contact the organiser, and give them your reservation number.`,
+      ];
+    default:
+      return [];
+  }
+}
+
+/**
+ * @param {Reservation} r
+ * @param {Circumstances} known
+ * @returns {string}
+ */
+export const words = (r, known) => sentences(r, known).filter(Boolean).join(' ');
