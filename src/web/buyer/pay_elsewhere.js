@@ -32,7 +32,7 @@ export function leaveFor(url) {
  * @param {{hold: string, key: string}} paying
  * @param {string} token
  * @param {object} options
- * @returns {Promise<{reservationId: string, state: string}>}
+ * @returns {Promise<object>} the reservation
  */
 export async function payByRedirect(event, { hold, key }, token, options) {
   const body = { method: 'redirect', language };
