@@ -48,9 +48,9 @@ class HostedProvider(Provider):
     # ---- accounts ----
 
     def account(self, dialect, name=None, **settings):
-        """The node's flag for one account. `list_lag="1s"` becomes `list-lag=1s`."""
+        """The node's flag for one account. `list_lag="1s"` becomes `list-lag=1s`; it is 0 by default."""
         values = {"provider": dialect, "url": url_of(self) + ("/toss" if dialect == "toss" else ""),
-                  "secret_file": self.secret_files[dialect]}
+                  "secret_file": self.secret_files[dialect], "list_lag": 0}
         if dialect == "stripe":
             values["webhook_secret_file"] = self.secret_files["webhook"]
         pairs = (f"{key.replace('_', '-')}={value}" for key, value in {**values, **settings}.items())

@@ -183,11 +183,11 @@ class Provider(Program):
             p = told.setdefault(entry["reference"], {"captured": 0, "refunded": 0, "captures": 0, "states": []})
             p["states"].append(entry["state"])
             p["state"] = entry["state"]
-            if entry["state"] == "CAPTURED":
+            if entry["step"] in ("refund", "partial-refund"):
+                p["refunded"] += entry["amount"]
+            elif entry["state"] == "CAPTURED":
                 p["captured"] += entry["amount"]
                 p["captures"] += 1
-            elif entry["state"] == "REFUNDED":
-                p["refunded"] += entry["amount"]
         return told
 
 
@@ -206,8 +206,11 @@ class Node(Program):
         self.key = None
 
     def start(self, wait=True, **launch):
+        # The sandbox's list does not lag. Another build may be a release without this flag.
+        has_lag = any(str(option).startswith("--payment-list-lag") for option in self.options)
+        no_lag = () if has_lag or self.build != PROGRAMS else ("--payment-list-lag", "0")
         self.launch("--data", self.data, "--listen", f"{self.host}:{self.port}", "--payment-provider",
-                    f"{self.provider_host}:{self.provider_port}", "--partitions", "4", *self.options, **launch)
+                    f"{self.provider_host}:{self.provider_port}", "--partitions", "4", *no_lag, *self.options, **launch)
         if wait:
             self.wait_ready()
         return self

@@ -54,12 +54,14 @@ struct outcome {
 /// A provider in this process, with the ledger of `folder`.
 class provider {
 public:
-  explicit provider(const std::filesystem::path& folder) : file_{folder} {
+  std::string headers; // of every request
+
+  explicit provider(const std::filesystem::path& folder, const service_options& options = {}) : file_{folder} {
     file_.replay([&](const entry& e) { books_.apply(e); });
     edge_.limits.connections_max = 100;
     thread_ = std::make_unique<http::io_thread>(
         edge_, http::asio::ip::tcp::endpoint{boost::asio::ip::make_address("127.0.0.1"), 0});
-    service_ = std::make_unique<service>(*thread_, books_, file_);
+    service_ = std::make_unique<service>(*thread_, books_, file_, options);
     thread_->set_handler(*service_);
     at_ = thread_->endpoint();
     thread_->start("provider");
@@ -79,7 +81,7 @@ public:
     timeval wait{static_cast<time_t>(patience.count() / 1000),
                  static_cast<suseconds_t>(patience.count() % 1000 * 1000)};
     ::setsockopt(socket.native_handle(), SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof(wait));
-    auto text = method + " " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n" +
+    auto text = method + " " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n" + headers +
                 (key.empty() ? "" : "Idempotency-Key: " + key + "\r\n") +
                 (body.empty() ? "" : "Content-Type: application/json\r\n") +
                 "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
@@ -226,6 +228,53 @@ TEST_CASE("sandbox: the ledger survives a restart, keys and all", "[tools][sandb
   auto books = p.send("GET", "/ledger");
   CHECK(std::count(books.body.begin(), books.body.end(), '\n') == 4);
   CHECK(p.send("GET", "/totals").says(R"("doubleCaptures":0)"));
+}
+
+TEST_CASE("sandbox: partial refunds add up to the capture, and each number is paid once", "[tools][sandbox]") {
+  test::temp_folder folder;
+  auto refund_part = [](provider& p, const std::string& number, const std::string& amount, const std::string& key) {
+    return p.send("POST", "/v1/partial-refunds",
+                  R"({"reference":"p","currency":"EUR","number":)" + number + R"(,"amount":)" + amount + "}", key);
+  };
+  {
+    provider p{folder.path()};
+    p.authorise("p", "4242424242424242");
+    CHECK(refund_part(p, "1", "200", "a").says("NOT_CAPTURED"));
+    p.step("p", "capture");
+    CHECK(p.ask("p").says(R"("refunded":0,"refunds":[])"));
+    CHECK(refund_part(p, "1", "200", "a").says(R"("state":"CAPTURED","amount":500,"currency":"EUR","refunded":200)"));
+  }
+  provider p{folder.path()};
+  CHECK(refund_part(p, "1", "200", "another key").says(R"("refunded":200,"refunds":[{"id":"re_3","number":1,)"));
+  CHECK(refund_part(p, "2", "301", "b").says("AMOUNT_TOO_HIGH"));
+  CHECK(p.step("p", "refund").says("AMOUNT_TOO_HIGH"));
+  p.send("POST", "/sandbox/habits", R"({"refunds":"refuse"})");
+  CHECK(refund_part(p, "2", "300", "c").status == 402);
+  p.send("DELETE", "/sandbox/habits");
+  CHECK(refund_part(p, "2", "300", "c").says(R"("state":"REFUNDED")"));
+  auto sums = p.send("GET", "/totals");
+  CHECK(sums.says(R"("refunded":{"count":2,"amounts":{"EUR":500}})"));
+  CHECK(sums.says(R"("doubleCaptures":0)"));
+}
+
+TEST_CASE("sandbox: a card replays a capture's error until the key changes", "[tools][sandbox]") {
+  test::temp_folder folder;
+  provider p{folder.path()};
+  p.authorise("p", "4000000000000259");
+  CHECK(p.step("p", "capture").status == 500);
+  CHECK(p.step("p", "capture").status == 500);
+  CHECK(p.send("POST", "/v1/payments/p/capture", R"({"amount":500,"currency":"EUR"})", "p-capture-g1").status == 200);
+}
+
+TEST_CASE("sandbox: with a secret, payments need the bearer token", "[tools][sandbox]") {
+  test::temp_folder folder;
+  provider p{folder.path(), {.secret = "right"}};
+  CHECK(p.authorise("p", "4242424242424242").status == 401);
+  p.headers = "Authorization: Bearer wrong\r\n";
+  CHECK(p.ask("p").status == 401);
+  p.headers = "Authorization: Bearer right\r\n";
+  CHECK(p.ask("p").says("UNKNOWN_PAYMENT"));
+  CHECK(p.authorise("p", "4242424242424242").status == 200);
 }
 
 TEST_CASE("sandbox: what is not a payment is refused", "[tools][sandbox]") {

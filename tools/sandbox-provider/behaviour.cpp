@@ -7,7 +7,7 @@ namespace sluice::sandbox {
 
 namespace {
 
-constexpr std::array<test_card, 18> cards{{
+constexpr std::array<test_card, 19> cards{{
     {"4242424242424242", behaviour::approve, "every step succeeds"},
     {"4000000000009995", behaviour::decline, "authorise is declined: INSUFFICIENT_FUNDS"},
     {"4000000000000341", behaviour::decline_at_capture, "authorise succeeds, capture is declined: CAPTURE_DECLINED"},
@@ -32,9 +32,11 @@ constexpr std::array<test_card, 18> cards{{
      "each step takes effect; for 5 seconds a proxy answers everything about it with an HTML 404"},
     {"4000000000000242", behaviour::late_authorisation,
      "authorise takes effect after 150 seconds, and is never answered"},
+    {"4000000000000259", behaviour::replays_error,
+     "the first idempotency key of capture always gets a 500, without effect; another key succeeds"},
 }};
 
-constexpr std::array<std::string_view, 18> names{"approve",
+constexpr std::array<std::string_view, 19> names{"approve",
                                                  "decline",
                                                  "decline-at-capture",
                                                  "timeout-without-effect",
@@ -51,7 +53,8 @@ constexpr std::array<std::string_view, 18> names{"approve",
                                                  "forgets-keys",
                                                  "no-length",
                                                  "proxy-after-effect",
-                                                 "late-authorisation"};
+                                                 "late-authorisation",
+                                                 "replays-error"};
 
 } // namespace
 

@@ -30,6 +30,7 @@ enum class behaviour : std::uint8_t {
   no_length,
   proxy_after_effect,
   late_authorisation,
+  replays_error,
 };
 
 struct test_card {

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::array<std::string_view, 6> state_words{"NONE",     "AUTHORISED", "DECLINED",
                                                       "CAPTURED", "VOIDED",     "REFUNDED"};
-constexpr std::array<std::string_view, 4> step_words{"authorise", "capture", "void", "refund"};
+constexpr std::array<std::string_view, 5> step_words{"authorise", "capture", "void", "refund", "partial-refund"};
 
 std::optional<payment_state> state_from(std::string_view word) {
   auto known = std::find(state_words.begin(), state_words.end(), word);
@@ -49,6 +49,8 @@ constexpr payment_state after(step s) {
     return payment_state::captured;
   case step::cancel:
     return payment_state::voided;
+  case step::partial_refund:
+    return payment_state::captured;
   case step::refund:
     break;
   }
@@ -64,6 +66,7 @@ constexpr payment_state before(step s) {
   case step::cancel:
     return payment_state::authorised;
   case step::refund:
+  case step::partial_refund:
     break;
   }
   return payment_state::captured;
@@ -101,6 +104,8 @@ std::string to_line(const entry& e) {
     w.field("card", e.card);
   if (!e.metadata.empty())
     w.field("metadata", e.metadata);
+  if (e.number != 0)
+    w.field("number", e.number);
   w.field("key", e.key).field("request", e.request).end_object();
   line += '\n';
   return line;
@@ -120,6 +125,7 @@ std::optional<entry> entry_from(std::string_view line) {
   r.read("step", step_word, true).read("state", state_word, true).read("code", e.code);
   r.read("amount", e.amount, 0, most, true).read("currency", e.currency, true).read("card", e.card);
   r.read("key", e.key, true).read("request", e.request, true).read("metadata", e.metadata);
+  r.read("number", e.number, 1, std::numeric_limits<std::uint32_t>::max());
   r.finish();
   auto s = step_from(step_word);
   auto state = state_from(state_word);
@@ -164,27 +170,36 @@ ledger::decision ledger::decide(const wish& w, std::string_view decline) const {
     told.code = code;
     return decision{std::nullopt, std::move(told)};
   };
+  bool is_refund = before(w.step) == payment_state::captured;
+  auto has_number = [&](const refund_item& item) { return item.number == w.number; };
+  if (known && w.number != 0 && std::any_of(known->refunds.items.begin(), known->refunds.items.end(), has_number))
+    return {std::nullopt, answer_of(*known)};
   // A void of a reference nobody has heard of stays as a tombstone, so that a late authorise finds it closed.
   bool tombstone = state == payment_state::none && w.step == step::cancel;
   if (state != before(w.step) && !tombstone) {
     if (state == payment_state::none)
       return refuse(404, misfit(state));
-    if (w.step == step::refund && state == payment_state::authorised)
+    if (is_refund && state == payment_state::authorised)
       return refuse(409, "NOT_CAPTURED");
     return refuse(409, misfit(state));
   }
   if (w.step != step::authorise && !tombstone) {
-    auto most = w.step == step::refund ? known->captured : known->authorised;
+    auto most = is_refund ? known->captured - known->refunds.total : known->authorised;
     if (w.currency != known->currency)
       return refuse(409, "CURRENCY_DIFFERS");
     if (w.amount > most)
       return refuse(409, "AMOUNT_TOO_HIGH");
   }
+  if (is_refund && !decline.empty()) // the payment stays captured
+    return refuse(402, decline);
   entry e;
   e.sequence = last_ + 1;
   e.reference = w.reference;
   e.step = w.step;
   e.state = decline.empty() ? after(w.step) : payment_state::declined;
+  if (known && w.step == step::partial_refund && known->refunds.total + w.amount == known->captured)
+    e.state = payment_state::refunded;
+  e.number = w.number;
   e.code = decline;
   e.amount = w.amount;
   e.currency = w.currency;
@@ -211,7 +226,9 @@ void ledger::apply(const entry& e) {
     p.metadata = e.metadata;
     sales_[e.metadata.substr(key.size(), e.metadata.find(';') - key.size())].push_back(e.reference);
   }
-  switch (e.state) {
+  if (e.step == step::partial_refund)
+    p.refunds.items.push_back({e.sequence, e.number, e.amount});
+  switch (e.step == step::partial_refund ? payment_state::refunded : e.state) {
   case payment_state::authorised:
     p.authorised = e.amount;
     count(totals_.authorised, e.amount);
@@ -227,6 +244,7 @@ void ledger::apply(const entry& e) {
     count(totals_.voided, p.authorised);
     break;
   case payment_state::refunded:
+    p.refunds.total += e.amount;
     count(totals_.refunded, e.amount);
     break;
   case payment_state::declined:
@@ -239,7 +257,11 @@ void ledger::apply(const entry& e) {
     p.currency = e.currency;
     p.card = e.card;
   }
-  keys_.insert_or_assign(e.key, remembered_key{e.reference, e.request, answer_of(e)});
+  keys_.insert_or_assign(e.key, remembered_key{e.reference, e.request, answer_to(e)});
+}
+
+answer ledger::answer_to(const entry& e) const {
+  return e.step == step::partial_refund ? answer_of(payments_.at(e.reference)) : answer_of(e);
 }
 
 answer ledger::answer_of(const entry& e) {
@@ -247,7 +269,9 @@ answer ledger::answer_of(const entry& e) {
 }
 
 answer ledger::answer_of(const payment& p) {
-  return {200, p.state, {}, p.captured > 0 ? p.captured : p.authorised, p.currency};
+  return {200,        p.state,
+          {},         p.captured > 0 ? p.captured : p.authorised,
+          p.currency, p.captures > 0 ? std::optional{p.refunds} : std::nullopt};
 }
 
 } // namespace sluice::sandbox

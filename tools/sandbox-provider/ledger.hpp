@@ -1,7 +1,8 @@
 // The provider's books in memory: payments, and the answers remembered by idempotency key. Pure: it decides and applies
 // entries, and neither reads nor writes files.
 //
-// Invariant: a payment is captured at most once, and nothing happens to it after VOIDED, DECLINED or REFUNDED.
+// Invariant: a payment is captured at most once, its refunds never exceed the capture, and
+// nothing happens to it after VOIDED, DECLINED or REFUNDED.
 // Owned by the service's I/O thread.
 #pragma once
 
@@ -20,7 +21,7 @@
 namespace sluice::sandbox {
 
 enum class payment_state : std::uint8_t { none, authorised, declined, captured, voided, refunded };
-enum class step : std::uint8_t { authorise, capture, cancel, refund };
+enum class step : std::uint8_t { authorise, capture, cancel, refund, partial_refund };
 
 std::string_view word_of(payment_state s);
 std::string_view word_of(step s);
@@ -40,6 +41,7 @@ struct entry {
   std::string key;
   std::string request;       // fingerprint of the request
   std::string metadata = {}; // of an authorise
+  std::uint32_t number = 0;  // of a partial refund; 0: the caller gave none
 
   friend bool operator==(const entry&, const entry&) = default;
 };
@@ -58,6 +60,23 @@ struct wish {
   std::string key;
   std::string request;
   std::string metadata = {};
+  std::uint32_t number = 0;
+};
+
+struct refund_item {
+  std::uint64_t sequence = 0; // of its entry
+  std::uint32_t number = 0;
+  std::int64_t amount = 0;
+
+  friend bool operator==(const refund_item&, const refund_item&) = default;
+};
+
+/// What a captured payment has given back.
+struct refund_history {
+  std::int64_t total = 0;
+  std::vector<refund_item> items = {}; // the partial refunds
+
+  friend bool operator==(const refund_history&, const refund_history&) = default;
 };
 
 struct answer {
@@ -66,6 +85,7 @@ struct answer {
   std::string code;
   std::int64_t amount = 0;
   std::string currency;
+  std::optional<refund_history> refunds = std::nullopt;
 
   friend bool operator==(const answer&, const answer&) = default;
 };
@@ -79,6 +99,7 @@ struct payment {
   std::uint32_t captures = 0; // more than one would be our fault
   std::uint64_t last = 0;     // sequence of its last entry
   std::string metadata;
+  refund_history refunds;
 };
 
 struct sum {
@@ -104,7 +125,8 @@ public:
   /// The references of the payments whose metadata begin with `sale=SALE;`, oldest first.
   std::span<const std::string> of_sale(std::string_view sale) const;
 
-  /// What the step would be: an entry to apply and write, or a refusal (409, 404) that changes nothing.
+  /// What the step would be: an entry to apply and write, or an answer that changes nothing. That is a refusal
+  /// (402, 404, 409), or the payment if it already has the partial refund with this number.
   /// `may_decline`: a code to decline it with, empty to let it through.
   struct decision {
     std::optional<entry> effect;
@@ -116,6 +138,8 @@ public:
   /// The entry becomes true. Live and at replay alike.
   void apply(const entry& e);
 
+  /// After the entry was applied.
+  answer answer_to(const entry& e) const;
   static answer answer_of(const entry& e);
   static answer answer_of(const payment& p);
 

@@ -25,7 +25,7 @@ namespace {
 
 } // namespace
 
-ledger_file::ledger_file(const std::filesystem::path& folder) : path_{folder / "ledger.ndjson"} {
+ledger_file::ledger_file(const std::filesystem::path& folder, std::string_view name) : path_{folder / name} {
   auto refuse = [&](const std::string& what) {
     auto why = what + ": " + std::strerror(errno);
     if (file_ >= 0)
@@ -54,6 +54,15 @@ ledger_file::~ledger_file() {
 }
 
 void ledger_file::replay(const std::function<void(const entry&)>& each) {
+  replay_lines([&](std::string_view line) {
+    auto e = entry_from(line);
+    if (e)
+      each(*e);
+    return e.has_value();
+  });
+}
+
+void ledger_file::replay_lines(const std::function<bool(std::string_view)>& apply) {
   std::ifstream in{path_, std::ios::binary};
   std::string line;
   std::uint64_t good = 0;
@@ -61,9 +70,8 @@ void ledger_file::replay(const std::function<void(const entry&)>& each) {
   bool torn = false;
   while (std::getline(in, line)) {
     bool whole = !in.eof();
-    auto e = whole ? entry_from(line) : std::nullopt;
     at += line.size() + (whole ? 1 : 0);
-    if (!e) {
+    if (!whole || !apply(line)) {
       torn = true;
       continue;
     }
@@ -71,7 +79,6 @@ void ledger_file::replay(const std::function<void(const entry&)>& each) {
     if (torn)
       fail_stop("sandbox-provider: " + path_.string() + " is damaged before its end", __FILE__, __LINE__);
     good = at;
-    each(*e);
   }
   if (torn) {
     std::fprintf(stderr, "ledger.cut bytes=%llu\n", static_cast<unsigned long long>(at - good));

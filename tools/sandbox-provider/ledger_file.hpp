@@ -18,13 +18,15 @@ namespace sluice::sandbox {
 class ledger_file {
 public:
   /// Takes the folder for itself; throws if it cannot, or if another provider has it.
-  explicit ledger_file(const std::filesystem::path& folder);
+  explicit ledger_file(const std::filesystem::path& folder, std::string_view name = "ledger.ndjson");
   ~ledger_file();
   ledger_file(const ledger_file&) = delete;
   ledger_file& operator=(const ledger_file&) = delete;
 
   /// Every entry there is, in order. A torn end is cut off. Before `start`.
   void replay(const std::function<void(const entry&)>& each);
+  /// The same for another format. `apply` returns false for a line that is not whole.
+  void replay_lines(const std::function<bool(std::string_view)>& apply);
 
   /// `durable(sequence)`: everything up to there is on disk. Called from the writer's thread.
   void start(std::function<void(std::uint64_t)> durable);

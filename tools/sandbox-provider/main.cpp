@@ -1,5 +1,6 @@
 // sandbox-provider: a payment provider to test against. A process of its own, so that tests and demos meet real sockets.
 #include "core/host_port.hpp"
+#include "sandbox-provider/dialects/words.hpp"
 #include "sandbox-provider/service.hpp"
 #include "version/version.hpp"
 
@@ -7,6 +8,7 @@
 
 #include <csignal>
 #include <cstdio>
+#include <fstream>
 #include <string>
 
 #include <sys/resource.h>
@@ -32,6 +34,34 @@ std::string card_table() {
   return text;
 }
 
+constexpr std::string_view dialects_help = R"(
+Stripe (URL http://HOST:PORT, any key sk_test_...) and Toss Payments (URL http://HOST:PORT/toss, any key test_sk_...):
+  POST /sandbox/habits {"callsPerSecond":n,"endpointCallsPerSecond":n,"keyRevoked":true,"listLagMs":n,
+                        "webhooks":"normal|none|double|held|reversed","webhookDelayMs":n,"refunds":"succeed|pending|refuse",
+                        "amountOffBy":n,"currency":"usd","livemode":true,"readsUnapproved":false,"revokedKey":"sk_test_..."}
+  POST /sandbox/faults {"step":"open|read|capture|expire|cancel|refund|list|other|any","times":n,
+                        "fault":"lost-request|lost-answer|silence|garbage|stored-500|stored-500-after-effect|503|429|
+                                 not-found|in-progress|pay-first"}
+  GET /sandbox/habits, DELETE /sandbox/habits (clears habits and faults)
+  POST /sandbox/webhook-endpoints {"dialect":"stripe|toss","url":"http://127.0.0.1:...","secret":"whsec_..."}; DELETE removes all
+  POST /sandbox/payments/REFERENCE/refund {"amount":n}, .../settle-refund {"status":"succeeded|failed"},
+       .../dispute {"status":"needs_response|under_review|won|lost"}, .../expire
+  GET /sandbox/payments, /sandbox/webhooks, /sandbox/calls, /sandbox/requests
+)";
+
+std::string read_secret(const std::filesystem::path& file) {
+  std::string secret;
+  if (!file.empty() && !(std::ifstream{file} >> secret))
+    throw CLI::ValidationError{"--secret-file", "must be a readable file that holds a token"};
+  return secret;
+}
+
+/// The default base of the pages' links.
+std::string url_of(const http::asio::ip::tcp::endpoint& at) {
+  return "http://" +
+         host_port{at.address().is_unspecified() ? "localhost" : at.address().to_string(), at.port()}.text();
+}
+
 http::asio::ip::tcp::endpoint endpoint_from(const std::string& text) {
   boost::system::error_code failed = boost::asio::error::invalid_argument;
   auto at = host_port_from(text);
@@ -48,7 +78,8 @@ std::size_t connections_max() {
   return files.rlim_cur > 2 * reserve ? files.rlim_cur - reserve : files.rlim_cur / 2;
 }
 
-int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& data) {
+int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& data,
+          sandbox::service_options options) {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGINT);
@@ -70,10 +101,12 @@ int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& 
   sandbox::ledger books;
   sandbox::ledger_file file{data};
   file.replay([&](const sandbox::entry& e) { books.apply(e); });
-  sandbox::service service{*thread, books, file};
+  auto bound = thread->endpoint();
+  if (options.public_url.empty())
+    options.public_url = url_of(bound);
+  sandbox::service service{*thread, books, file, options};
   thread->set_handler(service);
   thread->start("provider");
-  auto bound = thread->endpoint();
   std::printf("listening on %s:%u\n", bound.address().to_string().c_str(), bound.port());
   std::fflush(stdout);
 
@@ -89,18 +122,27 @@ int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& 
 } // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app{"sandbox-provider: a mock payment provider that approves, declines, times out or crashes on demand."};
+  CLI::App app{"sandbox-provider: a mock payment provider that approves, declines, times out or crashes on demand. "
+               "It speaks Sluice's own protocol and subsets of Stripe's and Toss Payments' APIs."};
   app.set_help_all_flag("--help-all", "Print the full help and exit");
   app.set_version_flag("--version", sluice::version_text());
   std::string listen = "127.0.0.1:8090";
   std::filesystem::path data = "var/provider";
   app.add_option("--listen", listen, "Address and port to listen on; port 0 picks a free port")->capture_default_str();
   app.add_option("--data", data, "Directory for the payment ledger")->capture_default_str();
-  app.footer(card_table());
+  std::string public_url;
+  std::filesystem::path secret_file;
+  app.add_option("--public-url", public_url, "Base of the links to the hosted pages (default: the listening address)");
+  app.add_option("--secret-file", secret_file, "File with a bearer token that Sluice's own protocol then requires");
+  app.footer(card_table().append(dialects_help));
   try {
     app.parse(argc, argv);
     umask(077); // who paid what is nobody else's business
-    return serve(endpoint_from(listen), data);
+    if (!public_url.empty() && !sandbox::dialects::is_web_url(public_url))
+      throw CLI::ValidationError{"--public-url", "must be an http or https URL"};
+    if (public_url.ends_with('/'))
+      public_url.pop_back();
+    return serve(endpoint_from(listen), data, {public_url, read_secret(secret_file)});
   } catch (const CLI::ParseError& e) {
     return app.exit(e);
   } catch (const std::exception& e) {

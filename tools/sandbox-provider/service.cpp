@@ -3,6 +3,8 @@
 #include "codec/times.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "sandbox-provider/ledger_json.hpp"
 #include "sandbox-provider/ledger_stream.hpp"
 
 #include <boost/asio/post.hpp>
@@ -28,21 +30,12 @@ http::response json_response(unsigned status, std::string body) {
   http::response r;
   r.status = status;
   r.body = std::move(body);
+  r.field("Sluice-Mode", "test");
   return r;
 }
 
 http::response response_for(std::string_view reference, const answer& a) {
-  http::response r;
-  r.status = a.status;
-  r.body.reserve(128);
-  codec::json_writer w{r.body};
-  w.begin_object().field("reference", reference).field("state", word_of(a.state));
-  if (!a.code.empty())
-    w.field("code", a.code);
-  if (!a.currency.empty())
-    w.field("amount", a.amount).field("currency", a.currency);
-  w.end_object();
-  return r;
+  return json_response(a.status, answer_json(reference, a));
 }
 
 http::response proxys_answer() {
@@ -74,7 +67,8 @@ bool is_card(std::string_view text) {
   return digits && text.size() >= 12 && text.size() <= 19;
 }
 
-/// Amount, currency and card of a step. Empty: `refused` says why.
+/// Amount, currency and card of a step; a partial refund also has its reference in the body.
+/// Empty: `refused` says why.
 std::optional<wish> read_wish(const http::request& r, std::string_view reference, step s, const card_tokens& tokens,
                               http::response& refused) {
   auto refuse = [&](errc why, std::string_view detail) {
@@ -95,7 +89,13 @@ std::optional<wish> read_wish(const http::request& r, std::string_view reference
   std::vector<codec::document_error> mistakes;
   codec::object_reader reader{*body, "", mistakes};
   constexpr std::int64_t amount_max = 1'000'000'000'000'000;
-  reader.read("amount", w.amount, 0, amount_max, true).read("currency", w.currency, true);
+  if (s == step::partial_refund) {
+    reader.read("reference", w.reference, true).read("number", w.number, 1, 1'000'000);
+    if (mistakes.empty() && !is_valid_name(w.reference))
+      reader.fail("reference", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
+  }
+  reader.read("amount", w.amount, s == step::partial_refund ? 1 : 0, amount_max, true)
+      .read("currency", w.currency, true);
   reader.read("card", w.card, s == step::authorise);
   if (mistakes.empty() && !is_currency(w.currency))
     reader.fail("currency", "must be three capital letters");
@@ -109,54 +109,13 @@ std::optional<wish> read_wish(const http::request& r, std::string_view reference
   return w;
 }
 
-void write_sum(codec::json_writer& w, std::string_view name, const sum& s) {
-  w.key(name).begin_object().field("count", s.count).key("amounts").begin_object();
-  for (const auto& [currency, amount] : s.amounts)
-    w.field(currency, amount);
-  w.end_object().end_object();
-}
-
-std::string totals_json(const totals& t) {
-  std::string text;
-  codec::json_writer w{text};
-  w.begin_object().field("entries", t.entries).field("payments", t.payments);
-  write_sum(w, "authorised", t.authorised);
-  write_sum(w, "captured", t.captured);
-  write_sum(w, "voided", t.voided);
-  write_sum(w, "refunded", t.refunded);
-  w.field("declined", t.declined).field("tombstones", t.tombstones).field("doubleCaptures", t.double_captures);
-  w.end_object();
-  return text;
-}
-
-/// One page of a sale's payments.
-std::string sale_json(const ledger& books, const http::request& r) {
-  constexpr std::size_t page = 1'000;
-  auto all = books.of_sale(r.parameter("sale").value_or(""));
-  auto first = std::min<std::size_t>(std::strtoull(r.parameter("after").value_or("").c_str(), nullptr, 10), all.size());
-  auto count = std::min(page, all.size() - first);
-  std::string text;
-  codec::json_writer w{text};
-  w.begin_object().key("payments").begin_array();
-  for (const auto& reference : all.subspan(first, count)) {
-    const auto& p = *books.find(reference);
-    w.begin_object().field("reference", reference).field("state", word_of(p.state));
-    w.field("amount", p.captures > 0 ? p.captured : p.authorised).field("currency", p.currency);
-    w.field("metadata", p.metadata).end_object();
-  }
-  w.end_array();
-  if (first + count < all.size())
-    w.field("next", std::to_string(first + count));
-  w.end_object();
-  return text;
-}
-
 } // namespace
 
-service::service(http::io_thread& thread, ledger& books, ledger_file& file)
-    : thread_{thread}, books_{books}, file_{file}, tokens_{file.path().parent_path()}, durable_{books.last_sequence()} {
+service::service(http::io_thread& thread, ledger& books, ledger_file& file, const service_options& options)
+    : thread_{thread}, books_{books}, file_{file}, tokens_{file.path().parent_path()}, durable_{books.last_sequence()},
+      secret_{options.secret}, dialects_{thread, file.path().parent_path(), options.public_url} {
   file_.start([this](std::uint64_t sequence) {
-    boost::asio::post(thread_.context(), [this, sequence] { on_durable(sequence); });
+    boost::asio::post(thread_.context(), [this, sequence] { durable_.advance(sequence); });
   });
 }
 
@@ -172,6 +131,10 @@ http::response service::refuse(errc why, const http::request& r) {
 
 void service::handle(http::request& r, http::exchange reply) {
   std::string_view path = r.path;
+  if (!path.starts_with(payments_path) && dialects::provider::serves(path))
+    return on_dialect(r, reply);
+  if (path.starts_with("/v1/") && !secret_.empty() && !http::equal_secrets(r.authorization, "Bearer " + secret_))
+    return reply.answer(json_response(401, R"({"code":"UNAUTHENTICATED"})").field("WWW-Authenticate", "Bearer"));
   bool get = r.method == http::method::get || r.method == http::method::head;
   bool post = r.method == http::method::post;
   if (path.starts_with(payments_path)) {
@@ -184,13 +147,21 @@ void service::handle(http::request& r, http::exchange reply) {
     ++calls_;
     if (slash == std::string_view::npos && get)
       return on_inquiry(reference, std::move(reply));
-    if (slash != std::string_view::npos && post)
-      return on_step(r, reference, rest.substr(slash + 1), std::move(reply));
+    if (slash != std::string_view::npos && post) {
+      if (auto s = step_from(rest.substr(slash + 1)); s && *s != step::partial_refund)
+        return on_step(r, reference, *s, std::move(reply));
+      return reply.answer(
+          http::problem(errc::not_found, "the steps are authorise, capture, void and refund", r.request_id, r.path));
+    }
+  } else if (path == "/v1/partial-refunds" && post) {
+    ++calls_;
+    return on_step(r, {}, step::partial_refund, std::move(reply));
   } else if (path == "/v1/payments" && get) {
     if (control_.mode == mode::down)
       return cut(reply);
-    return when_durable(books_.last_sequence(),
-                        [reply, text = sale_json(books_, r)] { reply.answer(json_response(200, text)); });
+    auto page = sale_json(books_, r.parameter("sale").value_or(""), r.parameter("after").value_or(""));
+    return durable_.after(books_.last_sequence(),
+                          [reply, text = std::move(page)] { reply.answer(json_response(200, text)); });
   } else if (path == "/v1/tokens" && post) {
     return on_token(r, reply);
   } else if (path == "/control" && post) {
@@ -206,39 +177,55 @@ void service::handle(http::request& r, http::exchange reply) {
     w.field("calls", calls_).field("faults", faults_).end_object();
     return reply.answer(json_response(200, std::move(text)));
   } else if (path == "/totals" && get) {
-    return when_durable(books_.last_sequence(),
-                        [this, reply] { reply.answer(json_response(200, totals_json(books_.sums()))); });
+    return durable_.after(books_.last_sequence(),
+                          [this, reply] { reply.answer(json_response(200, totals_json(books_.sums()))); });
   } else if (path == "/ledger" && r.method == http::method::get) {
-    return when_durable(books_.last_sequence(), [this, reply] { send_ledger(reply); });
+    return durable_.after(books_.last_sequence(), [this, reply] { send_ledger(reply); });
   } else if (path == "/healthz" && get) {
     return reply.answer(json_response(200, R"({"status":"alive"})"));
   }
   reply.answer(http::problem(errc::not_found, "there is nothing at this path for that method", r.request_id, r.path));
 }
 
-void service::on_step(const http::request& r, std::string_view reference, std::string_view verb, http::exchange reply) {
-  auto s = step_from(verb);
-  if (!s)
-    return reply.answer(
-        http::problem(errc::not_found, "the steps are authorise, capture, void and refund", r.request_id, r.path));
+void service::on_dialect(const http::request& r, const http::exchange& reply) {
+  bool is_api = dialects::provider::is_api(r.path);
+  if (is_api && control_.mode == mode::down) {
+    ++faults_;
+    return cut(reply);
+  }
+  call c{reply, is_api ? control_.added_delay() : std::chrono::milliseconds{}};
+  dialects_.handle(r, [this, c, is_api](const dialect_service::outcome& result) {
+    if (is_api && result.changed_payment && control_.die_after_effect) {
+      std::fprintf(stderr, "provider.dying\n");
+      std::_Exit(1);
+    }
+    if (result.travels == dialects::transport::cut)
+      return cut(c.reply);
+    if (result.travels == dialects::transport::withheld)
+      return keep_silent(c.reply);
+    send(c, result.response);
+  });
+}
+
+void service::on_step(const http::request& r, std::string_view reference, step s, http::exchange reply) {
   if (control_.mode == mode::down) {
     ++faults_;
     return cut(reply);
   }
   http::response refused;
-  auto w = read_wish(r, reference, *s, tokens_, refused);
+  auto w = read_wish(r, reference, s, tokens_, refused);
   if (!w)
     return reply.answer(std::move(refused));
   call c{std::move(reply), control_.added_delay(), next_flaw()};
-  const auto* known = books_.find(reference);
-  auto does = control_.of_card(*s == step::authorise ? w->card : known ? known->card : std::string{});
+  const auto* known = books_.find(w->reference);
+  auto does = control_.of_card(s == step::authorise ? w->card : known ? known->card : std::string{});
   if (does == behaviour::slow)
     c.delay += slow_card_delay;
-  if (is_behind_proxy(reference)) {
+  if (is_behind_proxy(w->reference)) {
     ++faults_;
     return send(c, proxys_answer());
   }
-  if (*s == step::authorise && (does == behaviour::bank_thinks || does == behaviour::late_authorisation))
+  if (s == step::authorise && (does == behaviour::bank_thinks || does == behaviour::late_authorisation))
     return later(does == behaviour::bank_thinks ? bank_time : late_time,
                  [this, c = std::move(c), w = std::move(*w), does] { perform(c, w, does); });
   perform(std::move(c), std::move(*w), does);
@@ -255,6 +242,8 @@ void service::perform(call c, wish w, behaviour does) {
   std::string_view decline;
   if (auto meets = fault_of(does, w, decline); meets != fault::none)
     c.meets = meets;
+  if ((w.step == step::refund || w.step == step::partial_refund) && dialects_.refuses_refunds())
+    decline = "REFUND_REFUSED";
   w.card = masked(w.card);
   auto decided = books_.decide(w, decline);
   bool harmless = c.meets == fault::error_without_effect || c.meets == fault::silence_without_effect ||
@@ -268,8 +257,8 @@ void service::perform(call c, wish w, behaviour does) {
   decided.effect->at = now_text();
   books_.apply(*decided.effect);
   file_.append(to_line(*decided.effect), decided.effect->sequence);
-  auto told = ledger::answer_of(*decided.effect);
-  when_durable(decided.effect->sequence, [this, c = std::move(c), reference = std::move(w.reference), told] {
+  auto told = books_.answer_to(*decided.effect);
+  durable_.after(decided.effect->sequence, [this, c = std::move(c), reference = std::move(w.reference), told] {
     if (control_.die_after_effect) {
       std::fprintf(stderr, "provider.dying reference=%s\n", reference.c_str());
       std::_Exit(1); // durable, and nobody knows
@@ -393,6 +382,10 @@ service::fault service::fault_of(behaviour b, const wish& w, std::string_view& d
     return fault::proxy_after_effect;
   case behaviour::late_authorisation:
     return w.step == step::authorise ? fault::silence_after_effect : fault::none;
+  case behaviour::replays_error:
+    if (w.step == step::capture && failed_keys_.try_emplace(w.reference, w.key).first->second == w.key)
+      return fault::error_without_effect;
+    return fault::none;
   case behaviour::bank_thinks:
   case behaviour::no_length:
     return fault::none;
@@ -403,7 +396,7 @@ service::fault service::fault_of(behaviour b, const wish& w, std::string_view& d
 // ---- answers ---------------------------------------------------------------------------------------------------------
 
 void service::finish(const call& c, const wish& w, const answer& a, std::uint64_t sequence) {
-  when_durable(sequence, [this, c, reference = w.reference, a] { carry_out(c, reference, a); });
+  durable_.after(sequence, [this, c, reference = w.reference, a] { carry_out(c, reference, a); });
 }
 
 void service::carry_out(const call& c, const std::string& reference, const answer& a) {
@@ -466,24 +459,9 @@ void service::cut(const http::exchange& reply) {
 }
 
 void service::tick(std::chrono::steady_clock::time_point now) {
+  dialects_.tick();
   for (; !silent_.empty() && silent_.front().until <= now; silent_.pop_front())
     cut(silent_.front().reply);
-}
-
-void service::when_durable(std::uint64_t sequence, std::function<void()> then) {
-  if (sequence <= durable_)
-    return then();
-  // In order of sequence: what rests on an earlier effect waits with the newest.
-  waiting_.push_back({std::max(sequence, waiting_.empty() ? 0 : waiting_.back().sequence), std::move(then)});
-}
-
-void service::on_durable(std::uint64_t sequence) {
-  durable_ = sequence;
-  while (!waiting_.empty() && waiting_.front().sequence <= durable_) {
-    auto then = std::move(waiting_.front().then);
-    waiting_.pop_front();
-    then();
-  }
 }
 
 } // namespace sluice::sandbox

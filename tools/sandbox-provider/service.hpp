@@ -5,6 +5,8 @@
 #include "net/io_thread.hpp"
 #include "sandbox-provider/card_tokens.hpp"
 #include "sandbox-provider/control.hpp"
+#include "sandbox-provider/dialect_service.hpp"
+#include "sandbox-provider/durable_queue.hpp"
 #include "sandbox-provider/ledger.hpp"
 #include "sandbox-provider/ledger_file.hpp"
 
@@ -16,9 +18,14 @@
 
 namespace sluice::sandbox {
 
+struct service_options {
+  std::string public_url = {}; // the base of the hosted pages' links
+  std::string secret = {};     // the bearer token of Sluice's own protocol; empty: none
+};
+
 class service final : public http::request_handler {
 public:
-  service(http::io_thread& thread, ledger& books, ledger_file& file);
+  service(http::io_thread& thread, ledger& books, ledger_file& file, const service_options& options = {});
 
   // request_handler
   http::body_terms terms_for(const http::request& r) override;
@@ -48,7 +55,8 @@ private:
     bool without_length = false;
   };
 
-  void on_step(const http::request& r, std::string_view reference, std::string_view verb, http::exchange reply);
+  void on_dialect(const http::request& r, const http::exchange& reply);
+  void on_step(const http::request& r, std::string_view reference, step s, http::exchange reply);
   void perform(call c, wish w, behaviour does);
   void on_inquiry(std::string_view reference, http::exchange reply);
   /// For a card's payment something else answers in the provider's place just now.
@@ -65,17 +73,10 @@ private:
 
   void finish(const call& c, const wish& w, const answer& a, std::uint64_t sequence);
   void carry_out(const call& c, const std::string& reference, const answer& a);
-  void when_durable(std::uint64_t sequence, std::function<void()> then);
-  void on_durable(std::uint64_t sequence);
   void send(const call& c, http::response r);
   void keep_silent(http::exchange reply);
   static void cut(const http::exchange& reply);
   static void send_without_length(const http::exchange& reply, const http::response& r);
-
-  struct waiting {
-    std::uint64_t sequence;
-    std::function<void()> then;
-  };
 
   struct silent {
     std::chrono::steady_clock::time_point until;
@@ -87,11 +88,13 @@ private:
   ledger_file& file_;
   card_tokens tokens_;
   control control_;
-  std::deque<waiting> waiting_;           // by sequence
+  durable_queue durable_;
+  std::string secret_;
+  dialect_service dialects_;
   std::deque<silent> silent_;             // connections that will never be answered, until they are cut
   std::unordered_set<std::string> tried_; // keys whose first try was refused on purpose
   std::map<std::string, std::chrono::steady_clock::time_point, std::less<>> proxies_; // until when, by reference
-  std::uint64_t durable_ = 0;
+  std::map<std::string, std::string> failed_keys_; // whose error is replayed, by reference
   std::uint64_t calls_ = 0;
   std::uint64_t faults_ = 0;
   std::uint64_t flaws_ = 0;
