@@ -23,7 +23,6 @@ constexpr std::size_t kept_max = 100'000;
 constexpr std::chrono::milliseconds token_patience{2'000};
 constexpr std::chrono::seconds ask_for_tokens_again{30}; // if the provider made none, rather than for every card
 constexpr std::chrono::milliseconds settle_patience{5'000};
-constexpr std::uint32_t refused_for_good = 402;
 
 /// The provider refuses only this card and may make a token for the next one. 404 and 405 mean that it makes no tokens.
 constexpr bool refuses_card(std::uint32_t status) {
@@ -57,6 +56,8 @@ std::string encode(const provider_request& r) {
   c.currency = r.currency;
   c.card = r.card;
   c.parts = r.parts;
+  if (r.details != domain::charge_details{})
+    c.details = r.details;
   q.set_charge(codec::encode(c));
   q.set_deadline_ms(static_cast<std::uint64_t>(r.deadline.count()));
   return q.SerializeAsString();
@@ -74,6 +75,7 @@ std::optional<provider_request> decode_request(const std::string& bytes) {
   r.currency = c->currency;
   r.card = c->card;
   r.parts = c->parts;
+  r.details = c->details.value_or(domain::charge_details{});
   r.deadline = std::chrono::milliseconds{std::min<std::uint64_t>(q.deadline_ms(), 600'000)};
   return r;
 }
@@ -86,6 +88,7 @@ std::string encode(const provider_answer& a) {
     p.set_payment(static_cast<std::uint32_t>(*a.payment));
   p.set_reason(a.reason);
   p.set_come_back_ms(static_cast<std::uint64_t>(a.come_back.count()));
+  p.set_fault(static_cast<std::uint32_t>(a.fault));
   return p.SerializeAsString();
 }
 
@@ -100,6 +103,9 @@ std::optional<provider_answer> decode_answer(const std::string& bytes) {
     a.payment = static_cast<payment_state>(p.payment());
   a.reason = p.reason();
   a.come_back = milliseconds{static_cast<std::int64_t>(std::min<std::uint64_t>(p.come_back_ms(), 86'400'000))};
+  domain::classify_by_status(a); // older nodes send only the status
+  if (p.fault() != 0 && p.fault() <= static_cast<std::uint32_t>(domain::call_fault::stored_error))
+    a.fault = static_cast<domain::call_fault>(p.fault());
   return a;
 }
 
@@ -111,11 +117,11 @@ card_keeper::card_keeper(node_id self, provider_port& provider, ask_node ask)
 // ---- keeping cards ---------------------------------------------------------------------------------------------------
 
 void card_keeper::name_card(std::string number, std::chrono::milliseconds longest,
-                            std::function<void(std::string)> done) {
+                            std::function<void(std::string)> done, const std::string& account) {
   bool makes_tokens = true;
   {
     std::lock_guard lock{lock_};
-    makes_tokens = clock::now() >= no_tokens_until_;
+    makes_tokens = clock::now() >= no_tokens_until_[account];
   }
   if (!makes_tokens)
     return done(keep(std::move(number), longest));
@@ -123,16 +129,17 @@ void card_keeper::name_card(std::string number, std::chrono::milliseconds longes
   request.makes_token = true;
   request.card = number;
   request.deadline = token_patience;
-  provider_.call(std::move(request),
-                 [this, number = std::move(number), longest, done = std::move(done)](const provider_answer& a) {
-                   if (is_card_token(a.token))
-                     return done(a.token);
-                   if (!refuses_card(a.status)) {
-                     std::lock_guard lock{lock_};
-                     no_tokens_until_ = clock::now() + ask_for_tokens_again;
-                   }
-                   done(keep(number, longest));
-                 });
+  request.details.account.name = account;
+  provider_.call(std::move(request), [this, number = std::move(number), longest, account,
+                                      done = std::move(done)](const provider_answer& a) {
+    if (is_card_token(a.token))
+      return done(a.token);
+    if (!refuses_card(a.status)) {
+      std::lock_guard lock{lock_};
+      no_tokens_until_[account] = clock::now() + ask_for_tokens_again;
+    }
+    done(keep(number, longest));
+  });
 }
 
 std::string card_keeper::keep(std::string number, std::chrono::milliseconds longest) {
@@ -225,7 +232,7 @@ void card_keeper::give_up(const provider_request& request, std::function<void(pr
     end.deadline = settle_patience;
     provider_.call(end, [done](provider_answer ended) {
       if (ended.payment == payment_state::none || ended.payment == payment_state::voided) {
-        ended.status = refused_for_good;
+        ended.is_final = true;
         ended.reason = domain::card_needed_again;
       }
       done(std::move(ended));

@@ -25,7 +25,9 @@ public:
 
   /// Calls `done` once, from any thread, with the token or name for the log; empty if too many numbers are kept
   /// already. A kept number is forgotten when the provider has decided about the payment, or after `longest`.
-  void name_card(std::string number, std::chrono::milliseconds longest, std::function<void(std::string)> done);
+  /// A token is valid only at the payment account that made it; the empty name is the default account.
+  void name_card(std::string number, std::chrono::milliseconds longest, std::function<void(std::string)> done,
+                 const std::string& account = {});
 
   /// Called by the payment desk. Requests that need no kept number go to the provider unchanged.
   void call(provider_request request, std::function<void(domain::provider_answer)> done) override;
@@ -54,8 +56,8 @@ private:
   provider_port& provider_;
   ask_node ask_;
   std::mutex lock_;
-  std::map<std::string, kept> cards_; // by name
-  clock::time_point no_tokens_until_{};
+  std::map<std::string, kept> cards_;                        // by name
+  std::map<std::string, clock::time_point> no_tokens_until_; // by account
   clock::time_point sweep_at_{};
 };
 

@@ -18,13 +18,9 @@ std::chrono::milliseconds now_of(self_pointer self) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(self->clock().now().time_since_epoch());
 }
 
-void send(self_pointer self, std::uint64_t id, bool asks, std::chrono::milliseconds deadline, bool aside) {
+void send(self_pointer self, std::uint64_t id, provider_request request, bool aside) {
   auto& state = self->state;
-  const auto& c = state.under_way.at(id);
-  ++(asks ? state.figures->inquiries : state.figures->calls);
-  provider_request request{c.what.reservation, c.next.step, asks,    c.what.amount,
-                           c.what.currency,    c.what.card, deadline};
-  request.parts = c.what.parts;
+  ++(request.inquire ? state.figures->inquiries : state.figures->calls);
   // The provider may answer after the desk has stopped: a weak handle does not keep the actor alive.
   auto back = caf::actor_cast<caf::actor_addr>(self);
   state.provider->call(std::move(request), [back, id, aside](domain::provider_answer answer) {
@@ -39,7 +35,7 @@ void call(self_pointer self, std::uint64_t id) {
   ++c.calls;
   if (c.next.look.count() > 0)
     self->delayed_send(self, c.next.look, time_to_look{id, c.calls});
-  send(self, id, c.next.what == domain::charge_move::kind::ask, c.next.deadline, false);
+  send(self, id, c.course.request(c.next), false);
 }
 
 /// Asks about a payment whose call is not answered yet, and again after every `look` interval.
@@ -47,9 +43,9 @@ void look(self_pointer self, const time_to_look& m) {
   auto known = self->state.under_way.find(m.charge);
   if (known == self->state.under_way.end() || !known->second.calling || known->second.calls != m.call)
     return;
-  auto every = known->second.next.look;
-  self->delayed_send(self, every, m);
-  send(self, m.charge, true, every, true);
+  const auto& c = known->second;
+  self->delayed_send(self, c.next.look, m);
+  send(self, m.charge, c.course.look_request(c.next), true);
 }
 
 void go_on(self_pointer self, std::uint64_t id, domain::charge_move next) {
@@ -66,19 +62,21 @@ void go_on(self_pointer self, std::uint64_t id, domain::charge_move next) {
 void begin(self_pointer self, charge_under_way c) {
   auto& state = self->state;
   auto id = state.next++;
-  auto first = c.course.begin();
+  auto first = c.next = c.course.begin();
   c.began = std::chrono::steady_clock::now();
   state.under_way.emplace(id, std::move(c));
   state.figures->under_way = state.under_way.size();
-  go_on(self, id, std::move(first));
+  // Settling begins the next charge, so a long queue of charges that need no call would overflow the stack.
+  if (first.what == domain::charge_move::kind::settle)
+    self->send(self, time_to_call{id});
+  else
+    go_on(self, id, std::move(first));
 }
 
-/// If `next` cancels a payment, the step under way for it ends with its next answer: the cancel waits for no retries.
-void give_way(self_pointer self, const charge_under_way& next) {
-  if (next.what.step != domain::charge_step::cancel)
-    return;
+/// A step that `next` supersedes ends with its next answer, so that `next` waits for no retries.
+void give_way(self_pointer self, const domain::charge& next) {
   for (auto& [id, c] : self->state.under_way)
-    if (c.what.reservation == next.what.reservation)
+    if (c.course.what().reservation == next.reservation && domain::supersedes(next.step, c.course.what().step))
       c.left = true;
 }
 
@@ -88,11 +86,11 @@ void fill(self_pointer self) {
   while (!state.waiting.empty() && state.under_way.size() < state.settings.under_way_max) {
     auto c = std::move(state.waiting.front());
     state.waiting.pop_front();
-    auto [known, free] = state.behind.try_emplace(c.what.reservation);
+    auto [known, free] = state.behind.try_emplace(c.course.what().reservation);
     if (free) {
       begin(self, std::move(c));
     } else {
-      give_way(self, c);
+      give_way(self, c.course.what());
       known->second.push_back(std::move(c));
     }
   }
@@ -102,7 +100,7 @@ void fill(self_pointer self) {
 /// Removes a charge, then starts the next step of its reservation and whatever waits for room.
 void forget(self_pointer self, std::uint64_t id) {
   auto& state = self->state;
-  auto reservation = state.under_way.at(id).what.reservation;
+  auto reservation = state.under_way.at(id).course.what().reservation;
   state.under_way.erase(id);
   auto line = state.behind.find(reservation);
   if (line->second.empty()) {
@@ -120,7 +118,7 @@ void settle(self_pointer self, std::uint64_t id, const domain::charge_move& last
   auto& state = self->state;
   const auto& c = state.under_way.at(id);
   auto now = std::chrono::steady_clock::now();
-  auto took = (now - c.began) / std::chrono::milliseconds{1};
+  auto took = std::max<std::int64_t>((now - c.began - c.course.queued()) / std::chrono::milliseconds{1}, 0);
   state.figures->last = now;
   constexpr std::uint64_t memory = 8; // steps
   state.figures->took_ms = (state.figures->took_ms * (memory - 1) + static_cast<std::uint64_t>(took)) / memory;
@@ -129,8 +127,7 @@ void settle(self_pointer self, std::uint64_t id, const domain::charge_move& last
                                                        : state.figures->unknown);
   partition::proposal p;
   p.to = c.session;
-  p.body = codec::encode(
-      domain::charge_settled{c.what.reservation, c.what.step, c.what.attempt, last.outcome, last.reason, last.payment});
+  p.body = codec::encode(c.course.settled(last));
   state.settle(std::move(p));
   forget(self, id);
 }
@@ -191,9 +188,8 @@ payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port*
       [self](const start_charges& m) {
         for (const auto& effect : *m.body)
           if (auto charge = codec::decode_charge(effect.body)) {
-            domain::charge_course course{self->state.settings.patience, charge->step,
-                                         effect.again || charge->attempt > 1};
-            self->state.waiting.push_back({m.partition, effect.of, std::move(*charge), course, {}});
+            domain::charge_course course{self->state.settings.patience, std::move(*charge), effect.again};
+            self->state.waiting.push_back({m.partition, effect.of, std::move(course), {}});
           }
         fill(self);
       },
@@ -204,7 +200,9 @@ payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port*
         if (known == self->state.under_way.end())
           return;
         if (known->second.left)
-          forget(self, m.charge); // its payment is to be cancelled, which waited for this
+          forget(self, m.charge); // a step that supersedes it waited for this
+        else if (known->second.next.what == domain::charge_move::kind::settle)
+          settle(self, m.charge, known->second.next);
         else
           call(self, m.charge);
       },

@@ -33,7 +33,7 @@ struct desk_figures {
   std::atomic<std::uint64_t> done{0};
   std::atomic<std::uint64_t> refused{0};
   std::atomic<std::uint64_t> unknown{0};
-  std::atomic<std::uint64_t> took_ms{0};                     // a step, lately
+  std::atomic<std::uint64_t> took_ms{0};                     // a step, lately, without waits for the call budget
   std::atomic<std::chrono::steady_clock::time_point> last{}; // when one was done
 };
 
@@ -82,7 +82,6 @@ using payment_desk_actor =
 struct charge_under_way {
   partition_id partition;
   entity_ref session;
-  domain::charge what;
   domain::charge_course course;
   domain::charge_move next; // the call to make, or the one under way
   bool calling = false;     // waiting for the provider's answer; false: a timer runs

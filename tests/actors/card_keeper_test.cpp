@@ -156,4 +156,24 @@ TEST_CASE("card keeper: when the number is gone the provider's word decides, and
   CHECK(p.bank.calls.back().step == charge_step::cancel);
 }
 
+TEST_CASE("card keeper: tokens and charges stay with their account, also at another node", "[actors]") {
+  pair p;
+  std::string name;
+  p.first.name_card(
+      card, 1min, [&](std::string given) { name = std::move(given); }, "shop");
+  CHECK(p.bank.calls.back().details.account.name == "shop");
+  p.bank.token = "tok_1";
+  CHECK(pair::name(p.first) == "tok_1"); // only the other account makes no tokens
+  provider_request r;
+  r.step = charge_step::authorise;
+  r.card = name;
+  r.details.account.name = "shop";
+  p.bank.status = 402;
+  provider_answer got;
+  p.second.call(r, [&](provider_answer a) { got = std::move(a); });
+  CHECK(p.bank.calls.back().card == card);
+  CHECK(p.bank.calls.back().details.account.name == "shop");
+  CHECK(got.is_final);
+}
+
 } // namespace card_keeper_test

@@ -40,6 +40,7 @@ public:
   patient_provider provider;
   actors::desk_figures figures;
   std::vector<domain::charge_settled> settled;
+  std::optional<domain::charge_details> details; // of the charges that are started
 
   explicit desk(actors::desk_settings settings = {}) : settings_{settings} {
     config_.set("scheduler.policy", caf::atom("testing"));
@@ -65,6 +66,7 @@ public:
     c.step = step;
     c.amount = 5'000;
     c.currency = "KRW";
+    c.details = details;
     auto effects = std::make_shared<std::vector<partition::effect_out>>();
     effects->push_back({entity_ref::of_session({1}, "alice"), "key", codec::encode(c)});
     caf::anon_send(self_, actors::start_charges{partition, effects});
@@ -276,6 +278,44 @@ TEST_CASE("payment_desk: a flood waits in line", "[actors]") {
     d.answer(call, {200, payment_state::authorised, {}, {}});
   CHECK(d.settled.size() == 10);
   CHECK(d.figures.under_way == 0);
+}
+
+TEST_CASE("payment_desk: a capture does not wait for the retries of a check", "[actors]") {
+  desk d;
+  d.details.emplace().method = domain::payment_method::redirect;
+  d.details->ref.payment = "key1";
+  d.start(charge_step::check);
+  d.start(charge_step::capture);
+  d.answer(0, {});
+  REQUIRE(d.provider.calls.size() == 2);
+  CHECK(d.provider.calls[1].request.step == charge_step::capture);
+  CHECK(d.provider.calls[1].request.details == d.details);
+  d.pass(60s);
+  CHECK(d.inquiries() == 1); // a redirect payment gets no looks
+  d.answer(1, {200, payment_state::captured, {}, {}});
+  REQUIRE(d.settled.size() == 1);
+  REQUIRE(d.settled[0].report);
+  CHECK(d.settled[0].report->ref.payment == "key1");
+}
+
+TEST_CASE("payment_desk: a charge that needs no call is settled", "[actors]") {
+  desk d;
+  d.details.emplace().method = domain::payment_method::redirect;
+  d.start(charge_step::cancel);
+  CHECK(d.provider.calls.empty());
+  REQUIRE(d.settled.size() == 1);
+  CHECK(d.settled[0].outcome == charge_outcome::done);
+  CHECK(d.figures.under_way == 0);
+}
+
+TEST_CASE("payment_desk: the wait for the call budget does not count as a slow provider", "[actors]") {
+  desk d;
+  d.figures.took_ms = 800;
+  d.start(charge_step::capture);
+  provider_answer late{200, payment_state::captured, {}, {}};
+  late.queued = 1h;
+  d.answer(0, late);
+  CHECK(d.figures.took_ms == 700); // the average of eight steps, the last of which took no time
 }
 
 } // namespace payment_desk_test
