@@ -24,6 +24,7 @@ struct http_call {
   std::vector<std::string> headers; // "Name: value", with the credential; never Host or Content-Length
   std::string body = {};
   std::string endpoint = {}; // calls with the same one share the provider's per-endpoint rate limit
+  milliseconds timeout{};    // of a list: how long this provider may take; 0: the caller decides
 };
 
 struct http_reply {
@@ -65,7 +66,7 @@ public:
   virtual domain::provider_answer probe_answer(const http_reply& reply, wall_time now) const = 0;
 
   /// The payment that a webhook is about; empty: none of Sluice's, or one that it names only by the provider's ids. An error
-  /// (`signature_invalid`, `bad_json`) says what is wrong with the request.
+  /// (`signature_invalid`, `bad_json`, `bad_value`) says what is wrong with the request.
   virtual result<std::optional<reservation_id>> read_webhook(const webhook_request& w) const = 0;
   virtual buyer_return read_return(const query_reader& parameter) const = 0;
 

@@ -8,6 +8,7 @@
 #include "codec/reply.hpp"
 #include "core/assert.hpp"
 #include "core/text_id.hpp"
+#include "fuzz/payment_targets.hpp"
 #include "gate/request_path.hpp"
 #include "net/web_socket.hpp"
 #include "sluicectl/seat_list.hpp"
@@ -165,7 +166,9 @@ std::span<const target> targets() {
                                    {"web_socket", check_web_socket, web_socket_samples},
                                    {"gate_path", check_gate_path, gate_path_samples},
                                    {"token", check_token, token_samples},
-                                   {"seat_list", check_seat_list, seat_list_samples}};
+                                   {"seat_list", check_seat_list, seat_list_samples},
+                                   {"webhook_signature", check_webhook_signature, webhook_signature_samples},
+                                   {"provider_answer", check_provider_answer, provider_answer_samples}};
   return all;
 }
 
