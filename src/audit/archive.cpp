@@ -7,9 +7,14 @@ namespace sluice::node {
 namespace {
 
 // Behind the event: "H" → head · "B" number → booking · "I" id → number · "U" user 0x00 number · "P" block seat number
+// · "R" reference 0x00 number · "F" number, of a reservation with refunds
 
 std::string user_key(const std::string& user) {
   return 'U' + user + '\0';
+}
+
+std::string reference_key(const std::string& id) {
+  return 'R' + id + '\0';
 }
 
 std::string seat_key(block_number block, seat_index seat) {
@@ -28,11 +33,25 @@ Record archived(std::string_view bytes) {
   return record;
 }
 
-const reservation_id* reservation_in(const domain::fact& f) {
-  if (const auto* moved = std::get_if<domain::reservation_moved>(&f))
-    return &moved->reservation;
-  const auto* step = std::get_if<domain::payment_stepped>(&f);
-  return step != nullptr ? &step->reservation : nullptr;
+std::set<std::string> index_keys(const booking& b) {
+  std::set<std::string> keys{user_key(b.last.user)};
+  auto add_seats = [&](const std::vector<domain::priced_part>& parts) {
+    for (const auto& part : parts) {
+      if (part.area)
+        keys.insert(seat_key(part.block, 0));
+      for (const auto& seat : part.seats)
+        keys.insert(seat_key(part.block, seat.seat));
+    }
+  };
+  add_seats(b.last.parts);
+  for (const auto* id : {&b.last.order_id, &b.last.ref.checkout, &b.last.ref.payment})
+    keys.insert(reference_key(*id));
+  for (const auto& refund : b.refunds) {
+    add_seats(refund.parts);
+    keys.insert({"F", reference_key(refund.provider_id)});
+  }
+  keys.erase(reference_key({}));
+  return keys;
 }
 
 } // namespace
@@ -74,16 +93,10 @@ void archive::save() {
       batch.emplace_back((prefix_ + key).append(number), std::move(value));
     };
     add("B", wire::write(b));
-    if (known)
-      continue;
-    batch.emplace_back(prefix_ + id_key(b.last.reservation), number);
-    add(user_key(b.last.user), {});
-    for (const auto& part : b.last.parts) {
-      if (part.area)
-        add(seat_key(part.block, 0), {});
-      for (const auto& seat : part.seats)
-        add(seat_key(part.block, seat.seat), {});
-    }
+    if (!known)
+      batch.emplace_back(prefix_ + id_key(b.last.reservation), number);
+    for (const auto& key : index_keys(b))
+      add(key, {});
   }
   batch.emplace_back(prefix_ + 'H', wire::write(head_));
   shelf_.put(batch);
@@ -111,6 +124,14 @@ archive::numbers archive::listed_under(const std::string& key) const {
 
 archive::numbers archive::of_user(const std::string& user) const {
   return listed_under(user_key(user));
+}
+
+archive::numbers archive::of_reference(const std::string& id) const {
+  return listed_under(reference_key(id));
+}
+
+archive::numbers archive::with_refunds() const {
+  return listed_under("F");
 }
 
 archive::numbers archive::of_seat(block_number block, seat_index seat) const {

@@ -1,9 +1,11 @@
-// An event's reservations on this node's shelf, with indexes by user and seat. Made from the facts, and never by an actor.
+// An event's reservations on this node's shelf, with indexes. Made from the facts, and never by an actor.
 #pragma once
 
 #include "audit/event_feed.hpp"
-#include "audit/sale_book.hpp"
+#include "reconciliation/sale_book.hpp"
 #include "storage/shelf.hpp"
+
+#include <set>
 
 namespace sluice::node {
 
@@ -16,8 +18,13 @@ public:
   using numbers = std::set<std::uint64_t>;
   using visitor = std::function<bool(std::uint64_t, const booking&)>;
 
+  std::optional<std::uint64_t> number_of(const reservation_id& id) const;
+  /// Also those that were assigned to another user since.
   numbers of_user(const std::string& user) const;
-  /// All places of an area are its seat 0.
+  /// By the shop's order id, or the provider's id of the checkout, the payment or a refund.
+  numbers of_reference(const std::string& id) const;
+  numbers with_refunds() const;
+  /// Also those that have returned the seat. All places of an area are its seat 0.
   numbers of_seat(block_number block, seat_index seat) const;
   /// Visits all from `first` on, or only those `among`, until `visit` returns false.
   void each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const;
@@ -38,7 +45,6 @@ private:
   void take(const told_fact& f);
   void save();
   booking booking_at(std::uint64_t number) const;
-  std::optional<std::uint64_t> number_of(const reservation_id& id) const;
   numbers listed_under(const std::string& key) const;
 
   storage::shelf& shelf_;

@@ -1,11 +1,12 @@
 #include "audit/sale_history.hpp"
 
 #include "audit/moment_finder.hpp"
-#include "audit/sale_book.hpp"
+#include "audit/refund_list.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
 #include "core/overloaded.hpp"
 #include "core/text_id.hpp"
+#include "reconciliation/sale_book.hpp"
 #include "views/fact_view.hpp"
 
 #include <algorithm>
@@ -65,7 +66,11 @@ result<const domain::placed_block*> block_called(const http::plan_view& plan, co
 void write_booking(codec::json_writer& w, const booking& b, const http::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
-  w.field("userId", r.user).field("state", word_of(r.state)).field("count", r.seats).key("places").begin_array();
+  w.field("userId", http::buyer_of(r.user))
+      .field("state", word_of(r.state))
+      .field("count", r.seats)
+      .key("places")
+      .begin_array();
   auto places = places_of(b, plan);
   for (const auto& p : places)
     w.string(p.id);
@@ -77,6 +82,12 @@ void write_booking(codec::json_writer& w, const booking& b, const http::plan_vie
       .field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
   if (!r.reason.empty())
     w.field("reason", r.reason);
+  if (!b.refunds.empty())
+    w.field("refundedAmount", r.amount - b.left() - b.refunds_in(domain::refund_state::failed) -
+                                  b.refunds_in(domain::refund_state::uncertain));
+  if (b.dispute != domain::dispute_state::none)
+    w.field("dispute", word_of(b.dispute));
+  http::write_payment_fields(w, r);
   if (b.step)
     w.field("step", http::step_word(b.step->step)).field("attempts", b.step->attempt);
   w.field("createdAt", codec::to_text(b.created)).field("updatedAt", codec::to_text(b.changed)).end_object();
@@ -110,6 +121,14 @@ std::optional<archive::numbers> with_place(const archive& all, const http::plan_
   return is_known ? std::optional{std::move(found)} : std::nullopt;
 }
 
+archive::numbers with_reference(const archive& all, const std::string& word) {
+  auto found = all.of_reference(word);
+  if (auto id = reservation_id_from(word))
+    if (auto number = all.number_of(*id))
+      found.insert(*number);
+  return found;
+}
+
 std::vector<entity_ref> entities_meant(const domain::placed_block* block, const http::sale_request& asked) {
   std::vector<entity_ref> all;
   if (block != nullptr)
@@ -126,6 +145,16 @@ struct sale_moment {
   struct stock {
     domain::stock_defined defined;
     std::map<hold_id, domain::stock_moved> taken; // the last move of each hold that has something
+
+    /// A booking may return some of its seats or places.
+    void take_back(const domain::stock_moved& returned) {
+      auto& left = taken[returned.hold];
+      left.quantity -= std::min(left.quantity, returned.quantity);
+      for (auto seat : returned.seats)
+        std::erase(left.seats, seat);
+      if (left.quantity == 0 && left.seats.empty())
+        taken.erase(returned.hold);
+    }
   };
 
   std::string user; // whose ticket is followed
@@ -163,7 +192,9 @@ struct sale_moment {
                    [&](const domain::ticket_ended& m) { set(m.ticket, m.state); },
                    [&](const domain::stock_defined& m) { blocks[m.block].defined = m; },
                    [&](const domain::stock_moved& m) {
-                     if (m.move == move::released || m.move == move::lapsed || m.move == move::returned)
+                     if (m.move == move::returned)
+                       blocks[m.block].take_back(m);
+                     else if (m.move == move::released || m.move == move::lapsed)
                        blocks[m.block].taken.erase(m.hold);
                      else
                        blocks[m.block].taken[m.hold] = m;
@@ -215,12 +246,15 @@ void write_user(codec::json_writer& w, const sale_moment& then, const sale_book&
 
 result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
                                         const http::sale_request& asked) {
+  if (asked.lists_refunds)
+    return list_refunds(all, plan, asked);
   bool is_a_state = asked.state.empty();
-  for (auto n = static_cast<int>(domain::reservation_state::stuck); n > 0; --n)
+  for (auto n = static_cast<int>(domain::reservation_state::refund_failed); n > 0; --n)
     is_a_state = is_a_state || is_word_for(asked.state, static_cast<domain::reservation_state>(n));
   if (!is_a_state)
-    return error{errc::bad_value,
-                 "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED or STUCK"};
+    return error{
+        errc::bad_value,
+        "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED, REFUND_FAILED or STUCK"};
   std::optional<archive::numbers> among;
   if (!asked.place.empty())
     among = with_place(all, plan, asked.place);
@@ -230,9 +264,14 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
     return error{
         errc::seat_unknown,
         "the event never had a seat or area with this id or name; capitals count, and a seat's name is BLOCK-ROW-NUMBER"};
+  if (!asked.reference.empty()) {
+    auto named = with_reference(all, asked.reference);
+    std::erase_if(named, [&](auto number) { return among && !among->contains(number); });
+    among = std::move(named);
+  }
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().key("reservations").begin_array();
+  w.begin_object().field("timeZone", plan.definition().time_zone).key("reservations").begin_array();
   std::uint64_t listed = 0;
   std::optional<std::uint64_t> next;
   all.each(asked.after, among, [&](std::uint64_t number, const booking& b) {
@@ -291,6 +330,7 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
   w.begin_object()
       .field("event", plan.definition().id)
       .field("at", codec::to_text(asked.until))
+      .field("timeZone", plan.definition().time_zone)
       .field("earliest", codec::to_text(std::max(*earliest, past->earliest)));
   w.field("version", version)
       .field("lastChange", then.change.what)

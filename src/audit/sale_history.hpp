@@ -9,7 +9,7 @@
 
 namespace sluice::node {
 
-/// JSON: the reservations that match, oldest first.
+/// JSON: the reservations that match, oldest first; or their refunds, see `list_refunds`.
 result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
                                         const http::sale_request& asked);
 

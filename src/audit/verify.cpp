@@ -2,6 +2,7 @@
 
 #include "audit/chair_index.hpp"
 #include "audit/line_recount.hpp"
+#include "audit/payment_entry.hpp"
 #include "audit/sealer.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
@@ -9,6 +10,7 @@
 #include "core/text_id.hpp"
 #include "views/views.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <vector>
@@ -126,14 +128,27 @@ private:
       }
       break;
     case stock_move::returned:
-      if (!fits || !known->second.confirmed) {
+      if (known == b.holds.end() || !known->second.confirmed || !has_all(known->second, m)) {
         ++b.strange;
         break;
       }
       b.confirmed -= count;
-      free(b, known);
+      known->second.quantity -= m.quantity;
+      for (auto s : m.seats) {
+        known->second.seats.erase(s);
+        b.owners.erase(s);
+      }
+      if (known->second.quantity == 0 && known->second.seats.empty())
+        b.holds.erase(known);
       break;
     }
+  }
+
+  /// A booking may return any part of what it has, but nothing twice.
+  static bool has_all(const told_hold& hold, const domain::stock_moved& m) {
+    auto left = hold.seats;
+    return m.quantity <= hold.quantity &&
+           std::all_of(m.seats.begin(), m.seats.end(), [&](seat_index s) { return left.erase(s) == 1; });
   }
 
   static void free(told_block& b, std::map<hold_id, told_hold>::iterator hold) {
@@ -229,6 +244,13 @@ void write_record(codec::json_writer& w, const told_fact& f, domain::event_chang
   } else if (const auto* k = std::get_if<domain::cluster_changed>(&*f.what)) {
     begin().field("what", k->what).field("subject", k->subject);
     w.field("detail", k->detail).field("by", k->by).end_object();
+  } else if (auto entry = payment_entry_of(*f.what)) {
+    begin().field("what", entry->what).field("by", entry->by).field("usersPerMinute", last.users_per_minute);
+    w.field("maxActiveUsers", last.max_active_users).field("detail", entry->detail);
+    w.field("reservationId", to_text(entry->reservation));
+    if (!entry->reason.empty())
+      w.field("reason", entry->reason);
+    w.end_object();
   }
 }
 

@@ -40,17 +40,25 @@ void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
     out.gauge("sluice_line_active_users", "users admitted whose visit has not ended", f.active, label);
     out.counter("sluice_line_admitted_total", "users admitted", f.admitted_total, label);
     out.counter("sluice_line_joined_total", "tickets given", f.last_ticket.value, label);
+    out.gauge("sluice_line_admission_cap", "users per minute that the payment account's rate limit allows; 0: no limit",
+              f.admission_cap, label);
     out.gauge("sluice_sold_total", "seats and places paid for, refunds subtracted", f.sold, label);
     out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not reported",
               f.charges_open, label);
     out.gauge("sluice_payments_stuck", "reservations whose outcome is unknown beyond the payment window",
               f.payments_stuck, label);
+    out.gauge("sluice_checkouts_open", "buyers at the provider's or the shop's checkout", f.checkouts_open, label);
+    out.counter("sluice_checkouts_total", "payments begun", f.checkouts_total, label);
+    out.gauge("sluice_refunds_failed", "failed or uncertain refunds that no operator has resolved", f.refunds_failed,
+              label);
     out.gauge("sluice_mismatches", "mismatches between state, log and payment provider", f.found.count, label);
     out.gauge("sluice_blocks_stopped", "blocks and areas that are off sale for a mismatch", f.found.stopped.size(),
               label);
     out.gauge("sluice_warm_up_failed", "1 if the last warm-up failed", f.warm.failure.empty() ? 0 : 1, label);
-    if (out.with_revenue())
+    if (out.with_revenue()) {
       out.gauge("sluice_revenue_minor_units", "money captured, refunds subtracted", f.revenue, label);
+      out.gauge("sluice_money_owed_minor_units", "sum of the failed and uncertain refunds", f.money_owed, label);
+    }
     out.histogram("sluice_line_wait_seconds", "how long users waited before they were admitted",
                   static_cast<double>(board.wait_ms_total()) / 1000.0, wait_buckets(board), label);
   });

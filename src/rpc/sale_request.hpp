@@ -32,10 +32,14 @@ struct sale_request {
   std::vector<std::string> accepted; // mismatches
   std::string reason;                // for accepting them
   bool with_state = false;           // replay: also the whole state of the entities
+  // Of a search; a leader below feature level 5 ignores them:
+  std::string reference;      // a reservation's id, the shop's order id, or one of the provider's ids
+  bool lists_refunds = false; // instead of reservations; `state` is a refund's, or "owed"
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.hops)(3, m.task)(4, m.by)(5, m.user)(6, m.place)(7, m.state)(8, m.from)(9, m.until)(10, m.after);
     f(11, m.count)(12, m.repairs)(13, m.accepted)(14, m.reason)(15, m.with_state);
+    f(16, m.reference)(17, m.lists_refunds);
   }
 };
 

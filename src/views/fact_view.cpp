@@ -4,6 +4,7 @@
 #include "core/ascii.hpp"
 #include "core/overloaded.hpp"
 #include "core/text_id.hpp"
+#include "domain/refund_messages.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
@@ -12,24 +13,54 @@ namespace sluice::http {
 
 namespace {
 
-constexpr std::string_view fact_types[] = {"event.changed",         "cluster.changed",
-                                           "ticket.joined",         "ticket.admitted",
-                                           "ticket.called",         "ticket.claimed",
-                                           "ticket.ended",          "ticket.presence",
-                                           "ticket.renewed",        "order.drawn",
-                                           "order.stated",          "stock.defined",
-                                           "stock.named",           "hold.made",
-                                           "hold.released",         "hold.lapsed",
-                                           "hold.pinned",           "hold.confirmed",
-                                           "hold.returned",         "hold.unpinned",
-                                           "payment.step",          "reservation.paying",
-                                           "reservation.confirmed", "reservation.failed",
-                                           "reservation.cancelled", "reservation.refund_pending",
-                                           "reservation.refunded",  "reservation.stuck",
-                                           "check.warmed_up",       "check.warm_up_failed",
-                                           "check.mismatch",        "check.agreed",
-                                           "check.accepted",        "check.repaired",
-                                           unreadable_type,         notice_type};
+constexpr std::string_view fact_types[] = {"event.changed",
+                                           "cluster.changed",
+                                           "ticket.joined",
+                                           "ticket.admitted",
+                                           "ticket.called",
+                                           "ticket.claimed",
+                                           "ticket.ended",
+                                           "ticket.presence",
+                                           "ticket.renewed",
+                                           "order.drawn",
+                                           "order.stated",
+                                           "stock.defined",
+                                           "stock.named",
+                                           "hold.made",
+                                           "hold.released",
+                                           "hold.lapsed",
+                                           "hold.pinned",
+                                           "hold.confirmed",
+                                           "hold.returned",
+                                           "hold.unpinned",
+                                           "payment.step",
+                                           "reservation.paying",
+                                           "reservation.confirmed",
+                                           "reservation.failed",
+                                           "reservation.cancelled",
+                                           "reservation.refund_pending",
+                                           "reservation.refunded",
+                                           "reservation.stuck",
+                                           "reservation.refund_failed",
+                                           "reservation.assigned",
+                                           "payment.redirected",
+                                           "payment.rejected",
+                                           "payment.disputed",
+                                           "payment.dispute_won",
+                                           "payment.dispute_lost",
+                                           "refund.pending",
+                                           "refund.succeeded",
+                                           "refund.failed",
+                                           "refund.uncertain",
+                                           "refund.resolved",
+                                           "check.warmed_up",
+                                           "check.warm_up_failed",
+                                           "check.mismatch",
+                                           "check.agreed",
+                                           "check.accepted",
+                                           "check.repaired",
+                                           unreadable_type,
+                                           notice_type};
 
 /// For enums that count from 1.
 template <class Enum, std::size_t Size>
@@ -39,6 +70,13 @@ std::string_view nth_word(Enum value, const std::string_view (&words)[Size]) {
 
 bool has_seat(const plan_view& plan, block_number block, seat_index seat) {
   return plan.has(block) && seat < plan.block(block).seats.size();
+}
+
+void write_provider_ids(codec::json_writer& w, const domain::provider_ref& ref) {
+  if (!ref.checkout.empty())
+    w.field("providerCheckoutId", ref.checkout);
+  if (!ref.payment.empty())
+    w.field("providerPaymentId", ref.payment);
 }
 
 struct data_writer {
@@ -148,12 +186,42 @@ struct data_writer {
   }
 
   void operator()(const domain::reservation_moved& f) const {
-    w.field("reservationId", to_text(f.reservation)).field("holdId", to_text(f.hold)).field("userId", f.user);
+    w.field("reservationId", to_text(f.reservation)).field("holdId", to_text(f.hold));
+    w.field("userId", buyer_of(f.user));
     w.field("state", word_of(f.state)).field("count", f.seats).field("amount", f.amount);
     optional("currency", f.currency.empty() && plan != nullptr ? plan->definition().currency : f.currency);
     optional("reason", f.reason);
     if (plan != nullptr && !f.parts.empty())
       write_parts(w, *plan, f.parts);
+    write_payment_fields(w, f);
+  }
+
+  void operator()(const domain::refund_moved& f) const {
+    const auto& r = f.refund;
+    w.field("refundId", domain::refund_id(f.reservation, r.number)).field("reservationId", to_text(f.reservation));
+    w.field("userId", buyer_of(f.user)).field("state", word_of(r.state));
+    w.field("source", word_of(r.source)).field("amount", r.amount).field("currency", f.currency);
+    std::uint32_t count = 0;
+    for (const auto& part : r.parts)
+      count += part.count();
+    w.field("count", count).field("new", f.is_new).field("reservationCancelled", f.cancels);
+    if (r.replaced_by != 0)
+      w.field("replacedBy", domain::refund_id(f.reservation, r.replaced_by));
+    optional("reason", r.reason);
+    optional("by", r.by);
+    optional("failure", r.failure);
+    optional("providerId", r.provider_id);
+    optional("resolvedBy", f.by);
+    optional("resolution", f.note);
+    if (plan != nullptr && !r.parts.empty())
+      write_parts(w, *plan, r.parts);
+  }
+
+  void operator()(const domain::payment_noted& f) const {
+    w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
+    optional("detail", f.detail);
+    optional("by", f.by);
+    write_provider_ids(w, f.ref);
   }
 
   void operator()(const domain::payment_stepped& f) const {
@@ -179,7 +247,26 @@ struct data_writer {
 } // namespace
 
 std::string_view step_word(domain::charge_step step) {
-  return nth_word(step, {"authorise", "capture", "void", "refund"});
+  return nth_word(step, {"authorise", "capture", "void", "refund", "open", "check"});
+}
+
+std::string buyer_of(const std::string& owner) {
+  return domain::is_restored_owner(owner) ? std::string{} : owner;
+}
+
+void write_payment_fields(codec::json_writer& w, const domain::reservation_moved& r) {
+  using method = domain::payment_method;
+  if (r.method != method::free)
+    w.field("method", word_of(r.method));
+  if (r.method == method::card || r.method == method::redirect)
+    w.field("account", r.account.name.empty() ? "default" : r.account.name);
+  if (r.account.mode != domain::account_mode::unknown)
+    w.field("mode", word_of(r.account.mode));
+  write_provider_ids(w, r.ref);
+  if (!r.order_id.empty())
+    w.field("orderId", r.order_id);
+  if (r.restored || r.reason == "RESTORED") // below feature level 5, only the reason says so
+    w.field("restored", true);
 }
 
 std::string type_of(const domain::fact& f) {
@@ -199,6 +286,8 @@ std::string type_of(const domain::fact& f) {
           [](const domain::stock_defined&) { return "stock.defined"; },
           [](const domain::seats_named&) { return "stock.named"; },
           [](const domain::payment_stepped&) { return "payment.step"; },
+          [](const domain::refund_moved& m) { return "refund." + ascii_lower_case(word_of(m.refund.state)); },
+          [](const domain::payment_noted& m) { return (m.what == "assigned" ? "reservation." : "payment.") + m.what; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
           [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },
           [](const domain::stock_moved& m) {

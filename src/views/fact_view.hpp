@@ -24,6 +24,11 @@ std::string complaint_about_types(const std::vector<std::string>& words);
 
 std::string_view step_word(domain::charge_step step);
 
+/// The owner of a reservation; empty for a restored one that no operator has assigned.
+std::string buyer_of(const std::string& owner);
+/// Those of `method`, `account`, `mode`, the provider's ids, `orderId` and `restored` that the reservation has.
+void write_payment_fields(codec::json_writer& w, const domain::reservation_moved& r);
+
 /// Whether the plan is new enough to name the fact's blocks and seats.
 bool can_name(const plan_view& plan, const domain::fact& f);
 /// The fields of its `data`. Without a plan, blocks and seats have only their numbers.

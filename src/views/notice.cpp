@@ -3,6 +3,9 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "domain/money.hpp"
+#include "domain/refund_messages.hpp"
+
+#include <span>
 
 namespace sluice::http {
 
@@ -14,65 +17,166 @@ struct notice_phrase {
 };
 
 struct notice_wording {
-  notice_phrase called, confirmed, failed, refunded, cancelled;
-  std::string_view event, begins, enter_before, seats, amount, booking;
+  notice_phrase called, confirmed, failed, timed_out, abandoned, refunded, cancelled;
+  notice_phrase amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
+  notice_phrase event_cancelled, event_refunded, event_unbooked;
+  std::string_view event, begins, enter_before, seats, cancelled_seats, amount, refund, booking;
   std::string (*seat)(const domain::placed_seat&);
 };
 
 constexpr notice_wording in_english{
-    {"It is your turn", "It is your turn. Go back to the page on which you waited."},
-    {"Your booking is confirmed", "Thank you. Your booking is confirmed."},
-    {"Your payment did not go through",
-     "This payment did not go through, and booked nothing. If your bank shows the amount, you will get it back."},
-    {"Your booking is refunded",
-     "Your booking is cancelled and refunded. Your bank may take a few days to show the money."},
-    {"Your booking is cancelled", "Your booking is cancelled."},
-    "Event",
-    "Begins",
-    "Enter before",
-    "Tickets",
-    "Amount",
-    "Reservation number",
-    [](const domain::placed_seat& s) { return "row " + s.row + ", seat " + s.number; }};
+    .called = {"It is your turn", "It is your turn. Go back to the page on which you waited."},
+    .confirmed = {"Your booking is confirmed", "Thank you. Your booking is confirmed."},
+    .failed =
+        {"Your payment did not go through",
+         "This payment did not go through, and booked nothing. If your bank shows the amount, you will get it back."},
+    .timed_out =
+        {"Your time to pay has run out",
+         "The payment was not completed in time, so nothing was booked. If your bank shows the amount, you will get it back."},
+    .abandoned =
+        {"Your payment was cancelled",
+         "This payment was cancelled, and booked nothing. If your bank shows the amount, you will get it back."},
+    .refunded = {"Your booking is refunded",
+                 "Your booking is cancelled and refunded. Your bank may take a few days to show the money."},
+    .cancelled = {"Your booking is cancelled", "Your booking is cancelled."},
+    .amount_refunded = {"You are getting a refund",
+                        "The amount below is being refunded. Your bank may take a few days to show the money."},
+    .seats_refunded =
+        {"Part of your booking is refunded",
+         "The tickets below are cancelled and are being refunded. Your other tickets stay valid. Your bank may take a few days to show the money."},
+    .seats_cancelled = {"Part of your booking is cancelled",
+                        "The tickets below are cancelled. Your other tickets stay valid."},
+    .refund_failed =
+        {"Your refund did not go through",
+         "The refund below did not go through. The money is still owed to you: please contact the organiser with your reservation number."},
+    .cancelled_unrefunded =
+        {"Your refund did not go through",
+         "Your booking is cancelled, but the refund did not go through. The money is still owed to you: please contact the organiser with your reservation number."},
+    .event_cancelled = {"The event is cancelled",
+                        "We are sorry: the event is cancelled, and your tickets are no longer valid."},
+    .event_refunded =
+        {"The event is cancelled",
+         "We are sorry: the event is cancelled, and your tickets are no longer valid. The amount below is being refunded. Your bank may take a few days to show the money."},
+    .event_unbooked =
+        {"The event is cancelled",
+         "We are sorry: the event is cancelled, so this payment booked nothing. If your bank shows the amount, you will get it back."},
+    .event = "Event",
+    .begins = "Begins",
+    .enter_before = "Enter before",
+    .seats = "Tickets",
+    .cancelled_seats = "Cancelled tickets",
+    .amount = "Amount",
+    .refund = "Refund",
+    .booking = "Reservation number",
+    .seat = [](const domain::placed_seat& s) { return "row " + s.row + ", seat " + s.number; }};
 
 constexpr notice_wording in_korean{
-    {"입장하실 차례입니다", "입장하실 차례입니다. 대기하시던 페이지로 돌아가 주세요."},
-    {"예매가 완료되었습니다", "감사합니다. 예매가 완료되었습니다."},
-    {"결제에 실패했습니다", "이번 결제는 처리되지 않아 예매되지 않았습니다. 승인된 금액이 있다면 취소됩니다."},
-    {"환불이 완료되었습니다", "예매가 취소되어 환불되었습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
-    {"예매가 취소되었습니다", "예매가 취소되었습니다."},
-    "행사",
-    "일시",
-    "입장 마감",
-    "좌석",
-    "금액",
-    "예매 번호",
-    [](const domain::placed_seat& s) { return s.row + (s.row.ends_with("열") ? " " : "열 ") + s.number + "번"; }};
+    .called = {"입장하실 차례입니다", "입장하실 차례입니다. 대기하시던 페이지로 돌아가 주세요."},
+    .confirmed = {"예매가 완료되었습니다", "감사합니다. 예매가 완료되었습니다."},
+    .failed = {"결제에 실패했습니다",
+               "이번 결제는 처리되지 않아 예매되지 않았습니다. 승인된 금액이 있다면 취소됩니다."},
+    .timed_out = {"결제 시간이 만료되었습니다",
+                  "제한 시간 안에 결제가 완료되지 않아 예매되지 않았습니다. 승인된 금액이 있다면 취소됩니다."},
+    .abandoned = {"결제가 취소되었습니다",
+                  "이번 결제가 취소되어 예매되지 않았습니다. 승인된 금액이 있다면 취소됩니다."},
+    .refunded = {"환불이 완료되었습니다",
+                 "예매가 취소되어 환불되었습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .cancelled = {"예매가 취소되었습니다", "예매가 취소되었습니다."},
+    .amount_refunded = {"환불이 접수되었습니다",
+                        "아래 금액이 환불됩니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .seats_refunded =
+        {"부분 환불이 접수되었습니다",
+         "아래 좌석이 취소되어 환불됩니다. 나머지 좌석은 그대로 이용하실 수 있습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .seats_cancelled = {"예매가 부분 취소되었습니다",
+                        "아래 좌석이 취소되었습니다. 나머지 좌석은 그대로 이용하실 수 있습니다."},
+    .refund_failed =
+        {"환불이 처리되지 않았습니다",
+         "아래 금액의 환불이 처리되지 않았습니다. 예매 번호와 함께 주최 측에 문의하시면 환불받으실 수 있습니다."},
+    .cancelled_unrefunded =
+        {"환불이 처리되지 않았습니다",
+         "예매는 취소되었으나 환불이 처리되지 않았습니다. 예매 번호와 함께 주최 측에 문의하시면 환불받으실 수 있습니다."},
+    .event_cancelled = {"행사가 취소되었습니다", "행사가 취소되어 예매도 함께 취소되었습니다. 불편을 드려 죄송합니다."},
+    .event_refunded =
+        {"행사가 취소되었습니다",
+         "행사가 취소되어 예매도 함께 취소되었습니다. 불편을 드려 죄송합니다. 아래 금액이 환불되며, 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .event_unbooked =
+        {"행사가 취소되었습니다",
+         "행사가 취소되어 이번 결제는 처리되지 않았습니다. 불편을 드려 죄송합니다. 승인된 금액이 있다면 취소됩니다."},
+    .event = "행사",
+    .begins = "일시",
+    .enter_before = "입장 마감",
+    .seats = "좌석",
+    .cancelled_seats = "취소된 좌석",
+    .amount = "금액",
+    .refund = "환불 금액",
+    .booking = "예매 번호",
+    .seat = [](const domain::placed_seat& s) {
+      return s.row + (s.row.ends_with("열") ? " " : "열 ") + s.number + "번";
+    }};
 
-const notice_phrase* phrase_for(const domain::fact& f, const notice_wording& words) {
-  if (std::holds_alternative<domain::user_called>(f))
-    return &words.called;
-  const auto* booking = std::get_if<domain::reservation_moved>(&f);
-  if (booking == nullptr || booking->user.empty())
-    return nullptr;
-  switch (booking->state) {
-  case domain::reservation_state::confirmed:
-    return &words.confirmed;
-  case domain::reservation_state::failed:
-    return &words.failed;
-  case domain::reservation_state::refunded:
-    return &words.refunded;
-  case domain::reservation_state::cancelled:
-    return &words.cancelled;
-  default:
-    return nullptr;
-  }
+/// What a record tells a buyer, in no language yet. Points into the record.
+struct notice_content {
+  notice_phrase notice_wording::*phrase = nullptr; // null: nothing
+  std::string_view user = {};
+  const reservation_id* reservation = nullptr; // null: the buyer's turn has come
+  wall_time claim_before{};
+  std::span<const domain::priced_part> parts = {};
+  std::int64_t amount = 0;
+  std::string_view currency = {};
+  bool is_refund = false;
+};
+
+notice_content content_of(const domain::user_called& f) {
+  return {&notice_wording::called, f.user, nullptr, f.claim_before};
 }
 
-std::string tickets_text(const domain::reservation_moved& booking, const domain::placed_event& event,
+notice_content content_of(const domain::reservation_moved& f) {
+  using state = domain::reservation_state;
+  notice_content told{nullptr, f.user, &f.reservation, {}, f.parts, f.amount, f.currency};
+  if (f.state == state::confirmed) {
+    told.phrase = &notice_wording::confirmed;
+  } else if (f.state == state::failed) {
+    told.phrase = f.reason == "PAYMENT_TIMED_OUT"   ? &notice_wording::timed_out
+                  : f.reason == "PAYMENT_ABANDONED" ? &notice_wording::abandoned
+                  : f.reason == "EVENT_CANCELLED"   ? &notice_wording::event_unbooked
+                                                    : &notice_wording::failed;
+  } else if (f.state == state::refunded || f.state == state::cancelled) {
+    const auto& refund = f.refund;
+    // This refund's first record had the notice, unless an operator has paid it in another way.
+    if (refund && refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)
+      return {};
+    told.amount = refund ? refund->amount : f.amount;
+    told.phrase = told.amount > 0 ? &notice_wording::refunded : &notice_wording::cancelled;
+  }
+  return told;
+}
+
+/// The refund of a whole cancellation is told with the reservation's last state, except when the event is cancelled.
+notice_content content_of(const domain::refund_moved& f) {
+  const auto& r = f.refund;
+  notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
+  if (f.is_new && r.source == domain::refund_source::event) {
+    told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
+    told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
+  } else if (r.state == domain::refund_state::failed && f.before != r.state) {
+    told.phrase = f.cancels ? &notice_wording::cancelled_unrefunded : &notice_wording::refund_failed;
+  } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event)) { // the latter: a retry
+    told.phrase = r.parts.empty() ? &notice_wording::amount_refunded
+                  : r.amount > 0  ? &notice_wording::seats_refunded
+                                  : &notice_wording::seats_cancelled;
+  }
+  return told;
+}
+
+template <class Fact>
+notice_content content_of(const Fact&) {
+  return {};
+}
+
+std::string tickets_text(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                          const notice_wording& words) {
   std::string text;
-  for (const auto& part : booking.parts) {
+  for (const auto& part : parts) {
     if (!part.block || part.block.value > event.blocks.size())
       continue;
     const auto& block = event.blocks[part.block.value - 1];
@@ -86,9 +190,10 @@ std::string tickets_text(const domain::reservation_moved& booking, const domain:
   return text;
 }
 
-void add_language(notice& to, const domain::fact& f, const domain::placed_event& event, const notice_wording& words) {
+void add_language(notice& to, const notice_content& told, const domain::placed_event& event,
+                  const notice_wording& words) {
   const auto& d = event.definition;
-  const auto& phrase = *phrase_for(f, words);
+  const auto& phrase = words.*told.phrase;
   to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
   to.text.append(to.text.empty() ? "" : "\n").append(phrase.text).append("\n\n");
   auto line = [&](std::string_view label, const std::string& value) {
@@ -97,32 +202,32 @@ void add_language(notice& to, const domain::fact& f, const domain::placed_event&
   };
   auto when = [&](wall_time t) { return codec::local_digits(t, d.time_zone); };
   line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
-  if (const auto* called = std::get_if<domain::user_called>(&f)) {
-    to.user = called->user;
-    return line(words.enter_before, when(called->claim_before));
-  }
-  const auto& booking = std::get<domain::reservation_moved>(f);
-  const auto& currency = booking.currency.empty() ? d.currency : booking.currency;
-  to.user = booking.user;
+  if (told.reservation == nullptr)
+    return line(words.enter_before, when(told.claim_before));
+  auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
   line(words.begins, when(d.starts_at));
-  line(words.seats, tickets_text(booking, event, words));
-  if (booking.amount > 0)
-    line(words.amount, domain::amount_text(booking.amount, currency) + " " + currency);
-  line(words.booking, to_text(booking.reservation));
+  line(told.is_refund ? words.cancelled_seats : words.seats, tickets_text(told.parts, event, words));
+  if (told.amount > 0)
+    line(told.is_refund ? words.refund : words.amount, domain::amount_text(told.amount, currency) + " " + currency);
+  line(words.booking, to_text(*told.reservation));
 }
 
 } // namespace
 
 std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event) {
   const auto& d = event.definition;
-  if (d.notices == domain::notice_languages::off || phrase_for(f, in_english) == nullptr)
+  if (d.notices == domain::notice_languages::off)
+    return std::nullopt;
+  auto told = std::visit([](const auto& m) { return content_of(m); }, f);
+  if (told.phrase == nullptr || told.user.empty() || domain::is_restored_owner(told.user))
     return std::nullopt;
   notice made;
+  made.user = told.user;
   made.is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
   if (d.notices != domain::notice_languages::english)
-    add_language(made, f, event, in_korean);
+    add_language(made, told, event, in_korean);
   if (d.notices != domain::notice_languages::korean)
-    add_language(made, f, event, in_english);
+    add_language(made, told, event, in_english);
   made.subject += ": " + d.name;
   if (!d.organiser.name.empty())
     made.text += "\n" + d.organiser.name + "\n";

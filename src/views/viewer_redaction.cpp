@@ -10,6 +10,8 @@ namespace {
 
 /// The text of one field of an audit record, as a viewer sees it.
 std::string redacted_text(std::string_view what, std::string_view field, const std::string& text) {
+  if (field == "reservationId" || field == "reason")
+    return "(hidden)"; // of a refund, a dispute or an assignment
   if (what == "client blocked" || what == "client unblocked") {
     if (field == "subject")
       return "(hidden)";

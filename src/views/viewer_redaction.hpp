@@ -9,8 +9,9 @@
 
 namespace sluice::http {
 
-/// The cluster's audit as JSON, without clients' user ids, addresses and devices. Records are stored as text and never
-/// rewritten, so they are redacted when they are read. Empty: `json` is not an audit.
+/// The cluster's or an event's audit as JSON, without clients' user ids, addresses and devices, and without the reservation
+/// and the reason of a refund. Records are stored as text and never rewritten, so they are redacted when they are read.
+/// Empty: `json` is not an audit.
 std::string redacted_audit(std::string_view json);
 
 /// Like domain::difference, but compares only how many access codes a lane has. A digest of the codes, or the answer

@@ -2,6 +2,7 @@
 #include "audit/archive.hpp"
 #include "core/feed_offset.hpp"
 #include "history/stretch.hpp"
+#include "rpc/budget_calls.hpp"
 #include "rpc/questions.hpp"
 #include "sluice/local_store.pb.h"
 #include "sluice/node_calls.pb.h"
@@ -45,6 +46,7 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   check.compare<decltype(question::feed_page::body)>(proto::FeedPageCall{});
   check.compare<question::feed_page::answer>(proto::FeedPageAnswer{});
   check.compare<question::consumer_warnings::answer>(proto::ConsumerWarningsAnswer{});
+  check.compare<question::payment_demand::answer>(proto::PaymentDemandCall{});
   check.compare<decltype(question::sale::body)>(proto::SaleCall{});
   check.compare<question::packed<rpc::encoding::sale_reply>>(proto::SaleAnswer{});
 

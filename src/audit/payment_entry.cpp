@@ -1,0 +1,67 @@
+#include "audit/payment_entry.hpp"
+
+#include "domain/money.hpp"
+
+#include <algorithm>
+
+namespace sluice::node {
+
+namespace {
+
+std::string refund_summary(const domain::refund_moved& m) {
+  std::uint32_t seats = 0;
+  for (const auto& part : m.refund.parts)
+    seats += part.count();
+  auto text = domain::amount_text(m.refund.amount, m.currency) + " " + m.currency;
+  if (seats > 0)
+    text += ", " + std::to_string(seats) + (seats == 1 ? " seat or place" : " seats or places");
+  return text + " (refund " + std::to_string(m.refund.number) + ")";
+}
+
+std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
+  using source = domain::refund_source;
+  using state = domain::refund_state;
+  const auto& r = m.refund;
+  auto entry = [&](const char* what, const std::string& by, const std::string& reason) {
+    return payment_entry{what, m.reservation, by, refund_summary(m), reason};
+  };
+  if (m.before == r.state)
+    return std::nullopt;
+  if (r.state == state::resolved)
+    return entry("refund resolved", m.by, m.note);
+  if (r.state == state::failed || r.state == state::uncertain)
+    return entry(r.state == state::failed ? "refund failed" : "refund uncertain", {}, r.failure);
+  if (m.before)
+    return std::nullopt;
+  if (r.source == source::provider)
+    return entry("refunded at the provider", {}, r.reason);
+  if (!m.is_new)
+    return entry("refund retried", r.by, r.reason);
+  if (r.source == source::buyer || r.source == source::event)
+    return std::nullopt;
+  return entry("refund", r.by, r.reason);
+}
+
+std::optional<payment_entry> entry_of(const domain::payment_noted& m) {
+  if (m.what == "assigned")
+    return payment_entry{"reservation assigned", m.reservation, m.by, {}, "to " + m.user + ": " + m.detail};
+  if (m.what == "rejected")
+    return payment_entry{"payment rejected", m.reservation, {}, {}, m.detail};
+  if (!m.what.starts_with("dispute"))
+    return std::nullopt;
+  auto what = m.what;
+  std::ranges::replace(what, '_', ' ');
+  return payment_entry{what, m.reservation, {}, {}, {}};
+}
+
+} // namespace
+
+std::optional<payment_entry> payment_entry_of(const domain::fact& f) {
+  if (const auto* refund = std::get_if<domain::refund_moved>(&f))
+    return entry_of(*refund);
+  if (const auto* note = std::get_if<domain::payment_noted>(&f))
+    return entry_of(*note);
+  return std::nullopt;
+}
+
+} // namespace sluice::node

@@ -1,0 +1,70 @@
+#include "audit/refund_list.hpp"
+
+#include "codec/times.hpp"
+#include "core/ascii.hpp"
+#include "core/text_id.hpp"
+#include "views/fact_view.hpp"
+#include "views/views.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+/// Empty: the word selects no state.
+std::set<domain::refund_state> refund_states_called(const std::string& word) {
+  using enum domain::refund_state;
+  auto wanted = ascii_lower_case(word);
+  if (wanted == "owed")
+    return {failed, uncertain};
+  std::set<domain::refund_state> found;
+  for (auto state : {pending, succeeded, failed, uncertain, resolved})
+    if (wanted.empty() || wanted == ascii_lower_case(word_of(state)))
+      found.insert(state);
+  return found;
+}
+
+void write_listed_refund(codec::json_writer& w, const booking& b, const domain::refund_record& refund,
+                         const http::plan_view& plan) {
+  const auto& r = b.last;
+  w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
+  w.field("userId", http::buyer_of(r.user));
+  w.field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
+  w.field("updatedAt", codec::to_text(b.changed));
+  http::write_refund(w.key("refund"), plan, r.reservation, refund, http::detail_level::operators);
+  w.end_object();
+}
+
+} // namespace
+
+result<std::string> list_refunds(const archive& all, const http::plan_view& plan, const http::sale_request& asked) {
+  auto states = refund_states_called(asked.state);
+  if (states.empty())
+    return error{errc::bad_value,
+                 "state must be PENDING, SUCCEEDED, FAILED, UNCERTAIN, RESOLVED, or owed for FAILED and UNCERTAIN"};
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("timeZone", plan.definition().time_zone).key("refunds").begin_array();
+  std::uint64_t listed = 0;
+  std::optional<std::uint64_t> next;
+  all.each(asked.after, all.with_refunds(), [&](std::uint64_t number, const booking& b) {
+    bool is_full = listed >= asked.count;
+    for (const auto& refund : b.refunds) {
+      if (!states.contains(refund.state))
+        continue;
+      if (is_full) {
+        next = number;
+        return false;
+      }
+      write_listed_refund(w, b, refund, plan);
+      ++listed;
+    }
+    return true;
+  });
+  w.end_array();
+  if (next)
+    w.field("next", *next);
+  w.end_object();
+  return text;
+}
+
+} // namespace sluice::node

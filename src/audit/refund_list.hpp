@@ -1,0 +1,15 @@
+// An event's refunds, and the money that it owes, from its archive.
+#pragma once
+
+#include "audit/archive.hpp"
+#include "core/result.hpp"
+#include "rpc/sale_request.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::node {
+
+/// JSON: the refunds in the state that is asked for, oldest reservation first. A page ends between two reservations, so it
+/// can have a few more refunds than `count`. Blocks.
+result<std::string> list_refunds(const archive& all, const http::plan_view& plan, const http::sale_request& asked);
+
+} // namespace sluice::node
