@@ -164,7 +164,7 @@ admin_api::answer admin_api::receive(verb method, const std::string& target, con
   auto seconds = settings_.timeout_seconds != 0 ? settings_.timeout_seconds : slow ? 600u : 30u;
   progress shown{!settings_.json && !doing.empty()};
   auto began = std::chrono::steady_clock::now();
-  auto got = client_.send({method, target, body, key_.text, std::chrono::seconds{seconds}}, [&] {
+  auto got = client_.send({method, target, body, key_.text, std::chrono::seconds{seconds}, idempotency_key_}, [&] {
     auto took = std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - began);
     shown.show(doing + " … " + std::to_string(took.count()) + " s");
   });
@@ -215,6 +215,16 @@ admin_api::answer admin_api::send(verb method, const std::string& target, const 
   if (a.status >= 300)
     refuse(a);
   return a;
+}
+
+std::optional<admin_api::answer> admin_api::get_if_available(const std::string& target) {
+  try {
+    return get(target);
+  } catch (const failure& why) {
+    if (!why.is_temporary())
+      throw;
+    return std::nullopt;
+  }
 }
 
 admin_api::answer admin_api::try_get(const std::string& target) {

@@ -58,6 +58,11 @@ public:
   std::vector<codec::document> get_lines(const std::string& target, const std::string& doing);
   /// Returns the answer whatever its status.
   answer try_get(const std::string& target);
+  /// Like `get`, but empty if the node is unreachable or not ready.
+  std::optional<answer> get_if_available(const std::string& target);
+
+  /// Sent with all further requests.
+  void set_idempotency_key(std::string key) { idempotency_key_ = std::move(key); }
 
   bool has_key() const { return !key_.text.empty(); }
 
@@ -72,6 +77,7 @@ private:
   settings settings_;
   http_client client_;
   found_key key_;
+  std::string idempotency_key_;
 };
 
 } // namespace sluice::ctl

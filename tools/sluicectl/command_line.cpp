@@ -6,6 +6,7 @@
 #include "core/text_id.hpp"
 #include "domain/event_definition.hpp"
 #include "feed_options.hpp"
+#include "refund_options.hpp"
 #include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
@@ -182,7 +183,7 @@ void add_event_commands(CLI::App& app, arguments& a) {
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
                   "not sold again");
-  add_files(add(event, a, "check", "Validate event files without contacting a node",
+  add_files(add(event, a, "check", "Validate event files; contacts a node only to check a named payment account",
                 [&a] { check_events(a.common, a.files); }),
             a);
   add(event, a, "list", "List all events", [&a] { list_events(a.common); });
@@ -494,6 +495,18 @@ void add_edge_commands(CLI::App& app, arguments& a) {
       ->type_name("");
 }
 
+void add_payment_commands(CLI::App& app, arguments& a) {
+  auto& payment = *app.add_subcommand("payment", "List and check payment accounts");
+  payment.require_subcommand(1);
+  add(payment, a, "list", "List the payment accounts of the node at --url", [&a] { list_payment_accounts(a.common); });
+  add(payment, a, "check", "Test an account from the node at --url, without making a payment",
+      [&a] { check_payment_account(a.common, a.name); })
+      ->add_option("account", a.name, "Account name; `default` is the account of --payment-provider")
+      ->required()
+      ->check(is_id)
+      ->type_name("");
+}
+
 void add_backup_commands(CLI::App& app, arguments& a) {
   auto& backup = *app.add_subcommand("backup", "Create, list and restore cluster backups");
   backup.require_subcommand(1);
@@ -593,8 +606,11 @@ exit_code run_command_line(int argc, const char* const* argv) {
   add_node_commands(app, a);
   feed_options feed{a.common, a.run, is_id, is_duration};
   feed.add_to(app);
+  refund_options refunds{a.common, a.run, is_id, is_text};
+  refunds.add_to(app);
   add_cluster_commands(app, a);
   add_edge_commands(app, a);
+  add_payment_commands(app, a);
   add_backup_commands(app, a);
   add_inspect_commands(app, a);
   try {

@@ -143,6 +143,28 @@ void ask_about_doubts(admin_api& api, const event_file& file, const std::string&
     throw failure{exit_code::refused, printable(file.path) + ": not applied"};
 }
 
+/// Only a node knows the provider behind an account's name. Without one, the file's check does not fail.
+std::vector<domain::definition_error> account_doubts(const settings& s, const event_file& file) {
+  std::vector<domain::definition_error> doubts;
+  if (file.definition.payment.empty() || file.definition.pays_externally())
+    return doubts;
+  std::string obstacle = "there is no admin key for a node";
+  try {
+    if (admin_api api{s}; api.has_key()) {
+      auto plan = api.send(verb::post, path_of(file.definition.id) + "/plan", file.json(), "asking the node");
+      for (const auto& w : list_in(plan.body, "warnings"))
+        if (auto detail = text_in(w, "detail"); detail.find("payment account") != std::string::npos)
+          doubts.push_back({text_in(w, "pointer"), std::move(detail)});
+      return doubts;
+    }
+  } catch (const failure& why) {
+    obstacle = why.message();
+  }
+  doubts.push_back(
+      {"/payment", "was not checked against the account's currencies, minimum amount and rate limit: " + obstacle});
+  return doubts;
+}
+
 std::vector<event_file> read_all(const settings& s, const std::vector<std::string>& files) {
   progress shown{!s.json};
   shown.show("reading …");
@@ -156,6 +178,8 @@ void check_events(const settings& s, const std::vector<std::string>& files) {
     auto capacity = static_cast<std::int64_t>(file.definition.capacity());
     auto doubts = file.doubts;
     for (auto& doubt : domain::doubts_about(file.definition, now()))
+      doubts.push_back(std::move(doubt));
+    for (auto& doubt : account_doubts(s, file))
       doubts.push_back(std::move(doubt));
     if (!s.json) {
       put_line(printable(file.path) + ": sound; " + printable(file.definition.id) + ", " + seats_text(capacity));
@@ -276,9 +300,14 @@ void show_event(const settings& s, const std::string& event) {
   if (flag_in(status, "standsStill"))
     heading = "# unavailable: its partition has no leader; see `sluicectl cluster status`\n" + heading;
   if (auto rate = number_in(status, "usersPerMinute");
-      definition.admission.adaptive && rate < definition.admission.users_per_minute)
+      (definition.admission.adaptive || number_in(status, "admissionCap") > 0) &&
+      rate < definition.admission.users_per_minute)
     heading += "# admission rate lowered to " + grouped(rate) +
                " users per minute; for the reason, see `sluicectl audit " + definition.id + "`\n";
+  if (status.find("cancellation") != nullptr)
+    heading += "# cancelled; for the refunds, see `sluicectl event cancel " + definition.id + "`\n";
+  if (number_in(status, "refundsFailed") > 0)
+    heading += "# money is owed: see `sluicectl refund list " + definition.id + " --owed`\n";
   if (number_in(status, "mismatches") > 0)
     heading += "# reconciliation found mismatches, and blocks may be off sale: see `sluicectl reconcile " +
                definition.id + "`\n";
@@ -440,7 +469,9 @@ void show_stats(const settings& s, const std::string& event) {
     return put_line(stats.text);
   table t{{"FIGURE", "VALUE"}};
   for (const auto& [name, value] : stats.body.fields)
-    if (name == "revenue")
+    if (name == "cancellation")
+      t.add({name, flag_in(value, "finished") ? "finished" : "under way"});
+    else if (name == "revenue" || name == "moneyOwed")
       t.add({name, money(value.integer, text_in(stats.body, "currency"))});
     else if (name != "currency")
       t.add({name, value.is == codec::document::kind::integer ? std::to_string(value.integer) : value.text});

@@ -37,6 +37,9 @@ public:
 
   exit_code code() const { return code_; }
 
+  /// The same request may succeed later.
+  bool is_temporary() const { return code_ == exit_code::unreachable || code_ == exit_code::not_ready; }
+
   const std::string& message() const { return message_; }
 
   const std::vector<mistake>& mistakes() const { return mistakes_; }

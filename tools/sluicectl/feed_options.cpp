@@ -114,7 +114,9 @@ void feed_options::add_sale(CLI::App& app) {
                          [this] { list_reservations(common_, name_, fields_); });
   text(search, "--user", "user", "Filter by user ID");
   text(search, "--seat", "seat", "Filter by seat or area, given by ID or name (a seat's name is BLOCK-ROW-NUMBER)");
-  text(search, "--state", "state", "Filter by state: CONFIRMED, FAILED, REFUNDED, STUCK, …");
+  text(search, "--ref", "ref",
+       "Filter by reservation ID, the shop's order ID, or the provider's ID of a payment or refund");
+  text(search, "--state", "state", "Filter by state: CONFIRMED, FAILED, REFUNDED, REFUND_FAILED, STUCK, …");
   text(search, "--from", "from", "Only reservations created at or after this date or time, in the event's time zone");
   text(search, "--before", "before", "Only reservations created before this date or time");
   auto& replay = command(app, "replay", "Show an event's state at a past point in time", "event",

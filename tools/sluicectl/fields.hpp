@@ -2,6 +2,7 @@
 #pragma once
 
 #include "codec/document.hpp"
+#include "codec/times.hpp"
 
 #include <cstdint>
 #include <string>
@@ -48,6 +49,16 @@ inline std::vector<std::string> event_ids_in(const codec::document& d) {
   for (const auto& e : list_in(d, "events"))
     ids.push_back(text_in(e, "id"));
   return ids;
+}
+
+/// A time as "2030-06-21 20:00:05" in that zone, or in UTC if this machine does not know the zone.
+inline std::string local_time_in(const codec::document& d, std::string_view name, const std::string& time_zone) {
+  auto at = codec::time_from(text_in(d, name), "UTC");
+  if (!at)
+    return {};
+  if (!codec::is_time_zone(time_zone))
+    return codec::to_text(*at);
+  return codec::zoned_text(*at, time_zone).substr(0, 19).replace(10, 1, " ");
 }
 
 /// A number as text, for a column of a table.

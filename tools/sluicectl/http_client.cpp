@@ -55,6 +55,8 @@ http_answer http_client::send(const http_request& request, const std::function<v
   out.headers = {"Host: " + address_.host_and_port(), "User-Agent: sluicectl", "Accept: application/json"};
   if (!request.key.empty())
     out.headers.push_back("Authorization: Bearer " + request.key);
+  if (!request.idempotency_key.empty())
+    out.headers.push_back("Idempotency-Key: " + request.idempotency_key);
   if (!request.body.empty())
     out.headers.emplace_back("Content-Type: application/json");
   out.body = request.body;

@@ -45,6 +45,7 @@ struct http_request {
   std::string body;                           // JSON
   std::string key;                            // admin key; empty: none
   std::chrono::milliseconds patience{30'000}; // for the whole answer
+  std::string idempotency_key = {};
 };
 
 struct http_answer {

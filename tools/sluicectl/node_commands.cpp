@@ -252,9 +252,14 @@ void show_audit(const settings& s, const std::string& event, const std::string& 
   if (s.json)
     return;
   table t{{"INDEX", "AT", "WHAT", "BY", "USERS/MIN", "MAX ACTIVE", "DETAIL"}};
-  for (const auto& r : list_in(audit.body, "records"))
+  for (const auto& r : list_in(audit.body, "records")) {
+    std::string detail;
+    for (const char* name : {"reservationId", "detail", "reason"})
+      if (auto part = text_in(r, name); !part.empty())
+        detail.append(detail.empty() ? "" : "; ").append(part);
     t.add({figure_in(r, "index"), text_in(r, "at"), text_in(r, "what"), text_in(r, "by"),
-           figure_in(r, "usersPerMinute"), figure_in(r, "maxActiveUsers"), text_in(r, "detail")});
+           figure_in(r, "usersPerMinute"), figure_in(r, "maxActiveUsers"), detail});
+  }
   t.print();
   show_seal(audit.body, seal);
 }

@@ -10,8 +10,15 @@ std::string sale_path(const std::string& event, const std::string& what) {
   return "/admin/v1/events/" + event + "/" + what;
 }
 
-table reservation_table() {
-  return table{{"RESERVATION", "MADE (UTC)", "USER", "STATE", "COUNT", "AMOUNT", "PLACES", "REASON"}};
+/// The event's time zone; older nodes do not name it.
+std::string time_zone_in(const codec::document& told) {
+  auto zone = text_in(told, "timeZone");
+  return zone.empty() ? "UTC" : zone;
+}
+
+table reservation_table(const std::string& time_zone) {
+  return table{
+      {"RESERVATION", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "COUNT", "AMOUNT", "PLACES", "REASON"}};
 }
 
 /// By name where ids were made from names, see codec::made_id.
@@ -20,12 +27,25 @@ std::string places_text(const codec::document& reservation) {
   return ids.find('~') == std::string::npos ? ids : texts_in(reservation, "placeNames");
 }
 
-void add_reservations(table& to, const codec::document& from) {
+/// The reservation's reason, and what its state and amount do not show.
+std::string remarks_on(const codec::document& r) {
+  auto text = text_in(r, "reason");
+  auto add = [&](const std::string& remark) { text.append(text.empty() ? "" : "; ").append(remark); };
+  if (auto refunded = number_in(r, "refundedAmount"); refunded > 0 && refunded < number_in(r, "amount"))
+    add(money(refunded, text_in(r, "currency")) + " refunded");
+  if (auto dispute = text_in(r, "dispute"); !dispute.empty())
+    add("dispute " + dispute);
+  if (auto order = text_in(r, "orderId"); !order.empty())
+    add("order " + order);
+  return text;
+}
+
+void add_reservations(table& to, const codec::document& from, const std::string& time_zone) {
   for (const auto& r : list_in(from, "reservations"))
-    to.add({printable(text_in(r, "reservationId")), printable(text_in(r, "createdAt")), printable(text_in(r, "userId")),
-            printable(text_in(r, "state")), figure_in(r, "count"),
+    to.add({printable(text_in(r, "reservationId")), local_time_in(r, "createdAt", time_zone),
+            printable(text_in(r, "userId")), printable(text_in(r, "state")), figure_in(r, "count"),
             money(number_in(r, "amount"), text_in(r, "currency")), printable(places_text(r)),
-            printable(text_in(r, "reason"))});
+            printable(remarks_on(r))});
 }
 
 std::string provider_text(const codec::document& told) {
@@ -90,11 +110,13 @@ void print_rehearsed(const codec::document& told) {
 
 void list_reservations(const settings& s, const std::string& event, api_fields f) {
   admin_api api{s};
-  auto shown = reservation_table();
+  auto shown = reservation_table("UTC");
   f.texts["limit"] = "10000";
   while (f.texts["after"] != "0") {
     auto told = api.get(sale_path(event, "reservations") + f.query(), "searching", true);
-    s.json ? put_line(told.text) : add_reservations(shown, told.body);
+    if (shown.size() == 0)
+      shown = reservation_table(time_zone_in(told.body));
+    s.json ? put_line(told.text) : add_reservations(shown, told.body, time_zone_in(told.body));
     f.texts["after"] = figure_in(told.body, "next");
   }
   if (!s.json)
@@ -116,7 +138,7 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
            "; last change: " + printable(text_in(then, "lastChange")));
   table blocks{{"BLOCK", "AVAILABLE", "HELD", "CONFIRMED", "BLOCKED"}};
   table holds{{"HOLD", "STATUS", "COUNT", "SEATS"}};
-  auto bookings = reservation_table();
+  auto bookings = reservation_table(time_zone_in(then));
   for (const auto& b : list_in(then, "blocks")) {
     blocks.add({printable(text_in(b, "id")), figure_in(b, "available"), figure_in(b, "held"), figure_in(b, "confirmed"),
                 figure_in(b, "blocked")});
@@ -129,7 +151,7 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
     put_line(printable(
         text_in(*user, "userId") +
         (state.empty() ? " had not joined" : " had queue number " + figure_in(*user, "ticketNumber") + ", " + state)));
-    add_reservations(bookings, *user);
+    add_reservations(bookings, *user, time_zone_in(then));
   }
   for (const auto* shown : {&blocks, &holds, &bookings})
     if (shown->size() > 0) {

@@ -1,7 +1,10 @@
 // Dead letters: one list of what consumers, webhooks, mail and payments could not finish. The first three are kept with their
-// consumer. A payment is listed while its reservation is STUCK; only the provider's word ends that.
+// consumer. A payment is listed while its reservation is STUCK; only the provider's word ends that. A failed or
+// uncertain refund is listed until an operator retries or resolves it.
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
+#include "domain/money.hpp"
+#include "domain/restores.hpp"
 #include "http/feed_calls.hpp"
 #include "rpc/request_id.hpp"
 
@@ -13,12 +16,18 @@ namespace {
 
 struct listed_letter {
   std::string kind;
-  std::string owner;   // the consumer, or the user who pays
-  domain::letter what; // of a payment, `last.fact` is the reservation
+  std::string owner;         // the consumer, or the user who pays
+  domain::letter what;       // of a payment, `last.fact` is the reservation
+  std::uint32_t refund = 0;  // its number, if the letter is about money owed
+  bool is_uncertain = false; // that refund may have been paid
 
   bool is_payment() const { return kind == "payment"; }
 
-  std::string id() const { return is_payment() ? what.last.fact : owner + ":" + what.last.fact; }
+  std::string id() const {
+    if (!is_payment())
+      return owner + ":" + what.last.fact;
+    return refund == 0 ? what.last.fact : what.last.fact + '-' + std::to_string(refund);
+  }
 };
 
 struct letter_filter {
@@ -39,7 +48,7 @@ struct letter_round {
   letter_filter filter;
   std::function<void(const std::vector<listed_letter>&)> done;
   std::vector<listed_letter> found = {};
-  std::vector<event_number> to_ask = {};
+  std::vector<sale_request> to_ask = {};
 };
 
 void add_payments(letter_round& round, const std::string& json, wall_time now) {
@@ -61,6 +70,55 @@ void add_payments(letter_round& round, const std::string& json, wall_time now) {
   }
 }
 
+void add_refunds(letter_round& round, const std::string& json, wall_time now) {
+  auto told = codec::parse_json(json, {.values_max = json.size()});
+  const auto* all = told ? told->find("refunds") : nullptr;
+  for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
+    listed_letter l{"payment", {}, {}};
+    auto& last = l.what.last;
+    std::string since;
+    std::string currency;
+    std::vector<codec::document_error> ignored;
+    codec::object_reader r{all->items[i], "", ignored};
+    r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner);
+    const auto* refund = r.read("currency", currency).read("updatedAt", since).take("refund");
+    if (refund == nullptr)
+      continue;
+    std::string state;
+    std::string failure = "the provider gave no reason";
+    std::int64_t amount = 0;
+    codec::object_reader of_refund{*refund, "", ignored};
+    of_refund.read("number", l.refund, 1, UINT32_MAX).read("amount", amount, 0, INT64_MAX);
+    of_refund.read("state", state).read("failure", failure);
+    l.is_uncertain = state == "UNCERTAIN";
+    last.type = "payment.refund";
+    last.reason = domain::amount_text(amount, currency).append(" ").append(currency);
+    last.reason += l.is_uncertain ? " may be owed: check at the provider whether the refund was paid"
+                                  : " owed: the refund failed (" + failure + ")";
+    l.what.attempts = 1;
+    l.what.since = codec::time_from(since, "UTC").value_or(now);
+    round.found.push_back(std::move(l));
+  }
+}
+
+/// Asks only for what the event's board says that it has.
+void add_searches(letter_round& round, const event_view& event) {
+  auto add = [&](const char* state, bool lists_refunds) {
+    auto& search = round.to_ask.emplace_back();
+    search.event = event.number();
+    search.state = state;
+    search.count = 10'000;
+    search.lists_refunds = lists_refunds;
+  };
+  auto [stuck, owed] = event.with_board([](const serving_board& board) {
+    return std::pair{board.figures().payments_stuck, board.figures().refunds_failed};
+  });
+  if (stuck > 0)
+    add("STUCK", false);
+  if (owed > 0)
+    add("owed", true);
+}
+
 void ask_next_event(bridge& b, const call_ptr& c, const std::shared_ptr<letter_round>& round) {
   if (round->to_ask.empty()) {
     std::erase_if(round->found, [&](const auto& l) { return !round->filter.lets_pass(l); });
@@ -68,13 +126,11 @@ void ask_next_event(bridge& b, const call_ptr& c, const std::shared_ptr<letter_r
                      [](const auto& x, const auto& y) { return x.what.since < y.what.since; });
     return round->done(round->found);
   }
-  sale_request stuck;
-  stuck.event = round->to_ask.back();
-  stuck.state = "STUCK";
-  stuck.count = 10'000;
+  auto search = std::move(round->to_ask.back());
   round->to_ask.pop_back();
-  b.services().node.reports->run(stuck, or_fail<std::string>(b, c, [&b, c, round](const std::string& json) {
-                                   add_payments(*round, json, b.clock().wall());
+  auto* add = search.lists_refunds ? add_refunds : add_payments;
+  b.services().node.reports->run(search, or_fail<std::string>(b, c, [&b, c, round, add](const std::string& json) {
+                                   add(*round, json, b.clock().wall());
                                    ask_next_event(b, c, round);
                                  }));
 }
@@ -85,8 +141,7 @@ void collect_letters(bridge& b, const call_ptr& c, letter_round wanted) {
     return b.fail(c, errc::bad_value, "kind must be consumer, webhook, mail or payment");
   if (wanted.filter.consumer.empty() && (kind.empty() || kind == "payment"))
     for (const auto& event : b.services().models.all())
-      if (event->with_board([](const serving_board& board) { return board.figures().payments_stuck > 0; }))
-        wanted.to_ask.push_back(event->number());
+      add_searches(wanted, *event);
   auto round = std::make_shared<letter_round>(std::move(wanted));
   auto take = [&b, c, round](const std::vector<domain::consumer>& all) {
     for (const auto& one : all)
@@ -103,7 +158,7 @@ void write_letter(codec::json_writer& w, const listed_letter& l, wall_time now) 
   w.begin_object()
       .field("id", l.id())
       .field("kind", l.kind)
-      .field("state", l.what.is_dead() && !l.is_payment() ? "DEAD" : "RETRYING");
+      .field("state", l.what.is_dead() && (!l.is_payment() || l.refund != 0) ? "DEAD" : "RETRYING");
   w.field(l.is_payment() ? "userId" : "consumer", l.owner).field(l.is_payment() ? "reservationId" : "fact", last.fact);
   w.field("event", last.event).field("type", last.type).field("reason", last.reason).field("attempts", l.what.attempts);
   w.field("since", codec::to_text(l.what.since))
@@ -143,7 +198,13 @@ void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_lette
       by_consumer[l.owner].push_back(l.what.last.fact);
     } else if (auto id = reservation_id_from(l.what.last.fact)) {
       ++*open;
-      b.partitions().propose(entity_ref::of_session(id->event(), l.owner), domain::retry_charge{*id}, one_less);
+      auto event = domain::event_of(*b.services().models.catalogue(), *id);
+      auto session = entity_ref::of_session(event, l.owner.empty() ? domain::restored_owner(*id) : l.owner);
+      if (l.refund == 0)
+        b.partitions().propose(session, domain::retry_charge{*id}, one_less);
+      else
+        b.partitions().propose(session, domain::resolve_refund{*id, l.refund, true, "dead letter retried", c->key_name},
+                               one_less);
     }
   auto action = retries ? domain::consumer_action::retry : domain::consumer_action::discard;
   for (const auto& [name, facts] : by_consumer) {
@@ -183,6 +244,13 @@ void act_on_letters(bridge& b, const call_ptr& c) {
     if (found.size() < named)
       return b.fail(c, errc::not_found,
                     "some of these dead letters no longer exist, and nothing was done; list them again");
+    if (std::any_of(found.begin(), found.end(),
+                    [&](const auto& l) { return retries ? l.is_uncertain : l.refund != 0; }))
+      return b.fail(
+          c, errc::action_not_allowed,
+          retries
+              ? "an uncertain refund may have been paid: check at the provider, then use `sluicectl refund retry` or `sluicectl refund resolve`. Nothing was done; select the other dead letters by their id"
+              : "money that is owed cannot be discarded: pay it in another way, then use `sluicectl refund resolve`. Nothing was done; select the other dead letters by their kind");
     if (!retries && std::any_of(found.begin(), found.end(), [](const auto& l) { return l.is_payment(); }))
       return b.fail(
           c, errc::action_not_allowed,

@@ -25,6 +25,7 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.field("unsettledPayments", f.charges_open)
         .field("stuckPayments", f.payments_stuck)
         .field("mismatches", f.found.count);
+    write_payment_figures(w, f);
     if (f.warm.at != wall_time{})
       w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
     if (b.services().node.health->is_leaderless(c->event->number()))
@@ -55,23 +56,26 @@ void fairness(bridge& b, const call_ptr& c) {
   b.services().node.reports->fairness(c->event->number(), answer_from_leader(b, c));
 }
 
+rpc::on_text answer_audit(bridge& b, const call_ptr& c) {
+  return [send = answer_from_leader(b, c), redacts = is_viewer(c)](result<std::string> json) {
+    if (json && redacts)
+      *json = redacted_audit(*json);
+    send(std::move(json));
+  };
+}
+
 void audit_event(bridge& b, const call_ptr& c) {
   auto older = seal_parameter(c->req);
   if (!older)
     return b.fail(c, older.why());
-  b.services().node.reports->audit(c->event->number(), *older, answer_from_leader(b, c));
+  b.services().node.reports->audit(c->event->number(), *older, answer_audit(b, c));
 }
 
 void audit_cluster(bridge& b, const call_ptr& c) {
   auto older = seal_parameter(c->req);
   if (!older)
     return b.fail(c, older.why());
-  auto answer = [send = answer_from_leader(b, c), redacts = is_viewer(c)](result<std::string> json) {
-    if (json && redacts)
-      *json = redacted_audit(*json);
-    send(std::move(json));
-  };
-  b.services().node.reports->audit({}, *older, answer); // event 0: the catalogue's facts belong to no event
+  b.services().node.reports->audit({}, *older, answer_audit(b, c)); // event 0: the catalogue's facts have no event
 }
 
 } // namespace

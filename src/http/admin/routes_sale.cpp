@@ -37,23 +37,38 @@ bool read_moment(bridge& b, const call_ptr& c, std::string_view name, wall_time&
   return true;
 }
 
-void search_reservations(bridge& b, const call_ptr& c) {
-  auto r = request_for(b, c, sale_task::search);
-  if (!r || !has_only(b, c, {"user", "seat", "state", "from", "before", "after", "limit"}) ||
-      !read_moment(b, c, "from", r->from) || !read_moment(b, c, "before", r->until))
-    return;
+/// Reads the parameters that all lists have.
+void pass_page_to_leader(bridge& b, const call_ptr& c, sale_request& r) {
   auto after = query_number(c->req, "after", 0);
   if (!after)
     return b.fail(c, after.why());
   auto limit = query_number(c->req, "limit", 100);
   if (!limit)
     return b.fail(c, limit.why());
-  r->after = *after;
-  r->count = std::clamp<std::uint64_t>(*limit, 1, 10'000);
+  r.after = *after;
+  r.count = std::clamp<std::uint64_t>(*limit, 1, 10'000);
+  r.state = c->req.parameter("state").value_or("");
+  pass_to_leader(b, c, r);
+}
+
+void search_reservations(bridge& b, const call_ptr& c) {
+  auto r = request_for(b, c, sale_task::search);
+  if (!r || !has_only(b, c, {"user", "seat", "ref", "state", "from", "before", "after", "limit"}) ||
+      !read_moment(b, c, "from", r->from) || !read_moment(b, c, "before", r->until))
+    return;
   r->user = c->req.parameter("user").value_or("");
   r->place = c->req.parameter("seat").value_or("");
-  r->state = c->req.parameter("state").value_or("");
-  pass_to_leader(b, c, *r);
+  r->reference = c->req.parameter("ref").value_or("");
+  if (r->reference.empty() || b.is_active(c, domain::accounts_level))
+    pass_page_to_leader(b, c, *r);
+}
+
+void search_refunds(bridge& b, const call_ptr& c) {
+  auto r = request_for(b, c, sale_task::search);
+  if (!r || !has_only(b, c, {"state", "after", "limit"}) || !b.is_active(c, domain::accounts_level))
+    return;
+  r->lists_refunds = true;
+  pass_page_to_leader(b, c, *r);
 }
 
 void replay(bridge& b, const call_ptr& c) {
@@ -112,6 +127,7 @@ std::vector<route> sale_routes() {
   constexpr auto operator_ = domain::key_role::operator_;
   return {
       {get, "/admin/v1/events/{event}/reservations", kind::none, operator_, search_reservations},
+      {get, "/admin/v1/events/{event}/refunds", kind::none, operator_, search_refunds},
       {get, "/admin/v1/events/{event}/replay", kind::none, operator_, replay},
       {get, "/admin/v1/events/{event}/certificate", kind::none, domain::key_role::viewer, certificate},
       {post, "/admin/v1/events/{event}/actions/reconcile", kind::optional_json, operator_,

@@ -1,0 +1,103 @@
+#include "http/admin/reservation_lookup.hpp"
+
+#include "core/text_id.hpp"
+#include "domain/restores.hpp"
+#include "http/feed_calls.hpp"
+
+namespace sluice::http::routes {
+
+namespace {
+
+constexpr std::string_view no_such_reservation =
+    "there is no such reservation; search with `sluicectl reservations EVENT`";
+
+class reservation_lookup : public std::enable_shared_from_this<reservation_lookup> {
+public:
+  reservation_lookup(bridge& b, call_ptr c, const reservation_id& id,
+                     std::function<void(const found_reservation&)> then)
+      : bridge_{b}, call_{std::move(c)}, id_{id}, then_{std::move(then)} {}
+
+  void ask_event() {
+    bridge_.partitions().ask(event_of(call_), domain::ask_owner{id_},
+                             [self = shared_from_this()](const domain::reply& reply, log_index) {
+                               if (const auto* owner = std::get_if<domain::owner_reply>(&reply))
+                                 return self->ask_session(owner->user);
+                               self->on_refusal(std::get<domain::refusal>(reply));
+                             });
+  }
+
+private:
+  void ask_session(const std::string& user) {
+    bridge_.partitions().ask(entity_ref::of_session(call_->event->number(), user), domain::ask_reservation{id_},
+                             [self = shared_from_this(), user](const domain::reply& reply, log_index) {
+                               if (const auto* found = std::get_if<domain::reservation_reply>(&reply))
+                                 return self->then_({self->call_->event->number(), user, *found});
+                               self->on_refusal(std::get<domain::refusal>(reply));
+                             });
+  }
+
+  void on_refusal(const domain::refusal& why) {
+    if (why.why != errc::reservation_unknown)
+      return bridge_.fail(call_, why);
+    if (is_ownerless_)
+      return bridge_.fail(
+          call_, errc::action_not_allowed,
+          "this booking was restored below feature level 5 and belongs to no buyer's session; see it with "
+          "`sluicectl reservations EVENT --ref ID`, and refund it at the payment provider");
+    if (std::exchange(has_searched_, true))
+      return bridge_.fail(call_, errc::reservation_unknown, no_such_reservation);
+    sale_request search;
+    search.event = call_->event->number();
+    search.reference = to_text(id_);
+    search.count = 100; // a shop's order id may be the same text
+    bridge_.services().node.reports->run(
+        search, or_fail<std::string>(bridge_, call_,
+                                     [self = shared_from_this()](const std::string& json) { self->on_found(json); }));
+  }
+
+  void on_found(const std::string& json) {
+    auto told = codec::parse_json(json, {.values_max = json.size()});
+    const auto* all = told ? told->find("reservations") : nullptr;
+    for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
+      std::string id;
+      std::string user;
+      std::vector<codec::document_error> ignored;
+      codec::object_reader{all->items[i], "", ignored}.read("reservationId", id).read("userId", user);
+      if (id != to_text(id_))
+        continue;
+      is_ownerless_ = user.empty();
+      return ask_session(is_ownerless_ ? domain::restored_owner(id_) : user);
+    }
+    bridge_.fail(call_, errc::reservation_unknown, no_such_reservation);
+  }
+
+  bridge& bridge_;
+  call_ptr call_;
+  reservation_id id_;
+  std::function<void(const found_reservation&)> then_;
+  bool has_searched_ = false;
+  bool is_ownerless_ = false; // according to the archive
+};
+
+} // namespace
+
+std::optional<reservation_id> reservation_in_path(bridge& b, const call_ptr& c) {
+  if (!b.is_active(c, domain::accounts_level))
+    return std::nullopt;
+  auto id = reservation_id_from(c->parameters.front());
+  auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
+  c->event = id ? b.services().models.find(event) : nullptr;
+  c->plan = c->event ? c->event->plan() : nullptr;
+  if (c->plan)
+    return id;
+  if (!id || !b.is_loading(c, b.services().models.exists(event)))
+    b.fail(c, errc::reservation_unknown, no_such_reservation);
+  return std::nullopt;
+}
+
+void find_reservation(bridge& b, const call_ptr& c, const reservation_id& id,
+                      std::function<void(const found_reservation&)> then) {
+  std::make_shared<reservation_lookup>(b, c, id, std::move(then))->ask_event();
+}
+
+} // namespace sluice::http::routes

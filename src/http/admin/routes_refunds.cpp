@@ -1,0 +1,214 @@
+// Admin routes that show and refund one reservation, settle money that is owed, assign a restored reservation, and cancel
+// an event. The lists of reservations and refunds are in routes_sale.cpp.
+#include "core/letters.hpp"
+#include "core/text_id.hpp"
+#include "http/admin/reservation_lookup.hpp"
+#include "http/feed_calls.hpp"
+#include "rpc/request_id.hpp"
+#include "views/fact_view.hpp"
+#include "views/views.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Reads a JSON body with `read`, and its `reason`. False: the call was answered.
+bool read_with_reason(bridge& b, const call_ptr& c, std::string& reason,
+                      const std::function<void(codec::object_reader&)>& read) {
+  auto body = json_body(c->req, b.limits());
+  if (!body) {
+    b.fail(c, body.why());
+    return false;
+  }
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  read(r);
+  if (const auto* given = r.take("reason", codec::document::kind::string, true)) {
+    reason = given->text;
+    if (reason.find_first_not_of(' ') == std::string::npos || reason.size() > domain::reason_max)
+      r.fail("reason", "must say why, for the audit log, in at most 500 bytes");
+    else if (auto odd = control_in(reason))
+      r.fail("reason", complaint_about(*odd));
+  }
+  r.finish();
+  return b.accept(c, mistakes);
+}
+
+/// For a refund of the reservation: the number of the refund that the call made or settled, or 0 if this one does not tell.
+using refund_finder = std::function<std::uint32_t(const domain::refund_record&)>;
+
+void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, const refund_finder& meant = {}) {
+  const auto& r = found.reservation;
+  auto newest = c->event->plan();
+  const auto& plan = newest ? *newest : *c->plan;
+  std::string text;
+  codec::json_writer w{text};
+  write_reservation_fields(w.begin_object(), plan, r, detail_level::operators);
+  w.field("userId", buyer_of(found.owner)).field("timeZone", plan.definition().time_zone);
+  auto telling = meant ? std::ranges::find_if(r.refunds, meant) : r.refunds.end();
+  if (telling != r.refunds.end())
+    w.field("refundId", domain::refund_id(r.reservation, meant(*telling)));
+  w.end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+/// `owner`: who has the reservation afterwards.
+requester::on_reply answer_changed(bridge& b, const call_ptr& c, std::string owner, refund_finder meant = {}) {
+  return [&b, c, owner = std::move(owner), meant = std::move(meant)](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail(c, *why);
+    answer_found(b, c, {c->event->number(), owner, std::get<domain::reservation_reply>(reply)}, meant);
+  };
+}
+
+void show_to_operator(bridge& b, const call_ptr& c) {
+  if (auto id = reservation_in_path(b, c))
+    find_reservation(b, c, *id, [&b, c](const found_reservation& found) { answer_found(b, c, found); });
+}
+
+/// The tickets that a refund returns, as the request names them.
+struct named_tickets {
+  std::set<std::string> seats;
+  std::string area;
+  std::uint32_t quantity = 0;
+};
+
+void read_refund(codec::object_reader& r, named_tickets& named, domain::refund_reservation& command) {
+  constexpr std::int64_t amount_max = std::int64_t{1} << 53;
+  std::vector<std::string> seats;
+  read_texts(r, "seats", seats, 1'000);
+  named.seats = {seats.begin(), seats.end()};
+  r.read("area", named.area).read("quantity", named.quantity, 1, 1'000'000);
+  r.read("allSeats", command.all_seats).read("amount", command.amount, 0, amount_max);
+  bool names_some = !seats.empty() || !named.area.empty();
+  if (named.seats.size() < seats.size())
+    r.fail("seats", "names a seat twice");
+  else if (named.area.empty() != (named.quantity == 0))
+    r.fail("quantity", "and area must be given together");
+  else if (names_some && command.all_seats)
+    r.fail("allSeats", "cannot be combined with seats or an area");
+  else if (!names_some && !command.all_seats && command.amount.value_or(0) == 0) // never everything by omission
+    r.fail("amount", "must be above 0, unless you give seats, an area and a quantity, or allSeats",
+           errc::missing_field);
+}
+
+/// Looks the names up in the reservation, since the event file may no longer have its seats. Returned seats count too, so
+/// that a repeated request makes the same command.
+result<std::vector<domain::wanted_part>> parts_called(named_tickets named, const domain::reservation_reply& r,
+                                                      const plan_view& plan) {
+  auto booked = r.parts;
+  for (const auto& refund : r.refunds)
+    booked.insert(booked.end(), refund.parts.begin(), refund.parts.end());
+  std::map<block_number, domain::wanted_part> by_block;
+  for (const auto& part : booked) {
+    if (!plan.has(part.block))
+      continue;
+    const auto& block = plan.block(part.block);
+    auto wanted = [&]() -> auto& {
+      return by_block.try_emplace(part.block, domain::wanted_part{part.block, part.area, {}, 0}).first->second;
+    };
+    if (part.area && block.id == named.area && named.quantity > 0)
+      wanted().quantity = std::exchange(named.quantity, 0);
+    for (const auto& seat : part.seats)
+      if (seat.seat < block.seats.size() && named.seats.erase(block.seats[seat.seat].id) > 0)
+        wanted().seats.push_back(seat.seat);
+  }
+  if (!named.seats.empty())
+    return error{errc::bad_value, "the reservation has no seat " + on_one_line(*named.seats.begin())};
+  if (named.quantity > 0)
+    return error{errc::bad_value, "the reservation has no places in this area"};
+  std::vector<domain::wanted_part> parts;
+  parts.reserve(by_block.size());
+  for (auto& [block, part] : by_block) {
+    std::ranges::sort(part.seats);
+    parts.push_back(std::move(part));
+  }
+  return parts;
+}
+
+void refund_for_operator(bridge& b, const call_ptr& c) {
+  auto id = reservation_in_path(b, c);
+  if (!id)
+    return;
+  auto key = idempotency_key(c->req);
+  if (!key)
+    return b.fail(c, key.why());
+  domain::refund_reservation command{.reservation = *id, .key = *key, .by = c->key_name};
+  named_tickets named;
+  if (!read_with_reason(b, c, command.reason, [&](auto& r) { read_refund(r, named, command); }))
+    return;
+  find_reservation(b, c, *id, [&b, c, command, named](const found_reservation& found) mutable {
+    auto parts = parts_called(named, found.reservation, *c->plan);
+    if (!parts)
+      return b.fail(c, parts.why());
+    command.parts = std::move(*parts);
+    auto made = [key = command.key](const domain::refund_record& r) { return r.key == key ? r.number : 0; };
+    b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner, made));
+  });
+}
+
+void resolve_for_operator(bridge& b, const call_ptr& c) {
+  auto id = reservation_in_path(b, c);
+  if (!id)
+    return;
+  domain::resolve_refund command{.reservation = *id, .by = c->key_name};
+  const auto& number = c->parameters[1];
+  auto read = std::from_chars(number.data(), number.data() + number.size(), command.number);
+  if (read.ec != std::errc{} || read.ptr != number.data() + number.size())
+    return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
+  if (!read_with_reason(b, c, command.reason, [&](auto& r) { r.read("retry", command.retry); }))
+    return;
+  find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
+    auto meant = [settled = command.number](const domain::refund_record& r) {
+      return r.number != settled ? 0 : std::max(r.number, r.replaced_by);
+    };
+    b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner, meant));
+  });
+}
+
+void assign_to_buyer(bridge& b, const call_ptr& c) {
+  auto id = reservation_in_path(b, c);
+  if (!id)
+    return;
+  domain::assign_reservation command{.reservation = *id, .user = {}, .by = c->key_name};
+  auto read_user = [&](codec::object_reader& r) {
+    const auto* given = r.take("userId", codec::document::kind::string, true);
+    if (given != nullptr && !is_valid_user(command.user = given->text))
+      r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
+  };
+  if (!read_with_reason(b, c, command.reason, read_user))
+    return;
+  find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
+    b.partitions().propose(found.session(), command, answer_changed(b, c, command.user));
+  });
+}
+
+void cancel_whole_event(bridge& b, const call_ptr& c) {
+  domain::cancel_event command{{}, c->key_name, rpc::new_request_id()};
+  if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
+    b.partitions().propose(event_of(c), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+} // namespace
+
+std::vector<route> refund_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {get, "/admin/v1/reservations/{reservation}", kind::none, operator_, show_to_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds", kind::json, operator_, refund_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, operator_,
+       resolve_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/assign", kind::json, operator_, assign_to_buyer},
+      // Cannot be undone, so it needs the same role as deleting the event.
+      {post, "/admin/v1/events/{event}/actions/cancel", kind::json, domain::key_role::admin, cancel_whole_event,
+       an_event},
+  };
+}
+
+} // namespace sluice::http::routes

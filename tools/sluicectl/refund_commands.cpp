@@ -1,0 +1,289 @@
+// reservation show and assign; refund create, retry, resolve and list.
+#include "refund_commands.hpp"
+
+#include "confirmation.hpp"
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "domain/money.hpp"
+#include "feed_commands.hpp"
+#include "fields.hpp"
+
+#include <algorithm>
+#include <thread>
+
+namespace sluice::ctl {
+
+namespace {
+
+std::string reservation_path(const std::string& id) {
+  return "/admin/v1/reservations/" + id;
+}
+
+/// "A-1-1,A-1-2" or "floor × 2", of a reservation or a refund.
+std::string tickets_in(const codec::document& d) {
+  std::string text;
+  for (const auto& seat : list_in(d, "seats"))
+    text.append(text.empty() ? "" : ",").append(text_in(seat, "id"));
+  if (auto area = text_in(d, "area"); !area.empty())
+    text.append(text.empty() ? "" : ",").append(area).append(" × ").append(figure_in(d, "quantity"));
+  return printable(text);
+}
+
+std::string amount_in(const codec::document& d, std::string_view name, const codec::document& reservation) {
+  return printable(money(number_in(d, name), text_in(reservation, "currency")));
+}
+
+table refund_table(const std::string& time_zone) {
+  return table{
+      {"REFUND", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "AMOUNT", "PLACES", "SOURCE", "BY", "REASON"}};
+}
+
+/// `of` has the reservation's user and currency.
+void add_refund(table& to, const codec::document& refund, const codec::document& of, const std::string& time_zone) {
+  auto state = text_in(refund, "state");
+  if (auto code = text_in(refund, "failure"); !code.empty())
+    state += " (" + code + ")";
+  to.add({printable(text_in(refund, "id")), local_time_in(refund, "createdAt", time_zone),
+          printable(text_in(of, "userId")), printable(state), amount_in(refund, "amount", of), tickets_in(refund),
+          printable(text_in(refund, "source")), printable(text_in(refund, "by")),
+          printable(text_in(refund, "reason"))});
+}
+
+void print_reservation(const codec::document& r) {
+  auto zone = text_in(r, "timeZone");
+  table shown{{"RESERVATION", printable(text_in(r, "reservationId"))}};
+  auto row = [&](const char* label, const std::string& value) {
+    if (!value.empty())
+      shown.add({label, value});
+  };
+  auto text = [&](const char* label, std::string_view name) { row(label, printable(text_in(r, name))); };
+  text("event", "event");
+  text("user", "userId");
+  text("state", "state");
+  text("reason", "reason");
+  row("restored", !flag_in(r, "restored")        ? ""
+                  : text_in(r, "userId").empty() ? "yes, and not assigned to a buyer"
+                                                 : "yes");
+  row("places", tickets_in(r));
+  row("amount", amount_in(r, "amount", r));
+  for (const auto& [label, name] : {std::pair{"refunded", "refundedAmount"}, {"left to refund", "refundableAmount"}})
+    row(label, r.find(name) != nullptr ? amount_in(r, name, r) : "");
+  text("dispute", "dispute");
+  text("method", "method");
+  text("account", "account");
+  text("mode", "mode");
+  text("shop's order", "orderId");
+  text("provider's checkout", "providerCheckoutId");
+  text("provider's payment", "providerPaymentId");
+  for (const auto& [label, name] :
+       {std::pair{"made", "createdAt"}, {"changed", "updatedAt"}, {"pay before", "payBefore"}})
+    row(label, r.find(name) != nullptr ? local_time_in(r, name, zone).append(" ").append(printable(zone)) : "");
+  shown.print();
+  auto refunds = refund_table(zone);
+  for (const auto& refund : list_in(r, "refunds"))
+    add_refund(refunds, refund, r, zone);
+  if (refunds.size() > 0) {
+    put("\n");
+    refunds.print();
+  }
+}
+
+std::string reservation_summary(const codec::document& r) {
+  auto user = text_in(r, "userId");
+  return printable("Reservation " + text_in(r, "reservationId") + (user.empty() ? "" : " of " + user) + " for " +
+                   text_in(r, "event") + " is " + text_in(r, "state")) +
+         ": " + tickets_in(r) + ", paid " + amount_in(r, "amount", r) + ", refunded " +
+         amount_in(r, "refundedAmount", r) + ".\n";
+}
+
+const codec::document& refund_called(const codec::document& reservation, const std::string& id) {
+  const auto& all = list_in(reservation, "refunds");
+  auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) { return text_in(refund, "id") == id; });
+  if (found == all.end())
+    throw failure{exit_code::refused, "there is no refund " + id + "; see: sluicectl reservation show " +
+                                          text_in(reservation, "reservationId")};
+  return *found;
+}
+
+/// For a request that takes effect once, however often it is sent. `advice` is added if the outcome stays unknown.
+admin_api::answer post_with_retries(admin_api& api, const std::string& target, const std::string& body,
+                                    const std::string& advice) {
+  constexpr int attempts_max = 5;
+  for (int attempt = 1;; ++attempt)
+    try {
+      return api.send(verb::post, target, body, "sending");
+    } catch (const failure& why) {
+      if (!why.is_temporary())
+        throw;
+      if (attempt == attempts_max)
+        throw failure{why.code(), why.message() + "; " + advice, {}, why.problem()};
+      std::this_thread::sleep_for(std::chrono::seconds{attempt});
+    }
+}
+
+/// Reports on the refund that `told` names, after waiting for the provider's answer if the user asked for that.
+void report_refund(const settings& s, admin_api& api, admin_api::answer told, unsigned wait_seconds) {
+  auto id = text_in(told.body, "refundId");
+  if (id.empty())
+    return s.json ? put_line(told.text) : print_reservation(told.body);
+  auto is_unanswered = [&] {
+    const auto& refund = refund_called(told.body, id);
+    return text_in(refund, "state") == "PENDING" && text_in(refund, "providerId").empty();
+  };
+  auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{wait_seconds};
+  while (is_unanswered() && std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::sleep_for(std::chrono::milliseconds{200});
+    if (auto newer = api.get_if_available(reservation_path(text_in(told.body, "reservationId"))))
+      told = std::move(*newer);
+  }
+  const auto& refund = refund_called(told.body, id);
+  auto state = text_in(refund, "state");
+  if (s.json) {
+    put_line(told.text);
+  } else {
+    auto tickets = tickets_in(refund);
+    put_line("refund " + printable(id) + " of " + amount_in(refund, "amount", told.body) + " is " + printable(state) +
+             (tickets.empty() ? "" : "; returned: " + tickets) + "; the reservation is " +
+             printable(text_in(told.body, "state")));
+    if (text_in(told.body, "method") == "external" && number_in(refund, "amount") > 0)
+      put_line("Sluice only records this refund: the shop must return the money");
+  }
+  if (state == "FAILED" || state == "UNCERTAIN")
+    throw failure{exit_code::refused,
+                  (state == "FAILED" ? "the refund failed (" + text_in(refund, "failure") + "), and the money is owed"
+                                     : "the refund may or may not have been paid; check at the provider") +
+                      "; then use `sluicectl refund retry " + id + "` or `sluicectl refund resolve " + id + "`"};
+  if (wait_seconds > 0 && is_unanswered())
+    throw failure{
+        exit_code::not_ready,
+        "the payment provider has not answered yet, and Sluice keeps trying. Do not refund again; see: sluicectl reservation show " +
+            text_in(told.body, "reservationId")};
+}
+
+std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const std::string& currency) {
+  if (!a.amount)
+    return std::nullopt;
+  auto amount = domain::amount_from(*a.amount, currency);
+  if (!amount)
+    throw failure{exit_code::usage, "--amount must be an amount of " + currency + ", written like " +
+                                        domain::amount_text(1'950, currency)};
+  return amount;
+}
+
+} // namespace
+
+void show_reservation(const settings& s, const std::string& reservation) {
+  auto told = admin_api{s}.get(reservation_path(reservation), "searching", true);
+  s.json ? put_line(told.text) : print_reservation(told.body);
+}
+
+void assign_reservation(const settings& s, const refund_arguments& a) {
+  api_fields f;
+  f.texts = {{"userId", a.user}, {"reason", a.reason}};
+  auto told = admin_api{s}.send(verb::post, reservation_path(a.subject) + "/assign", f.json());
+  put_line(s.json ? told.text : "reservation " + a.subject + " belongs to " + printable(a.user));
+}
+
+void create_refund(const settings& s, const refund_arguments& a) {
+  admin_api api{s};
+  auto before = api.get(reservation_path(a.subject), "searching", true).body;
+  auto currency = text_in(before, "currency");
+  auto amount = amount_to_refund(a, currency);
+  bool cancels = a.all_seats || (a.seats.empty() && a.area.empty() && !amount);
+
+  std::string body;
+  codec::json_writer w{body};
+  w.begin_object().field("reason", a.reason).field("allSeats", cancels).key("seats").begin_array();
+  std::string tickets;
+  for (const auto& seat : a.seats) {
+    w.string(seat);
+    tickets.append(tickets.empty() ? "" : ",").append(seat);
+  }
+  w.end_array();
+  if (!a.area.empty()) {
+    w.field("area", a.area).field("quantity", a.quantity);
+    tickets += (tickets.empty() ? "" : ",") + a.area + " × " + std::to_string(a.quantity);
+  }
+  if (amount)
+    w.field("amount", *amount);
+  w.end_object();
+
+  if (!a.yes)
+    confirm("refund create",
+            reservation_summary(before) +
+                (cancels           ? "This cancels it"
+                 : tickets.empty() ? "This keeps its seats"
+                                   : "This puts " + tickets + " back on sale") +
+                " and refunds " +
+                (amount    ? printable(money(*amount, currency))
+                 : cancels ? "what is left"
+                           : "their price") +
+                ".",
+            "yes");
+  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  api.set_idempotency_key(key);
+  report_refund(s, api,
+                post_with_retries(api, reservation_path(a.subject) + "/refunds", body,
+                                  "to refund at most once, repeat the command with --idempotency-key " + key),
+                a.wait_seconds);
+}
+
+void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
+  auto hyphen = a.subject.rfind('-');
+  if (hyphen == std::string::npos)
+    throw failure{exit_code::usage, "a refund's id is RESERVATION-NUMBER; see: sluicectl refund list EVENT --owed"};
+  admin_api api{s};
+  auto path = reservation_path(a.subject.substr(0, hyphen));
+  auto before = api.get(path, "searching", true).body;
+  const auto& refund = refund_called(before, a.subject);
+  auto amount = amount_in(refund, "amount", before);
+  if (!a.yes)
+    confirm(retries ? "refund retry" : "refund resolve",
+            reservation_summary(before) +
+                (!retries ? "This records that the buyer has got " + amount + ". It moves no money."
+                 : text_in(refund, "state") == "UNCERTAIN"
+                     ? "This sends " + amount +
+                           " again. If the provider has paid the first attempt, the buyer gets it twice."
+                     : "This sends " + amount + " again."),
+            "yes");
+  api_fields f;
+  f.texts["reason"] = a.reason;
+  f.flags["retry"] = retries;
+  report_refund(s, api,
+                post_with_retries(api, path + "/refunds/" + a.subject.substr(hyphen + 1) + "/resolve", f.json(),
+                                  "it is safe to repeat the command"),
+                a.wait_seconds);
+}
+
+void list_refunds(const settings& s, const refund_arguments& a) {
+  admin_api api{s};
+  api_fields f;
+  f.texts = {{"state", a.state}, {"limit", "10000"}};
+  std::optional<table> shown;
+  std::map<std::string, std::int64_t> owed; // by currency
+  while (f.texts["after"] != "0") {
+    auto told = api.get("/admin/v1/events/" + a.subject + "/refunds" + f.query(), "searching", true);
+    f.texts["after"] = figure_in(told.body, "next");
+    if (s.json) {
+      put_line(told.text);
+      continue;
+    }
+    auto zone = text_in(told.body, "timeZone");
+    if (!shown)
+      shown = refund_table(zone);
+    for (const auto& row : list_in(told.body, "refunds"))
+      if (const auto* refund = row.find("refund")) {
+        add_refund(*shown, *refund, row, zone);
+        if (auto state = text_in(*refund, "state"); state == "FAILED" || state == "UNCERTAIN")
+          owed[text_in(row, "currency")] += number_in(*refund, "amount");
+      }
+  }
+  if (!shown)
+    return;
+  shown->size() > 0 ? shown->print() : put_line(a.state == "owed" ? "no money is owed" : "no refund matches");
+  for (const auto& [currency, amount] : owed)
+    put_line("money owed: " + printable(money(amount, currency)) +
+             "; settle it with `sluicectl refund retry` or `sluicectl refund resolve`");
+}
+
+} // namespace sluice::ctl

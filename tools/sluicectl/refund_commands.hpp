@@ -1,0 +1,37 @@
+// The commands about one reservation, its refunds, and the cancellation of an event.
+#pragma once
+
+#include "admin_api.hpp"
+
+namespace sluice::ctl {
+
+/// The options of these commands; each reads those that it has.
+struct refund_arguments {
+  std::string subject; // a reservation, a refund or an event, by its id
+  std::vector<std::string> seats;
+  std::string area;
+  std::uint32_t quantity = 0;
+  bool all_seats = false;
+  std::optional<std::string> amount; // as people write it: "19.50"
+  std::string reason;
+  std::string idempotency_key; // empty: a random one
+  std::string user;
+  std::string state;
+  bool yes = false;
+  unsigned wait_seconds = 0;
+  bool no_wait = false;
+};
+
+// refund_commands.cpp
+void show_reservation(const settings& s, const std::string& reservation);
+void assign_reservation(const settings& s, const refund_arguments& a);
+void create_refund(const settings& s, const refund_arguments& a);
+/// `retries`: send the amount again; otherwise it was settled in another way.
+void settle_refund(const settings& s, const refund_arguments& a, bool retries);
+void list_refunds(const settings& s, const refund_arguments& a);
+
+// cancel_command.cpp
+/// Follows the refunds until they are done. For an event that is already cancelled, it does only that.
+void cancel_event(const settings& s, const refund_arguments& a);
+
+} // namespace sluice::ctl

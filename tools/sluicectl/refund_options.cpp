@@ -1,0 +1,116 @@
+#include "refund_options.hpp"
+
+#include <algorithm>
+
+namespace sluice::ctl {
+
+namespace {
+
+std::string complaint_about_idempotency_key(const std::string& key) {
+  bool is_printable = std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7F; });
+  return is_printable && !key.empty() && key.size() <= 128 ? ""
+                                                           : "must be 1 to 128 printable characters without spaces";
+}
+
+} // namespace
+
+CLI::App& refund_options::command(CLI::App& parent, const std::string& word, const std::string& what,
+                                  const std::string& subject, std::function<void()> run) {
+  auto& made = *parent.add_subcommand(word, what);
+  made.callback([this, run = std::move(run)] { run_ = run; });
+  made.add_option(subject, given_.subject, "ID of the " + subject)->required()->check(is_id_)->type_name("");
+  return made;
+}
+
+CLI::Option* refund_options::add_reason(CLI::App& of) {
+  return of.add_option("--reason", given_.reason, "Reason to record in the audit log; buyers do not see it")
+      ->check(is_text_)
+      ->type_name("");
+}
+
+void refund_options::add_yes(CLI::App& of) {
+  of.add_flag("--yes", given_.yes, "Do not ask for confirmation");
+}
+
+void refund_options::add_wait(CLI::App& of) {
+  of.add_option("--wait", given_.wait_seconds,
+                "Wait up to this many seconds for the payment provider's answer; exits with 1 if the refund fails")
+      ->type_name("SECONDS");
+}
+
+void refund_options::add_create(CLI::App& refund) {
+  auto& create =
+      command(refund, "create",
+              "Refund some seats of a reservation, or an amount; with neither, cancel it and refund what is left",
+              "reservation", [this] { create_refund(common_, given_); });
+  auto* seats = create.add_option("--seat", given_.seats, "Seats to put back on sale and refund (comma-separated IDs)")
+                    ->delimiter(',')
+                    ->allow_extra_args(false)
+                    ->check(is_id_)
+                    ->type_name("");
+  auto* area = create.add_option("--area", given_.area, "Area of the places to put back on sale and refund")
+                   ->check(is_id_)
+                   ->type_name("");
+  auto* quantity = create.add_option("--quantity", given_.quantity, "Number of places in --area")
+                       ->check(CLI::Range(1u, 1'000'000u))
+                       ->type_name("N");
+  area->needs(quantity);
+  quantity->needs(area);
+  create
+      .add_flag("--all-seats", given_.all_seats, "Cancel the reservation, even if --amount is less than what is left")
+      ->excludes(seats)
+      ->excludes(area);
+  create
+      .add_option_function<std::string>(
+          "--amount", [this](const std::string& text) { given_.amount = text; },
+          "Amount in the reservation's currency, such as 19.50 (default: the price of the seats); alone, it returns no seat")
+      ->type_name("AMOUNT");
+  add_reason(create)->required();
+  create
+      .add_option("--idempotency-key", given_.idempotency_key,
+                  "Repeating the command with the same key refunds only once (default: a new random key)")
+      ->check(complaint_about_idempotency_key)
+      ->type_name("KEY");
+  add_yes(create);
+  add_wait(create);
+}
+
+void refund_options::add_to(CLI::App& app) {
+  auto& reservation =
+      *app.add_subcommand("reservation", "Show or assign one reservation; to find it, use `reservations`");
+  reservation.require_subcommand(1);
+  command(reservation, "show", "Show a reservation with its payment and refunds", "reservation",
+          [this] { show_reservation(common_, given_.subject); });
+  auto& assign = command(reservation, "assign", "Give a reservation that was rebuilt after a restore back to its buyer",
+                         "reservation", [this] { assign_reservation(common_, given_); });
+  assign.add_option("--user", given_.user, "User ID of the buyer")->required()->type_name("ID");
+  add_reason(assign)->required();
+
+  auto& refund = *app.add_subcommand("refund", "Refund reservations, and settle refunds that failed");
+  refund.require_subcommand(1);
+  add_create(refund);
+  auto& list = command(refund, "list", "List an event's refunds", "event", [this] { list_refunds(common_, given_); });
+  auto* state =
+      list.add_option("--state", given_.state, "Filter by state: PENDING, SUCCEEDED, FAILED, UNCERTAIN or RESOLVED");
+  list.add_flag_callback(
+          "--owed", [this] { given_.state = "owed"; }, "Only money that is owed: FAILED and UNCERTAIN refunds")
+      ->excludes(state);
+  auto& retry = command(refund, "retry", "Send the amount of a failed or uncertain refund again", "refund",
+                        [this] { settle_refund(common_, given_, true); });
+  add_wait(retry);
+  auto& resolve = command(refund, "resolve", "Record that a failed or uncertain refund was paid in another way",
+                          "refund", [this] { settle_refund(common_, given_, false); });
+  for (auto* settle : {&retry, &resolve}) {
+    add_reason(*settle)->required();
+    add_yes(*settle);
+  }
+
+  auto& cancel = command(*app.get_subcommand("event"), "cancel",
+                         "Cancel an event for good and refund every booking; run it again to follow the progress",
+                         "event", [this] { cancel_event(common_, given_); });
+  add_reason(cancel);
+  add_yes(cancel);
+  cancel.add_flag("--no-wait", given_.no_wait, "Print the progress once, instead of following it to the end");
+}
+
+} // namespace sluice::ctl
