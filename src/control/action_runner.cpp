@@ -224,6 +224,10 @@ void action_runner::run(const probe_provider& a) {
   parts_.published.set_probe_wanted(a.is_wanted);
 }
 
+void action_runner::run(const apply_account_verdict& a) {
+  parts_.published.set_accounts(a);
+}
+
 // ---- lost events ----------------------------------------------------------------------------------------------------
 
 void action_runner::run(const locate_event& a, const controller_ref& reply_to) {

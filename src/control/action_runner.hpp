@@ -65,6 +65,7 @@ private:
   void run(const report_takeover& a);
   void run(const apply_settings_verdict& a);
   void run(const probe_provider& a);
+  void run(const apply_account_verdict& a);
   void run(const store_sweep& a);
 
   parts parts_;

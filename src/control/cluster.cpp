@@ -138,13 +138,17 @@ std::string cluster::standing_still() const {
 }
 
 /// Only leaders charge, and the node that has received a card number.
-std::optional<wall_time> cluster::payments_away_since() const {
+std::optional<wall_time> cluster::payments_away_since(const std::string& account) const {
   std::int64_t first = 0;
   for (const auto& [id, status] : observer_->fresh_statuses()) {
     const auto& replicas = status->replicas();
     bool charges = id == parts_.who->self ||
                    std::any_of(replicas.begin(), replicas.end(), [](const auto& r) { return r.leading(); });
-    if (auto since = status->payments_away_since_ms(); charges && since > 0 && (first == 0 || since < first))
+    auto since = account.empty() ? status->payments_away_since_ms() : 0;
+    for (const auto& reported : status->accounts())
+      if (reported.name() == account)
+        since = reported.unreachable_since_ms();
+    if (charges && since > 0 && (first == 0 || since < first))
       first = since;
   }
   return first == 0 ? std::nullopt : std::make_optional(wall_time_from_ms(first));

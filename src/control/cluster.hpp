@@ -119,8 +119,8 @@ public:
   bool stands_still(event_number event) const;
   /// A warning that lists them; empty: there are none.
   std::string standing_still() const;
-  /// The earliest time since when the payment provider has not answered this node or a leader; empty: it answers them.
-  std::optional<wall_time> payments_away_since() const;
+  /// The earliest time since when the account's provider has not answered this node or a leader; empty: it answers them.
+  std::optional<wall_time> payments_away_since(const std::string& account = {}) const;
   /// Sets each partition's flag to whether it must reject joins for lack of memory or disk space.
   void note_full_nodes(std::vector<std::atomic<bool>>& partitions) const;
   /// The JSON of GET /admin/v1/cluster. `findings_json` is an array.

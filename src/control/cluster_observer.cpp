@@ -6,6 +6,14 @@ namespace sluice::control {
 
 namespace {
 
+account_health account_from(const proto::NodeStatus::Account& a) {
+  bool is_refused = a.key_refused_since_ms() != 0;
+  bool is_unusable = a.unreachable_since_ms() != 0 || a.missing() || (a.suspended() && !a.events().empty());
+  return {.fails = is_refused || (is_unusable && !a.name().empty()),
+          .works = a.answers() && !is_refused,
+          .takes_cards = a.takes_cards()};
+}
+
 node_health health_from(const proto::NodeStatus& status) {
   node_health health{.is_clock_wrong = status.clock_error_ms() != 0,
                      .provider_answers = status.provider_answers(),
@@ -15,6 +23,8 @@ node_health health_from(const proto::NodeStatus& status) {
     health.connected.insert(node_id{node});
   for (const auto& setting : status.settings())
     health.settings[setting.name()] = setting.value();
+  for (const auto& account : status.accounts())
+    health.accounts[account.name()] = account_from(account);
   return health;
 }
 

@@ -56,9 +56,11 @@ void on_time_to_observe(controller_pointer self) {
   if (state.is_deciding)
     step_policies(self);
   end_waits(self);
+  // A node may never become ready, for example with a wrong clock.
+  bool is_starting = !state.has_served && ++state.starting_steps < controller_state::starting_steps_max;
   auto interval = !state.is_deciding ? controller_state::stopping_interval
-                  : state.has_served ? controller_state::observe_interval
-                                     : controller_state::starting_interval;
+                  : is_starting      ? controller_state::starting_interval
+                                     : controller_state::observe_interval;
   self->delayed_send(self, interval, time_to_observe{});
 }
 

@@ -131,7 +131,8 @@ struct policies {
 struct controller_state {
   static inline const char* name = "cluster_controller";
   static constexpr milliseconds observe_interval{100};
-  static constexpr milliseconds starting_interval{5};  // until the node serves: several steps must pass before it can
+  static constexpr milliseconds starting_interval{5}; // until the node serves: several steps must pass before it can
+  static constexpr std::uint64_t starting_steps_max = 2'000;
   static constexpr milliseconds stopping_interval{20}; // open requests delay the shutdown
   static constexpr std::size_t waits_max = 1'000;
 
@@ -145,6 +146,7 @@ struct controller_state {
   std::vector<wait> waits;
   std::uint64_t balance_round = 0;
   bool has_served = false;
+  std::uint64_t starting_steps = 0;
   bool is_deciding = true;
 };
 

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <mutex>
 #include <set>
+#include <string>
 #include <utility>
 
 namespace sluice::control {
@@ -63,8 +64,24 @@ public:
     settings_differ_ = verdict.settings_differ;
   }
 
-  /// See `probe_provider`.
-  bool is_probe_wanted() const { return is_probe_wanted_; }
+  /// Whether this node must not call the payment account. Lock-free for the default account, whose name is empty.
+  bool is_suspended(const std::string& account) const {
+    if (account.empty())
+      return payments_suspended_;
+    std::lock_guard lock{lock_};
+    return !accounts_.allowed.contains(account);
+  }
+
+  /// See `probe_provider` and `apply_account_verdict`.
+  bool is_probe_wanted(const std::string& account) const {
+    std::lock_guard lock{lock_};
+    return (account.empty() && is_probe_wanted_) || accounts_.probed.contains(account);
+  }
+
+  void set_accounts(apply_account_verdict verdict) {
+    std::lock_guard lock{lock_};
+    accounts_ = std::move(verdict);
+  }
 
   void set_probe_wanted(bool is_wanted) { is_probe_wanted_ = is_wanted; }
 
@@ -77,6 +94,7 @@ private:
   founding founding_;
   bool is_following_ = false;
   std::set<std::uint32_t> leaderless_;
+  apply_account_verdict accounts_;
 };
 
 } // namespace sluice::control

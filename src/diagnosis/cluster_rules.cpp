@@ -1,4 +1,5 @@
 // The rules for what follows from the statuses of all nodes.
+#include "core/account_setting.hpp"
 #include "diagnosis/diagnose.hpp"
 #include "diagnosis/wording.hpp"
 #include "domain/cancel_policy.hpp"
@@ -128,6 +129,18 @@ void check_links(const cluster_observation& o, findings& out) {
     }
 }
 
+/// The setting as an operator knows it.
+std::string setting_title(const std::string& name) {
+  auto account = std::string{account_of_setting(name)};
+  if (account.empty())
+    return "--" + name;
+  auto section = "[" + account_setting(account) + "]";
+  if (name == identity_setting(account))
+    return "the owner of the key of " + section;
+  return (name == limits_setting(account) ? "a rate limit or the list-lag of " : "the provider, URL or mode of ") +
+         section;
+}
+
 void check_setting(const std::string& name, const std::map<std::string, node_names>& nodes_by_value, findings& out) {
   auto usual = std::max_element(nodes_by_value.begin(), nodes_by_value.end(),
                                 [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
@@ -139,13 +152,15 @@ void check_setting(const std::string& name, const std::map<std::string, node_nam
     values.append(values.empty() ? "" : "; ").append(listed(names)).append(": ");
     values.append(value.empty() ? "not set" : value);
   }
-  bool is_provider = name == provider_setting;
-  auto& f = add(out, is_provider ? code::provider_differs : code::setting_differs,
-                "--" + name + " on " + named("node", others) + " differs from that on " + listed(usual->second) +
-                    (is_provider ? ", so payments could go to the wrong account"
-                                 : ", so behaviour depends on which node handles a request"),
-                "give all nodes the same value, and restart those that you change");
-  f.subject = "--" + name;
+  auto account = account_of_setting(name);
+  bool is_provider = name == provider_setting || (!account.empty() && name != limits_setting(account));
+  auto& f =
+      add(out, is_provider ? code::provider_differs : code::setting_differs,
+          setting_title(name) + " on " + named("node", others) + " differs from that on " + listed(usual->second) +
+              (is_provider ? ", so payments could go to the wrong account"
+                           : ", so behaviour depends on which node handles a request"),
+          "give all nodes the same value, and restart those that you change");
+  f.subject = account.empty() ? "--" + name : name;
   f.detail = std::move(values);
 }
 
@@ -319,6 +334,8 @@ findings diagnose_cluster(const cluster_observation& o) {
     return out;
   for (const auto& n : o.nodes)
     check_peer(o, n, out);
+  for (auto& f : diagnose_accounts(o))
+    out.push_back(std::move(f));
   check_links(o, out);
   check_settings(o, out);
   for (const auto& p : o.partitions)

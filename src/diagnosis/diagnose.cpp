@@ -82,7 +82,7 @@ void check_payments(const readiness_observation& o, findings& out) {
         "start the other members, and give all nodes the same --payment-provider");
   if (o.is_cut_off_from_provider)
     add(out, code::provider_cut_off, "this node cannot reach the payment provider, although other nodes can",
-        "check this machine's routes, firewall and DNS");
+        "check this machine's routes, firewall and DNS, and whether its key is refused");
 }
 
 void check_events(const readiness_observation& o, findings& out) {
@@ -166,7 +166,18 @@ void check_sale(const sale_observation& sale, findings& out) {
   if (sale.payments_stuck > 0)
     report(code::payments_unresolved, " has " + counted(sale.payments_stuck, "payment") + " whose outcome is unknown",
            "look them up at the payment provider; see: sluicectl deadletter list");
-  if (sale.has_mismatches)
+  if (sale.refunds_failed > 0) // without the amount, since anyone may read this
+    report(code::money_owed,
+           " owes buyers money: " + counted(sale.refunds_failed, "refund") + " failed or may have failed",
+           "see: sluicectl refund list " + sale.id + " --owed");
+  const std::string restored = " was restored, and its blocks are off sale until ";
+  if (sale.awaits_orders)
+    report(code::sale_restored, restored + "the shop has sent its orders again",
+           "then run: sluicectl reconcile " + sale.id + " --accept orders --reason TEXT");
+  else if (sale.awaits_list)
+    report(code::sale_restored, restored + "the payment provider's list has caught up",
+           "see: sluicectl reconcile " + sale.id);
+  else if (sale.has_mismatches)
     report(code::sale_inconsistent,
            sale.has_stopped_blocks ? " failed reconciliation, and blocks are off sale" : " failed reconciliation",
            "see the mismatches with: sluicectl reconcile " + sale.id);
@@ -222,6 +233,10 @@ findings diagnose_readiness(const readiness_observation& o) {
 
 bool is_loaded(const readiness_observation& o) {
   return !o.are_replicas_starting && awaited_partitions(o).empty() && awaited_events(o).empty();
+}
+
+bool has_started(const readiness_observation& o) {
+  return o.has_served || (o.has_keys && !o.is_removed && is_loaded(o));
 }
 
 findings diagnose(const observation& o) {

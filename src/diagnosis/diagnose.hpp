@@ -26,9 +26,14 @@ findings diagnose(const observation& o);
 findings diagnose_readiness(const readiness_observation& o);
 /// Includes what the other nodes report about themselves.
 findings diagnose_cluster(const cluster_observation& o);
+/// The part of `diagnose_cluster` about payment accounts.
+findings diagnose_accounts(const cluster_observation& o);
 
 /// Whether all partitions and events are available, apart from those that are leaderless for long.
 bool is_loaded(const readiness_observation& o);
+
+/// Whether the node has loaded its state, although a fault such as a wrong clock may keep it from being ready.
+bool has_started(const readiness_observation& o);
 
 /// The number of partitions that the node leads or holds a replica of.
 std::size_t partitions_held(const cluster_observation& o, node_number node);

@@ -74,8 +74,11 @@ struct node_observation {
 struct sale_observation {
   std::string id{};
   std::uint64_t payments_stuck = 0;
+  std::uint64_t refunds_failed = 0; // or uncertain, and not resolved
   bool has_mismatches = false;
   bool has_stopped_blocks = false;
+  bool awaits_list = false;   // of the provider, after a restore
+  bool awaits_orders = false; // of the shop, likewise
   bool is_before_opening = false;
   std::string warm_up_failure{}; // empty: none
   bool requires_warm_up = false;
@@ -87,6 +90,21 @@ using node_number = std::uint32_t;
 
 /// The setting whose difference is PROVIDER_DIFFERS rather than SETTING_DIFFERS.
 constexpr std::string_view provider_setting = "payment-provider";
+
+/// One payment account on one node. An empty text: there is no such problem.
+struct account_observation {
+  std::string name{};   // empty: the default account
+  std::string events{}; // that use it, such as "events a, b"
+  bool is_missing = false;
+  bool lacks_public_url = false;
+  std::string unreachable_since{};
+  std::string failure{};
+  std::string key_refused_since{};
+  std::string refusal{};
+  std::string key_fingerprint{};
+  std::string secret_error{};
+  std::string webhook_problem{};
+};
 
 /// A node that has not been removed. The fields from `feature_level` on are empty unless its status is fresh.
 struct peer_observation {
@@ -106,6 +124,7 @@ struct peer_observation {
   std::optional<std::set<node_number>> connected{}; // empty: it does not report its connections
   std::map<std::string, std::string> settings{};    // those that must agree
   findings reported{};                              // what it found about itself; none for the observing node
+  std::vector<account_observation> accounts{};
 };
 
 struct replica_observation {

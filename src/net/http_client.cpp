@@ -52,7 +52,7 @@ public:
     if (code == CURLE_OK)
       read_head();
     else if (response_.error == http_error::none)
-      fail(error_of(code), cause_of(code));
+      read_failure(code);
     done_(std::move(response_));
   }
 
@@ -70,8 +70,8 @@ private:
       set(CURLOPT_CUSTOMREQUEST, request_.method.c_str());
       set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request_.body.size()));
       set(CURLOPT_POSTFIELDS, request_.body.c_str());
-      set(CURLOPT_FRESH_CONNECT, 1L);
-      set(CURLOPT_FORBID_REUSE, 1L);
+      set(CURLOPT_FRESH_CONNECT, request_.is_idempotent ? 0L : 1L);
+      set(CURLOPT_FORBID_REUSE, request_.is_idempotent ? 0L : 1L);
       headers.insert(headers.end(), {"Expect:", "Content-Type:"}); // suppresses libcurl's defaults, not the caller's
     }
     headers_ = curl_list_of(headers);
@@ -88,6 +88,15 @@ private:
     if (!request_.connect_to.empty()) {
       connect_to_ = curl_list_of({"::" + request_.connect_to});
       set(CURLOPT_CONNECT_TO, connect_to_.get());
+    }
+    if (!request_.proxy.empty()) {
+      set(CURLOPT_PROXY, request_.proxy.c_str());
+      set(CURLOPT_NOPROXY, ""); // overrides the environment's no_proxy
+    }
+    if (auto colon = request_.proxy_login.find(':'); colon != std::string::npos) {
+      // CURLOPT_PROXYUSERPWD would percent-decode the password. libcurl copies both strings.
+      set(CURLOPT_PROXYUSERNAME, request_.proxy_login.substr(0, colon).c_str());
+      set(CURLOPT_PROXYPASSWORD, request_.proxy_login.substr(colon + 1).c_str());
     }
   }
 
@@ -135,6 +144,16 @@ private:
     }
   }
 
+  void read_failure(CURLcode code) {
+    fail(error_of(code), cause_of(code));
+    long tunnel_status = 0;
+    curl_easy_getinfo(handle(), CURLINFO_HTTP_CONNECTCODE, &tunnel_status);
+    if (!request_.proxy.empty() && !is_connected_ && tunnel_status / 100 != 2 && code != CURLE_SSL_CACERT_BADFILE)
+      response_.obstacle = connect_obstacle::proxy;
+    else if (code == CURLE_COULDNT_RESOLVE_HOST)
+      response_.obstacle = connect_obstacle::dns;
+  }
+
   http_error error_of(CURLcode code) const {
     switch (code) {
     case CURLE_SSL_CACERT_BADFILE:
@@ -177,14 +196,14 @@ private:
 
 } // namespace
 
-/// The running transfers and the idle connection of one client. Only `wake` is thread-safe.
+/// The running transfers and the idle connections of one client. Only `wake` is thread-safe.
 class curl_transfers {
 public:
-  curl_transfers() {
+  explicit curl_transfers(std::size_t connections_kept = 1) {
     start_curl();
     multi_.reset(curl_multi_init());
     SLUICE_ASSERT(multi_ != nullptr, "cannot create a libcurl multi handle");
-    curl_multi_setopt(multi_.get(), CURLMOPT_MAXCONNECTS, 1L);
+    curl_multi_setopt(multi_.get(), CURLMOPT_MAXCONNECTS, static_cast<long>(connections_kept));
   }
 
   ~curl_transfers() { drop_all(); }
@@ -248,7 +267,7 @@ http_response http_client::send(http_request request, const std::function<bool()
 }
 
 struct async_http_client::worker {
-  explicit worker(std::size_t limit) : in_flight_max{limit} {}
+  worker(std::size_t limit, std::size_t connections_kept) : in_flight_max{limit}, transfers{connections_kept} {}
 
   void run() {
     while (!stopping) {
@@ -272,11 +291,18 @@ struct async_http_client::worker {
   std::thread thread;
 };
 
-async_http_client::async_http_client(std::size_t in_flight_max) : worker_{std::make_unique<worker>(in_flight_max)} {
+async_http_client::async_http_client(std::size_t in_flight_max, std::size_t connections_kept)
+    : worker_{std::make_unique<worker>(in_flight_max, connections_kept)} {
   worker_->thread = std::thread{[w = worker_.get()] { w->run(); }};
 }
 
 async_http_client::~async_http_client() {
+  stop();
+}
+
+void async_http_client::stop() {
+  if (!worker_->thread.joinable())
+    return;
   worker_->stopping = true;
   worker_->transfers.wake();
   worker_->thread.join();

@@ -1,4 +1,4 @@
-// HTTP/1.1 clients on libcurl, for calls off the hot path. They accept only http and https URLs, always verify
+// HTTP/1.1 clients on libcurl. They accept only http and https URLs, always verify
 // certificates, follow no redirects and ignore proxy settings in the environment.
 #pragma once
 
@@ -15,7 +15,7 @@
 namespace sluice::net {
 
 struct http_request {
-  /// Only GET reuses a connection. libcurl resends a request when a reused connection turns out to be closed, and any other
+  /// Only GET and `is_idempotent` reuse a connection. libcurl resends a request when a reused connection turns out to be closed, and any other
   /// request may already have taken effect.
   std::string method = "GET";
   std::string url = {};
@@ -28,6 +28,9 @@ struct http_request {
   std::string connect_to = {}; // "host:port" to connect to; the certificate must still match the URL's host
   /// If set, receives the body piece by piece instead of `http_response::body`. Returns false to cancel. Must not throw.
   std::function<bool(std::string_view)> on_body = {};
+  bool is_idempotent = false;   // the server recognises a repeat, as by an idempotency key
+  std::string proxy = {};       // URL of an HTTP proxy; empty: connect directly
+  std::string proxy_login = {}; // "USER:PASSWORD"
 };
 
 enum class http_error : std::uint8_t {
@@ -43,12 +46,20 @@ enum class http_error : std::uint8_t {
   broken, // the connection ended before the response was complete
 };
 
+/// Why there was no connection, where that is more specific than the `http_error`.
+enum class connect_obstacle : std::uint8_t {
+  none,
+  dns,
+  proxy, // it is unreachable, or did not open the tunnel
+};
+
 struct http_response {
   http_error error = http_error::none;
   std::string cause;                          // of the error, for people
   unsigned status = 0;                        // 0 after an error
   std::map<std::string, std::string> headers; // by lower-case name; the first value of each
   std::string body;
+  connect_obstacle obstacle = connect_obstacle::none;
 
   bool is_success() const { return status / 100 == 2; }
 };
@@ -76,8 +87,12 @@ class async_http_client {
 public:
   using callback = std::function<void(http_response)>;
 
-  explicit async_http_client(std::size_t in_flight_max);
+  /// `connections_kept` connections stay open for later requests.
+  explicit async_http_client(std::size_t in_flight_max, std::size_t connections_kept = 1);
   ~async_http_client();
+
+  /// Ends the thread: no callback runs after this call. For the owner's thread.
+  void stop();
 
   /// Never blocks. Calls `done` once, on the client's thread. Returns false, and never calls `done`, if `in_flight_max`
   /// requests are unfinished.

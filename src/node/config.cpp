@@ -135,13 +135,46 @@ void read_challenges(const challenge_options& o, http::challenge_provider::setti
   to.verify = *verify;
 }
 
+void add_payment_options(CLI::App& app, written_payments& to, std::vector<std::string>& account_flags) {
+  app.add_option("--payment-secret-file", to.defaults["secret-file"],
+                 "File that contains the bearer token for --payment-provider; reloaded on SIGHUP");
+  app.add_option("--payment-ca-file", to.defaults["ca-file"],
+                 "CA certificates (PEM) to verify --payment-provider with (default: the system trust store)");
+  app.add_option("--payment-mode", to.defaults["mode"],
+                 "Whether --payment-provider charges real money: test or live. The pages show a test notice only for "
+                 "test, or for sandbox-provider");
+  app.add_option("--payment-list-lag", to.defaults["list-lag"],
+                 "How long a payment may take to appear in the list of --payment-provider (default: 30s)");
+  app.add_option("--payment-account", account_flags,
+                 "A named payment account, such as shop,provider=stripe,secret-file=FILE; repeatable. In the "
+                 "configuration file, write a section [payment.NAME] instead. Options: provider (stripe, toss or "
+                 "sluice), secret-file, webhook-secret-file, url, ca-file, proxy, calls-per-second, "
+                 "endpoint-calls-per-second, list-lag, mode");
+  app.add_option("--public-url", to.public_url,
+                 "URL at which buyers and payment providers reach the cluster, such as https://tickets.example; needed "
+                 "for Stripe and Toss Payments");
+  app.add_option("--outbound-proxy", to.proxy,
+                 "HTTP proxy for HTTPS calls to payment providers, such as http://proxy.example:3128");
+  app.add_option("--outbound-proxy-login-file", to.proxy_login_file,
+                 "File that contains USER:PASSWORD for --outbound-proxy");
+}
+
 } // namespace
+
+std::vector<account_source> payment_accounts(const config& settings) {
+  std::vector<account_source> all{settings.payment.default_account};
+  all.front().settings.url = provider_url(settings.payment_provider);
+  all.insert(all.end(), settings.payment.named_accounts.begin(), settings.payment.named_accounts.end());
+  return all;
+}
 
 config read_command_line(int argc, char** argv) {
   config c;
   std::string proxies;
   challenge_options challenges;
   gate_options gate;
+  written_payments payment;
+  std::vector<std::string> account_flags;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
   app.set_version_flag("--version", version_text());
@@ -149,6 +182,7 @@ config read_command_line(int argc, char** argv) {
   app.set_config("--config", "", "Read options from this TOML file");
   auto file = std::make_shared<config_file>(app);
   file->divert("restore", c.restore_in_file);
+  file->collect_accounts(payment.accounts);
   app.config_formatter(file);
   app.add_option("--data", c.data, "Data directory of the node")->capture_default_str();
   app.add_option("--listen", c.listen, "Address and port to serve HTTP on")->capture_default_str();
@@ -157,7 +191,9 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--tls-key", c.tls_key, "Private key for --tls-cert (PEM)")->needs(certificate);
   certificate->needs("--tls-key");
   app.add_flag("--insecure-admin", c.insecure_admin, "Allow remote access to the admin API over plain HTTP");
-  app.add_option("--payment-provider", c.payment_provider, "HOST:PORT of the payment provider")->capture_default_str();
+  app.add_option("--payment-provider", c.payment_provider, "HOST:PORT or URL of the default payment account's provider")
+      ->capture_default_str();
+  add_payment_options(app, payment, account_flags);
   app.add_option(
       "--sale-health", c.sale_health,
       "Health check URL (http://HOST:PORT/PATH) of a downstream system; while it does not return 2xx, events with "
@@ -278,10 +314,12 @@ config read_command_line(int argc, char** argv) {
     if (auto address = web_address::from(c.sale_health); !c.sale_health.empty() && (!address || address->is_secure))
       throw CLI::ValidationError{"--sale-health", "must be an address such as http://shop.example:8080/healthz, not '" +
                                                       c.sale_health + "'"};
-    if (auto at = host_port_from(c.payment_provider); !at || at->port == 0)
-      throw CLI::ValidationError{"--payment-provider", "must be a name or address and a port, such as "
-                                                       "payments.example:8090, not '" +
-                                                           c.payment_provider + "'"};
+    payment.provider = c.payment_provider;
+    for (const auto& flag : account_flags)
+      payment.accounts.push_back(parse_account_flag(flag));
+    c.payment = read_payments(payment);
+  } catch (const option_error& e) {
+    std::exit(app.exit(CLI::ValidationError{e.what()}));
   } catch (const CLI::ParseError& e) {
     std::exit(app.exit(e));
   }

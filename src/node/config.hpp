@@ -5,6 +5,7 @@
 #include "control/cluster_options.hpp"
 #include "gate/settings.hpp"
 #include "net/limits.hpp"
+#include "node/config_accounts.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -15,7 +16,7 @@ namespace sluice::node {
 
 struct config : cluster_options {
   std::string listen = "127.0.0.1:8080";           // for HTTP; port 0: any free one
-  std::string payment_provider = "127.0.0.1:8090"; // name or address, and port; by default the sandbox
+  std::string payment_provider = "127.0.0.1:8090"; // HOST:PORT or a URL; by default the sandbox
   std::string sale_health;                         // address of a system behind the lines; empty: none
 
   std::string http_address;         // shown to operators; empty: listen
@@ -38,10 +39,14 @@ struct config : cluster_options {
   std::vector<std::string> webhook_hosts;   // that may have loopback or private addresses
   std::uint32_t feed_retention_seconds = 0; // 0: facts never expire
   std::uint32_t reconcile_seconds = 20;
+  payment_config payment;
   http::server_limits limits;
   http::challenge_provider::settings challenges; // without a name: work of our own
   std::optional<gate::settings> gate;            // set: a gate before a site, and no node
 };
+
+/// All payment accounts, the default one first.
+std::vector<account_source> payment_accounts(const config& settings);
 
 /// Reads the command line and the file named by --config. After --help, --version or a mistake it prints and exits.
 config read_command_line(int argc, char** argv);

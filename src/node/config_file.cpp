@@ -49,6 +49,19 @@ std::optional<std::string> value_in(const std::string& written) {
   return std::nullopt;
 }
 
+/// The NAME of "[payment.NAME]"; empty for any other section.
+std::optional<std::string> account_in(const std::string& line) {
+  constexpr std::string_view opening = "[payment.";
+  auto header = trimmed(line.substr(0, line.find('#')), blanks);
+  if (!header.starts_with(opening) || !header.ends_with(']'))
+    return std::nullopt;
+  return trimmed(header.substr(opening.size(), header.size() - opening.size() - 1), " \t\"'");
+}
+
+bool is_account_option(std::string_view name) {
+  return std::find(account_option_names.begin(), account_option_names.end(), name) != account_option_names.end();
+}
+
 } // namespace
 
 std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const {
@@ -65,35 +78,46 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
   std::map<std::string, int> seen;
   std::istringstream lines{text};
   int number = 0;
+  written_account* account = nullptr; // of the present section
   for (std::string line; std::getline(lines, line);) {
     ++number;
     line = trimmed(line, blanks);
     if (line.empty() || line.front() == '#' || line.front() == ';')
       continue;
-    auto fail = [number](const std::string& why) {
-      throw CLI::ConfigError{"--config, line " + std::to_string(number) + ": " + why};
-    };
-    if (line.front() == '[')
-      fail("sections are not supported; write the options at the top level, such as: listen = \"127.0.0.1:8080\"");
+    auto origin = "--config, line " + std::to_string(number);
+    auto fail = [&origin](const std::string& why) { throw CLI::ConfigError{origin + ": " + why}; };
+    if (line.front() == '[') {
+      auto name = accounts_ != nullptr ? account_in(line) : std::nullopt;
+      if (!name)
+        throw CLI::ConfigError{origin + ": sections are not supported, except [payment.NAME]; write other options at "
+                                        "the top level, such as: listen = \"127.0.0.1:8080\""};
+      account = &accounts_->emplace_back(written_account{*name, origin});
+      std::erase_if(seen, [](const auto& entry) { return is_account_option(entry.first); });
+      continue;
+    }
     auto equals = line.find('=');
     auto name = trimmed(line.substr(0, equals), blanks);
+    if (looks_like_secret(name))
+      fail(complaint_about_unknown(name, true));
     if (equals == std::string::npos)
       fail("'" + name + "' has no value; write: name = value");
     if (auto [before, is_new] = seen.emplace(name, number); !is_new)
       fail("'" + name + "' is already set in line " + std::to_string(before->second));
     const auto* option = app_.get_option_no_throw("--" + name);
-    if (option == nullptr) {
-      auto meant = nearest(name);
-      fail("'" + name + "' is not known" +
-           (meant.empty() ? "; see sluiced --help" : "; did you mean '" + meant + "'?"));
-    }
+    auto* owner = is_account_option(name) ? account : nullptr;
+    if (option == nullptr && owner == nullptr)
+      fail(complaint_about_unknown(name, account != nullptr));
     auto written = with_plain_quotes(trimmed(line.substr(equals + 1), blanks));
     auto value = value_in(written);
     bool is_quoted = written.starts_with('"') || written.starts_with('\'');
-    if (value && value->empty() && is_quoted && option->get_default_str().empty())
+    if (value && value->empty() && is_quoted && option != nullptr && option->get_default_str().empty())
       continue;
     if (!value || value->empty())
       fail("'" + name + (value ? "' has no value" : "' has an unclosed quote, or text after the closing quote"));
+    if (owner != nullptr) {
+      owner->options[name] = {*value, origin.append(": ").append(name)};
+      continue;
+    }
     if (auto diverted = diverted_.find(name); diverted != diverted_.end()) {
       *diverted->second = *value;
       continue;
@@ -105,12 +129,19 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
   return items;
 }
 
-std::string config_file::nearest(const std::string& unknown) const {
+std::string config_file::complaint_about_unknown(const std::string& name, bool is_in_account) const {
+  if (accounts_ != nullptr && is_account_option(name))
+    return "'" + name + "' is an option of a payment account; write it below a line such as [payment.shop]";
   std::vector<std::string> known;
+  if (is_in_account)
+    known.assign(account_option_names.begin(), account_option_names.end());
   for (const auto* option : app_.get_options())
-    for (const auto& name : option->get_lnames())
-      known.push_back(name);
-  return std::string{word_meant(unknown, known)};
+    for (const auto& long_name : option->get_lnames())
+      known.push_back(long_name);
+  if (is_in_account)
+    return complaint_about_account_option(name, known);
+  auto meant = std::string{word_meant(name, known)};
+  return "'" + name + "' is not known" + (meant.empty() ? "; see sluiced --help" : "; did you mean '" + meant + "'?");
 }
 
 } // namespace sluice::node

@@ -47,8 +47,11 @@ diagnosis::sale_observation observe_sale(const http::event_view& event, const do
     const auto& f = board.figures();
     return diagnosis::sale_observation{.id = definition.id,
                                        .payments_stuck = f.payments_stuck,
+                                       .refunds_failed = f.refunds_failed,
                                        .has_mismatches = f.found.count > 0,
                                        .has_stopped_blocks = !f.found.stopped.empty(),
+                                       .awaits_list = f.found.awaits_list,
+                                       .awaits_orders = f.found.awaits_orders,
                                        .is_before_opening = f.phase == domain::event_phase::scheduled ||
                                                             f.phase == domain::event_phase::prequeue,
                                        .warm_up_failure = f.warm.failure,
@@ -250,15 +253,13 @@ proto::NodeStatus health_monitor::status() const {
   status.set_serving(has_served_ && !is_stopping_);
   status.set_memory(usage.memory);
   status.set_memory_full(usage.is_memory_full);
-  if (auto away = parts_.payments.away_since())
-    status.set_payments_away_since_ms(to_ms(*away));
   status.set_connections(parts_.server.edge().figures.connections);
   status.set_load_percent(usage.load_percent);
   status.set_disk_full(usage.disk_state.full);
   status.set_disk_free(usage.disk.free);
   status.set_disk_used(usage.disk.used);
   status.set_reports_health(true);
-  status.set_provider_answers(parts_.payments.provider_answers());
+  parts_.payments.report(status);
   auto fresh = parts_.peers.observer().fresh_statuses();
   for (auto peer : parts_.peers.connected_nodes())
     if (fresh.contains(peer))

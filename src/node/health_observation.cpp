@@ -25,6 +25,21 @@ diagnosis::findings reported_findings(const std::string& name, const proto::Node
   return all;
 }
 
+diagnosis::account_observation observe_account(const proto::NodeStatus::Account& a) {
+  auto time_text = [](std::int64_t ms) { return ms > 0 ? codec::to_text(wall_time_from_ms(ms)) : std::string{}; };
+  return {.name = a.name(),
+          .events = a.events(),
+          .is_missing = a.missing(),
+          .lacks_public_url = a.lacks_public_url(),
+          .unreachable_since = time_text(a.unreachable_since_ms()),
+          .failure = a.failure(),
+          .key_refused_since = time_text(a.key_refused_since_ms()),
+          .refusal = a.refusal(),
+          .key_fingerprint = a.key_fingerprint(),
+          .secret_error = a.secret_error(),
+          .webhook_problem = a.webhook_problem()};
+}
+
 void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observation& out) {
   out.feature_level = status.feature_level();
   out.disk_free = status.disk_free();
@@ -37,6 +52,8 @@ void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observati
     out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
   for (const auto& setting : status.settings())
     out.settings[setting.name()] = setting.value();
+  for (const auto& account : status.accounts())
+    out.accounts.push_back(observe_account(account));
 }
 
 diagnosis::partition_observation observe_partition(const control::partition_summary& p) {

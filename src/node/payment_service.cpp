@@ -1,24 +1,21 @@
 #include "node/payment_service.hpp"
 
-#include "codec/times.hpp"
-
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 
 namespace sluice::node {
 
 namespace {
 
-http::provider_client::settings provider_settings(const payment_service::parts& p) {
-  http::provider_client::settings s;
-  s.at = *host_port_from(p.provider);
+payments::gateway::parts gateway_parts(const payment_service::parts& p) {
+  std::vector<payments::account_settings> accounts;
+  for (auto& source : payment_accounts(p.settings))
+    accounts.push_back(std::move(source.settings));
   // Each open request to the provider needs its own connection, and a bank may take a minute to answer.
-  s.connections_max = std::clamp<std::size_t>(p.client_connections_max / 8, 64, provider_connections_max);
-  const auto* decisions = &p.decisions;
-  s.is_suspended = [decisions] { return decisions->verdict().payments_suspended; };
-  s.is_probe_wanted = [decisions] { return decisions->is_probe_wanted(); };
-  return s;
+  auto connections_max = std::clamp<std::size_t>(p.client_connections_max / 8, 64, provider_connections_max);
+  auto is_suspended = [decisions = &p.decisions](const std::string& account) {
+    return decisions->is_suspended(account);
+  };
+  return {std::move(accounts), p.settings.payment.public_url, p.cluster_secret, connections_max, p.gate, is_suspended};
 }
 
 actors::card_keeper::ask_node card_calls(questions& calls) {
@@ -33,8 +30,8 @@ actors::card_keeper::ask_node card_calls(questions& calls) {
 } // namespace
 
 payment_service::payment_service(const parts& p)
-    : provider_{p.provider}, client_{provider_settings(p)}, front_{client_, p.models},
-      cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
+    : gateway_{gateway_parts(p)}, monitor_{{p.settings, gateway_, p.models, p.decisions, p.jobs, p.metrics}},
+      front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
   desk_ = p.system.spawn(
       actors::payment_desk, &cards_, [this](partition::proposal outcome) { settlement_.propose(std::move(outcome)); },
       actors::desk_settings{}, &figures_);
@@ -45,13 +42,13 @@ payment_service::payment_service(const parts& p)
   p.jobs.every(milliseconds{100}, "payments", [this](auto) {
     settlement_.tick();
     cards_.tick();
-    log_outage();
   });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
 
 void payment_service::stop() {
-  client_.stop();
+  monitor_.stop();
+  gateway_.stop();
   settlement_.attach({});
   caf::anon_send(desk_, actors::stop_desk{});
 }
@@ -74,17 +71,6 @@ milliseconds payment_service::recent_step_duration() const {
   return milliseconds{is_recent ? figures_.took_ms.load() : 0};
 }
 
-void payment_service::log_outage() {
-  auto away = client_.away_since();
-  if (away && !logged_away_since_)
-    spdlog::warn("payments.provider-away provider={} since={}: payments wait or fail, and holds still lapse on time; "
-                 "check the provider and the network",
-                 provider_, codec::to_text(*away));
-  if (!away && logged_away_since_)
-    spdlog::info("payments.provider-back provider={} away-since={}", provider_, codec::to_text(*logged_away_since_));
-  logged_away_since_ = away;
-}
-
 void payment_service::write_metrics(metrics::scrape& out) const {
   out.gauge("sluice_payments_under_way", "charges under way", figures_.under_way);
   out.gauge("sluice_payments_waiting", "charges waiting to be sent", figures_.waiting);
@@ -93,11 +79,6 @@ void payment_service::write_metrics(metrics::scrape& out) const {
   out.counter("sluice_payment_outcomes_total", "charges settled", figures_.done, {{"outcome", "done"}});
   out.counter("sluice_payment_outcomes_total", "charges settled", figures_.refused, {{"outcome", "refused"}});
   out.counter("sluice_payment_outcomes_total", "charges settled", figures_.unknown, {{"outcome", "unknown"}});
-  out.counter("sluice_payment_timeouts_total", "calls without an answer in time", client_.count().timeouts);
-  auto away = client_.away_since();
-  out.gauge("sluice_payment_provider_away", "1 while the payment provider does not answer this node", away ? 1 : 0);
-  out.gauge("sluice_payment_provider_away_since_seconds", "since when, as Unix time; 0: it answers",
-            away ? static_cast<double>(to_ms(*away)) / 1'000 : 0);
 }
 
 } // namespace sluice::node

@@ -1,4 +1,4 @@
-// Connects the partitions to the payment provider: the HTTP client, the card keeper, the payment actor and settlement.
+// Connects the partitions to the payment providers: the gateway, the card keeper, the payment actor and settlement.
 #pragma once
 
 #include "actors/card_keeper.hpp"
@@ -7,8 +7,9 @@
 #include "actors/settlement.hpp"
 #include "control/published_state.hpp"
 #include "core/metrics.hpp"
+#include "node/account_monitor.hpp"
+#include "payments/gateway.hpp"
 #include "payments/provider_books.hpp"
-#include "payments/provider_client.hpp"
 #include "rpc/questions.hpp"
 
 #include <optional>
@@ -23,7 +24,8 @@ constexpr std::size_t provider_connections_max = 1'024;
 class payment_service final : public actors::effect_port {
 public:
   struct parts {
-    std::string provider;               // host:port
+    const config& settings;
+    const std::string& cluster_secret;  // keys the fingerprints by which nodes compare their API keys
     std::size_t client_connections_max; // the limit for the provider's connections is derived from it
     caf::actor_system& system;
     const http::read_models& models;
@@ -31,7 +33,8 @@ public:
     questions& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
-    const control::published_state& decisions; // whether this node may call the provider, and should probe it
+    const control::published_state& decisions; // which accounts this node may use, and which it should probe
+    payments::call_gate& gate;
   };
 
   explicit payment_service(const parts& p);
@@ -47,27 +50,26 @@ public:
 
   actors::card_keeper& cards() { return cards_; }
 
-  /// Since when the provider has not answered this node; empty: it answers.
-  std::optional<wall_time> away_since() const { return client_.away_since(); }
+  payments::account_directory& accounts() { return gateway_; }
 
-  /// Whether the provider has answered this node within the last few seconds.
-  bool provider_answers() const { return client_.count().answers; }
+  void reload_secrets() { monitor_.reload_secrets(true); }
+
+  /// Adds the accounts' states to the status that this node sends to the others.
+  void report(proto::NodeStatus& status) const { monitor_.report(status); }
 
   /// How long a call to the provider takes; 0 if there was none in the last minute.
   milliseconds recent_step_duration() const;
 
 private:
-  void log_outage();
   void write_metrics(metrics::scrape& out) const;
 
-  std::string provider_;
-  http::provider_client client_;
+  payments::gateway gateway_;
+  account_monitor monitor_;
   provider_front front_;
   actors::card_keeper cards_;
   actors::settlement settlement_;
   actors::desk_figures figures_;
   actors::payment_desk_actor desk_;
-  std::optional<wall_time> logged_away_since_; // used by the job only
 };
 
 } // namespace sluice::node

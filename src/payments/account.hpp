@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sluice::payments {
@@ -27,10 +28,27 @@ struct account_settings {
   // The provider's rate limits, for all nodes together. Sluice uses four fifths of them. 0: no limit.
   std::uint32_t calls_per_second = 0;
   std::uint32_t endpoint_calls_per_second = 0;
-  milliseconds list_lag{}; // how long a payment may take to appear in the provider's list
+  milliseconds list_lag{};      // how long a payment may take to appear in the provider's list
+  std::string proxy_login = {}; // "USER:PASSWORD"; empty: none
 
   /// Whether buyers pay on the provider's page.
   bool redirects() const { return provider != provider_kind::sluice; }
 };
+
+/// The name of the default account in URLs, commands and metrics. No named account can have it.
+constexpr std::string_view default_account_label = "default";
+
+inline std::string label_of_account(std::string_view name) {
+  return std::string{name.empty() ? default_account_label : name};
+}
+
+inline std::string account_labelled(std::string_view label) {
+  return std::string{label == default_account_label ? std::string_view{} : label};
+}
+
+/// As in the configuration.
+constexpr std::string_view provider_word(provider_kind provider) {
+  return provider == provider_kind::stripe ? "stripe" : provider == provider_kind::toss ? "toss" : "sluice";
+}
 
 } // namespace sluice::payments

@@ -1,6 +1,7 @@
 // The node's payment accounts, as routes and background jobs use them.
 #pragma once
 
+#include "payments/account_state.hpp"
 #include "payments/adapter.hpp"
 
 namespace sluice::payments {
@@ -34,6 +35,16 @@ public:
   virtual void note_webhook(const std::string& account, const std::string& problem) = 0;
   /// Whether the provider refused the account's key at this node's last call.
   virtual bool is_key_refused(const std::string& account) const = 0;
+
+  /// What this node has observed of the account. A directory that makes no calls has observed nothing.
+  virtual account_state state_of(std::string_view /*account*/) const { return {}; }
+
+  /// Whether the account is known to move no money: it has a test key, is configured as a test, or is a sandbox.
+  bool is_test(std::string_view name) const {
+    auto found = find(name);
+    auto mode = found ? found->settings.mode : domain::account_mode::live;
+    return mode == domain::account_mode::unknown ? state_of(name).is_sandbox : mode == domain::account_mode::test;
+  }
 };
 
 } // namespace sluice::payments

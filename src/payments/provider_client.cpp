@@ -1,6 +1,6 @@
 #include "payments/provider_client.hpp"
 
-#include "core/wall_clock.hpp"
+#include "core/ascii.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
@@ -11,21 +11,30 @@
 
 #include <pthread.h>
 
-namespace sluice::http {
+namespace sluice::payments {
+
+using http::tcp_socket;
 
 namespace {
 
 constexpr std::chrono::milliseconds tick_every{20};
 constexpr std::uint64_t answer_bytes_max = 64 * 1024;
 constexpr std::chrono::milliseconds connect_patience{2'000}; // if there is another address to try
-/// A node is suspended for a moment when it starts. A call held for longer could arrive after another leader's calls.
-constexpr std::chrono::milliseconds held_max{1'000};
-
-host_time host_time_of(std::chrono::steady_clock::time_point t) {
-  return host_time{std::chrono::duration_cast<host_time::duration>(t.time_since_epoch())};
-}
 
 } // namespace
+
+std::string request_bytes(const http_call& call, std::string_view host, std::string_view prefix) {
+  std::string text;
+  text.reserve(512 + call.body.size());
+  text.append(call.method).append(" ").append(prefix).append(call.target);
+  text.append(" HTTP/1.1\r\nHost: ").append(host).append("\r\n");
+  for (const auto& header : call.headers)
+    text.append(header).append("\r\n");
+  if (call.method != "GET")
+    text.append("Content-Length: ").append(std::to_string(call.body.size())).append("\r\n");
+  text.append("\r\n").append(call.body);
+  return text;
+}
 
 /// One connection to the provider. It carries one call at a time.
 class provider_client::line : public std::enable_shared_from_this<line> {
@@ -36,7 +45,7 @@ public:
 
   void begin(wanted w) {
     wanted_ = std::move(w);
-    out_ = provider_request_text(wanted_->request, owner_.settings_.at.text());
+    out_ = std::move(wanted_->bytes);
     done_ = 0;
     parser_.emplace();
     parser_->body_limit(answer_bytes_max);
@@ -58,8 +67,7 @@ public:
     if (!wanted_)
       return;
     if (wanted_->deadline <= now) {
-      ++owner_.figures_.timeouts;
-      fail();
+      fail(call_failure::timeout, "no response in time");
     } else if (connecting_until_ && *connecting_until_ <= now) {
       connecting_until_.reset();
       boost::system::error_code ignored;
@@ -77,7 +85,9 @@ private:
   void connect() {
     if (to_try_.empty()) {
       owner_.look_up_ = true;
-      return fail();
+      if (owner_.addresses_.empty())
+        return fail(call_failure::dns, "the provider's name has no address");
+      return fail(call_failure::connect, "no address of the provider accepts a connection");
     }
     at_ = to_try_.front();
     to_try_.erase(to_try_.begin());
@@ -179,24 +189,28 @@ private:
   }
 
   void answered(bool usable) {
-    const auto& r = parser_->get();
-    auto retry_after = r[boost::beast::http::field::retry_after];
-    auto now = wall_now();
-    finish(read_provider_answer(wanted_->request, {r.result_int(), {retry_after.data(), retry_after.size()}, r.body()},
-                                now),
-           usable);
+    auto& response = parser_->get();
+    call_result result;
+    result.reply.status = response.result_int();
+    for (const auto& header : response) {
+      auto name = header.name_string();
+      auto value = header.value();
+      result.reply.headers.emplace(ascii_lower_case({name.data(), name.size()}),
+                                   std::string{value.data(), value.size()});
+    }
+    result.reply.body = std::move(response.body());
+    finish(std::move(result), usable);
   }
 
-  void fail() {
+  void fail(call_failure failure = call_failure::broken, const char* cause = "the response is incomplete or invalid") {
     if (!wanted_)
       return close();
-    ++owner_.figures_.failures;
     if (connected_)
       owner_.distrust(at_);
-    finish({}, false);
+    finish({{}, failure, cause}, false);
   }
 
-  void finish(domain::provider_answer answer, bool usable) {
+  void finish(call_result result, bool usable) {
     auto w = std::move(*wanted_);
     wanted_.reset();
     connecting_until_.reset();
@@ -204,8 +218,7 @@ private:
       close();
     auto self = shared_from_this();
     owner_.released(*this, usable);
-    owner_.note(w.request, answer);
-    w.done(std::move(answer));
+    w.done(std::move(result));
   }
 
   provider_client& owner_;
@@ -222,7 +235,8 @@ private:
   bool connected_ = false;
 };
 
-provider_client::provider_client(const settings& s) : settings_{s}, tick_{context_}, resolver_{context_} {
+provider_client::provider_client(const settings& s)
+    : settings_{s}, host_{s.at.text()}, tick_{context_}, resolver_{context_} {
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "payments");
     auto stay = asio::make_work_guard(context_);
@@ -232,10 +246,10 @@ provider_client::provider_client(const settings& s) : settings_{s}, tick_{contex
 }
 
 provider_client::~provider_client() {
-  stop();
+  join();
 }
 
-void provider_client::stop() {
+void provider_client::join() {
   if (!thread_.joinable())
     return;
   asio::post(context_, [this] {
@@ -245,46 +259,20 @@ void provider_client::stop() {
   thread_.join();
 }
 
-std::optional<wall_time> provider_client::away_since() const {
-  auto ms = figures_.away_since_ms.load();
-  return ms == 0 ? std::nullopt : std::make_optional(wall_time_from_ms(ms));
-}
-
 // ---- calls -----------------------------------------------------------------------------------------------------------
 
-void provider_client::call(actors::provider_request request, std::function<void(domain::provider_answer)> done) {
-  auto deadline = clock::now() + request.deadline;
-  asio::post(context_,
-             [this, w = wanted{std::move(request), std::move(done), deadline}]() mutable { submit(std::move(w)); });
+void provider_client::send(http_call call, call_limits limits, callback done) {
+  wanted next{request_bytes(call, host_, settings_.path_prefix), limits.is_slow, std::move(done),
+              clock::now() + limits.timeout};
+  asio::post(context_, [this, w = std::move(next)]() mutable { submit(std::move(w)); });
 }
 
 void provider_client::submit(wanted w) {
-  bool is_bank = w.request.step == domain::charge_step::authorise && !w.request.inquire;
-  auto& queue = is_bank ? banks_ : waiting_;
-  bool must_hold = is_suspended();
-  if ((must_hold ? held_.size() : queue.size()) >= settings_.waiting_max) {
-    ++figures_.failures;
-    return w.done({});
-  }
-  if (must_hold)
-    return held_.push_back({std::move(w), clock::now() + held_max});
+  auto& queue = w.is_slow ? banks_ : waiting_;
+  if (queue.size() >= settings_.waiting_max)
+    return w.done({{}, call_failure::busy, "too many calls wait for a connection"});
   queue.push_back(std::move(w));
   pump();
-}
-
-/// Fails the calls that were held for too long, and submits the others if the suspension has ended.
-void provider_client::release_held(clock::time_point now) {
-  bool may_send = !held_.empty() && !is_suspended();
-  for (auto& held : std::exchange(held_, {})) {
-    if (std::min(held.until, held.what.deadline) <= now) {
-      ++figures_.failures;
-      held.what.done({});
-    } else if (may_send) {
-      submit(std::move(held.what));
-    } else {
-      held_.push_back(std::move(held));
-    }
-  }
 }
 
 void provider_client::pump() {
@@ -292,8 +280,6 @@ void provider_client::pump() {
   }
   while (begin_first(banks_, settings_.connections_max - settings_.connections_max / 4)) {
   }
-  figures_.waiting = waiting_.size() + banks_.size();
-  figures_.connections = lines_.size();
 }
 
 /// Starts the queue's first call. False: the queue is empty, or `lines_max` connections are busy.
@@ -329,9 +315,8 @@ void provider_client::drop_late(std::deque<wanted>& queue, clock::time_point now
     late.push_back(std::move(w));
     return true;
   });
-  figures_.timeouts += late.size();
   for (auto& w : late)
-    w.done({});
+    w.done({{}, call_failure::expired, "no connection became free in time"});
 }
 
 void provider_client::on_tick() {
@@ -341,8 +326,6 @@ void provider_client::on_tick() {
     l->tick(now);
   drop_late(banks_, now);
   drop_late(waiting_, now);
-  release_held(now);
-  look_after(now);
   tick_.expires_after(tick_every);
   tick_.async_wait([this](const boost::system::error_code& cancelled) {
     if (!cancelled && !stopping_)
@@ -385,35 +368,4 @@ void provider_client::distrust(const endpoint& at) {
     std::rotate(addresses_.begin(), addresses_.begin() + 1, addresses_.end());
 }
 
-// ---- whether the provider answers -----------------------------------------------------------------------------------
-
-void provider_client::note(const actors::provider_request& r, const domain::provider_answer& a) {
-  if (r.makes_token)
-    return; // not every provider has this call, so its failure says nothing
-  if (a.is_told() || a.come_back.count() > 0) {
-    watch_.on_answer(host_time_of(clock::now()));
-    figures_.away_since_ms = 0;
-  } else {
-    watch_.on_failure(host_time_of(clock::now()));
-  }
-}
-
-void provider_client::look_after(clock::time_point now) {
-  auto at = host_time_of(now);
-  bool may_send = !is_suspended();
-  if (!may_send)
-    watch_ = {}; // this may not be the cluster's provider
-  figures_.answers = watch_.answers(at);
-  if (auto since = watch_.away_since(at); !since)
-    figures_.away_since_ms = 0;
-  else if (figures_.away_since_ms == 0)
-    figures_.away_since_ms = to_ms(wall_now() - std::chrono::duration_cast<milliseconds>(at - *since));
-  if (!may_send || !watch_.take_probe(at, settings_.is_probe_wanted && settings_.is_probe_wanted()))
-    return;
-  actors::provider_request probe; // asks about the reservation id of all zeros, which no payment has
-  probe.inquire = true;
-  probe.deadline = provider_watch::probe_timeout;
-  submit({std::move(probe), [](const domain::provider_answer&) {}, now + provider_watch::probe_timeout});
-}
-
-} // namespace sluice::http
+} // namespace sluice::payments

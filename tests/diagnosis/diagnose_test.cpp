@@ -215,6 +215,74 @@ TEST_CASE("findings: a link is broken if both of its nodes run", "[diagnosis]") 
   }
 }
 
+TEST_CASE("readiness: a node with a wrong clock has started, but one without keys has not", "[diagnosis]") {
+  auto o = healthy_observation().readiness;
+  o.has_served = false;
+  o.clock_error = 5s;
+  CHECK_FALSE(diagnose_readiness(o).empty());
+  CHECK(has_started(o));
+  o.has_keys = false;
+  CHECK_FALSE(has_started(o));
+}
+
+TEST_CASE("findings: each problem of a payment account has its own code", "[diagnosis]") {
+  auto o = healthy_observation();
+  for (auto& n : o.cluster.nodes)
+    n.accounts = {{.name = "shop", .events = "event gala", .key_fingerprint = "01"}};
+  CHECK(diagnose(o).empty());
+  auto& account = o.cluster.nodes[1].accounts[0];
+  auto expect = [&o](const char* name, const char* text, bool fails_status) {
+    auto found = only_finding(o);
+    CHECK(found.code == name);
+    CHECK_THAT(public_text(found), Contains(text) && Contains("shop") && !Contains("private"));
+    CHECK(is_cluster_problem(found) == fails_status);
+  };
+  SECTION("a refused key") {
+    account.key_refused_since = "noon";
+    account.refusal = "private";
+    expect("PAYMENT_KEY_REFUSED", "key refused on node b", true);
+  }
+  SECTION("an unreachable provider") {
+    account.unreachable_since = "noon";
+    account.failure = "private";
+    expect("PROVIDER_UNREACHABLE", "has not answered node b", true);
+  }
+  SECTION("a missing account") {
+    account = {.name = "shop", .events = "event gala", .is_missing = true};
+    expect("PAYMENT_ACCOUNT_MISSING", "event gala", false);
+  }
+  SECTION("no public URL") {
+    account.lacks_public_url = true;
+    expect("PUBLIC_URL_MISSING", "event gala", false);
+  }
+  SECTION("a broken secret file") {
+    account.secret_error = "private";
+    expect("PAYMENT_SECRET_NOT_LOADED", "previous secrets", false);
+  }
+  SECTION("a rejected webhook, which anybody can cause") {
+    account.webhook_problem = "the signature is wrong";
+    expect("PAYMENT_WEBHOOK_REJECTED", "the signature is wrong", false);
+  }
+  SECTION("different keys, unless the provider says whose they are") {
+    account.key_fingerprint = "02";
+    expect("PAYMENT_KEYS_DIFFER", "different keys", false);
+    for (auto& n : o.cluster.nodes)
+      n.settings["payment.shop.id"] = "private-1";
+    CHECK(diagnose(o).empty());
+    o.cluster.nodes[1].settings["payment.shop.id"] = "private-2";
+    expect("PROVIDER_DIFFERS", "the owner of the key", true);
+  }
+}
+
+TEST_CASE("findings: money owed, and a restored sale that waits", "[diagnosis]") {
+  auto o = healthy_observation();
+  o.sales = {{.id = "gala", .refunds_failed = 2}};
+  CHECK(only_finding(o).code == "MONEY_OWED");
+  CHECK_THAT(public_text(only_finding(o)), Contains("2 refunds") && Contains("sluicectl refund list gala --owed"));
+  o.sales = {{.id = "gala", .has_mismatches = true, .has_stopped_blocks = true, .awaits_list = true}};
+  CHECK(only_finding(o).code == "SALE_RESTORED");
+}
+
 TEST_CASE("findings: settings that differ name the minority, and keep their values from the public", "[diagnosis]") {
   auto o = healthy_observation();
   auto& nodes = o.cluster.nodes;

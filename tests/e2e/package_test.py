@@ -23,7 +23,7 @@ FILES = {"usr/bin/sluiced": 0o755, "usr/bin/sluicectl": 0o755, "usr/bin/sandbox-
          "usr/share/doc/sluice/README.Debian": 0o644, "usr/share/doc/sluice/copyright": 0o644,
          "usr/share/doc/sluice/changelog.gz": 0o644, "usr/share/doc/sluice/examples/nginx.conf": 0o644,
          "usr/share/doc/sluice/examples/README.md": 0o644, "usr/share/doc/sluice/examples/three-nodes/n1.toml": 0o644,
-         "usr/share/doc/sluice/examples/five-nodes/n5.toml": 0o644}
+         "usr/share/doc/sluice/examples/five-nodes/n5.toml": 0o644, "usr/share/doc/sluice/going-live.md": 0o644}
 FILES_MAX = resource.getrlimit(resource.RLIMIT_NOFILE)[1]  # more is not to be had where even root may not raise it
 EXPOSURE_MAX = 2.0  # of systemd-analyze security; 0 is best, 10 worst
 
@@ -243,6 +243,8 @@ class Installed(InstalledCase):
         user = self.machine.run("getent", "passwd", "sluice").stdout.strip().split(":")
         self.assertEqual(user[5:], ["/var/lib/sluice", "/usr/sbin/nologin"])
         keys = self.machine.path("/etc/sluice/tls").stat()
+        secrets = self.machine.path("/etc/sluice/secrets").stat()
+        self.assertEqual((secrets.st_mode, secrets.st_uid, secrets.st_gid), (keys.st_mode, keys.st_uid, keys.st_gid))
         self.assertEqual((keys.st_uid, keys.st_gid, stat.S_IMODE(keys.st_mode)), (0, self.identity()[1], 0o750))
         self.assertFalse(self.machine.path("/var/lib/sluice").exists(), "its first start makes it")
 

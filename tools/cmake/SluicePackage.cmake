@@ -50,6 +50,7 @@ install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPO
 install(FILES "${packaging}/completion" DESTINATION share/bash-completion/completions RENAME sluicectl COMPONENT programs)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs)
 install(FILES "${PROJECT_SOURCE_DIR}/tools/demo/concert.yaml" DESTINATION ${documents}/examples COMPONENT programs)
+install(FILES "${PROJECT_SOURCE_DIR}/docs/going-live.md" DESTINATION ${documents} COMPONENT programs)
 
 install(FILES "${PROJECT_SOURCE_DIR}/cluster/sluiced.service" "${packaging}/sandbox-provider.service"
         DESTINATION usr/lib/systemd/system COMPONENT daemon EXCLUDE_FROM_ALL)

@@ -224,8 +224,29 @@ std::string thin_replication(const document& cluster) {
   return texts.empty() ? std::string{} : texts.front();
 }
 
+namespace {
+
+/// Lost nodes leave many partitions without a leader, all for one reason, so only the first few get a line each.
+std::vector<std::string> brief_troubles(const document& cluster) {
+  constexpr std::size_t shown_max = 4;
+  std::vector<std::string> texts;
+  std::map<std::string, std::size_t> counts; // by fix
+  std::string others;
+  for (const auto& f : cluster_findings(cluster)) {
+    if (diagnosis::is(f, diagnosis::code::partition_leaderless) && ++counts[f.fix] > shown_max)
+      others.append(others.empty() ? "" : ", ").append(f.subject.substr(f.subject.find(' ') + 1));
+    else if (diagnosis::is_cluster_problem(f))
+      texts.push_back(printable(diagnosis::operator_text(f)));
+  }
+  if (!others.empty())
+    texts.push_back("further partitions without a leader: " + printable(others) + " (--json lists their events)");
+  return texts;
+}
+
+} // namespace
+
 std::vector<std::string> finding_lines(const document& cluster) {
-  auto problems = cluster_troubles(cluster);
+  auto problems = brief_troubles(cluster);
   auto sales = sale_troubles(cluster);
   std::vector<std::string> lines;
   for (const auto* texts : {&problems, &sales})

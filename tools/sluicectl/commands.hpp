@@ -120,6 +120,11 @@ struct client_block {
 void block_client(const settings& s, const client_block& b);
 void unblock_client(const settings& s, const std::string& client);
 
+// payment accounts (payment_commands.cpp)
+void list_payment_accounts(const settings& s);
+/// Fails if the account cannot take payments.
+void check_payment_account(const settings& s, const std::string& name);
+
 // backups (backup_commands.cpp)
 void create_backup(const settings& s);
 void list_backups(const settings& s);

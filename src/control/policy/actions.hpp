@@ -144,6 +144,14 @@ struct probe_provider {
   bool is_wanted = false;
 };
 
+/// Which named payment accounts this node may call, and which accounts it probes because they fail on another node.
+struct apply_account_verdict {
+  std::set<std::string> allowed{};
+  std::set<std::string> probed{};
+
+  friend bool operator==(const apply_account_verdict&, const apply_account_verdict&) = default;
+};
+
 // ---- events ---------------------------------------------------------------------------------------------------------
 
 struct listed_event {
@@ -167,10 +175,11 @@ struct store_sweep {
   std::uint32_t epoch = 0;
 };
 
-using action = std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes,
-                            set_peers, confirm_following, store_removal, send_status, change_replicas, store_departure,
-                            delete_replica, transfer_leadership, report_leaderless, report_led_again, report_takeover,
-                            apply_settings_verdict, probe_provider, locate_event, remove_lost_event, store_sweep>;
+using action =
+    std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes, set_peers,
+                 confirm_following, store_removal, send_status, change_replicas, store_departure, delete_replica,
+                 transfer_leadership, report_leaderless, report_led_again, report_takeover, apply_settings_verdict,
+                 probe_provider, apply_account_verdict, locate_event, remove_lost_event, store_sweep>;
 
 /// Policies append to this, and never clear it.
 using actions = std::vector<action>;

@@ -14,7 +14,8 @@ fault_counts faults_of(const cluster_view& view, node_id node, const std::set<no
   const auto* report = fresh_report(view, node);
   if (report == nullptr)
     return counts;
-  add(fault::provider_away, report->provider_away);
+  counts[static_cast<std::size_t>(fault::provider_away)] =
+      static_cast<std::uint32_t>(failing_accounts(view, node).size());
   add(fault::disk_full, report->disk_full);
   if (report->health) {
     add(fault::payments_suspended, report->health->payments_suspended);
@@ -26,6 +27,11 @@ fault_counts faults_of(const cluster_view& view, node_id node, const std::set<no
   for (const auto& n : view.catalogue->nodes)
     add(fault::draining, n.id == node && n.state != domain::node_state::active);
   return counts;
+}
+
+const account_health* account_on(const node_health& health, const std::string& account) {
+  auto found = health.accounts.find(account);
+  return found == health.accounts.end() ? nullptr : &found->second;
 }
 
 std::optional<fault_counts> fewest_faults(const fitness& all) {
@@ -45,7 +51,7 @@ std::string_view describe(fault kind) {
   case fault::wrong_clock:
     return "has a clock that disagrees with the majority's";
   case fault::provider_away:
-    return "cannot reach the payment provider";
+    return "cannot reach the payment provider, or cannot use one of its accounts";
   case fault::disk_full:
     return "has a nearly full disk";
   case fault::broken_links:
@@ -102,12 +108,43 @@ std::optional<fault> why_not_transfer(const cluster_view& view, node_id from, no
   return deciding_fault(faults_of(view, to, {}), faults_of(view, from, {}));
 }
 
+std::set<std::string> failing_accounts(const cluster_view& view, node_id node) {
+  std::set<std::string> names;
+  const auto* report = fresh_report(view, node);
+  if (report != nullptr && report->provider_away)
+    names.emplace();
+  if (report != nullptr && report->health)
+    for (const auto& [name, account] : report->health->accounts)
+      if (account.fails)
+        names.insert(name);
+  return names;
+}
+
+bool account_works(const cluster_view& view, node_id node, const std::string& account) {
+  const auto* health = fresh_health(view, node);
+  if (health == nullptr)
+    return false;
+  const auto* known = account_on(*health, account);
+  return known != nullptr ? known->works : account.empty() && health->provider_answers;
+}
+
+bool is_account_untried(const cluster_view& view, node_id node, const std::string& account) {
+  const auto* health = fresh_health(view, node);
+  if (health == nullptr || health->payments_suspended || (!account.empty() && account_on(*health, account) == nullptr))
+    return false;
+  return !failing_accounts(view, node).contains(account) && !account_works(view, node, account);
+}
+
 bool is_provider_away_here_only(const cluster_view& view) {
-  const auto* own = fresh_report(view, view.self);
-  return own != nullptr && own->provider_away && std::any_of(view.nodes.begin(), view.nodes.end(), [&](const auto& n) {
-           const auto* health = fresh_health(view, n.first);
-           return health != nullptr && health->provider_answers;
-         });
+  const auto* own = fresh_health(view, view.self);
+  for (const auto& account : failing_accounts(view, view.self)) {
+    const auto* known = own != nullptr ? account_on(*own, account) : nullptr;
+    auto is_served = [&](const auto& n) { return n.first != view.self && account_works(view, n.first, account); };
+    if ((known != nullptr ? known->takes_cards : account.empty()) &&
+        std::any_of(view.nodes.begin(), view.nodes.end(), is_served))
+      return true;
+  }
+  return false;
 }
 
 } // namespace sluice::control

@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -18,7 +20,7 @@ namespace sluice::control {
 enum class fault : std::uint8_t {
   payments_suspended, // its payment provider is not known to be the cluster's
   wrong_clock,
-  provider_away,
+  provider_away, // one for each payment account that the node cannot use
   disk_full,
   broken_links, // to running nodes, bridges included
   other_settings,
@@ -55,7 +57,14 @@ std::vector<fault> why_unfit(const cluster_view& view, node_id node);
 /// that has just started lacks some for a moment.
 std::optional<fault> why_not_transfer(const cluster_view& view, node_id from, node_id to);
 
-/// Whether the payment provider does not answer this node, but answers another. This node then cannot charge the card
+/// The payment accounts with which the node's calls fail, by its fresh report. The default account's name is empty.
+std::set<std::string> failing_accounts(const cluster_view& view, node_id node);
+/// Whether the node's calls with the account succeeded within the last few seconds.
+bool account_works(const cluster_view& view, node_id node, const std::string& account);
+/// Whether the node has the account, and has not found out yet whether its calls succeed.
+bool is_account_untried(const cluster_view& view, node_id node, const std::string& account);
+
+/// Whether a provider that takes cards fails this node, but serves another. This node then cannot charge the card
 /// numbers that it receives, even as a follower.
 bool is_provider_away_here_only(const cluster_view& view);
 

@@ -58,19 +58,20 @@ std::vector<node_id> fittest_leaders(const cluster_view& view, const fitness& al
   return preferred_leaders(members, active_members(*view.catalogue));
 }
 
-/// The provider does not answer some candidate, and another one is still probing it.
+/// A payment account fails on some candidate, and another one is still probing it.
 bool is_probe_pending(const cluster_view& view, const fitness& all) {
-  bool is_away = false;
-  bool is_pending = false;
-  for (const auto& [node, faults] : all.candidates) {
-    const auto* report = fresh_report(view, node);
-    if (report == nullptr)
-      continue;
-    is_away = is_away || report->provider_away;
-    is_pending = is_pending || (!report->provider_away && report->health && !report->health->provider_answers &&
-                                !report->health->payments_suspended);
-  }
-  return is_away && is_pending;
+  for (const auto& failing : all.candidates)
+    for (const auto& account : failing_accounts(view, failing.first))
+      for (const auto& other : all.candidates)
+        if (is_account_untried(view, other.first, account))
+          return true;
+  return false;
+}
+
+/// Whether the node is known to be able to use an account that fails here. A node that has not tried may fail too.
+bool has_working_account(const cluster_view& view, node_id node) {
+  auto failing = failing_accounts(view, view.self);
+  return std::any_of(failing.begin(), failing.end(), [&](const auto& name) { return account_works(view, node, name); });
 }
 
 } // namespace
@@ -84,9 +85,7 @@ void leader_balancer::track(const observation& seen) {
   auto known = std::exchange(fitter_, {});
   for (const auto& [node, faults] : fitness_.candidates) {
     auto reason = deciding_fault(fitness_.own, faults);
-    // A node that has not tried the provider may not reach it either.
-    if (!reason ||
-        (reason == fault::provider_away && !is_legacy(view, node) && !fresh_health(view, node)->provider_answers))
+    if (!reason || (reason == fault::provider_away && !is_legacy(view, node) && !has_working_account(view, node)))
       continue;
     auto last = known.find(node);
     fitter_[node] = last != known.end() && last->second.reason == reason ? last->second : advantage{*reason, seen.now};

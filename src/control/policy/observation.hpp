@@ -30,6 +30,15 @@ struct replica_report {
   log_term members_term = 0;
 };
 
+/// A payment account on one node. If it neither fails nor works, the node has made no recent call.
+struct account_health {
+  bool fails = false; // the node cannot pay with it: it is unreachable, refused, or needed but missing or suspended
+  bool works = false; // the provider accepted a call within the last few seconds
+  bool takes_cards = false;
+
+  friend bool operator==(const account_health&, const account_health&) = default;
+};
+
 /// What a node reports about its own fitness.
 struct node_health {
   std::set<node_id> connected{};   // in both directions
@@ -40,6 +49,9 @@ struct node_health {
 
   /// By name; those that must be the same on all members.
   std::map<std::string, std::string> settings{};
+  /// By name. For the default account, whose name is empty, older nodes' `provider_away` and `provider_answers` say whether
+  /// it is reachable, so it fails here only if its key is refused.
+  std::map<std::string, account_health> accounts{};
 
   friend bool operator==(const node_health&, const node_health&) = default;
 };

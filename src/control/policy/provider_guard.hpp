@@ -1,10 +1,13 @@
-// Decides whether this node may call its payment provider, and when it checks that the provider answers.
+// Decides whether this node may call each of its payment providers, and when it checks that one answers.
 #pragma once
 
 #include "control/policy/actions.hpp"
 #include "control/policy/observation.hpp"
+#include "control/policy/shared_settings.hpp"
 
+#include <map>
 #include <optional>
+#include <string>
 
 namespace sluice::control {
 
@@ -15,11 +18,16 @@ public:
   ///
   /// Followers rarely call the provider, so they do not know whether they could. While it does not answer some other
   /// node, members probe it, which tells that node's fault from an outage. A cluster without payments never probes.
+  ///
+  /// Each payment account is decided on its own.
   void step(const observation& seen, actions& out);
 
 private:
+  bool may_pay(const observation& seen, const std::string& account, agreement standing);
+
   std::optional<host_time> started_at_;
-  std::optional<bool> may_pay_; // empty: undecided since the start
+  std::map<std::string, bool> may_pay_; // by account; none: undecided since the start
+  apply_account_verdict accounts_;
   settings_verdict verdict_;
   bool is_probing_ = false;
 };

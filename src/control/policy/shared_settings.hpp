@@ -24,6 +24,7 @@ struct setting_conflict {
 /// The settings on which the nodes disagree, by name. Nodes that do not report a setting are left out.
 std::vector<setting_conflict> compare_settings(const cluster_view& view);
 
+/// From the most support to the least.
 enum class agreement : std::uint8_t {
   confirmed, // no other value has more members, whatever those that have not reported say
   unopposed, // no member has reported another value, but too few have reported

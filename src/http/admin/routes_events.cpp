@@ -5,7 +5,9 @@
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "domain/catalogue.hpp"
+#include "domain/restores.hpp"
 #include "http/admin/admin_calls.hpp"
+#include "payments/account_check.hpp"
 #include "rpc/request_id.hpp"
 #include "views/dry_run.hpp"
 #include "views/viewer_redaction.hpp"
@@ -71,6 +73,9 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
     return std::nullopt;
   for (auto& doubt : domain::doubts_about(command.definition, b.clock().wall()))
     doubts.push_back(std::move(doubt));
+  if (const auto* accounts = b.services().node.accounts)
+    for (auto& doubt : payments::doubts_about_account(command.definition, *accounts))
+      doubts.push_back(std::move(doubt));
   auto event = b.services().models.find(slug);
   auto plan = event ? event->plan() : nullptr;
   if (!plan && b.services().models.exists(slug) && b.is_loading(c, true))
@@ -100,17 +105,35 @@ void answer_defined(bridge& b, const call_ptr& c, const domain::reply& reply, co
   b.services().node.cluster->spread(c->parameters.front(), e.revision, [&b, tell] { asio::post(b.context(), tell); });
 }
 
+/// Calls `then` once the restored event has been compared with the provider's list, or after `tries` times 100 ms. A script
+/// can then apply an event and buy at once.
+void when_compared(bridge& b, event_number event, int tries, const std::function<void()>& then) {
+  auto view = b.services().models.find(event);
+  auto awaits_list = [](const serving_board& board) { return !board.known() || board.figures().found.awaits_list; };
+  if (tries == 0 || (view && !view->with_board(awaits_list)))
+    return then();
+  b.polls().at(b.clock().steady() + milliseconds{100},
+               [&b, event, tries, then] { when_compared(b, event, tries - 1, then); });
+}
+
 /// Registers the slug, which gives the event its number, then sends the definition to the event of that number. A crash
 /// in between leaves a number without an event; repeating the request completes it. Just after a removal the catalogue
 /// may return the removed event's number: the function then starts over up to `tries` times, every 100 ms.
 void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const declared_event> declared, bool force,
                          int tries) {
   auto define = [&b, c, declared, force, tries](const domain::registered_reply& registered) {
-    std::uint64_t seed = 0;
-    fill_random(&seed, sizeof(seed));
-    auto defined = [&b, c, declared, force, tries, is_old = !registered.created](const domain::reply& reply,
-                                                                                 log_index) {
+    auto catalogue = b.services().models.catalogue();
+    auto seed = domain::sale_seed_of(*catalogue, declared->definition.id); // 0 below feature level 5
+    if (seed == 0)
+      fill_random(&seed, sizeof(seed));
+    bool after_restore = domain::follows_restore(*catalogue, b.clock().wall());
+    auto defined = [&b, c, declared, force, tries, after_restore,
+                    is_old = !registered.created](const domain::reply& reply, log_index) {
       const auto* why = std::get_if<domain::refusal>(&reply);
+      if (const auto* event = std::get_if<domain::event_reply>(&reply);
+          event != nullptr && after_restore && event->revision == 1)
+        return when_compared(b, event->number, 30,
+                             [&b, c, reply, declared] { answer_defined(b, c, reply, declared.get()); });
       if (why == nullptr || why->why != errc::event_unknown || !is_old)
         return answer_defined(b, c, reply, declared.get());
       if (tries == 0)
@@ -119,9 +142,10 @@ void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const dec
       b.polls().at(b.clock().steady() + milliseconds{100},
                    [&b, c, declared, force, tries] { register_and_define(b, c, declared, force, tries - 1); });
     };
-    b.partitions().propose(entity_ref::of_event(registered.number),
-                           domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(), force},
-                           defined);
+    b.partitions().propose(
+        entity_ref::of_event(registered.number),
+        domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(), force, after_restore},
+        defined);
   };
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::register_event{declared->definition.id, rpc::new_request_id()},
@@ -240,7 +264,7 @@ void event_action(bridge& b, const call_ptr& c) {
   if (!action)
     return b.fail(
         c, errc::not_found,
-        "there is no such action; the actions are open, pause, resume, drain, close, message, draw, warm-up, rehearse, reconcile");
+        "there is no such action; the actions are open, pause, resume, drain, close, cancel, message, draw, warm-up, rehearse, reconcile");
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());

@@ -144,6 +144,20 @@ TEST_CASE("leader_balancer: a leader without the provider waits for a node that 
   CHECK(targets(transfers) == nodes({3}));
 }
 
+TEST_CASE("leader_balancer: an account that fails only here counts, also while another fails everywhere",
+          "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 6);
+  for (std::uint32_t n = 1; n <= 3; ++n)
+    health_of(seen, n).accounts = {{"", {.works = true}}, {"eu", {.fails = n == 1}}, {"kr", {.fails = true}}};
+  CHECK(hand_over_within(balancer, seen, 30s).empty());
+  CHECK(balance(balancer, seen, round::periodic).empty());
+  health_of(seen, 3).accounts["eu"].works = true;
+  auto transfers = hand_over_within(balancer, seen, leader_balancer::confirmation_time(fault::provider_away));
+  CHECK(transfers.size() == 6);
+  CHECK(targets(transfers) == nodes({3}));
+}
+
 TEST_CASE("leader_balancer: a partition goes to the fittest of its own voters", "[control][balancer]") {
   leader_balancer balancer;
   auto seen = healthy(3, 1);

@@ -1,4 +1,5 @@
 // The comparison of settings, and when a node may call or must probe its payment provider.
+#include "control/policy/fitness.hpp"
 #include "control/policy/fixture.hpp"
 #include "control/policy/provider_guard.hpp"
 #include "control/policy/shared_settings.hpp"
@@ -118,6 +119,50 @@ TEST_CASE("provider_guard: a member probes the provider while another node misse
   CHECK(only<probe_provider>(step(guard, seen)).at(0).is_wanted);
   seen.cluster.nodes[{2}].report_age = report_lifetime;
   CHECK_FALSE(only<probe_provider>(step(guard, seen)).at(0).is_wanted);
+}
+
+TEST_CASE("provider_guard: a named account is suspended alone", "[control][settings]") {
+  provider_guard guard;
+  auto seen = with_providers("aaa");
+  for (std::uint32_t n = 1; n <= 3; ++n)
+    health_of(seen, n).settings.insert({{"payment.eu", "stripe live"}, {"payment.kr", "toss live"}});
+  auto& own = health_of(seen, 1).settings;
+  std::set<std::string> allowed{"eu", "kr"};
+  SECTION("for another mode") {
+    own["payment.eu"] = "stripe test";
+    allowed = {"kr"};
+  }
+  SECTION("for a key of another account at the provider") {
+    own["payment.eu.id"] = "acct_1";
+    health_of(seen, 2).settings["payment.eu.id"] = health_of(seen, 3).settings["payment.eu.id"] = "acct_2";
+    allowed = {"kr"};
+  }
+  SECTION("not for an owner that the others do not know, nor for other limits") {
+    own["payment.eu.id"] = "acct_1";
+    own["payment.eu.limits"] = "1";
+    health_of(seen, 2).settings["payment.eu.limits"] = health_of(seen, 3).settings["payment.eu.limits"] = "2";
+  }
+  auto out = step(guard, seen);
+  CHECK(only<apply_account_verdict>(out).at(0).allowed == allowed);
+  CHECK_FALSE(only<apply_settings_verdict>(out).at(0).value.payments_suspended);
+}
+
+TEST_CASE("provider_guard: a member probes only the account that fails elsewhere", "[control][settings]") {
+  provider_guard guard;
+  auto seen = with_providers("aaa");
+  health_of(seen, 2).accounts = {{"eu", {.fails = true}}, {"kr", {.works = true}}};
+  auto out = step(guard, seen);
+  CHECK(only<apply_account_verdict>(out).at(0).probed == std::set<std::string>{"eu"});
+  CHECK(only<probe_provider>(out).empty());
+}
+
+TEST_CASE("fitness: a node stays ready without an account, unless that takes cards", "[control][settings]") {
+  auto seen = with_providers("aaa");
+  health_of(seen, 1).accounts["eu"].fails = true;
+  health_of(seen, 2).accounts["eu"].works = true;
+  CHECK_FALSE(is_provider_away_here_only(seen.cluster));
+  health_of(seen, 1).accounts["eu"].takes_cards = true;
+  CHECK(is_provider_away_here_only(seen.cluster));
 }
 
 } // namespace provider_guard_test

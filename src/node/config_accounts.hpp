@@ -1,0 +1,63 @@
+// Turns the payment options, as written in the configuration file or on the command line, into account settings.
+#pragma once
+
+#include "node/config_secrets.hpp"
+
+#include <array>
+#include <map>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::node {
+
+/// The options of a section [payment.NAME].
+constexpr std::array<std::string_view, 10> account_option_names{
+    "provider", "secret-file",      "webhook-secret-file",       "url",      "ca-file",
+    "proxy",    "calls-per-second", "endpoint-calls-per-second", "list-lag", "mode"};
+
+struct written_option {
+  std::string value = {};
+  std::string origin = {}; // begins an error message, such as "--config, line 7: url"
+};
+
+struct written_account {
+  std::string name = {}; // empty: the default account
+  std::string origin = {};
+  std::map<std::string, written_option, std::less<>> options = {};
+};
+
+struct written_payments {
+  std::string provider = {};                     // --payment-provider
+  std::map<std::string, std::string> defaults{}; // the other --payment-OPTION, by OPTION
+  std::vector<written_account> accounts = {};
+  std::string public_url = {};
+  std::string proxy = {};
+  std::string proxy_login_file = {};
+};
+
+struct payment_config {
+  account_source default_account = {}; // without its URL, which `config::payment_provider` gives
+  std::vector<account_source> named_accounts = {};
+  std::string public_url = {};
+};
+
+/// Its text names the option, the cause and the fix.
+struct option_error : std::runtime_error {
+  option_error(const std::string& origin, const std::string& complaint)
+      : std::runtime_error{origin + ": " + complaint} {}
+};
+
+/// Reads the secret files too. Throws `option_error`.
+payment_config read_payments(const written_payments& written);
+/// Parses "NAME,provider=stripe,secret-file=FILE". Throws `option_error`.
+written_account parse_account_flag(std::string_view text);
+
+/// The error for an account's option that does not exist. It suggests the nearest of `known`.
+std::string complaint_about_account_option(const std::string& name, const std::vector<std::string>& known);
+
+/// The URL that a valid --payment-provider stands for. Equivalent spellings give equal URLs.
+std::string provider_url(const std::string& payment_provider);
+
+} // namespace sluice::node
