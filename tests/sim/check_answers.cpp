@@ -2,6 +2,8 @@
 
 #include "core/text_id.hpp"
 
+#include <algorithm>
+
 namespace sluice::simulation {
 
 void answer_checker::fail(const std::string& what) {
@@ -89,7 +91,8 @@ void answer_checker::on(const domain::request_hold& m, const domain::hold_reply&
 void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& r) {
   ++run_.counts[deed::extended];
   // It may have ended in this very entry, after it was extended.
-  bool may_be_gone = asked_.released(m.hold, to_->user) || lines_.visit_changed(to_->event, to_->user, at_.index);
+  bool may_be_gone = asked_.released(m.hold, to_->user) || lines_.visit_changed(to_->event, to_->user, at_.index) ||
+                     lines_.cancelled_at(to_->event);
   if (is_current_ && !may_be_gone && !stock_.stage_of(m.hold))
     return fail("hold " + to_text(m.hold) + " was extended, but is gone");
   auto& ends = extended_to_[m.hold];
@@ -107,7 +110,8 @@ void answer_checker::on(const domain::extend_hold& m, const domain::refusal&) {
 void answer_checker::on(const domain::pay_hold& m, const domain::reservation_reply& r) {
   const auto* asked = asked_.payment(r.reservation);
   const auto* made = money_.find(r.reservation);
-  if (asked == nullptr || made == nullptr || asked->once.key != m.once.key || made->user != to_->user)
+  bool shares_page = m.method == domain::payment_method::redirect && r.method == m.method && r.hold == m.hold;
+  if (asked == nullptr || made == nullptr || (asked->once.key != m.once.key && !shares_page) || made->user != to_->user)
     return fail("a payment was answered that did not begin or was not asked for with this key");
   auto* k = key(m.once);
   if (k == nullptr)
@@ -117,6 +121,8 @@ void answer_checker::on(const domain::pay_hold& m, const domain::reservation_rep
     return;
   }
   ++run_.counts[deed::replayed];
+  k->reservation->redirect_url = r.redirect_url; // a repeat has the link as it is now
+  k->reservation->pay_before = r.pay_before;
   if (!(*k->reservation == r))
     fail("key " + m.once.key + " was answered differently the second time");
 }
@@ -124,10 +130,11 @@ void answer_checker::on(const domain::pay_hold& m, const domain::reservation_rep
 void answer_checker::on(const domain::cancel_reservation& m, const domain::reservation_reply& r) {
   using domain::reservation_state;
   const auto* b = money_.find(m.reservation);
-  if (b == nullptr || b->user != to_->user)
+  if (b == nullptr || (b->user != to_->user && !b->is_restored))
     return fail("somebody else's reservation was cancelled");
   bool is_cancelled = r.state == reservation_state::cancelled || r.state == reservation_state::refund_pending ||
-                      r.state == reservation_state::refunded;
+                      r.state == reservation_state::refunded || r.state == reservation_state::refund_failed ||
+                      (r.state == reservation_state::stuck && b->was_confirmed);
   if (!is_cancelled)
     fail("a cancellation was answered with " + std::string{domain::word_of(r.state)});
 }
@@ -138,15 +145,16 @@ void answer_checker::on(const domain::cancel_reservation& m, const domain::refus
   ++run_.counts[deed::cancel_refused];
   if (m.by_operator)
     return fail("an operator's cancellation was refused because of the deadline");
-  if (!is_current_)
+  const auto* b = money_.find(m.reservation);
+  if (!is_current_ || (b != nullptr && b->method == domain::payment_method::external))
     return;
   if (!money_.may_decide_cancellation(at_, to_->event, false))
     return fail("a cancellation was refused, although the event's cancelUntil allows it");
   // Within one entry, a later command may cancel it: an operator's, or one that meets a new definition.
   bool may_be_cancelled =
       asked_.cancelled_by_operator(m.reservation) || money_.may_decide_cancellation(at_, to_->event, true);
-  const auto* b = money_.find(m.reservation);
-  if (b == nullptr || (b->state != domain::reservation_state::confirmed && !may_be_cancelled))
+  bool was_just_refunded = b != nullptr && b->is_cancelled && b->changed_at == at_.index;
+  if (b == nullptr || (b->state != domain::reservation_state::confirmed && !may_be_cancelled && !was_just_refunded))
     fail("the deadline was held against a reservation that is not confirmed");
 }
 
@@ -188,8 +196,13 @@ void answer_checker::on(const domain::ask_reservations&, const domain::reservati
 void answer_checker::on(const domain::ask_reservation& m, const domain::reservation_reply& r) {
   if (!is_current_)
     return;
+  auto is_same = [](const domain::refund_record& x, const domain::refund_record& y) {
+    return x.amount == y.amount && x.state == y.state && x.parts == y.parts && x.replaced_by == y.replaced_by;
+  };
   const auto* b = money_.find(m.reservation);
-  if (b == nullptr || b->user != to_->user || b->state != r.state || b->amount != r.amount)
+  if (b == nullptr || b->user != to_->user || b->state != r.state || b->amount != r.amount || b->dispute != r.dispute ||
+      b->order_id != r.order_id ||
+      !std::equal(b->refunds.begin(), b->refunds.end(), r.refunds.begin(), r.refunds.end(), is_same))
     fail("reservation " + to_text(m.reservation) + " reads as " + std::string{domain::word_of(r.state)} +
          ", the facts say otherwise");
 }
@@ -210,6 +223,59 @@ void answer_checker::on(const domain::request_hold& m, const domain::refusal& r)
 
 void answer_checker::on(const domain::pay_hold& m, const domain::refusal& r) {
   check_refusal(m.once, r);
+}
+
+void answer_checker::on(const domain::ask_owner& m, const domain::owner_reply& r) {
+  if (is_current_ && money_.can_find_owner(m.reservation) && r.user != *money_.owner_of(m.reservation))
+    fail(to_text(m.reservation) + " is said to belong to " + r.user);
+}
+
+void answer_checker::on(const domain::ask_owner& m, const domain::refusal&) {
+  if (is_current_ && money_.can_find_owner(m.reservation) && !lines_.removed(to_->event))
+    fail("the event does not know the owner of " + to_text(m.reservation));
+}
+
+void answer_checker::on(const domain::book_external& m, const domain::reservation_reply& r) {
+  const auto* b = money_.find(r.reservation);
+  if (b == nullptr || !b->was_confirmed || b->hold != m.hold || b->order_id != m.order_id || r.order_id != m.order_id)
+    return fail("order " + m.order_id + " was accepted, but its hold is not booked under it");
+  if (r.amount != m.amount || (!m.currency.empty() && r.currency != m.currency))
+    fail("order " + m.order_id + " was accepted with another amount or currency than its hold's");
+}
+
+void answer_checker::on(const domain::book_external& m, const domain::refusal& r) {
+  run_.counts[deed::order_refused] += r.why == errc::order_conflict || r.why == errc::amount_mismatch ? 1 : 0;
+  const auto* b = money_.find(m.hold);
+  if (!is_current_ || lines_.removed(to_->event))
+    return;
+  bool is_booked = b != nullptr && b->was_confirmed;
+  if (r.why == errc::order_conflict && (!is_booked || b->order_id == m.order_id))
+    return fail("order " + m.order_id + " conflicts with no other");
+  bool is_repeat = is_booked && b->order_id == m.order_id && b->amount == m.amount && m.currency.empty();
+  if (is_repeat && b->changed_at < at_.index)
+    fail("order " + m.order_id + " is booked, and its repeat was refused with " + std::string{code_of(r.why)});
+}
+
+void answer_checker::on(const domain::refund_reservation& m, const domain::reservation_reply& r) {
+  auto has_key = [&m](const domain::refund_record& refund) { return refund.key == m.key; };
+  if (std::count_if(r.refunds.begin(), r.refunds.end(), has_key) != 1)
+    return fail("key " + m.key + " does not stand for exactly one refund");
+  auto [granted, is_new] = refunds_.try_emplace({m.reservation, m.key}, granted_refund{m.amount, at_.index});
+  if (!is_new && granted->second.amount != m.amount)
+    return fail("key " + m.key + " was answered for two different refunds");
+  // A refund of the rest shrinks if the provider has less.
+  const auto& made = *std::find_if(r.refunds.begin(), r.refunds.end(), has_key);
+  if (m.amount && (made.state == domain::refund_state::pending && made.provider_id.empty() ? made.amount != *m.amount
+                                                                                           : made.amount > *m.amount))
+    fail("key " + m.key + " refunds another amount than was asked for");
+}
+
+void answer_checker::on(const domain::refund_reservation& m, const domain::refusal& r) {
+  auto granted = refunds_.find({m.reservation, m.key});
+  bool has_moved = r.why == errc::reservation_unknown || lines_.removed(to_->event);
+  if (granted != refunds_.end() && granted->second.since < at_.index && !has_moved &&
+      (granted->second.amount == m.amount || r.why != errc::idempotency_key_reused))
+    fail("key " + m.key + " was granted before, and is now refused with " + std::string{code_of(r.why)});
 }
 
 void answer_checker::check_refusal(const domain::idempotency& once, const domain::refusal& r) {

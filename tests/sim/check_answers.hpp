@@ -50,6 +50,12 @@ private:
   void on(const domain::ask_reservation& m, const domain::refusal& r);
   void on(const domain::request_hold& m, const domain::refusal& r);
   void on(const domain::pay_hold& m, const domain::refusal& r);
+  void on(const domain::ask_owner& m, const domain::owner_reply& r);
+  void on(const domain::ask_owner& m, const domain::refusal& r);
+  void on(const domain::book_external& m, const domain::reservation_reply& r);
+  void on(const domain::book_external& m, const domain::refusal& r);
+  void on(const domain::refund_reservation& m, const domain::reservation_reply& r);
+  void on(const domain::refund_reservation& m, const domain::refusal& r);
 
   void check_refusal(const domain::idempotency& once, const domain::refusal& r);
   void fail(const std::string& what);
@@ -76,6 +82,13 @@ private:
   std::map<std::pair<event_number, ticket_number>, domain::visit_reply> visits_;
   std::set<std::pair<event_number, ticket_number>> renewed_; // they last longer than their first answer says
   std::map<hold_id, std::set<wall_time>> extended_to_;
+
+  struct granted_refund {
+    std::optional<std::int64_t> amount; // as it was asked for; repeats differ in nothing else
+    log_index since = 0;
+  };
+
+  std::map<std::pair<reservation_id, std::string>, granted_refund> refunds_; // by key
 };
 
 } // namespace sluice::simulation

@@ -4,6 +4,7 @@
 #include "core/wall_correction.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 namespace sluice::simulation {
@@ -99,6 +100,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     l.steered = f.users_per_minute == l.definition->admission.users_per_minute ? 0 : f.users_per_minute;
     return settings_changed(at, l);
   }
+  if (f.what == "capped")
+    return capped(at, event, l, f);
   if (f.by != "operator")
     return fail(at, event, "'" + f.what + "' does not say who did it");
   if (f.what == "defined") {
@@ -137,6 +140,11 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
   }
   if (std::exchange(l.timed_at, at.index) != at.index)
     time_raffle(at, l);
+  if (f.what == "cancellation_finished") {
+    if (!l.cancelled_at || std::exchange(l.cancellation_finished, true))
+      fail(at, event, "a cancellation finished twice, or never began");
+    return;
+  }
   if (!asked_.controlled(event, f.what))
     return fail(at, event, "'" + f.what + "', which nobody asked for");
   ++run_.counts[deed::controlled];
@@ -152,11 +160,28 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     l.flags.closed = true;
     if (auto opens = l.definition->sale_opens_at; opens && at.wall < *opens)
       back_to_schedule(l);
+  } else if (f.what == "cancelled") {
+    if (std::exchange(l.cancelled_at, at.index))
+      return fail(at, event, "it was cancelled twice");
+    ++run_.counts[deed::event_cancelled];
   } else if (f.what == "removed") {
     l.removed = true;
     l.removed_at = at.index;
     ++run_.counts[deed::removed];
   }
+}
+
+void line_checker::capped(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f) {
+  constexpr std::string_view before_cap = "at most ";
+  l.cap = 0;
+  if (f.detail.starts_with(before_cap))
+    std::from_chars(f.detail.data() + before_cap.size(), f.detail.data() + f.detail.size(), l.cap);
+  if (!l.definition || !asked_.capped(event, l.cap))
+    return fail(at, event, "a cap on the rate that nobody asked for");
+  ++run_.counts[deed::capped];
+  settings_changed(at, l);
+  if (l.cap > 0 && f.users_per_minute > l.cap)
+    fail(at, event, "a rate of " + std::to_string(f.users_per_minute) + " under a cap of " + std::to_string(l.cap));
 }
 
 void line_checker::on(const entry_stamp&, event_number event, const domain::sale_checked& f) {
@@ -192,6 +217,8 @@ void line_checker::settings_changed(const entry_stamp& at, line& l) {
   auto rate = a.users_per_minute;
   if (a.adaptive && l.steered > 0)
     rate = std::clamp(l.steered, a.slowest(), rate);
+  if (l.cap > 0)
+    rate = std::min(rate, l.cap);
   auto batch = (std::uint64_t{rate} * a.batch_ms + 59'999) / 60'000;
   l.rates.push_back({at.log, rate, static_cast<std::uint32_t>(std::max<std::uint64_t>(batch, 1))});
 }
@@ -545,6 +572,7 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   check_progress(at, event, l);
   follow_schedule(at, event, l);
   l.flags_before = l.flags;
+  l.was_cancelled = l.cancelled_at.has_value();
   l.opens_before = l.definition->sale_opens_at;
   l.closes_before = l.definition->sale_closes_at;
   l.available = available(event);
@@ -575,7 +603,7 @@ bool line_checker::may_pass(const line& l, wall_time now) const {
   if (l.is_unclear)
     return false; // as far as is known
   const auto& d = *l.definition;
-  bool closed = l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now);
+  bool closed = l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now);
   bool scheduled = !l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at;
   bool awaits_draw = d.raffle && l.raffle == decltype(l.raffle)::awaits_draw;
   return !closed && !scheduled && !l.flags.paused && !awaits_draw && !is_cold(l);
@@ -584,7 +612,7 @@ bool line_checker::may_pass(const line& l, wall_time now) const {
 domain::event_phase line_checker::phase(event_number event, const line& l, wall_time now) const {
   using domain::event_phase;
   const auto& d = *l.definition;
-  if (l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now))
+  if (l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now))
     return event_phase::closed;
   if (!l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at)
     return now < *d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds} ? event_phase::scheduled
@@ -607,6 +635,8 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
   if (found == lines_.end() || !found->second.definition)
     return false;
   const auto& l = found->second;
+  if (before ? l.was_cancelled : l.cancelled_at.has_value())
+    return false;
   if (l.is_unclear)
     return true;
   const auto& flags = before ? l.flags_before : l.flags;
@@ -662,6 +692,8 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   differs("now serving", board.now_serving.value, l.now_serving.value);
   differs("admitted", board.admitted_total, l.admitted_total);
   differs("completed", board.completed_total, l.completed_total);
+  differs("the cap on the rate is", board.admission_cap, l.cap);
+  differs("cancelled", board.cancellation ? 1 : 0, l.cancelled_at ? 1 : 0);
 }
 
 const line_checker::ticket* line_checker::find(event_number event, ticket_number t) const {
@@ -706,6 +738,11 @@ bool line_checker::removed(event_number event) const {
   return found != lines_.end() && found->second.removed;
 }
 
+std::optional<log_index> line_checker::cancelled_at(event_number event) const {
+  auto found = lines_.find(event);
+  return found == lines_.end() ? std::nullopt : found->second.cancelled_at;
+}
+
 log_index line_checker::defined_at(event_number event) const {
   auto found = lines_.find(event);
   return found == lines_.end() ? 0 : found->second.defined_at;
@@ -744,6 +781,8 @@ void line_checker::at_the_end(const std::function<std::optional<log_time>(event_
     auto clock = l.removed || !l.definition ? std::nullopt : now_of(event);
     if (!clock)
       continue;
+    if (l.cancelled_at && !l.cancellation_finished)
+      run_.fail("liveness", "the cancellation of event " + std::to_string(event.value) + " has not finished");
     auto now = *clock;
     for (std::size_t i = 0; i < l.tickets.size(); ++i) {
       const auto& k = l.tickets[i];

@@ -87,6 +87,8 @@ public:
   /// Who came as one with this user, all together.
   std::uint32_t people_with(event_number event, const std::string& user) const;
   bool removed(event_number event) const;
+  /// The entry that cancelled the event.
+  std::optional<log_index> cancelled_at(event_number event) const;
   /// The last entry with a definition.
   log_index defined_at(event_number event) const;
   /// May holds be made? As of the end of the last entry (`before`) or now.
@@ -114,6 +116,9 @@ private:
     bool removed = false;
     log_index removed_at = 0;
     phase_flags flags, flags_before;
+    std::optional<log_index> cancelled_at;
+    bool was_cancelled = false; // as of the last entry
+    bool cancellation_finished = false;
     // Whether the schedule counts again depends on the entry's feature level, which facts do not tell: the next board does.
     bool is_unclear = false;
     /// The sale opened or ended in the entry of a new definition. One that asks the blocks first takes effect after that, any
@@ -147,6 +152,7 @@ private:
 
     std::vector<rate> rates;
     std::uint32_t steered = 0;                // people a minute, as the nodes wished last
+    std::uint32_t cap = 0;                    // people a minute that the payment account allows; 0: any number
     std::optional<log_time> could_pass_since; // somebody waits, and neither phase nor cap is in the way
     std::vector<std::uint64_t> turns;         // by lane
     std::uint32_t in_lanes = 0;               // who wait there
@@ -176,6 +182,7 @@ private:
   }
 
   void follow_schedule(const entry_stamp& at, event_number event, line& l);
+  void capped(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
   void back_to_schedule(line& l);
   void settings_changed(const entry_stamp& at, line& l);
   /// The first one in a lane who is there; nobody: 0.

@@ -9,18 +9,14 @@
 
 namespace sluice::simulation {
 
+using domain::payment_method;
 using domain::reservation_state;
 
 namespace {
 
-/// Seats are the customer's in these states.
-bool owns(reservation_state s) {
-  return s == reservation_state::confirmed;
-}
-
-bool is_final(reservation_state s) {
-  return s == reservation_state::confirmed || s == reservation_state::failed || s == reservation_state::cancelled ||
-         s == reservation_state::refunded;
+bool is_after_cancellation(reservation_state s) {
+  return s == reservation_state::cancelled || s == reservation_state::refund_pending ||
+         s == reservation_state::refunded || s == reservation_state::refund_failed;
 }
 
 bool buyer_may_cancel(const domain::event_definition& d, wall_time now) {
@@ -30,112 +26,207 @@ bool buyer_may_cancel(const domain::event_definition& d, wall_time now) {
   return !policy.never && now + std::chrono::seconds{policy.seconds_before} < d.starts_at;
 }
 
+sale_totals totals_of(const booking& b) {
+  sale_totals t;
+  if (b.state == reservation_state::confirmed) {
+    t.seats = b.seats;
+    t.revenue = b.left();
+  }
+  for (const auto& refund : b.refunds)
+    if (refund.is_owed()) {
+      ++t.refunds_owed;
+      t.money_owed += refund.amount;
+    }
+  bool is_paying = b.state == reservation_state::paying;
+  t.at_shop = is_paying && b.method == payment_method::external ? 1 : 0;
+  t.at_page = is_paying && b.has_link ? 1 : 0;
+  return t;
+}
+
 } // namespace
 
 void money_checker::fail(const entry_stamp& at, const reservation_id& id, const std::string& what) {
   run_.fail("money", "reservation " + to_text(id) + ", " + to_string(at) + ": " + what);
 }
 
-bool money_checker::may_follow(reservation_state before, reservation_state after, std::int64_t amount) const {
-  switch (before) {
-  case reservation_state::paying:
-    return after == reservation_state::confirmed || after == reservation_state::failed ||
-           after == reservation_state::stuck;
-  case reservation_state::confirmed:
-    return after == (amount == 0 ? reservation_state::cancelled : reservation_state::refund_pending);
-  case reservation_state::refund_pending:
-    return after == reservation_state::refunded || after == reservation_state::stuck;
-  case reservation_state::stuck:
-    return after == reservation_state::confirmed || after == reservation_state::failed ||
-           after == reservation_state::refunded;
-  case reservation_state::failed:
-  case reservation_state::cancelled:
-  case reservation_state::refunded:
+// ---- facts ---------------------------------------------------------------------------------------------------------
+
+bool money_checker::may_follow(const booking& b, reservation_state after) {
+  using enum reservation_state;
+  if (b.is_cancelled) // then its refunds decide, see check_refunds
+    return after != b.state && (is_after_cancellation(after) || after == stuck);
+  switch (b.state) {
+  case paying:
+    return after == confirmed || after == failed || after == stuck;
+  case confirmed:
+    return b.refunds.empty() && after == (b.amount == 0 ? cancelled : refund_pending);
+  case refund_pending:
+    return after == refunded || after == stuck;
+  case stuck:
+    return b.was_confirmed ? after == refunded : after == confirmed || after == failed;
+  case failed:
+  case cancelled:
+  case refunded:
+  case refund_failed:
     return false;
   }
   return false;
 }
 
+bool money_checker::was_asked_for(event_number event, const domain::reservation_moved& f) const {
+  const auto* asked = asked_.payment(f.reservation);
+  return asked != nullptr && asked->hold == f.hold && asked->user == f.user && asked->event == event &&
+         asked->is_restore == f.restored;
+}
+
+bool money_checker::begin(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
+  auto refuse = [&](const std::string& what) {
+    fail(at, f.reservation, what);
+    return false;
+  };
+  if (!was_asked_for(event, f))
+    return refuse("nobody asked for it");
+  const auto& asked = *asked_.payment(f.reservation);
+  bool needs_no_provider = f.amount == 0 || asked.method == payment_method::external;
+  bool may_begin = f.restored ? f.state == reservation_state::confirmed || f.state == reservation_state::failed
+                              : f.state == reservation_state::paying ||
+                                    (f.state == reservation_state::confirmed && needs_no_provider);
+  if (!may_begin)
+    return refuse("it begins as " + std::string{domain::word_of(f.state)});
+  if (auto cancelled_at = lines_.cancelled_at(event); cancelled_at && *cancelled_at < at.index && !f.restored)
+    return refuse("it begins after its event was cancelled");
+  if (const auto* earlier = find(f.hold)) {
+    if (earlier->state != reservation_state::failed)
+      return refuse("its hold is paid for twice");
+    ++run_.counts[deed::another_card];
+  }
+  if (auto price = prices_.find(f.hold); price != prices_.end() && price->second != f.amount)
+    return refuse("it costs " + std::to_string(f.amount) + ", the hold was offered for " +
+                  std::to_string(price->second));
+  of_hold_[f.hold] = f.reservation;
+  ++counts_[{event, f.user}];
+  auto& b = bookings_[f.reservation];
+  b.event = event;
+  b.hold = f.hold;
+  b.user = f.user;
+  b.seats = f.seats;
+  b.amount = f.amount;
+  b.began = at.log;
+  b.method = asked.method;
+  b.account = asked.account;
+  b.is_restored = f.restored;
+  if (!f.restored)
+    entry_[event].begun.push_back(f.reservation);
+  begun_paying_[event] += f.state == reservation_state::paying || !f.order_id.empty() ? 1 : 0;
+  return true;
+}
+
 void money_checker::on(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
-  if (f.reason == "RESTORED") { // paid before this run
-    sales_[event].first += f.seats;
-    sales_[event].second += f.amount;
+  if (f.reason == "RESTORED" && !f.restored) { // paid before this run, and booked without a session
+    totals_[event].add({f.seats, f.amount}, 1);
     return;
   }
-  auto word = std::string{domain::word_of(f.state)};
-  auto [found, is_new] = bookings_.try_emplace(f.reservation);
-  auto& b = found->second;
-  touched_.insert(f.reservation);
-  if (is_new) {
-    const auto* asked = asked_.payment(f.reservation);
-    if (asked == nullptr || asked->hold != f.hold || asked->user != f.user || asked->event != event)
-      return fail(at, f.reservation, "nobody asked for it");
-    bool may_begin = f.state == reservation_state::paying || (f.state == reservation_state::confirmed && f.amount == 0);
-    if (!may_begin)
-      return fail(at, f.reservation, "it begins as " + word);
-    if (auto earlier = of_hold_.find(f.hold); earlier != of_hold_.end()) {
-      if (bookings_.at(earlier->second).state != reservation_state::failed)
-        return fail(at, f.reservation, "its hold is paid for twice");
-      ++run_.counts[deed::another_card];
-    }
-    of_hold_[f.hold] = f.reservation;
-    auto price = prices_.find(f.hold);
-    if (price != prices_.end() && price->second != f.amount)
+  if (const auto* known = find(f.reservation)) {
+    if (!may_follow(*known, f.state))
       return fail(at, f.reservation,
-                  "it costs " + std::to_string(f.amount) + ", the hold was offered for " +
-                      std::to_string(price->second));
-    ++counts_[{event, f.user}];
-    b = {event, f.hold, f.user, f.state, f.seats, f.amount, f.state == reservation_state::paying, 0};
-  } else {
-    if (!may_follow(b.state, f.state, b.amount))
-      return fail(at, f.reservation, word + " after " + std::string{domain::word_of(b.state)});
-    if (b.amount != f.amount || b.seats != f.seats || b.hold != f.hold || b.user != f.user)
+                  std::string{domain::word_of(f.state)} + " after " + std::string{domain::word_of(known->state)});
+    if (known->amount != f.amount || known->seats != f.seats || known->hold != f.hold || known->user != f.user ||
+        (known->was_confirmed && known->order_id != f.order_id))
       return fail(at, f.reservation, "it changed what was bought");
+  } else if (!begin(at, event, f)) {
+    return;
   }
-  auto before = is_new ? reservation_state::paying : b.state;
-  b.state = f.state;
-  auto& [seats, money] = sales_[event];
-  if (owns(f.state)) {
-    seats += f.seats;
-    money += f.amount;
-  } else if (owns(before)) {
-    seats -= f.seats;
-    money -= f.amount;
-    if (!asked_.cancelled(f.reservation, f.user))
+  auto& b = bookings_.at(f.reservation);
+  auto before = std::exchange(b.state, f.state);
+  b.parts = f.parts;
+  if (before == reservation_state::confirmed) {
+    ++run_.counts[deed::cancelled];
+    if (!b.is_cancelled && !asked_.cancelled(f.reservation, f.user))
       return fail(at, f.reservation, "it was cancelled, but nobody asked for that");
-    if (!asked_.cancelled_by_operator(f.reservation))
-      cancelled_by_buyers_[event].push_back(f.reservation);
+    if (!b.is_cancelled && !asked_.cancelled_by_operator(f.reservation))
+      entry_[event].cancelled_by_buyers.push_back(f.reservation);
   }
-  switch (f.state) {
-  case reservation_state::paying:
-    ++run_.counts[deed::paying];
-    break;
-  case reservation_state::confirmed:
-    ++run_.counts[f.amount == 0 ? deed::paid_free : deed::confirmed];
-    if (f.amount > 0) {
-      auto account = provider_.ledger().find(f.reservation);
-      if (account == provider_.ledger().end() || account->second.captured != f.amount)
-        return fail(at, f.reservation, "it is confirmed, but the money was not captured");
-    }
-    break;
-  case reservation_state::failed:
+  if (f.state == reservation_state::confirmed) {
+    confirm(at, f, b);
+  } else if (f.state == reservation_state::failed) {
     ++run_.counts[deed::failed];
+    run_.counts[deed::checkout_ended] += b.has_link || b.method == payment_method::external ? 1 : 0;
     ++failures_[f.hold];
     b.failed_at = run_.time.now();
     stock_.payment_ended(event, f.hold);
-    break;
-  case reservation_state::cancelled:
-  case reservation_state::refund_pending:
-    ++run_.counts[deed::cancelled];
-    break;
-  case reservation_state::refunded:
-    ++run_.counts[deed::refunded];
-    break;
-  case reservation_state::stuck:
-    ++run_.counts[deed::stuck];
-    break;
+    if (!b.has_link)
+      note_link_wait(at, b);
   }
+  run_.counts[deed::paying] += f.state == reservation_state::paying ? 1 : 0;
+  run_.counts[deed::refunded] += f.state == reservation_state::refunded ? 1 : 0;
+  run_.counts[deed::stuck] += f.state == reservation_state::stuck ? 1 : 0;
+  changed(at, f.reservation, b);
 }
+
+void money_checker::confirm(const entry_stamp& at, const domain::reservation_moved& f, booking& b) {
+  b.was_confirmed = true;
+  b.order_id = f.order_id;
+  ++run_.counts[f.restored ? deed::restored : f.amount == 0 ? deed::paid_free : deed::confirmed];
+  if (b.method == payment_method::external) {
+    ++run_.counts[deed::booked_by_shop];
+    if (!asked_.ordered(f.hold, f.order_id, f.amount))
+      fail(at, f.reservation, "it is confirmed, but the shop sent no order '" + f.order_id + "' of its amount");
+    return;
+  }
+  run_.counts[deed::paid_by_redirect] += b.has_link ? 1 : 0;
+  const auto* p = provider_.find(f.reservation);
+  bool is_paid = p != nullptr && (p->captured == f.amount || p->is_tampered);
+  if (f.amount > 0 && !is_paid)
+    fail(at, f.reservation, "it is confirmed, but the money was not captured");
+}
+
+/// A hold gets a long wait for the link back, and no fact says how much.
+void money_checker::note_link_wait(const entry_stamp& at, const booking& b) {
+  if (b.method == payment_method::redirect && at.log - b.began >= std::chrono::seconds{5})
+    stock_.may_last_longer(b.hold);
+}
+
+void money_checker::on(const entry_stamp& at, event_number event, const domain::payment_noted& f) {
+  auto found = bookings_.find(f.reservation);
+  if (found == bookings_.end())
+    return fail(at, f.reservation, "it is unknown, but '" + f.what + "'");
+  auto& b = found->second;
+  const auto* p = provider_.find(f.reservation);
+  if (f.what == "redirected") {
+    ++run_.counts[deed::redirected];
+    if (std::exchange(b.has_link, true) || b.state != reservation_state::paying || p == nullptr || p->pages == 0)
+      return fail(at, f.reservation, "its buyer gets a second link, or one to no page");
+    note_link_wait(at, b);
+  } else if (f.what == "rejected") {
+    ++run_.counts[deed::payment_rejected];
+  } else if (f.what == "assigned") {
+    ++run_.counts[deed::assigned];
+    if (!b.is_restored || b.state != reservation_state::confirmed || !asked_.assigned(f.reservation, f.user))
+      return fail(at, f.reservation, "it cannot be assigned to " + f.user);
+    --counts_[{event, b.user}];
+    ++counts_[{event, f.user}];
+    b.user = f.user;
+    stock_.assigned(event, b.hold, f.user);
+  } else {
+    auto before = std::exchange(b.dispute, f.what == "disputed"      ? domain::dispute_state::open
+                                           : f.what == "dispute_won" ? domain::dispute_state::won
+                                                                     : domain::dispute_state::lost);
+    if (p == nullptr || b.dispute <= before || (p->dispute < b.dispute && !p->is_tampered))
+      return fail(at, f.reservation, "'" + f.what + "' is not what the provider says");
+  }
+  changed(at, f.reservation, b);
+}
+
+void money_checker::changed(const entry_stamp& at, const reservation_id& id, booking& b) {
+  b.changed_at = at.index;
+  entry_[b.event].touched.insert(id);
+  auto& totals = totals_[b.event];
+  totals.add(b.counted, -1);
+  b.counted = totals_of(b);
+  totals.add(b.counted, 1);
+}
+
+// ---- between entries -----------------------------------------------------------------------------------------------
 
 bool money_checker::may_decide_cancellation(const entry_stamp& at, event_number event, bool allowed) const {
   auto all = lines_.in_force(event, at.index);
@@ -143,85 +234,111 @@ bool money_checker::may_decide_cancellation(const entry_stamp& at, event_number 
 }
 
 void money_checker::end_entry(const entry_stamp& at, event_number event) {
+  auto changes = std::exchange(entry_[event], {});
   // A run that activates level 5 late has distant deadlines. Only a wrong clock passes them, maybe before they count.
   bool may_be_exempt = run_.settings.level_5_from > 0 && is_far_ahead(at.wall, run_.wall());
-  for (const auto& id : std::exchange(cancelled_by_buyers_[event], {}))
+  for (const auto& id : changes.cancelled_by_buyers)
     if (!may_be_exempt && !may_decide_cancellation(at, event, true))
       return fail(at, id, "its buyer cancelled it, although the event's cancelUntil forbids that");
-  for (const auto& id : touched_) {
+  for (const auto& id : changes.begun)
+    check_method(at, id);
+  for (const auto& id : changes.touched) {
     const auto& b = bookings_.at(id);
-    auto stage = stock_.stage_of(b.hold);
     if (b.state == reservation_state::failed) {
-      if (of_hold_.at(b.hold) != id)
-        continue; // another card is tried
-      if (stage && stage != hold_stage::held)
-        return fail(at, id, "it failed, but its seats are neither held nor free");
-      if (!stage && failures_[b.hold] < domain::session::declines_max && stock_.must_keep(at, b.hold))
-        return fail(at, id, "it failed, and its seats went before the hold's own end");
-      run_.counts[deed::kept] += stage ? 1 : 0;
-      continue;
+      check_failed(at, id, b);
+    } else {
+      check_seats(at, id, b);
+      check_refunds(at, id, b);
     }
-    if (b.state == reservation_state::paying && stage != hold_stage::pinned && stage != hold_stage::confirmed)
-      return fail(at, id, "it is being paid, but its seats are not pinned");
-    if (b.state == reservation_state::confirmed && stage != hold_stage::confirmed)
-      return fail(at, id, "it is confirmed, but its seats are not");
-    bool seats_are_back = b.state == reservation_state::cancelled || b.state == reservation_state::refund_pending;
-    if (seats_are_back && stage)
-      return fail(at, id, std::string{domain::word_of(b.state)} + ", but its seats did not come back");
   }
-  touched_.clear();
+}
+
+void money_checker::check_method(const entry_stamp& at, const reservation_id& id) {
+  const auto& b = bookings_.at(id);
+  auto all = lines_.in_force(b.event, at.index);
+  bool is_offered = std::any_of(all.begin(), all.end(), [&b](const auto* d) {
+    if (b.method == payment_method::external || d->pays_externally())
+      return b.method == payment_method::external && d->pays_externally();
+    return b.method == payment_method::free || b.account == d->payment;
+  });
+  if (!is_offered)
+    fail(at, id, "it is paid in a way that its event does not offer");
+}
+
+void money_checker::check_failed(const entry_stamp& at, const reservation_id& id, const booking& b) {
+  auto stage = stock_.stage_of(b.hold);
+  const auto* p = provider_.find(id);
+  if (stage && b.has_link && b.account == stripe_account && p->is_open)
+    return fail(at, id, "its hold can be paid for again while its page is still open");
+  if (of_hold_.at(b.hold) != id)
+    return; // another card is tried
+  if (stage && stage != hold_stage::held)
+    return fail(at, id, "it failed, but its seats are neither held nor free");
+  // The hold does not return if the page could not be closed in time.
+  bool may_be_unclosed = b.has_link && at.log - b.began >= domain::session::closing_wait;
+  if (!stage && failures_[b.hold] < domain::session::declines_max && !may_be_unclosed && stock_.must_keep(at, b.hold))
+    return fail(at, id, "it failed, and its seats went before the hold's own end");
+  run_.counts[deed::kept] += stage ? 1 : 0;
+}
+
+void money_checker::check_seats(const entry_stamp& at, const reservation_id& id, const booking& b) {
+  auto stage = stock_.stage_of(b.hold);
+  if (b.state == reservation_state::paying && stage != hold_stage::pinned && stage != hold_stage::confirmed)
+    return fail(at, id, "it is being paid, but its seats are not pinned");
+  if (b.state == reservation_state::confirmed && stage != hold_stage::confirmed)
+    return fail(at, id, "it is confirmed, but its seats are not");
+  if (b.state == reservation_state::confirmed && !b.parts.empty() && !stock_.has_exactly(b.hold, b.parts))
+    return fail(at, id, "it has other seats than its blocks have sold to it");
+  if (is_after_cancellation(b.state) && stage)
+    fail(at, id, std::string{domain::word_of(b.state)} + ", but its seats did not come back");
+}
+
+void money_checker::compare(const domain::board_update& board) {
+  const auto& totals = totals_[board.event];
+  auto expect = [&](const char* what, auto told, std::int64_t least, std::int64_t most) {
+    if (std::cmp_less(told, least) || std::cmp_greater(told, most))
+      run_.fail("money", "the board of event " + std::to_string(board.event.value) + " says " + std::to_string(told) +
+                             " " + what + ", counted are " + std::to_string(least) +
+                             (most > least ? " to " + std::to_string(most) : ""));
+  };
+  expect("sold", board.sold, totals.seats, totals.seats);
+  expect("revenue", board.revenue, totals.revenue, totals.revenue);
+  expect("failed refunds", board.refunds_failed, totals.refunds_owed, totals.refunds_owed);
+  expect("owed", board.money_owed, totals.money_owed, totals.money_owed);
+  expect("open checkouts", board.checkouts_open, totals.at_shop, totals.at_shop + totals.at_page);
+  expect("payments begun", board.checkouts_total, 0, static_cast<std::int64_t>(begun_paying_[board.event]));
 }
 
 void money_checker::before_capture(const reservation_id& id) {
   auto found = bookings_.find(id);
   if (found == bookings_.end())
     return run_.fail("money", "reservation " + to_text(id) + " is captured, but unknown");
-  // The seats may have come back since, if the capture was refused or its call is late; then the books decide.
   if (lines_.removed(found->second.event))
     return run_.fail("money", "reservation " + to_text(id) + " is captured after its event was removed");
+  if (found->second.state == reservation_state::failed)
+    return run_.fail("money", "reservation " + to_text(id) + " is captured after it failed");
   if (stock_.stage_of(found->second.hold) != hold_stage::confirmed)
     run_.fail("money", "reservation " + to_text(id) + " is captured before its seats are confirmed");
 }
 
+const std::string* money_checker::owner_of(const reservation_id& id) const {
+  if (const auto* b = find(id))
+    return &b->user;
+  const auto* hold = asked_.hold(hold_id{id.bytes});
+  return hold == nullptr ? nullptr : &hold->user;
+}
+
+bool money_checker::can_find_owner(const reservation_id& id) const {
+  if (const auto* b = find(id); b != nullptr && b->is_restored)
+    return true;
+  const auto* owner = owner_of(id);
+  const auto* entry = lines_.find(id.event(), id.queue_entry());
+  return owner != nullptr && entry != nullptr && entry->user == *owner;
+}
+
 std::uint64_t money_checker::sold(event_number event) const {
-  auto found = sales_.find(event);
-  return found == sales_.end() ? 0 : static_cast<std::uint64_t>(found->second.first);
-}
-
-std::int64_t money_checker::revenue(event_number event) const {
-  auto found = sales_.find(event);
-  return found == sales_.end() ? 0 : found->second.second;
-}
-
-void money_checker::at_the_end() {
-  for (const auto& [id, b] : bookings_)
-    check_books(id, b);
-  for (const auto& [id, account] : provider_.ledger())
-    if (!bookings_.contains(id))
-      run_.fail("money", "the provider knows reservation " + to_text(id) + ", nobody else does");
-}
-
-void money_checker::check_books(const reservation_id& id, const booking& b) {
-  auto differ = [&](const std::string& what) {
-    run_.fail("money",
-              "reservation " + to_text(id) + " is " + std::string{domain::word_of(b.state)} + " at the end, " + what);
-  };
-  if (!is_final(b.state))
-    return run_.fail("liveness", "reservation " + to_text(id) + " is still " + std::string{domain::word_of(b.state)});
-  account a;
-  if (auto known = provider_.ledger().find(id); known != provider_.ledger().end())
-    a = known->second;
-  if (a.captures > 1 || a.refunds > 1)
-    return differ("money moved more than once");
-  bool pays = b.state == reservation_state::confirmed || b.state == reservation_state::refunded;
-  if (a.captured != (pays ? b.amount : 0))
-    return differ("captured are " + std::to_string(a.captured) + " of " + std::to_string(b.amount));
-  if (a.refunded != (b.state == reservation_state::refunded ? b.amount : 0))
-    return differ("refunded are " + std::to_string(a.refunded));
-  // Operators may remove an event although a payment given up is still looked after.
-  bool came_too_late = lines_.removed(b.event) && a.authorised_at > b.failed_at;
-  if (b.state == reservation_state::failed && a.authorised > 0 && !a.voided && !came_too_late)
-    return differ("the authorisation was never voided");
+  auto found = totals_.find(event);
+  return found == totals_.end() ? 0 : static_cast<std::uint64_t>(found->second.seats);
 }
 
 } // namespace sluice::simulation

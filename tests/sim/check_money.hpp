@@ -1,12 +1,17 @@
 // Reservations retold from the facts, held against the provider's ledger: money moves if and only if seats do.
+//   check_money.cpp    payments
+//   check_refunds.cpp  refunds and disputes
+//   check_ledger.cpp   the comparison with the provider at the end
 #pragma once
 
+#include "booking.hpp"
 #include "check_stock.hpp"
 #include "history.hpp"
 #include "scene.hpp"
 #include "sim_provider.hpp"
 
 #include "domain/facts.hpp"
+#include "domain/publications.hpp"
 
 #include <map>
 #include <set>
@@ -21,7 +26,12 @@ public:
       : run_{run}, asked_{asked}, lines_{lines}, stock_{stock}, provider_{provider} {}
 
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
   void end_entry(const entry_stamp& at, event_number event);
+
+  /// The board as of the end of the entry.
+  void compare(const domain::board_update& board);
 
   /// What the owner was told a hold costs.
   void priced(const hold_id& hold, std::int64_t amount) { prices_[hold] = amount; }
@@ -33,21 +43,23 @@ public:
   /// The provider is about to take money.
   void before_capture(const reservation_id& id);
 
-  struct booking {
-    event_number event;
-    hold_id hold;
-    std::string user;
-    domain::reservation_state state{};
-    std::uint32_t seats = 0;
-    std::int64_t amount = 0;
-    bool was_paying = false;
-    micros failed_at = 0;
-  };
-
   const booking* find(const reservation_id& id) const {
     auto found = bookings_.find(id);
     return found == bookings_.end() ? nullptr : &found->second;
   }
+
+  /// The latest reservation of a hold.
+  const booking* find(const hold_id& hold) const {
+    auto found = of_hold_.find(hold);
+    return found == of_hold_.end() ? nullptr : find(found->second);
+  }
+
+  const std::map<reservation_id, booking>& bookings() const { return bookings_; }
+
+  /// Whose session has the reservation or hold with these bytes; null: nobody's.
+  const std::string* owner_of(const reservation_id& id) const;
+  /// Whether the event can name that owner: the id was made at feature level 5, or its payment was restored.
+  bool can_find_owner(const reservation_id& id) const;
 
   /// All a user ever began to pay.
   std::uint64_t count_of(event_number event, const std::string& user) const {
@@ -55,14 +67,34 @@ public:
     return found == counts_.end() ? 0 : found->second;
   }
 
-  /// Seats paid for, and the money for them.
+  /// Seats paid for.
   std::uint64_t sold(event_number event) const;
-  std::int64_t revenue(event_number event) const;
+  /// A payment, a refund or a page waits for its next try.
+  bool has_open_work() const;
   /// No payment runs, the books agree with the facts to the last cent.
   void at_the_end();
 
 private:
-  bool may_follow(domain::reservation_state before, domain::reservation_state after, std::int64_t amount) const;
+  /// False: the checker has failed.
+  bool begin(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
+  bool was_asked_for(event_number event, const domain::reservation_moved& f) const;
+  static bool may_follow(const booking& b, domain::reservation_state after);
+  void confirm(const entry_stamp& at, const domain::reservation_moved& f, booking& b);
+  void note_link_wait(const entry_stamp& at, const booking& b);
+  void check_method(const entry_stamp& at, const reservation_id& id);
+  void check_failed(const entry_stamp& at, const reservation_id& id, const booking& b);
+  void check_seats(const entry_stamp& at, const reservation_id& id, const booking& b);
+  /// Notes a change of the booking, and updates its event's totals.
+  void changed(const entry_stamp& at, const reservation_id& id, booking& b);
+
+  void add_refund(const entry_stamp& at, const domain::refund_moved& f, booking& b);
+  bool has_cause(const entry_stamp& at, const domain::refund_moved& f, const booking& b);
+  void move_refund(const entry_stamp& at, const domain::refund_moved& f, booking& b);
+  void check_refunds(const entry_stamp& at, const reservation_id& id, const booking& b);
+
+  /// How the provider's record differs from the booking; empty: it does not.
+  std::string differs_unpaid(const booking& b, const payment& p) const;
+  std::string differs_paid(const booking& b, const payment& p) const;
   void check_books(const reservation_id& id, const booking& b);
   void fail(const entry_stamp& at, const reservation_id& id, const std::string& what);
 
@@ -76,9 +108,16 @@ private:
   std::map<hold_id, std::uint32_t> failures_;
   std::map<std::pair<event_number, std::string>, std::uint64_t> counts_;
   std::map<hold_id, std::int64_t> prices_;
-  std::map<event_number, std::pair<std::int64_t, std::int64_t>> sales_; // seats, money
-  std::set<reservation_id> touched_;
-  std::map<event_number, std::vector<reservation_id>> cancelled_by_buyers_; // in this entry
+  std::map<event_number, sale_totals> totals_;
+  std::map<event_number, std::uint64_t> begun_paying_;
+
+  struct entry_changes {
+    std::set<reservation_id> touched;
+    std::vector<reservation_id> begun;
+    std::vector<reservation_id> cancelled_by_buyers;
+  };
+
+  std::map<event_number, entry_changes> entry_;
 };
 
 } // namespace sluice::simulation

@@ -26,7 +26,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 }
 
 void stock_checker::on(const entry_stamp& at, event_number event, const domain::sale_checked& f) {
-  if (f.what == "repaired" && !lost_sales_.insert(f.mismatch).second)
+  bool may_book = f.mismatch.find('-') == std::string::npos; // the reconciler's ids only make an audit entry
+  if (f.what == "repaired" && may_book && !lost_sales_.insert(f.mismatch).second)
     return fail(at, event, "a lost sale was booked twice");
   if (f.what != "mismatch" && f.what != "agreed")
     return;
@@ -37,10 +38,15 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 void stock_checker::on(const entry_stamp& at, event_number event, const domain::stock_moved& f) {
   if (!lost_sales_.empty() && lost_sales_.contains(to_text(f.hold)))
     return book_lost_sale(at, event, f);
+  const auto* asked = asked_.hold(f.hold);
+  bool is_restore = asked != nullptr && asked->is_restore;
+  bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
-    if (known.stopped_at < at.index && (f.move == domain::stock_move::held || f.move == domain::stock_move::pinned))
+    if (known.stopped_at < at.index && sells && !is_restore)
       return fail(at, event, "block " + std::to_string(f.block.value) + " sells although it is stopped");
+  } else if (sells && is_restore) {
+    return fail(at, event, "a payment is restored in block " + std::to_string(f.block.value) + ", which is on sale");
   }
   if (lines_.definition(event) == nullptr)
     return fail(at, event, "stock moves at an event nobody defined");
@@ -77,7 +83,8 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   const auto* asked = asked_.hold(f.hold);
   if (asked == nullptr || asked->event != event)
     return fail(at, event, "hold " + to_text(f.hold) + " was made, but nobody asked for it");
-  check_sale(at, event);
+  if (!asked->is_restore)
+    check_sale(at, event);
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];
     bool was_refused = undone_.contains(f.hold) || (c.begun.contains(f.hold) && c.released.contains(f.hold));
@@ -128,7 +135,11 @@ void stock_checker::give(const entry_stamp& at, event_number event, stock& s, co
   if (hold == s.holds.end() || !hold->second.contains(f.block))
     return fail(at, event, "hold " + to_text(f.hold) + " gave back what it has not");
   auto& p = hold->second.at(f.block);
-  if (p.seats != std::set<seat_index>(f.seats.begin(), f.seats.end()) || p.quantity != f.quantity)
+  const part given{p.stage, {f.seats.begin(), f.seats.end()}, f.quantity};
+  bool is_whole = p.seats == given.seats && p.quantity == given.quantity;
+  bool is_part = std::includes(p.seats.begin(), p.seats.end(), given.seats.begin(), given.seats.end()) &&
+                 given.quantity <= p.quantity && given.count() > 0;
+  if (!is_whole && !(is_part && f.move == stock_move::returned))
     return fail(at, event, "a hold gave back other seats than it has");
   if ((f.move == stock_move::returned) != (p.stage == hold_stage::confirmed))
     return fail(at, event, "stock was returned that was not confirmed, or released although it was");
@@ -152,16 +163,18 @@ void stock_checker::give(const entry_stamp& at, event_number event, stock& s, co
       return fail(at, event, "hold " + to_text(f.hold) + " was released while it was paid for");
   }
   auto& b = s.blocks[f.block];
-  for (auto seat : p.seats) {
+  for (auto seat : given.seats) {
+    p.seats.erase(seat);
     b.owners.erase(seat);
     if (f.move != stock_move::lapsed)
       b.given_back[seat] = at.index;
   }
-  (p.stage == hold_stage::confirmed ? b.confirmed : b.held) -= p.count();
-  s.in_areas -= p.quantity;
-  if (const auto* asked = asked_.hold(f.hold))
-    taken_[{event, asked->user}] -= p.count();
-  hold->second.erase(f.block);
+  (p.stage == hold_stage::confirmed ? b.confirmed : b.held) -= given.count();
+  s.in_areas -= given.quantity;
+  p.quantity -= given.quantity;
+  taken_[{event, owner_of(f.hold)}] -= given.count();
+  if (is_whole)
+    hold->second.erase(f.block);
   if (hold->second.empty())
     s.holds.erase(hold);
 }
@@ -201,6 +214,21 @@ void stock_checker::advance(const entry_stamp& at, event_number event, stock& s,
   b.confirmed += p.count();
 }
 
+const std::string& stock_checker::owner_of(const hold_id& hold) const {
+  auto other = assigned_.find(hold);
+  return other == assigned_.end() ? asked_.hold(hold)->user : other->second;
+}
+
+void stock_checker::assigned(event_number event, const hold_id& hold, const std::string& user) {
+  if (auto found = events_[event].holds.find(hold); found != events_[event].holds.end())
+    for (const auto& [number, p] : found->second) {
+      taken_[{event, owner_of(hold)}] -= p.count();
+      taken_[{event, user}] += p.count();
+    }
+  assigned_[hold] = user;
+  changes_[event].got_bookings.insert(user);
+}
+
 std::uint32_t stock_checker::limit_for(const entry_stamp& at, event_number event, const std::string& user) const {
   // Where blocks do not know the event's limit from the beginning, that of the visit counts until they do.
   auto limit = chairs_.named_from_the_start(event) ? 0 : lines_.limit_of(event, user);
@@ -226,6 +254,8 @@ bool stock_checker::must_keep(const entry_stamp& at, const hold_id& hold) const 
   bool is_old = run_.settings.level_4_from > 0; // it may have been pinned when failed payments lost their seats
   if (is_old || promise == promises_.end() || !knows_deadline(hold) || promise->second <= at.log)
     return false;
+  if (lines_.cancelled_at(asked->event))
+    return false;
   auto ticket = lines_.ticket_of(asked->event, asked->user);
   const auto* visit = ticket ? lines_.find(asked->event, *ticket) : nullptr;
   return visit != nullptr && visit->state == domain::ticket_state::active &&
@@ -234,7 +264,8 @@ bool stock_checker::must_keep(const entry_stamp& at, const hold_id& hold) const 
 
 bool stock_checker::knows_deadline(const hold_id& hold) const {
   auto answered = extensions_answered_.find(hold);
-  return asked_.extensions(hold) == (answered == extensions_answered_.end() ? 0 : answered->second.size());
+  return !prolonged_.contains(hold) &&
+         asked_.extensions(hold) == (answered == extensions_answered_.end() ? 0 : answered->second.size());
 }
 
 void stock_checker::check_release(const entry_stamp& at, event_number event, const changes& c, const hold_id& hold) {
@@ -242,7 +273,7 @@ void stock_checker::check_release(const entry_stamp& at, event_number event, con
   if (c.begun.contains(hold) || c.lapsed.contains(hold) || c.met_stop.contains(hold) ||
       asked_.released(hold, asked->user))
     return; // a block refused, lapsed or is stopped, or its owner wished it
-  if (lines_.visit_changed(event, asked->user, at.index))
+  if (lines_.visit_changed(event, asked->user, at.index) || lines_.cancelled_at(event))
     return;
   fail(at, event, "hold " + to_text(hold) + " was released without a reason");
 }
@@ -251,12 +282,25 @@ void stock_checker::check_patience(const entry_stamp& at, event_number event, co
   constexpr micros slack = 8 * second; // slow disks, lost messages, elections, a clock that runs slow
   const auto& b = begun_.at(hold);
   auto lived = run_.time.now() - b.at;
-  if (!cluster_.ever_moved(event) && asked_.extensions(hold) == 0 &&
+  if (!cluster_.ever_moved(event) && asked_.extensions(hold) == 0 && !prolonged_.contains(hold) &&
       lived > b.lasts + cluster_.outage_of(at.partition) - b.outage + slack)
     fail(at, event,
          "hold " + to_text(hold) + " lapsed " + std::to_string((lived - b.lasts) / ms) +
              " ms after its time, outages meanwhile took " +
              std::to_string((cluster_.outage_of(at.partition) - b.outage) / ms) + " ms");
+}
+
+void stock_checker::check_whole(const entry_stamp& at, event_number event, const hold_id& hold,
+                                const std::map<block_number, part>& parts) {
+  const auto& wanted = asked_.hold(hold)->parts;
+  auto stage = parts.begin()->second.stage;
+  auto is_there = [&](const domain::wanted_part& w) {
+    auto p = parts.find(w.block);
+    return p != parts.end() && p->second.stage == stage && p->second.quantity == w.quantity &&
+           p->second.seats == std::set<seat_index>(w.seats.begin(), w.seats.end());
+  };
+  if (wanted.size() != parts.size() || !std::all_of(wanted.begin(), wanted.end(), is_there))
+    fail(at, event, "hold " + to_text(hold) + " is neither whole nor gone, or not what was asked for");
 }
 
 void stock_checker::end_entry(const entry_stamp& at, event_number event) {
@@ -267,17 +311,10 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
     if (found == s.holds.end())
       continue;
     const auto* asked = asked_.hold(hold);
-    auto stage = found->second.begin()->second.stage;
-    bool whole = asked->parts.size() == found->second.size();
-    for (const auto& wanted : asked->parts) {
-      auto p = found->second.find(wanted.block);
-      whole = whole && p != found->second.end() && p->second.stage == stage &&
-              p->second.seats == std::set<seat_index>(wanted.seats.begin(), wanted.seats.end()) &&
-              p->second.quantity == wanted.quantity;
-    }
-    if (!whole)
-      return fail(at, event, "hold " + to_text(hold) + " is neither whole nor gone, or not what was asked for");
-    if (c.begun.contains(hold) && taken_[{event, asked->user}] > limit_for(at, event, asked->user))
+    if (!c.refunded.contains(hold)) // money_checker compares what a refund has left
+      check_whole(at, event, hold, found->second);
+    bool is_limited = !asked->is_restore && !c.got_bookings.contains(asked->user);
+    if (c.begun.contains(hold) && is_limited && taken_[{event, asked->user}] > limit_for(at, event, asked->user))
       return fail(at, event,
                   asked->user + " has " + std::to_string(taken_[{event, asked->user}]) + " seats, the limit is " +
                       std::to_string(limit_for(at, event, asked->user)));
@@ -379,6 +416,17 @@ std::optional<hold_stage> stock_checker::stage_of(const hold_id& hold) const {
   return found->second.begin()->second.stage;
 }
 
+bool stock_checker::has_exactly(const hold_id& hold, const std::vector<domain::priced_part>& parts) const {
+  const auto& has = events_.at(hold.event()).holds.at(hold);
+  return has.size() == parts.size() && std::all_of(parts.begin(), parts.end(), [&has](const auto& wanted) {
+           std::set<seat_index> seats;
+           for (const auto& seat : wanted.seats)
+             seats.insert(seat.seat);
+           auto p = has.find(wanted.block);
+           return p != has.end() && p->second.seats == seats && p->second.quantity == wanted.quantity;
+         });
+}
+
 bool stock_checker::sold_out(event_number event) const {
   auto s = events_.find(event);
   if (s == events_.end())
@@ -402,7 +450,7 @@ bool stock_checker::has_any(event_number event, const std::string& user) const {
   if (s == events_.end())
     return false;
   for (const auto& [hold, parts] : s->second.holds)
-    if (const auto* asked = asked_.hold(hold); asked != nullptr && asked->user == user)
+    if (owner_of(hold) == user)
       return true;
   return false;
 }

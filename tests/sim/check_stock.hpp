@@ -32,6 +32,9 @@ public:
   /// A payment failed: its parts may be released in this entry.
   void payment_ended(event_number event, const hold_id& hold) { changes_[event].ended_payments.insert(hold); }
 
+  /// A refund returns some of its seats in this entry.
+  void refunded_in_part(event_number event, const hold_id& hold) { changes_[event].refunded.insert(hold); }
+
   /// A payment of this hold failed in this entry: are its seats the customer's until the hold's own end?
   bool must_keep(const entry_stamp& at, const hold_id& hold) const;
 
@@ -40,6 +43,12 @@ public:
 
   /// The owner was told so: it must not lapse before.
   void promised(const hold_id& hold, log_time deadline) { promises_[hold] = deadline; }
+
+  /// Its deadline may have moved by an unknown time.
+  void may_last_longer(const hold_id& hold) { prolonged_.insert(hold); }
+
+  /// A restored booking belongs to this user from now on.
+  void assigned(event_number event, const hold_id& hold, const std::string& user);
 
   /// A request to extend it was answered, one way or the other.
   void extension_answered(const hold_id& hold, const std::string& request) {
@@ -53,6 +62,9 @@ public:
 
   /// The stage all parts of a hold are in, empty if it is gone.
   std::optional<hold_stage> stage_of(const hold_id& hold) const;
+
+  /// Whether the hold has these seats and places, and no others.
+  bool has_exactly(const hold_id& hold, const std::vector<domain::priced_part>& parts) const;
 
   bool was_ever_held(const hold_id& hold) const { return held_at_.contains(hold); }
 
@@ -100,15 +112,19 @@ private:
   /// What the entry being retold did to one event.
   struct changes {
     std::set<hold_id> holds;
-    std::set<hold_id> begun, pinned, lapsed, released, ended_payments;
+    std::set<hold_id> begun, pinned, lapsed, released, refunded, ended_payments;
     std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
     std::set<block_number> blocks;
+    std::set<std::string> got_bookings; // users, by an assignment
   };
 
   void check_areas(const entry_stamp& at, event_number event, const stock& s);
   void book_lost_sale(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void take(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
   void give(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
+  void check_whole(const entry_stamp& at, event_number event, const hold_id& hold,
+                   const std::map<block_number, part>& parts);
+  const std::string& owner_of(const hold_id& hold) const;
   void advance(const entry_stamp& at, event_number event, stock& s, const domain::stock_moved& f);
   /// False while an extension may have happened that nobody was told of: its node died before it could answer.
   bool knows_deadline(const hold_id& hold) const;
@@ -139,7 +155,9 @@ private:
   };
 
   std::map<hold_id, beginning> begun_;
-  std::set<hold_id> undone_; // in the entry that began them; the same request may try again
+  std::set<hold_id> prolonged_;
+  std::map<hold_id, std::string> assigned_; // to somebody else than who asked for them
+  std::set<hold_id> undone_;                // in the entry that began them; the same request may try again
   std::map<std::pair<event_number, std::string>, std::uint64_t> taken_;
 
   std::map<event_number, changes> changes_;

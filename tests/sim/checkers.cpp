@@ -156,10 +156,7 @@ void checkers::published(const entry_stamps& stamps, const std::vector<partition
   }
   for (const auto& [event, board] : boards) {
     lines.compare(stamps.at(event), *board);
-    if (board->sold != money.sold(event) || board->revenue != money.revenue(event))
-      run_.fail("money", "the board of event " + std::to_string(event.value) + " says " + std::to_string(board->sold) +
-                             " sold for " + std::to_string(board->revenue) + ", counted are " +
-                             std::to_string(money.sold(event)) + " for " + std::to_string(money.revenue(event)));
+    money.compare(*board);
   }
   for (const auto& [key, block] : blocks)
     stock.compare(stamps.at(key.first), *block);

@@ -1,5 +1,9 @@
 #include "definitions.hpp"
 
+#include "provider_ledger.hpp"
+
+#include <array>
+
 namespace sluice::simulation {
 
 using namespace domain;
@@ -61,6 +65,15 @@ void definition_book::draw_cancel_deadline() {
   default:
     return; // postponed: buyers can cancel again
   }
+}
+
+void definition_book::draw_payment() {
+  if (!run_.has_accounts_level() || !run_.settings.payments.has_accounts)
+    return;
+  constexpr std::array<std::string_view, 6> choices{"",           stripe_account, stripe_account,
+                                                    toss_account, toss_account,   external_payment};
+  now_.payment = accounts_.one_of(choices);
+  now_.checkout_seconds = static_cast<std::uint32_t>(accounts_.between(10, 15));
 }
 
 seat_definition definition_book::new_seat() {
@@ -129,6 +142,7 @@ event_definition definition_book::first() {
   bool is_gated = run_.settings.is_audited && !d.sale_opens_at && !d.sale_closes_at;
   d.warm_up = is_gated ? warm_up_policy::require : warm_up_policy::warn;
   draw_cancel_deadline();
+  draw_payment();
   return d;
 }
 
@@ -148,6 +162,8 @@ event_definition definition_book::next() {
   while (edits_.coin())
     edit();
   draw_cancel_deadline();
+  if (accounts_.below(run_.settings.level_5_from > 0 ? 2 : 4) == 0)
+    draw_payment();
   if (now_.sale_opens_at || now_.sale_closes_at)
     now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
@@ -318,6 +334,7 @@ event_definition definition_book::calm() {
         seat.category = 0;
   for (auto& area : d.areas)
     area.category = 0;
+  d.payment.clear();
   d.raffle = false;
   d.warm_up = warm_up_policy::warn;
   d.lanes.clear();

@@ -16,7 +16,8 @@ class definition_book {
 public:
   definition_book(scene& run, std::string slug)
       : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))},
-        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)} {}
+        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)}, accounts_{mix(run.options.seed ^ hash_of(slug_) ^
+                                                                                     0xACC2)} {}
 
   domain::event_definition first();
   /// One or a few changes: seats, areas, prices, rates, times, limits.
@@ -46,6 +47,8 @@ private:
   void draw_manners(domain::admission_settings& a);
   /// Sometimes sets `cancelUntil` or moves the start, so that the deadline falls within the run.
   void draw_cancel_deadline();
+  /// Chooses how buyers pay: by card, on one of the providers' pages, or in a shop.
+  void draw_payment();
   std::uint32_t fresh_rate(std::int64_t low, std::int64_t high);
   domain::block_definition new_block();
   domain::seat_definition new_seat();
@@ -54,6 +57,7 @@ private:
   std::string slug_;
   chance edits_;     // dice of their own: what seeds did before edits were made, most of them still do
   chance deadlines_; // a separate stream, so that the other draws of a seed do not depend on it
+  chance accounts_;  // likewise
   domain::event_definition now_;
   std::optional<domain::event_definition> accepted_;
   std::uint32_t seats_made_ = 0;

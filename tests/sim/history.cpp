@@ -30,6 +30,15 @@ const char* word_of(domain::event_action action) {
 
 } // namespace
 
+void history::restore_invoked(const entity_ref& to, const domain::restore_payment& c) {
+  auto held = c.hold == hold_id{} ? hold_id{c.reservation.bytes} : c.hold;
+  if (!c.parts.empty())
+    holds_.insert_or_assign(held, asked_hold{to.event, to.user, {}, c.parts, true});
+  payments_.insert_or_assign(c.reservation,
+                             asked_payment{to.event, to.user, {}, held, c.method, c.account.name, {}, true});
+  orders_.insert({held, c.order_id, c.amount});
+}
+
 void history::invoked(const entity_ref& to, const test::any_message& m) {
   auto event = to.event;
   m.visit(overloaded{
@@ -61,7 +70,29 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         releases_.insert({c.hold, to.user});
       },
       [&](const domain::pay_hold& c) {
-        payments_.insert_or_assign(c.reservation, asked_payment{event, to.user, c.once, c.hold});
+        payments_.insert_or_assign(c.reservation,
+                                   asked_payment{event, to.user, c.once, c.hold, c.method, c.account.name,
+                                                 c.checkout ? c.checkout->window : milliseconds{}});
+      },
+      [&](const domain::begin_external_checkout& c) {
+        payments_.insert_or_assign(c.reservation,
+                                   asked_payment{event, to.user, {}, c.hold, domain::payment_method::external});
+      },
+      [&](const domain::book_external& c) {
+        payments_.insert_or_assign(c.reservation,
+                                   asked_payment{event, to.user, {}, c.hold, domain::payment_method::external});
+        orders_.insert({c.hold, c.order_id, c.amount});
+      },
+      [&](const domain::refund_reservation& c) { refunds_.insert(c.reservation); },
+      [&](const domain::restore_payment& c) { restore_invoked(to, c); },
+      [&](const domain::assign_reservation& c) {
+        assignments_.insert({c.reservation, c.user});
+      },
+      [&](const domain::cancel_event&) {
+        controls_.insert({event, "cancelled"});
+      },
+      [&](const domain::cap_admission& c) {
+        caps_.insert({event, c.users_per_minute});
       },
       [&](const domain::cancel_reservation& c) {
         cancels_.insert({c.reservation, to.user});

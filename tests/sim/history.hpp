@@ -18,6 +18,7 @@ struct asked_hold {
   std::string user;
   domain::idempotency once;
   std::vector<domain::wanted_part> parts;
+  bool is_restore = false; // of a payment that was found after a restore
 };
 
 struct asked_payment {
@@ -25,6 +26,10 @@ struct asked_payment {
   std::string user;
   domain::idempotency once;
   hold_id hold;
+  domain::payment_method method{};
+  std::string account = {};
+  milliseconds window{}; // of a checkout
+  bool is_restore = false;
 };
 
 /// Owned by one run.
@@ -73,6 +78,17 @@ public:
 
   bool cancelled_by_operator(const reservation_id& id) const { return operator_cancels_.contains(id); }
 
+  bool ordered(const hold_id& hold, const std::string& order, std::int64_t amount) const {
+    return orders_.contains({hold, order, amount});
+  }
+
+  /// An operator or the shop asked for some refund of it.
+  bool refunded(const reservation_id& id) const { return refunds_.contains(id); }
+
+  bool assigned(const reservation_id& id, const std::string& user) const { return assignments_.contains({id, user}); }
+
+  bool capped(event_number event, std::uint32_t rate) const { return caps_.contains({event, rate}); }
+
   bool controlled(event_number event, const std::string& what) const { return controls_.contains({event, what}); }
 
   /// Every rate an operator sets for an event is set once, so that it names the settings it came with. Null: nobody did.
@@ -87,6 +103,8 @@ public:
   }
 
 private:
+  void restore_invoked(const entity_ref& to, const domain::restore_payment& c);
+
   std::map<hold_id, asked_hold> holds_;
   std::map<reservation_id, asked_payment> payments_;
   std::set<std::pair<event_number, std::string>> joins_;
@@ -95,7 +113,10 @@ private:
   std::set<std::pair<hold_id, std::string>> releases_;
   std::map<hold_id, std::set<std::string>> extensions_;
   std::set<std::pair<reservation_id, std::string>> cancels_;
-  std::set<reservation_id> operator_cancels_;
+  std::set<reservation_id> operator_cancels_, refunds_;
+  std::set<std::tuple<hold_id, std::string, std::int64_t>> orders_;
+  std::set<std::pair<reservation_id, std::string>> assignments_;
+  std::set<std::pair<event_number, std::uint32_t>> caps_;
   std::set<std::pair<event_number, std::string>> controls_;
   std::map<std::pair<event_number, std::uint32_t>, domain::event_definition> definitions_;
   std::map<std::pair<event_number, std::uint32_t>, domain::admission_patch> patches_;

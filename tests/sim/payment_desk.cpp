@@ -14,7 +14,7 @@ namespace {
 domain::charge_patience hurried() {
   domain::charge_patience p;
   p.authorise = milliseconds{2'000};
-  p.act = p.ask = milliseconds{1'500};
+  p.act = p.ask = p.capture = p.check = milliseconds{1'500};
   p.look = milliseconds{600};
   p.first_wait = milliseconds{50};
   p.last_wait = milliseconds{400};
@@ -32,11 +32,11 @@ void payment_desk::start(partition_id partition, const entity_ref& session, cons
              " attempt " + std::to_string(c.attempt) + (again ? " again" : ""));
   auto& line = lines_[c.reservation];
   for (const auto& known : line)
-    if (known.what == c && !known.left)
+    if (known.course.what() == c && !known.left)
       return; // a new leader of this very process asks again
-  if (c.step == domain::charge_step::cancel && !line.empty())
+  if (!line.empty() && domain::supersedes(c.step, line.front().course.what().step))
     line.front().left = true; // undoing it need not wait until the payment was tried long enough
-  line.push_back({partition, session, c, ++last_, domain::charge_course{hurried(), c.step, again || c.attempt > 1}});
+  line.push_back({partition, session, ++last_, domain::charge_course{hurried(), c, again}});
   if (line.size() == 1)
     go_on(c.reservation, line.front().course.begin());
 }
@@ -69,7 +69,7 @@ void payment_desk::go_on(const reservation_id& id, domain::charge_move next) {
   auto& j = lines_.at(id).front();
   j.next = std::move(next);
   if (j.next.what == domain::charge_move::kind::settle) {
-    report_(j.session, {id, j.what.step, j.what.attempt, j.next.outcome, j.next.reason, j.next.payment});
+    report_(j.session, j.course.settled(j.next));
     return this->next(id);
   }
   if (j.next.wait.count() == 0)
@@ -91,8 +91,7 @@ void payment_desk::call(const reservation_id& id) {
   ++j.calls;
   if (j.next.look.count() > 0)
     look(id, j.calls);
-  bool asks = j.next.what == domain::charge_move::kind::ask;
-  provider_.call({id, j.next.step, asks, j.what.amount, j.what.card}, j.next.deadline.count() * ms,
+  provider_.call(j.course.request(j.next),
                  [this, clock = &clock_, id, life = clock_.life(), number = j.number](const provider_answer& a) {
                    if (clock->life() == life) // else this desk is gone
                      clock->after(0, [this, id, number, a] {
@@ -110,7 +109,7 @@ void payment_desk::look(const reservation_id& id, std::uint32_t nth) {
     if (now == nullptr || !now->calling || now->calls != nth)
       return;
     look(id, nth);
-    provider_.call({id, now->next.step, true, 0, {}}, now->next.look.count() * ms,
+    provider_.call(now->course.look_request(now->next),
                    [this, clock = &clock_, id, number, life = clock_.life()](const provider_answer& a) {
                      if (clock->life() == life)
                        clock->after(0, [this, id, number, a] {

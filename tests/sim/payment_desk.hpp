@@ -34,7 +34,6 @@ private:
   struct job {
     partition_id partition;
     entity_ref session;
-    domain::charge what;
     std::uint64_t number = 0;
     domain::charge_course course;
     domain::charge_move next = {}; // or what is being done

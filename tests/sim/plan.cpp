@@ -1,6 +1,7 @@
 #include "plan.hpp"
 
 #include "core/wall_correction.hpp"
+#include "domain/payment_types.hpp"
 
 #include <algorithm>
 
@@ -84,6 +85,40 @@ void draw_habits(plan& p, std::uint64_t seed) {
   p.slow_capture = rate(fault::slow_capture, 20, 300);
   auto forgetful = p.faults[static_cast<std::size_t>(fault::forgotten_key)];
   p.key_life = forgetful ? dice.below(2) * dice.between(100, 2'000) * ms : 3'600 * second;
+}
+
+/// From a separate random stream, and independent of all other settings.
+void draw_payments(plan& p, const run_options& options) {
+  if (options.level_max < domain::accounts_level) {
+    for (auto f = fault::stored_error; f <= fault::late_webhook;
+         f = static_cast<fault>(static_cast<std::size_t>(f) + 1))
+      p.faults.reset(static_cast<std::size_t>(f));
+    return;
+  }
+  chance dice{mix(options.seed) ^ 0xACC0};
+  auto rate = [&](fault f, std::int64_t low, std::int64_t high) {
+    auto drawn = static_cast<std::uint64_t>(dice.spread(low, high));
+    return p.faults[static_cast<std::size_t>(f)] ? drawn : 0;
+  };
+  auto& m = p.payments;
+  m.has_accounts = dice.below(4) != 0;
+  m.cancels_events = dice.below(3) == 0;
+  m.whole_refunds_only = dice.below(4) == 0;
+  m.refund_every = dice.below(4) != 0 ? dice.between(400, 2'500) * ms : 0;
+  m.cap_every = dice.below(3) == 0 ? dice.between(2'000, 8'000) * ms : 0;
+  m.list_lag = milliseconds{dice.between(0, 3'000)};
+  m.stored_error = rate(fault::stored_error, 50, 400);
+  m.late_payment = rate(fault::late_payment, 100, 600);
+  m.wrong_amount = rate(fault::wrong_amount, 50, 300);
+  m.hidden_payment = rate(fault::hidden_payment, 300, 1'000);
+  m.pending_refund = rate(fault::pending_refund, 100, 700);
+  m.failed_refund = rate(fault::failed_refund, 100, 500);
+  m.dashboard_refund = rate(fault::dashboard_refund, 50, 400);
+  m.dispute = rate(fault::dispute, 50, 300);
+  m.webhook_lost = rate(fault::lost_webhook, 200, 1'000);
+  m.webhook_repeated = rate(fault::repeated_webhook, 100, 600);
+  m.webhook_late = rate(fault::late_webhook, 100, 600);
+  m.refused_key_every = static_cast<micros>(rate(fault::refused_key, 5'000, 20'000)) * ms;
 }
 
 /// Without the comparison of clocks every wrong time reaches the log, as it does when most clocks are wrong.
@@ -233,6 +268,7 @@ plan plan::of(const run_options& options) {
     p.nodes -= 2;
   p.replicas = std::min(p.replicas, p.nodes);
   draw_clock_errors(p, options);
+  draw_payments(p, options);
   return p;
 }
 

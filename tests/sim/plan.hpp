@@ -31,6 +31,22 @@ struct run_options {
   bool speed = false; // three nodes in peace, under steady load, to measure how fast a run is
 };
 
+/// What applies from feature level 5.
+struct payment_plan {
+  bool has_accounts = false;       // events may take payments by redirect or through a shop
+  bool cancels_events = false;     // operators sometimes cancel a whole event
+  bool whole_refunds_only = false; // the card provider cannot refund a part
+  micros refund_every = 0;         // about, by an operator; 0: never
+  micros cap_every = 0;            // likewise, a new cap on admission
+  milliseconds list_lag{};
+
+  // Permille.
+  std::uint64_t stored_error = 0, late_payment = 0, wrong_amount = 0, hidden_payment = 0;
+  std::uint64_t pending_refund = 0, failed_refund = 0, dashboard_refund = 0, dispute = 0;
+  std::uint64_t webhook_lost = 0, webhook_repeated = 0, webhook_late = 0;
+  micros refused_key_every = 0; // about; 0: never
+};
+
 struct plan {
   std::bitset<static_cast<std::size_t>(fault::count_)> faults; // that may strike
   std::uint32_t nodes = 1;
@@ -68,6 +84,7 @@ struct plan {
   std::uint64_t late_authorisation = 0, slow_bank = 0, provider_busy = 0, provider_proxy = 0,
                 slow_capture = 0; // permille
   micros key_life = 0;            // of the provider's idempotency keys
+  payment_plan payments;
 
   micros wall_jump_every = 0;   // about; 0: never
   micros wrong_clock_every = 0; // likewise

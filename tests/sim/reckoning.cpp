@@ -5,11 +5,12 @@
 #include "core/wall_correction.hpp"
 #include "domain/ranking.hpp"
 
+#include <algorithm>
+
 namespace sluice::simulation {
 
 reckoning::reckoning(scene& run, checkers& all, sim_cluster& home, network& net)
-    : run_{run}, checkers_{all}, home_{home}, net_{net},
-      canary_{std::make_shared<canary>(canary{definition_book{run, "canary"}, {}, {}, {}, {}, {}, false})} {}
+    : run_{run}, checkers_{all}, home_{home}, net_{net} {}
 
 template <class Reply>
 void reckoning::next(const char* what, entity_ref to, test::any_message m, std::function<void(const Reply&)> then) {
@@ -24,33 +25,60 @@ void reckoning::next(const char* what, entity_ref to, test::any_message m, std::
 }
 
 void reckoning::engine_still_works() {
-  auto bird = canary_;
+  buy({}, [this](const canary& bird, const domain::hold_reply& h) {
+    auto id = make_routed_id<reservation_id>(slot_of(bird.event), bird.event, {2});
+    next<domain::reservation_reply>(
+        "a payment", entity_ref::of_session(bird.event, "canary"),
+        domain::pay_hold{{"k2", {2, 2}}, bird.admission, h.hold, id, domain::payment_method::card, "4242"},
+        [this](const auto& r) { expect_booking(r.hold); });
+  });
+}
+
+void reckoning::every_method_still_works(page_buyers& pages, shop& external) {
+  if (!run_.settings.payments.has_accounts)
+    return;
+  for (auto account : {stripe_account, toss_account})
+    buy(std::string{account}, [this, &pages](const canary& bird, const domain::hold_reply& h) {
+      auto id = make_routed_id<reservation_id>(slot_of(bird.event), bird.event, {2}, {1});
+      domain::pay_hold wish{{"k2", {2, 2}}, bird.admission, h.hold, id, domain::payment_method::redirect, {}};
+      wish.account = {bird.payment, domain::account_mode::test};
+      wish.checkout = page_buyers::terms(std::chrono::seconds{10});
+      next<domain::reservation_reply>("a redirect", entity_ref::of_session(bird.event, "canary"), wish,
+                                      [this, &pages](const auto& r) {
+                                        pages.await_link(r, "canary");
+                                        expect_booking(r.hold);
+                                      });
+    });
+  buy(std::string{domain::external_payment}, [this, &external](const canary&, const domain::hold_reply& h) {
+    external.check_out(h.hold, h.amount, "canary");
+    expect_booking(h.hold);
+  });
+}
+
+void reckoning::expect_booking(const hold_id& hold) {
+  run_.time.after(3 * second, [this, hold] {
+    auto& bird = **std::find_if(canaries_.begin(), canaries_.end(), [&](const auto& c) { return c->hold == hold; });
+    const auto* b = checkers_.money.find(hold);
+    if (b == nullptr || b->state != domain::reservation_state::confirmed)
+      return run_.fail("liveness", "after the storm, the payment at " + bird.slug + " is not confirmed within 3 s");
+    bird.sang = true;
+  });
+}
+
+void reckoning::buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay) {
+  auto slug = account.empty() ? "canary" : "canary-" + account;
+  auto bird = std::make_shared<canary>(canary{slug, account, std::move(pay), definition_book{run_, slug}});
+  canaries_.push_back(bird);
   auto event = [bird] { return entity_ref::of_event(bird->event); };
   auto session = [bird] { return entity_ref::of_session(bird->event, "canary"); };
-  auto confirmed = [this, bird] {
-    run_.time.after(3 * second, [this, bird] {
-      const auto* b = checkers_.money.find(bird->reservation);
-      if (b == nullptr || b->state != domain::reservation_state::confirmed)
-        return run_.fail("liveness", "after the storm, a payment is not confirmed within 3 s");
-      bird->sang = true;
-    });
-  };
-  auto pay = [this, bird, session, confirmed](const domain::hold_reply& h) {
-    bird->reservation = make_routed_id<reservation_id>(slot_of(bird->event), bird->event, {2});
-    next<domain::reservation_reply>(
-        "a payment", session(),
-        domain::pay_hold{
-            {"k2", {2, 2}}, bird->admission, h.hold, bird->reservation, domain::payment_method::card, "4242"},
-        [confirmed](const auto&) { confirmed(); });
-  };
-  auto hold = [this, bird, session, pay](const domain::visit_reply& v) {
+  auto hold = [this, bird, session](const domain::visit_reply& v) {
     bird->admission = v.id;
     bird->hold = make_routed_id<hold_id>(slot_of(bird->event), bird->event, {1});
     next<domain::hold_reply>("a hold", session(),
-                             domain::request_hold{{"k1", {1, 1}}, v.id, bird->hold, {{{1}, false, {0}, 0}}}, pay);
+                             domain::request_hold{{"k1", {1, 1}}, v.id, bird->hold, {{{1}, false, {0}, 0}}},
+                             [bird](const auto& h) { bird->pay(*bird, h); });
   };
-  auto claim = [this, bird, event, hold](const domain::ticket_reply& t) {
-    bird->ticket = t.ticket;
+  auto claim = [this, event, hold](const domain::ticket_reply& t) {
     next<domain::visit_reply>("a claim", event(), domain::claim_turn{"canary", t.ticket, admission_id{{1}}}, hold);
   };
   auto join = [this, event, claim](const domain::event_reply&) {
@@ -59,14 +87,15 @@ void reckoning::engine_still_works() {
   auto define = [this, bird, event, join](const domain::registered_reply& r) {
     bird->event = r.number;
     auto d = bird->book.calm();
+    d.payment = bird->payment;
     if (run_.level() >= wall_correction_level) {
       d.sale_opens_at = run_.wall() - std::chrono::minutes{1};
       d.sale_closes_at = run_.wall() + std::chrono::minutes{1};
     }
     next<domain::event_reply>("a definition", event(), domain::define_event{d, 7, "operator"}, join);
   };
-  auto enrol = [this, define](const domain::done&) {
-    next<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{"canary"},
+  auto enrol = [this, bird, define](const domain::done&) {
+    next<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{bird->slug},
                                    define);
   };
   next<domain::done>("founding", entity_ref::of_catalogue(), domain::found_cluster{"cluster", "keys", "hash"}, enrol);
@@ -75,7 +104,7 @@ void reckoning::engine_still_works() {
 void reckoning::everything_ended() {
   if (run_.failed())
     return;
-  if (!canary_->sang)
+  if (!std::all_of(canaries_.begin(), canaries_.end(), [](const auto& bird) { return bird->sang; }))
     return run_.fail("liveness", "after the storm, a booking takes longer than 6 s");
   for (auto event : checkers_.events())
     if (!checkers_.lines.removed(event))

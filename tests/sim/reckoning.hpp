@@ -4,13 +4,16 @@
 #include "checkers.hpp"
 #include "client.hpp"
 #include "definitions.hpp"
+#include "page_buyers.hpp"
 #include "scene.hpp"
+#include "shop.hpp"
 #include "sim_cluster.hpp"
 #include "user_client.hpp"
 
 #include "support/any_message.hpp"
 
 #include <memory>
+#include <vector>
 
 namespace sluice::simulation {
 
@@ -22,6 +25,8 @@ public:
   /// A new event, a new customer, one seat: from the join to the confirmation. From feature level 5 the sale is open
   /// for only two minutes around the right time.
   void engine_still_works();
+  /// The same by each of the other ways to pay, in runs that have them.
+  void every_method_still_works(page_buyers& pages, shop& external);
   /// No hold outlives its time, no payment runs, no effect or note is open, the sums agree.
   void everything_ended();
   /// Everything a user was told it has is still there.
@@ -36,17 +41,20 @@ public:
 
 private:
   struct canary {
+    std::string slug;
+    std::string payment; // of its event
+    std::function<void(const canary&, const domain::hold_reply&)> pay;
     definition_book book;
     event_number event{};
-    ticket_number ticket{};
     admission_id admission{};
     hold_id hold{};
-    reservation_id reservation{};
     bool sang = false;
   };
 
   template <class Reply>
   void next(const char* what, entity_ref to, test::any_message m, std::function<void(const Reply&)> then);
+  void buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay);
+  void expect_booking(const hold_id& hold);
   void check_catalogue();
   void check_ranking();
   void check_partitions();
@@ -55,7 +63,7 @@ private:
   checkers& checkers_;
   sim_cluster& home_;
   network& net_;
-  std::shared_ptr<canary> canary_;
+  std::vector<std::shared_ptr<canary>> canaries_;
   std::uint32_t open_questions_ = 0;
 };
 

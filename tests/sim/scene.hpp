@@ -8,6 +8,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/payment_types.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -63,6 +64,9 @@ public:
     return std::min(active, options.level_max);
   }
 
+  /// Whether the cluster knows payment accounts, redirects and refunds as records by now.
+  bool has_accounts_level() const { return level() >= domain::accounts_level; }
+
   /// The first violation stands and ends the run.
   void fail(std::string_view checker, std::string what) {
     if (violated_)
@@ -87,8 +91,11 @@ public:
   }
 
   /// Strikes with the given chance, counted; never in the calm after the storm.
-  bool strikes(fault f, std::uint64_t permille) {
-    if (!stormy || !dice.permille(permille))
+  bool strikes(fault f, std::uint64_t permille) { return strikes(f, permille, dice); }
+
+  /// The same, drawn from a separate random stream.
+  bool strikes(fault f, std::uint64_t permille, chance& stream) {
+    if (!stormy || !stream.permille(permille))
       return false;
     ++counts[f];
     return true;

@@ -10,8 +10,12 @@
 #include "full_replay.hpp"
 #include "historian.hpp"
 #include "operator_client.hpp"
+#include "page_buyers.hpp"
+#include "provider_follower.hpp"
 #include "reckoning.hpp"
+#include "refund_operator.hpp"
 #include "scene.hpp"
+#include "shop.hpp"
 #include "sim_cluster.hpp"
 #include "storms.hpp"
 #include "user_client.hpp"
@@ -32,7 +36,7 @@ public:
         home_{run_, checkers_, provider_, assigned_}, storms_{run_, home_}, net_{run_, checkers_, home_},
         operators_{run_, net_}, bans_{run_, net_}, crowd_{run_, checkers_, net_, home_} {
     for (std::uint32_t i = 0; i < run_.settings.users; ++i)
-      users_.emplace_back(run_, checkers_, net_, operators_, "user" + std::to_string(i + 1));
+      users_.emplace_back(run_, checkers_, net_, operators_, pages_, shop_, "user" + std::to_string(i + 1));
     run_.time_used = [this](node_id node) { return home_.node(node).reading().wall; };
     provider_.before_capture = [this](const reservation_id& id) { checkers_.money.before_capture(id); };
   }
@@ -47,6 +51,7 @@ public:
     for (auto& u : users_)
       u.begin();
     crowd_.begin();
+    refunds_.begin();
     provider_.begin_outages();
     storms_.begin();
     clocks_.begin();
@@ -106,8 +111,13 @@ private:
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
-    for (int i = 0; i < 20 && going() && provider_.has_loose_ends(); ++i)
+    for (int i = 0; i < (run_.has_accounts_level() ? 60 : 20) && going() && is_money_moving(); ++i)
       until(run_.time.now() + 10 * second); // what was given up is looked after ever more rarely
+  }
+
+  bool is_money_moving() const {
+    return provider_.has_loose_ends() ||
+           (run_.has_accounts_level() && (checkers_.money.has_open_work() || follower_.is_at_work()));
   }
 
   /// Given-up payments are asked about now and then, for a week, and an opening time is looked at again and again while the wall
@@ -123,6 +133,7 @@ private:
     storms_.everybody_back();
     reckoning last{run_, checkers_, home_, net_};
     last.engine_still_works();
+    last.every_method_still_works(pages_, shop_);
     until(run_.time.now() + 6 * second);
     quiet_moment();
     last.everything_ended();
@@ -179,6 +190,10 @@ private:
   operator_client operators_;
   ban_operator bans_;
   crowd crowd_;
+  page_buyers pages_{run_, checkers_, net_, provider_};
+  shop shop_{run_, checkers_, net_};
+  refund_operator refunds_{run_, checkers_, net_, operators_, provider_};
+  provider_follower follower_{run_, checkers_, net_, provider_};
   clock_faults clocks_{run_};
   feed_readers readers_{run_, checkers_, net_, home_};
   auditor auditor_{run_, checkers_, net_, operators_};

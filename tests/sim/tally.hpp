@@ -60,6 +60,19 @@ enum class fault : std::uint8_t {
   slow_capture,       // the money moves seconds later; until then a repeat is refused, and an inquiry says "authorised"
   // of clocks
   wrong_clock, // one clock or all are wrong by minutes to years, and are corrected later
+  // of payments, from feature level 5
+  stored_error,     // a 500 that is replayed for its key; the call takes effect at once, later or never
+  refused_key,      // the provider refuses an account's credential for a while
+  late_payment,     // the buyer's payment on the page lands seconds later, or just before the page is closed
+  wrong_amount,     // the page takes another amount, currency or mode than Sluice asked for
+  hidden_payment,   // reads say "not found" until the payment is confirmed
+  pending_refund,   // accepted, and paid out later
+  failed_refund,    // accepted, and fails later
+  dashboard_refund, // made at the provider, without Sluice
+  dispute,
+  lost_webhook,
+  repeated_webhook,
+  late_webhook, // so that they arrive out of order
   count_,
 };
 
@@ -109,7 +122,19 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault::count_)> 
                                                                                             "provider_proxy",
                                                                                             "forgotten_key",
                                                                                             "slow_capture",
-                                                                                            "wrong_clock"};
+                                                                                            "wrong_clock",
+                                                                                            "stored_error",
+                                                                                            "refused_key",
+                                                                                            "late_payment",
+                                                                                            "wrong_amount",
+                                                                                            "hidden_payment",
+                                                                                            "pending_refund",
+                                                                                            "failed_refund",
+                                                                                            "dashboard_refund",
+                                                                                            "dispute",
+                                                                                            "lost_webhook",
+                                                                                            "repeated_webhook",
+                                                                                            "late_webhook"};
 
 /// Operations that succeeded, as the engine answered them.
 enum class deed : std::uint8_t {
@@ -173,20 +198,92 @@ enum class deed : std::uint8_t {
   // wrong clocks
   wall_corrected, // a log's wall time fell
   token_redated,  // an admission token got other times than the log has
+  // payment accounts and refunds
+  redirected, // a buyer got the link to the provider's page
+  paid_by_redirect,
+  payment_rejected, // an approval or authorisation did not match
+  checkout_ended,   // without a payment
+  booked_by_shop,
+  order_refused, // another order, or a wrong amount
+  refunded_in_part,
+  refund_owed,
+  refund_resolved,
+  restored,
+  assigned,
+  event_cancelled,
+  capped,
   count_,
 };
 
-constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> deed_names{
-    "defined",        "redefined",    "controlled",     "removed",         "joined",        "admitted",
-    "claimed",        "left",         "crowd_answered", "crowd_put_off",   "came_together", "in_a_lane",
-    "went_away",      "drawn",        "came_back",      "renewed",         "completed",     "held",
-    "held_across",    "held_places",  "contended",      "extended",        "released",      "lapsed",
-    "paying",         "paid_free",    "confirmed",      "failed",          "cancelled",     "refunded",
-    "stuck",          "kept",         "another_card",   "replayed",        "asked",         "refused",
-    "checkpoints",    "restarts",     "passivated",     "replays_checked", "led",           "forwarded",
-    "resent",         "fetched",      "readmitted",     "compared",        "found_untrue",  "late_answers",
-    "slots_opened",   "called_off",   "vacated",        "guarded",         "forced",        "cancel_refused",
-    "wall_corrected", "token_redated"};
+constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> deed_names{"defined",
+                                                                                          "redefined",
+                                                                                          "controlled",
+                                                                                          "removed",
+                                                                                          "joined",
+                                                                                          "admitted",
+                                                                                          "claimed",
+                                                                                          "left",
+                                                                                          "crowd_answered",
+                                                                                          "crowd_put_off",
+                                                                                          "came_together",
+                                                                                          "in_a_lane",
+                                                                                          "went_away",
+                                                                                          "drawn",
+                                                                                          "came_back",
+                                                                                          "renewed",
+                                                                                          "completed",
+                                                                                          "held",
+                                                                                          "held_across",
+                                                                                          "held_places",
+                                                                                          "contended",
+                                                                                          "extended",
+                                                                                          "released",
+                                                                                          "lapsed",
+                                                                                          "paying",
+                                                                                          "paid_free",
+                                                                                          "confirmed",
+                                                                                          "failed",
+                                                                                          "cancelled",
+                                                                                          "refunded",
+                                                                                          "stuck",
+                                                                                          "kept",
+                                                                                          "another_card",
+                                                                                          "replayed",
+                                                                                          "asked",
+                                                                                          "refused",
+                                                                                          "checkpoints",
+                                                                                          "restarts",
+                                                                                          "passivated",
+                                                                                          "replays_checked",
+                                                                                          "led",
+                                                                                          "forwarded",
+                                                                                          "resent",
+                                                                                          "fetched",
+                                                                                          "readmitted",
+                                                                                          "compared",
+                                                                                          "found_untrue",
+                                                                                          "late_answers",
+                                                                                          "slots_opened",
+                                                                                          "called_off",
+                                                                                          "vacated",
+                                                                                          "guarded",
+                                                                                          "forced",
+                                                                                          "cancel_refused",
+                                                                                          "wall_corrected",
+                                                                                          "token_redated",
+                                                                                          "redirected",
+                                                                                          "paid_by_redirect",
+                                                                                          "payment_rejected",
+                                                                                          "checkout_ended",
+                                                                                          "booked_by_shop",
+                                                                                          "order_refused",
+                                                                                          "refunded_in_part",
+                                                                                          "refund_owed",
+                                                                                          "refund_resolved",
+                                                                                          "restored",
+                                                                                          "assigned",
+                                                                                          "event_cancelled",
+                                                                                          "capped"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};

@@ -8,8 +8,10 @@
 
 namespace sluice::simulation {
 
-user_client::user_client(scene& run, checkers& all, network& net, const operator_client& operators, std::string name)
-    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, name_{std::move(name)} {}
+user_client::user_client(scene& run, checkers& all, network& net, const operator_client& operators, page_buyers& pages,
+                         shop& external, std::string name)
+    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, pages_{pages}, shop_{external},
+      name_{std::move(name)}, payment_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0xACC3)} {}
 
 void user_client::begin() {
   think();
@@ -160,10 +162,12 @@ void user_client::claim() {
         return domain::claim_turn{name, t, fresh_admission()};
       },
       [this](const outcome& o) {
-        if (const auto* visit = o.as<domain::visit_reply>())
+        if (const auto* visit = o.as<domain::visit_reply>()) {
           admission_ = visit->id;
-        else if (o.why() != errc::ok)
+          entry_ = visit->ticket;
+        } else if (o.why() != errc::ok) {
           forget_visit();
+        }
       });
 }
 
@@ -262,12 +266,12 @@ void user_client::hold() {
   wish.once = fresh_key();
   wish.admission = run_.dice.below(40) == 0 ? fresh_admission() : *admission_;
   wish.parts = choose_parts(*plan);
-  old_.push_back({event_, wish});
+  old_.push_back({event_, wish, entry_});
   bool is_mine = wish.admission == *admission_;
   call(
       session(),
-      [this, event = event_, wish]() mutable {
-        wish.hold = fresh_id<hold_id>(event);
+      [this, event = event_, entry = entry_, wish]() mutable {
+        wish.hold = fresh_id<hold_id>(event, entry);
         return wish;
       },
       [this, is_mine](const outcome& o) {
@@ -326,6 +330,12 @@ void user_client::release(const hold_id& chosen) {
 
 void user_client::pay(const hold_id& chosen) {
   auto h = *std::find_if(holds_.begin(), holds_.end(), [&](const auto& own) { return own.id == chosen; });
+  const auto* placed = checkers_.placed(event_);
+  if (placed != nullptr && placed->definition.pays_externally() && payment_dice_.below(10) != 0) {
+    if (payment_dice_.below(4) != 0) // the others come to the shop again
+      std::erase_if(holds_, [&](const auto& known) { return known.id == h.id; });
+    return shop_.check_out(h.id, h.amount, name_);
+  }
   domain::pay_hold wish;
   wish.once = fresh_key();
   wish.admission = *admission_;
@@ -333,19 +343,46 @@ void user_client::pay(const hold_id& chosen) {
   bool is_free = h.amount == 0;
   if (run_.dice.below(40) == 0)
     is_free = !is_free; // the wrong method
+  choose_method(wish, is_free);
+  send_payment(wish);
+  if (wish.method == domain::payment_method::redirect &&
+      payment_dice_.below(5) == 0) { // a double click, or a second tab
+    wish.once = fresh_key();
+    send_payment(wish);
+  }
+}
+
+void user_client::choose_method(domain::pay_hold& wish, bool is_free) {
   wish.method = is_free ? domain::payment_method::free : domain::payment_method::card;
   wish.card = is_free ? "" : "4242";
+  const auto* placed = checkers_.placed(event_);
+  if (is_free || placed == nullptr || !run_.has_accounts_level())
+    return;
+  auto account = placed->definition.pays_externally() ? std::string{} : placed->definition.payment;
+  if (payment_dice_.below(30) == 0) // a node that knows an earlier definition
+    account = account.empty() ? stripe_account : std::string_view{};
+  wish.account = {account, domain::account_mode::test};
+  if (account.empty())
+    return;
+  wish.method = domain::payment_method::redirect;
+  wish.card.clear();
+  wish.checkout = page_buyers::terms(milliseconds{payment_dice_.between(2'000, 12'000)});
+}
+
+void user_client::send_payment(const domain::pay_hold& wish) {
   old_.push_back({event_, wish});
   call(
       session(),
-      [this, event = event_, wish]() mutable {
-        wish.reservation = fresh_id<reservation_id>(event);
-        return wish;
+      [this, event = event_, again = wish]() mutable {
+        again.reservation = fresh_id<reservation_id>(event, again.hold.queue_entry());
+        return again;
       },
-      [this, event = event_, id = h.id](const outcome& o) {
+      [this, event = event_, id = wish.hold](const outcome& o) {
         const auto* r = o.as<domain::reservation_reply>();
         if (r != nullptr)
           reservations_.push_back({event, r->reservation});
+        if (r != nullptr && r->method == domain::payment_method::redirect)
+          pages_.await_link(*r, name_);
         // Some try another card as soon as they can.
         bool may_try_again = o.why() == errc::method_not_accepted || o.why() == errc::payment_running ||
                              (r != nullptr && run_.dice.coin());
@@ -397,8 +434,8 @@ void user_client::repeat() {
     spoil(wish->once);
     call(
         to,
-        [this, event = old.event, again = *wish]() mutable {
-          again.hold = fresh_id<hold_id>(event);
+        [this, event = old.event, entry = old.entry, again = *wish]() mutable {
+          again.hold = fresh_id<hold_id>(event, entry);
           return again;
         },
         [this, event = old.event](const outcome& o) {
@@ -411,7 +448,7 @@ void user_client::repeat() {
     call(
         to,
         [this, event = old.event, again = *payment]() mutable {
-          again.reservation = fresh_id<reservation_id>(event);
+          again.reservation = fresh_id<reservation_id>(event, again.hold.queue_entry());
           return again;
         },
         [](const outcome&) {});
@@ -424,11 +461,12 @@ void user_client::repeat() {
 // ---- ids, as a bridge draws them -----------------------------------------------------------------------------------
 
 template <class Id>
-Id user_client::fresh_id(event_number event) {
+Id user_client::fresh_id(event_number event, ticket_number entry) {
   std::array<std::uint8_t, 14> random{};
   for (auto& byte : random)
     byte = static_cast<std::uint8_t>(run_.dice.next());
-  return make_routed_id<Id>(slot_of(event), event, random);
+  return run_.has_accounts_level() ? make_routed_id<Id>(slot_of(event), event, random, entry)
+                                   : make_routed_id<Id>(slot_of(event), event, random);
 }
 
 admission_id user_client::fresh_admission() {

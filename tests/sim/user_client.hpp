@@ -4,7 +4,9 @@
 
 #include "client.hpp"
 #include "operator_client.hpp"
+#include "page_buyers.hpp"
 #include "scene.hpp"
+#include "shop.hpp"
 
 #include "support/any_message.hpp"
 
@@ -17,7 +19,8 @@ namespace sluice::simulation {
 /// Owned by one run; lasts as long.
 class user_client {
 public:
-  user_client(scene& run, checkers& all, network& net, const operator_client& operators, std::string name);
+  user_client(scene& run, checkers& all, network& net, const operator_client& operators, page_buyers& pages,
+              shop& external, std::string name);
 
   void begin();
 
@@ -48,6 +51,7 @@ private:
   struct old_request {
     event_number event;
     test::any_message what;
+    ticket_number entry{};
   };
 
   void think();
@@ -69,6 +73,9 @@ private:
   void extend(const hold_id& chosen);
   void release(const hold_id& chosen);
   void pay(const hold_id& chosen);
+  /// Sets the method and the account as a bridge would, by the event's definition.
+  void choose_method(domain::pay_hold& wish, bool is_free);
+  void send_payment(const domain::pay_hold& wish);
   void cancel();
   void ask();
   void repeat();
@@ -76,7 +83,7 @@ private:
   ticket_number some_ticket();
   std::vector<domain::wanted_part> choose_parts(const domain::placed_event& plan);
   template <class Id>
-  Id fresh_id(event_number event);
+  Id fresh_id(event_number event, ticket_number entry);
   admission_id fresh_admission();
   domain::idempotency fresh_key();
 
@@ -91,7 +98,10 @@ private:
   checkers& checkers_;
   network& net_;
   const operator_client& operators_;
+  page_buyers& pages_;
+  shop& shop_;
   std::string name_;
+  chance payment_dice_; // for what needs feature level 5
   std::uint64_t joins_ = 0;
   std::uint64_t looks_ = 0;
   bool busy_ = false;
@@ -101,6 +111,7 @@ private:
   std::optional<ticket_number> ticket_;
   micros lazy_until_ = 0;
   std::optional<admission_id> admission_;
+  ticket_number entry_{}; // of the visit; a raffle replaces `ticket_`
   std::vector<own_hold> holds_;
   std::vector<old_request> old_;
   std::vector<own_reservation> reservations_;

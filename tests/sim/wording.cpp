@@ -12,11 +12,11 @@ std::string number(std::uint64_t n) {
   return std::to_string(n);
 }
 
-/// The last characters tell ids apart.
+/// The random characters in the middle tell ids apart.
 template <class Id>
 std::string brief(const Id& id) {
   auto text = to_text(id);
-  return text.substr(text.size() - 6);
+  return text.substr(text.size() / 2, 6);
 }
 
 std::string words_for(const std::vector<domain::wanted_part>& parts) {
@@ -31,6 +31,16 @@ std::string words_for(const std::vector<domain::wanted_part>& parts) {
   return text;
 }
 
+std::string words_for(const domain::refund_record& r) {
+  auto text = "refund " + number(r.number) + " of " + std::to_string(r.amount) + " " + std::string{word_of(r.state)} +
+              " by " + std::string{word_of(r.source)} + " " + r.failure;
+  if (r.replaced_by > 0)
+    text += " replaced by " + number(r.replaced_by);
+  for (const auto& part : r.parts)
+    text += " block " + number(part.block.value) + " x" + number(part.count());
+  return text;
+}
+
 } // namespace
 
 std::string words_for(const domain::fact& f) {
@@ -38,7 +48,7 @@ std::string words_for(const domain::fact& f) {
       overloaded{
           [](const domain::event_changed& x) {
             return "event_changed " + x.what + " rate " + number(x.users_per_minute) + " cap " +
-                   number(x.max_active_users);
+                   number(x.max_active_users) + " " + x.detail;
           },
           [](const domain::user_joined& x) {
             return "joined " + x.user + " ticket " + number(x.ticket.value) +
@@ -71,7 +81,14 @@ std::string words_for(const domain::fact& f) {
           },
           [](const domain::reservation_moved& x) {
             return "reservation " + brief(x.reservation) + " of " + x.user + " hold " + brief(x.hold) + " " +
-                   std::string{word_of(x.state)} + " " + x.reason;
+                   std::string{word_of(x.state)} + " " + x.reason + " " + std::to_string(x.amount) + " " +
+                   std::string{word_of(x.method)} + " " + x.account.name + x.order_id;
+          },
+          [](const domain::refund_moved& x) {
+            return "reservation " + brief(x.reservation) + (x.is_new ? " new " : " ") + words_for(x.refund);
+          },
+          [](const domain::payment_noted& x) {
+            return "reservation " + brief(x.reservation) + " of " + x.user + " " + x.what + " " + x.detail;
           },
           [](const domain::seats_named& x) {
             auto text = "named block " + number(x.block.value) + " " + x.id + ":";
@@ -112,7 +129,7 @@ std::string words_for(const test::any_message& m) {
           text += " opens " + std::to_string(to_ms(*opens));
         if (const auto& closes = x.definition.sale_closes_at)
           text += " closes " + std::to_string(to_ms(*closes));
-        return text;
+        return x.definition.payment.empty() ? text : text + " payment " + x.definition.payment;
       },
       [](const domain::control_event& x) { return "control " + number(static_cast<std::uint64_t>(x.action)); },
       [](const domain::set_admission& x) {
@@ -133,15 +150,42 @@ std::string words_for(const test::any_message& m) {
       [](const domain::extend_hold& x) { return "extend_hold " + brief(x.hold) + " request " + x.request_id; },
       [](const domain::release_hold& x) { return "release_hold " + brief(x.hold); },
       [](const domain::pay_hold& x) {
-        return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key;
+        return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key + " " +
+               std::string{word_of(x.method)} + " " + x.account.name;
       },
+      [](const domain::payment_hint& x) {
+        return "payment_hint " + brief(x.reservation) +
+               (x.approval ? " approves " + std::to_string(x.approval->amount) : "");
+      },
+      [](const domain::abandon_payment& x) { return "abandon_payment " + brief(x.reservation); },
+      [](const domain::begin_external_checkout& x) { return "begin_external_checkout " + brief(x.hold); },
+      [](const domain::book_external& x) {
+        return "book_external " + brief(x.hold) + " " + x.order_id + " for " + std::to_string(x.amount);
+      },
+      [](const domain::release_external& x) { return "release_external " + brief(x.hold); },
+      [](const domain::refund_reservation& x) {
+        return "refund " + brief(x.reservation) + " key " + x.key + words_for(x.parts) +
+               (x.all_seats ? " all seats" : "") + (x.amount ? " amount " + std::to_string(*x.amount) : "");
+      },
+      [](const domain::resolve_refund& x) {
+        return (x.retry ? "retry " : "resolve ") + brief(x.reservation) + " refund " + number(x.number);
+      },
+      [](const domain::note_provider_change& x) {
+        return "note_provider_change " + brief(x.reservation) + " refunded " +
+               std::to_string(x.report.refunded.value_or(0)) + " knowing " + number(x.refunds_known);
+      },
+      [](const domain::restore_payment& x) { return "restore_payment " + brief(x.reservation) + words_for(x.parts); },
+      [](const domain::assign_reservation& x) { return "assign " + brief(x.reservation) + " to " + x.user; },
+      [](const domain::ask_owner& x) { return "ask_owner " + brief(x.reservation); },
+      [](const domain::cancel_event&) { return std::string{"cancel_event"}; },
+      [](const domain::cap_admission& x) { return "cap_admission " + number(x.users_per_minute); },
       [](const domain::cancel_reservation& x) {
         return "cancel " + brief(x.reservation) + (x.by_operator ? " by an operator" : "");
       },
       [](const domain::charge_settled& x) {
         return "charge_settled " + brief(x.reservation) + " step " + number(static_cast<std::uint64_t>(x.step)) +
                " attempt " + number(x.attempt) + " outcome " + number(static_cast<std::uint64_t>(x.outcome)) +
-               (x.payment ? " " + std::string{word_of(*x.payment)} : "");
+               (x.payment ? " " + std::string{word_of(*x.payment)} : "") + " fault " + std::string{word_of(x.fault)};
       },
       [](const domain::register_event& x) { return "register " + x.slug; },
       [](const auto&) { return std::string{"another message"}; },
@@ -164,6 +208,7 @@ std::string words_for(const domain::reply& r) {
             return "reservation " + brief(x.reservation) + " " + std::string{word_of(x.state)} + " " + x.reason;
           },
           [](const domain::reservations_reply& x) { return number(x.reservations.size()) + " reservations"; },
+          [](const domain::owner_reply& x) { return "owner " + x.user; },
           [](const domain::event_reply& x) { return "event revision " + number(x.revision); },
           [](const domain::registered_reply& x) { return "event number " + number(x.number.value); },
           [](const auto&) { return std::string{"another reply"}; },

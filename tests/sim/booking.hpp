@@ -1,0 +1,82 @@
+// A reservation as the feed describes it.
+#pragma once
+
+#include "agenda.hpp"
+
+#include "domain/payment_types.hpp"
+#include "domain/states.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace sluice::simulation {
+
+/// What reservations add to the figures of their event.
+struct sale_totals {
+  std::int64_t seats = 0;
+  std::int64_t revenue = 0;
+  std::int64_t refunds_owed = 0;
+  std::int64_t money_owed = 0;
+  std::int64_t at_shop = 0; // buyers at the shop's checkout
+  std::int64_t at_page = 0; // who got a link and are still PAYING; the feed does not say when they leave the page
+
+  void add(const sale_totals& other, std::int64_t times) {
+    seats += times * other.seats;
+    revenue += times * other.revenue;
+    refunds_owed += times * other.refunds_owed;
+    money_owed += times * other.money_owed;
+    at_shop += times * other.at_shop;
+    at_page += times * other.at_page;
+  }
+};
+
+struct booking {
+  event_number event;
+  hold_id hold;
+  std::string user;
+  domain::reservation_state state{};
+  std::uint32_t seats = 0; // that it still has; a cancelled one keeps its last
+  std::int64_t amount = 0;
+  micros failed_at = 0;
+  log_time began{};
+  log_index changed_at = 0;
+
+  domain::payment_method method{};
+  std::string account;
+  std::string order_id;
+  std::vector<domain::priced_part> parts; // like `seats`; empty below feature level 4
+  std::vector<domain::refund_record> refunds;
+  domain::dispute_state dispute{};
+  bool has_link = false;
+  bool was_confirmed = false;
+  bool is_cancelled = false; // by a refund record
+  bool is_restored = false;
+  sale_totals counted; // in its event's totals
+
+  /// What no refund has claimed.
+  std::int64_t left() const {
+    auto rest = amount;
+    for (const auto& refund : refunds)
+      rest -= refund.replaced_by == 0 ? refund.amount : 0;
+    return rest;
+  }
+
+  bool has_refund(domain::refund_state wanted) const {
+    return std::any_of(refunds.begin(), refunds.end(), [wanted](const auto& r) { return r.state == wanted; });
+  }
+
+  bool owes_money() const {
+    return has_refund(domain::refund_state::failed) || has_refund(domain::refund_state::uncertain);
+  }
+
+  /// Whether Sluice has a payment or a refund of it that the provider has not yet accepted.
+  bool awaits_provider() const {
+    auto is_unsent = [](const auto& r) { return r.state == domain::refund_state::pending && r.provider_id.empty(); };
+    return state == domain::reservation_state::paying || state == domain::reservation_state::stuck ||
+           (state == domain::reservation_state::refund_pending && refunds.empty()) ||
+           std::any_of(refunds.begin(), refunds.end(), is_unsent);
+  }
+};
+
+} // namespace sluice::simulation

@@ -1,0 +1,129 @@
+// Every refund has a cause, returns only seats that its reservation has, and takes no more than is left.
+#include "check_money.hpp"
+
+#include <algorithm>
+
+namespace sluice::simulation {
+
+using domain::refund_source;
+using domain::refund_state;
+using domain::reservation_state;
+
+namespace {
+
+/// False: `parts` does not have all of it.
+bool take_out(std::vector<domain::priced_part>& parts, const domain::priced_part& returned) {
+  auto part = std::find_if(parts.begin(), parts.end(), [&](const auto& p) { return p.block == returned.block; });
+  if (part == parts.end() || part->quantity < returned.quantity)
+    return false;
+  part->quantity -= returned.quantity;
+  for (const auto& seat : returned.seats)
+    if (std::erase(part->seats, seat) != 1)
+      return false;
+  if (part->count() == 0)
+    parts.erase(part);
+  return true;
+}
+
+/// A card provider does not say who refunded the rest, so a refund in its dashboard may stand in.
+bool may_have_paid(const payment& p, std::uint32_t number) {
+  return p.is_tampered || std::any_of(p.refunds.begin(), p.refunds.end(), [&](const auto& refund) {
+           return refund.report.number == number || (p.account.empty() && refund.report.number == 0);
+         });
+}
+
+} // namespace
+
+void money_checker::on(const entry_stamp& at, event_number, const domain::refund_moved& f) {
+  auto found = bookings_.find(f.reservation);
+  if (found == bookings_.end() || !found->second.was_confirmed || found->second.user != f.user)
+    return fail(at, f.reservation, "it has a refund, but was never confirmed for " + f.user);
+  auto& b = found->second;
+  const auto& refund = f.refund;
+  if (refund.amount < 0 || refund.number < 1 || refund.number > b.refunds.size() + 1)
+    return fail(at, f.reservation, "refund " + std::to_string(refund.number) + " is out of order, or negative");
+  if (refund.number > b.refunds.size())
+    add_refund(at, f, b);
+  else
+    move_refund(at, f, b);
+  run_.counts[deed::refund_owed] += refund.is_owed() ? 1 : 0;
+  bool was_sent =
+      refund.amount > 0 && refund.source != refund_source::provider && b.method != domain::payment_method::external;
+  const auto* p = provider_.find(f.reservation);
+  if (was_sent && refund.state == refund_state::succeeded && (p == nullptr || !may_have_paid(*p, refund.number)))
+    return fail(at, f.reservation, "refund " + std::to_string(refund.number) + " succeeded, but the provider has none");
+  changed(at, f.reservation, b);
+}
+
+void money_checker::add_refund(const entry_stamp& at, const domain::refund_moved& f, booking& b) {
+  if (f.is_new && !has_cause(at, f, b))
+    return fail(at, f.reservation, "refund " + std::to_string(f.refund.number) + " is not what anybody asked for");
+  b.refunds.push_back(f.refund);
+  if (!f.is_new || b.is_cancelled) {
+    b.is_cancelled = f.cancels;
+    return;
+  }
+  auto kept = b.parts;
+  std::uint32_t returned = 0;
+  for (const auto& part : f.refund.parts) {
+    returned += part.count();
+    if (!b.parts.empty() && !take_out(kept, part))
+      return fail(at, f.reservation, "a refund returns seats that it does not have");
+  }
+  if (f.cancels != (returned == b.seats))
+    return fail(at, f.reservation, "it is cancelled while it keeps seats, or stays confirmed without any");
+  b.is_cancelled = f.cancels;
+  if (f.cancels)
+    return;
+  ++run_.counts[deed::refunded_in_part];
+  stock_.refunded_in_part(b.event, b.hold);
+  b.seats -= returned;
+  b.parts = std::move(kept);
+}
+
+bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved& f, const booking& b) {
+  const auto& refund = f.refund;
+  bool returns_all = f.cancels && (refund.amount == b.left() || b.dispute == domain::dispute_state::lost);
+  switch (refund.source) {
+  case refund_source::buyer:
+    entry_[b.event].cancelled_by_buyers.push_back(f.reservation);
+    return returns_all && asked_.cancelled(f.reservation, f.user) && b.method != domain::payment_method::external;
+  case refund_source::event:
+    return returns_all && lines_.cancelled_at(b.event).value_or(at.index + 1) <= at.index;
+  case refund_source::admin:
+  case refund_source::shop:
+    return asked_.refunded(f.reservation) || (returns_all && asked_.cancelled_by_operator(f.reservation));
+  case refund_source::provider:
+    return refund.parts.empty() && provider_.find(f.reservation) != nullptr;
+  }
+  return false;
+}
+
+void money_checker::move_refund(const entry_stamp& at, const domain::refund_moved& f, booking& b) {
+  auto& known = b.refunds[f.refund.number - 1];
+  bool is_resolved = f.refund.state == refund_state::resolved;
+  run_.counts[deed::refund_resolved] += is_resolved ? 1 : 0;
+  bool goes_back = (is_resolved && !known.is_owed()) || known.replaced_by != 0 ||
+                   (known.state == refund_state::succeeded && f.refund.state == refund_state::pending);
+  if (f.is_new || goes_back || f.refund.amount > known.amount || f.refund.parts != known.parts)
+    return fail(at, f.reservation,
+                "refund " + std::to_string(known.number) + " cannot change from " + std::string{word_of(known.state)} +
+                    " to " + std::string{word_of(f.refund.state)} + " in this way");
+  known = f.refund;
+}
+
+void money_checker::check_refunds(const entry_stamp& at, const reservation_id& id, const booking& b) {
+  if (b.left() < 0)
+    return fail(at, id, "its refunds exceed its payment by " + std::to_string(-b.left()));
+  if (!b.is_cancelled)
+    return;
+  bool is_pending = b.has_refund(refund_state::pending);
+  bool fits = b.state == reservation_state::refund_pending || b.state == reservation_state::stuck ? is_pending
+              : b.state == reservation_state::refund_failed
+                  ? b.owes_money()
+                  : b.state != reservation_state::confirmed && !is_pending && !b.owes_money();
+  if (!fits)
+    fail(at, id, "it is " + std::string{word_of(b.state)} + ", which its refunds contradict");
+}
+
+} // namespace sluice::simulation

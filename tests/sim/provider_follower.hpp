@@ -1,0 +1,35 @@
+// Tells sessions of what happens to their payments at the provider: refunds that complete or fail, refunds in the dashboard,
+// and disputes. It stands in for the reconciler in the runs that do not host it.
+#pragma once
+
+#include "client.hpp"
+#include "sim_provider.hpp"
+
+#include <set>
+
+namespace sluice::simulation {
+
+/// Owned by one run; lasts as long.
+class provider_follower {
+public:
+  provider_follower(scene& run, const checkers& all, network& net, sim_provider& provider);
+
+  /// The reconciler does this work in this run.
+  void rest() { provider_.on_change = nullptr; }
+
+  bool is_at_work() const { return !followed_.empty(); }
+
+private:
+  void follow(const reservation_id& id, int tries_left);
+  void tell(const reservation_id& id);
+  bool is_recorded(const reservation_id& id) const;
+
+  scene& run_;
+  const checkers& checkers_;
+  network& net_;
+  sim_provider& provider_;
+  chance dice_;
+  std::set<reservation_id> followed_;
+};
+
+} // namespace sluice::simulation
