@@ -10,13 +10,14 @@ namespace sluice::admission {
 admission_job::admission_job(parts p)
     : parts_{std::move(p)}, commands_{parts_.routes}, presence_{{&parts_.models, &commands_, &parts_.calls}},
       outflow_{{&commands_, parts_.read_node}}, order_{{&parts_.models, &commands_, parts_.secrets, &parts_.feeds}},
-      visits_{commands_} {
+      visits_{commands_}, caps_{commands_, parts_.accounts, parts_.budget} {
   parts_.jobs.every(std::chrono::seconds{1}, "admission", [this](time_point now) { step(now); });
 }
 
 void admission_job::step(time_point now) {
   auto others = parts_.reachable_others();
   bool are_visitors_reconnecting = grace_.update(now, others);
+  std::vector<std::shared_ptr<http::event_view>> led;
   for (const auto& event : parts_.models.all()) {
     visits_.look(now, *event);
     audit_unchecked(*event);
@@ -26,7 +27,10 @@ void admission_job::step(time_point now) {
       presence_.look(event, others);
     outflow_.look(now, *event);
     order_.look(now, event);
+    led.push_back(event);
   }
+  if (auto catalogue = parts_.models.catalogue(); catalogue->feature_level >= domain::accounts_level)
+    caps_.step(now, led);
 }
 
 /// Warns when the gate begins to fail open, and writes the audit entry once the event's partition has a leader again.

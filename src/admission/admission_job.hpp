@@ -1,8 +1,9 @@
 // The background job for all queues: once a second it renews visits and, for the events that this node leads, marks
-// silent visitors as away, adjusts the admission rate and signs the queue's order.
+// silent visitors as away, adjusts and caps the admission rate, and signs the queue's order.
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "admission/cap_controller.hpp"
 #include "admission/decisions.hpp"
 #include "admission/order_watch.hpp"
 #include "admission/outflow_watch.hpp"
@@ -27,6 +28,8 @@ public:
     std::function<void(const domain::note_deed&)> write_audit;
     std::function<void(event_number, node::sale_reading&)> read_node;
     std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    const payments::account_directory& accounts;
+    payment_budget& budget;
   };
 
   explicit admission_job(parts p);
@@ -44,6 +47,7 @@ private:
   node::outflow_watch outflow_;
   node::order_watch order_;
   node::visit_watch visits_;
+  cap_controller caps_;
 };
 
 } // namespace sluice::admission

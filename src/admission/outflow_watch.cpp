@@ -23,6 +23,7 @@ void outflow_watch::look(clock::time_point now, const http::event_view& event) {
   event.with_board([&](const http::serving_board& board) {
     const auto& f = board.figures();
     r.rate = f.admission.users_per_minute;
+    r.is_capped = f.admission_cap > 0 && r.rate >= f.admission_cap;
     r.waiting = f.waiting;
     r.active = f.active;
     r.payments_open = f.charges_open;

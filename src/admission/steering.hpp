@@ -25,6 +25,7 @@ struct sale_reading {
   std::uint32_t active_most = 0;            // the cap; 0: none
   std::chrono::seconds hold_to_payment{};   // see checkout_time
   std::chrono::seconds hold_lasts{};
+  bool is_capped = false; // the payment account's cap decides the rate
 };
 
 /// Estimates the time from hold to payment by Little's law: the time for which seats were held in a minute, divided by the
@@ -105,7 +106,7 @@ inline std::optional<steering_advice> advise(const sale_reading& r) {
     auto slower = std::max(r.least, r.rate / 2);
     return slower < r.rate ? std::optional{steering_advice{slower, std::move(why)}} : std::nullopt;
   }
-  if (r.rate >= r.most || r.waiting == 0 || is_saturated(r))
+  if (r.rate >= r.most || r.waiting == 0 || r.is_capped || is_saturated(r))
     return std::nullopt;
   auto faster = std::min(r.most, r.rate + std::max<std::uint32_t>(r.most / 20, 1));
   return steering_advice{faster, "payments and nodes keep up"};

@@ -164,9 +164,11 @@ void event::on(const moment& at, const complete_visit& c, effects& out) {
 }
 
 reply event::ask(const entry_time& now, const event_query& q) const {
-  const auto& c = std::get<ask_ticket>(q);
   if (!founded())
     return refusal{errc::event_unknown, {}, {}};
+  if (const auto* wanted = std::get_if<ask_owner>(&q))
+    return owner_of(wanted->reservation);
+  const auto& c = std::get<ask_ticket>(q);
   auto ticket = own(c.user, c.ticket);
   return ticket ? reply{reply_for(*ticket, now)} : refusal{errc::ticket_unknown, {}, {}};
 }
@@ -193,7 +195,18 @@ void event::on(const moment& at, const come_back& c, effects& out) {
 
 void event::on(const moment& at, const steer& c, effects& out) {
   if (room_.steer(at.now.log, c.users_per_minute)) {
-    out.push_back(fact{event_changed{"steered", room_.rate(), definition().admission.max_active_users, {}, c.why}});
+    out.push_back(
+        fact{event_changed{"steered", room_.steered_rate(), definition().admission.max_active_users, {}, c.why}});
+    board_changed_ = true;
+  }
+  out.push_back(answer{done{}});
+}
+
+void event::on(const moment& at, const cap_admission& c, effects& out) {
+  if (room_.set_cap(at.now.log, c.users_per_minute)) {
+    auto cap = c.users_per_minute == 0 ? "no cap" : "at most " + std::to_string(c.users_per_minute) + " users a minute";
+    out.push_back(
+        fact{event_changed{"capped", room_.rate(), definition().admission.max_active_users, {}, cap + ": " + c.why}});
     board_changed_ = true;
   }
   out.push_back(answer{done{}});

@@ -36,15 +36,28 @@ std::vector<ticket_number> waiting_room::configure(log_time now, const admission
 
 bool waiting_room::steer(log_time now, std::uint32_t users_per_minute) {
   auto wished = std::clamp(users_per_minute, settings_.slowest(), settings_.users_per_minute);
-  if (!settings_.adaptive || wished == rate())
+  if (!settings_.adaptive || wished == steered_rate())
     return false;
   count_.steered = wished == settings_.users_per_minute ? 0 : wished; // whatever that becomes
-  flow_.configure(now, wished, settings_.batch_ms);
+  flow_.configure(now, rate(), settings_.batch_ms);
+  count_.flow = flow_.saved();
+  return true;
+}
+
+bool waiting_room::set_cap(log_time now, std::uint32_t users_per_minute) {
+  if (std::exchange(count_.cap, users_per_minute) == users_per_minute)
+    return false;
+  flow_.configure(now, rate(), settings_.batch_ms);
   count_.flow = flow_.saved();
   return true;
 }
 
 std::uint32_t waiting_room::rate() const {
+  bool is_capped = count_.cap > 0 && !is_planted(planted::ignores_provider_cap);
+  return is_capped ? std::min(count_.cap, steered_rate()) : steered_rate();
+}
+
+std::uint32_t waiting_room::steered_rate() const {
   if (!settings_.adaptive || count_.steered == 0)
     return settings_.users_per_minute;
   return std::clamp(count_.steered, settings_.slowest(), settings_.users_per_minute);

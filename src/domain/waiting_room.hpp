@@ -62,6 +62,7 @@ public:
     outflow::state flow;
     traffic::state rush;
     std::uint32_t steered = 0;        // people a minute, as the nodes wished last; 0: they never did
+    std::uint32_t cap = 0;            // people a minute that the payment account can serve; 0: no cap
     std::vector<std::uint64_t> turns; // by lane, once the event has lanes
 
     static void fields(auto& m, auto& f) {
@@ -85,8 +86,15 @@ public:
   /// The nodes' wish for the rate, as far as the settings allow it. True: that changes it.
   bool steer(log_time now, std::uint32_t users_per_minute);
 
+  /// The payment account's cap on the rate; 0: none. True: that changes it.
+  bool set_cap(log_time now, std::uint32_t users_per_minute);
+
+  std::uint32_t rate_cap() const { return count_.cap; }
+
   /// People a minute, at present.
   std::uint32_t rate() const;
+  /// The same without the cap.
+  std::uint32_t steered_rate() const;
 
   static constexpr std::size_t lapses_max = 10'000;
 

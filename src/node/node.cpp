@@ -6,6 +6,7 @@
 #include "delivery/consumer_watch.hpp"
 #include "delivery/feed_reader.hpp"
 #include "delivery/feed_server.hpp"
+#include "diagnosis/diagnose.hpp"
 #include "domain/feature_level.hpp"
 #include "node/backup_service.hpp"
 #include "node/clock_service.hpp"
@@ -65,12 +66,13 @@ struct node::components {
   cluster& peers = attach_cluster();
   clock_service clocks{{who, settings.bridge, models, peers.lines(), calls, jobs, metrics}};
   replica_host replicas{{settings, who, folder, peers, clocks, routes, jobs, metrics}};
-  payment_service payments{{settings.payment_provider, server.edge().limits.connections_max, sale_actors.system(),
-                            models, routes, calls, jobs, metrics, peers.published()}};
+  std::function<std::vector<node_id>()> reachable_others = [this] { return peers.reachable_others(); };
+  admission::payment_budget budget{{calls, jobs, metrics, reachable_others}};
+  payment_service payments{{settings, who.seal_key, server.edge().limits.connections_max, sale_actors.system(), models,
+                            routes, calls, jobs, metrics, peers.published(), budget.gate()}};
 
   std::function<bool(event_number)> leads = [this](event_number event) { return peers.leads(event); };
   std::function<std::shared_ptr<const http::credentials>()> secrets = [this] { return server.secrets(); };
-  std::function<std::vector<node_id>()> reachable_others = [this] { return peers.reachable_others(); };
   std::function<void(const domain::note_deed&)> write_audit = [this](const auto& entry) { peers.note(entry); };
   std::chrono::seconds feed_retention{settings.feed_retention_seconds};
 
@@ -81,12 +83,12 @@ struct node::components {
   consumer_watch consumers{{{&commands, &feed, who.seal_key, settings.webhook_hosts}, &calls, &routes, &metrics}};
   audit::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   audit::audit_jobs audits{{folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds,
-                            settings.payment_provider, std::chrono::seconds{settings.reconcile_seconds}, feed_retention,
-                            leads, secrets}};
+                            payments.accounts(), job_actors.system(), std::chrono::seconds{settings.reconcile_seconds},
+                            feed_retention, leads, secrets}};
   admission::admission_job queues{{who.name, models, routes, calls, event_feeds, jobs, leads,
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
                                    write_audit, [this](event_number event, sale_reading& r) { read_node(event, r); },
-                                   secrets}};
+                                   secrets, payments.accounts(), budget}};
   edge_watch abuse{
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 
@@ -123,7 +125,10 @@ cluster& node::components::attach_cluster() {
 void node::components::read_node(event_number event, sale_reading& r) const {
   auto usage = resources.usage();
   auto replica = replicas.statuses().of(routes.partition_of(event));
-  r.is_provider_away = peers.payments_away_since().has_value();
+  auto view = models.find(event);
+  auto plan = view ? view->plan() : nullptr;
+  r.is_provider_away = plan && !plan->definition().pays_externally() &&
+                       peers.payments_away_since(plan->definition().payment).has_value();
   r.load_percent = usage.load_percent;
   r.payment_took = payments.recent_step_duration();
   r.is_shop_well = usage.is_shop_healthy;
@@ -141,10 +146,12 @@ void node::components::start() {
                  .backups = &backups,
                  .inspection = &inspection,
                  .feed = &feed,
-                 .cards = &payments.cards()});
+                 .cards = &payments.cards(),
+                 .accounts = &payments.accounts()});
   jobs.every(milliseconds{250}, "rate limits", [this](auto) { abuse.tick(); });
-  jobs.every(std::chrono::seconds{1}, "audits and consumers", [this](auto) {
-    if (!health.has_served() || peers.feature_level() < domain::consumers_level)
+  jobs.every(std::chrono::seconds{1}, "audits and consumers", [this, has_started = false](auto) mutable {
+    has_started = has_started || diagnosis::has_started(health.observe_readiness());
+    if (!has_started || peers.feature_level() < domain::consumers_level)
       return;
     audits.tick();
     consumers.look();
@@ -175,6 +182,7 @@ void node::components::stop() {
   pools.stop();
   resources.stop();
   replicas.take_checkpoints();
+  budget.gate().stop();
   payments.stop();
   peers.stop();
   replicas.stop();
@@ -199,6 +207,7 @@ void node::stop() {
 
 void node::reload_certificates() {
   components_->resources.reload_certificates();
+  components_->payments.reload_secrets();
 }
 
 std::uint16_t node::port() const {
