@@ -1,0 +1,90 @@
+// The calls that a shop with external checkout makes to Sluice. Each is idempotent, so it is repeated until a node decides it.
+
+/** @typedef {{id: string, row: string, number: string, price: number}} Seat */
+/**
+ * @typedef {object} Reservation
+ * @property {string} reservationId
+ * @property {string} state
+ * @property {Seat[]} seats
+ * @property {string} [area]
+ * @property {number} [quantity]
+ * @property {number} amount in minor units
+ * @property {string} currency
+ * @property {string} [payBefore]
+ * @property {number} [refundedAmount]
+ */
+
+/** Sluice refused the call, and changed nothing. Any other error leaves the outcome unknown. */
+export class Refusal extends Error {
+  /** @param {number} status @param {{code: string, detail: string}} problem */
+  constructor(status, problem) {
+    super(problem.detail);
+    this.status = status;
+    this.code = problem.code;
+  }
+}
+
+export class Sluice {
+  /** @param {string[]} nodes their URLs @param {string} key with the role `caller` */
+  constructor(nodes, key) {
+    this.nodes = nodes;
+    this.key = key;
+    this.current = 0;
+  }
+
+  /** Pins the hold while the buyer pays. @param {string} event @param {string} hold */
+  checkout(event, hold) {
+    return this.send('POST', [event, 'holds', hold, 'checkout'], {});
+  }
+
+  /** @param {string} event @param {string} hold */
+  release(event, hold) {
+    return this.send('DELETE', [event, 'holds', hold, 'checkout']);
+  }
+
+  /** @param {string} event @param {string} hold @param {string} orderId @param {number} amount */
+  book(event, hold, orderId, amount) {
+    return this.send('POST', [event, 'holds', hold, 'book'], { orderId, amount });
+  }
+
+  /** @param {string} event @param {string} reservation @param {object} what seats or an amount @param {string} once */
+  refund(event, reservation, what, once) {
+    return this.send('POST', [event, 'orders', reservation, 'refunds'], what, { 'Idempotency-Key': once });
+  }
+
+  /** After a restore. @param {string} event @param {string} orderId @param {Reservation} booked as Sluice last returned it */
+  resend(event, orderId, booked) {
+    const { reservationId, seats, area, quantity, amount, refundedAmount = 0 } = booked;
+    const items = area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
+    return this.send('POST', [event, 'orders'], { orderId, reservationId, amount: amount - refundedAmount, ...items });
+  }
+
+  /**
+   * @param {string} method
+   * @param {string[]} path
+   * @param {object} [body]
+   * @param {Record<string, string>} [headers]
+   * @returns {Promise<Reservation>}
+   */
+  async send(method, path, body, headers = {}) {
+    const deadline = Date.now() + 60_000;
+    for (;;) {
+      try {
+        const response = await fetch(`${this.nodes[this.current]}/api/v1/events/${path.map(encodeURIComponent).join('/')}`, {
+          method,
+          headers: { Authorization: `Bearer ${this.key}`, ...(body && { 'Content-Type': 'application/json' }), ...headers },
+          body: body && JSON.stringify(body),
+          signal: AbortSignal.timeout(10_000),
+        });
+        const answer = await response.json();
+        if (response.ok) return answer;
+        if (response.status < 500 && response.status !== 429 && answer.code) throw new Refusal(response.status, answer);
+        throw new Error(`Sluice answered ${response.status}`);
+      } catch (error) {
+        if (error instanceof Refusal || Date.now() > deadline) throw error;
+      }
+      this.current = (this.current + 1) % this.nodes.length;
+      await new Promise((resolve) => setTimeout(resolve, 500));
+    }
+  }
+}
