@@ -9,3 +9,6 @@ add_test(NAME words_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURC
 set_tests_properties(words_tests PROPERTIES LABELS browser TIMEOUT 30)
 add_test(NAME openapi_live_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/openapi_live_test.py")
 set_tests_properties(openapi_live_tests PROPERTIES LABELS e2e TIMEOUT 120 ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+add_test(NAME browser_payment_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/payments_test.py")
+set_tests_properties(browser_payment_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 600 PROCESSORS 2
+                     ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")

@@ -13,6 +13,7 @@ USES: dict[str, str] = {
     "crypto": "core",
     "domain": "core",
     "codec": "domain",
+    "reconciliation": "domain",
     "storage": "core",
     "cluster": "storage",
     "feed": "cluster",
@@ -23,7 +24,7 @@ USES: dict[str, str] = {
     "auth": "crypto codec",
     "views": "net actors feed",
     "rpc": "crypto actors feed diagnosis",
-    "payments": "crypto views",
+    "payments": "crypto views reconciliation",
     "abuse": "views rpc",
     "delivery": "views rpc",
     "audit": "auth payments delivery history",
@@ -36,7 +37,7 @@ USES: dict[str, str] = {
 # Single headers that a module may include beyond that.
 EXCEPTIONS: set[tuple[str, str]] = {("gate", "views/unchecked_passes.hpp")}
 # Modules that the simulator runs, and what they must not include.
-PURE = {"core", "domain", "codec", "feed", "history"}
+PURE = {"core", "domain", "codec", "feed", "history", "reconciliation"}
 IMPURE = re.compile(r"<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)")
 # Pure folders inside other modules, and all the project headers that they may include.
 PURE_FOLDERS: dict[str, tuple[str, ...]] = {
