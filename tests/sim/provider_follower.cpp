@@ -8,20 +8,23 @@ provider_follower::provider_follower(scene& run, const checkers& all, network& n
     : run_{run}, checkers_{all}, net_{net}, provider_{provider}, dice_{mix(run.options.seed) ^ 0xACC6} {
   provider.on_change = [this](const reservation_id& id) {
     constexpr int tries = 5; // after the storm, and while nothing else happens to the reservation
-    if (followed_.insert(id).second)
-      follow(id, tries);
+    if (followed_.insert_or_assign(id, tries).second)
+      follow(id);
   };
 }
 
-void provider_follower::follow(const reservation_id& id, int tries_left) {
-  run_.time.after(dice_.between(100, 4'000) * ms, [this, id, tries_left] {
+void provider_follower::follow(const reservation_id& id) {
+  run_.time.after(dice_.between(100, 4'000) * ms, [this, id] {
+    auto& tries_left = followed_.at(id);
     const auto* b = checkers_.money.find(id);
     if (b == nullptr || checkers_.lines.removed(b->event) || tries_left == 0 || is_recorded(id)) {
       followed_.erase(id);
       return;
     }
     tell(id);
-    follow(id, run_.stormy || b->awaits_provider() ? tries_left : tries_left - 1);
+    if (!run_.stormy && !b->awaits_provider())
+      --tries_left;
+    follow(id);
   });
 }
 

@@ -5,7 +5,7 @@
 #include "client.hpp"
 #include "sim_provider.hpp"
 
-#include <set>
+#include <map>
 
 namespace sluice::simulation {
 
@@ -20,7 +20,7 @@ public:
   bool is_at_work() const { return !followed_.empty(); }
 
 private:
-  void follow(const reservation_id& id, int tries_left);
+  void follow(const reservation_id& id);
   void tell(const reservation_id& id);
   bool is_recorded(const reservation_id& id) const;
 
@@ -29,7 +29,7 @@ private:
   network& net_;
   sim_provider& provider_;
   chance dice_;
-  std::set<reservation_id> followed_;
+  std::map<reservation_id, int> followed_; // tries that are left
 };
 
 } // namespace sluice::simulation

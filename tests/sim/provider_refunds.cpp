@@ -78,7 +78,8 @@ void sim_provider::move_refund_later(const reservation_id& id, std::size_t nth, 
 
 void sim_provider::plan_later_changes(const reservation_id& id) {
   const auto& habits = run_.settings.payments;
-  if (!run_.has_accounts_level() || (ledger_.at(id).account.empty() && habits.whole_refunds_only))
+  const auto& p = ledger_.at(id);
+  if (!run_.has_accounts_level() || p.captured_after_error || (p.account.empty() && habits.whole_refunds_only))
     return;
   if (has_account_habit(fault::dashboard_refund, habits.dashboard_refund))
     run_.time.after(accounts_dice_.between(0, 10 * second), [this, id] { refund_in_dashboard(id); });

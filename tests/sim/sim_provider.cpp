@@ -161,7 +161,10 @@ provider_answer sim_provider::perform(const provider_request& r) {
   bool is_card = r.details.account.name.empty();
   bool is_final_refusal = a.is_final && r.step == charge_step::refund && run_.has_accounts_level() &&
                           (r.details.refund_number > 0 || r.details.is_rest);
-  if (a.status == server_error || is_final_refusal || (!is_card && a.status != conflict))
+  // Sluice repeats the key of a whole refund by card, as it does below feature level 5, so that error must pass.
+  if (a.status == server_error && is_card && r.step == charge_step::refund && !r.is_partial)
+    keys_.insert_or_assign(key, remembered{a, run_.time.now() + 5 * second, r});
+  else if (a.status == server_error || is_final_refusal || (!is_card && a.status != conflict))
     keys_.insert_or_assign(key, remembered{a, std::numeric_limits<micros>::max(), r});
   else if (a.status == ok)
     keys_.insert_or_assign(key, remembered{a, run_.time.now() + run_.settings.key_life, r});

@@ -63,7 +63,9 @@ TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything
     // Only one seed in four spoils states, and only clusters of three can tell.
     // A move waits only where a note is slow just then.
     // Lots are drawn only where the sale opens with people in front of it.
+    // Those of payment accounts are shared among the ways to pay.
     auto least = is_rare                                                    ? 2
+                 : which >= deed::redirected                                ? 30
                  : which == deed::drawn                                     ? 10
                  : which == deed::called_off || which == deed::another_card ? 20
                  : which == deed::found_untrue                              ? 100
