@@ -143,6 +143,7 @@ public:
       s.finish();
     }
     read_cancel_policy(r);
+    read_payment(r);
     read_categories(r);
     read_places(r);
     read_settings(r);
@@ -191,6 +192,15 @@ private:
       r.fail(name, "must be a time such as 2026-12-24T19:30, a duration before the start such as 48h (whole numbers "
                    "of d, h, m or s), startsAt, or never if buyers cannot cancel");
     }
+  }
+
+  void read_payment(object_reader& r) {
+    text(r, "payment", d_.payment);
+    if (auto word = ascii_lower_case(d_.payment); word == "default")
+      d_.payment.clear();
+    else if (word == domain::external_payment)
+      d_.payment = word;
+    r.read("checkoutUrl", d_.checkout_url);
   }
 
   /// Names and ids that are numbers need no quotes: `id: 7` is "7".

@@ -13,6 +13,8 @@ using domain::event_definition;
 template <class Owner>
 void write_settings(json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
   for (const auto& row : table) {
+    if (row.omits_usual && row.get(o) == row.usual())
+      continue;
     if (row.is_flag())
       w.field(row.name, row.get(o) != 0);
     else if (row.words.empty())
@@ -41,6 +43,10 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   }
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
     w.field("cancelUntil", policy.at ? to_text(*policy.at) : domain::relative_text(policy));
+  if (!d.payment.empty())
+    w.field("payment", d.payment);
+  if (!d.checkout_url.empty())
+    w.field("checkoutUrl", d.checkout_url);
   w.field("currency", d.currency);
   w.key("categories").begin_array();
   for (const auto& c : d.categories)

@@ -49,6 +49,10 @@ bool makes_sense(const domain::consumers_reply&) {
   return true;
 }
 
+bool makes_sense(const domain::owner_reply& r) {
+  return !r.user.empty();
+}
+
 bool makes_sense(const domain::joined_reply& r) {
   return r.node && r.generation != 0 && r.replication != 0;
 }
@@ -56,7 +60,8 @@ bool makes_sense(const domain::joined_reply& r) {
 } // namespace
 
 bool makes_sense(const domain::reservation_reply& r) {
-  return make_sense(r.parts);
+  return make_sense(r.parts) &&
+         std::all_of(r.refunds.begin(), r.refunds.end(), [](const auto& refund) { return make_sense(refund.parts); });
 }
 
 std::string encode(const domain::reply& r) {

@@ -138,6 +138,10 @@ void area::on(const moment& at, const pin_hold& t, effects& out) {
   const auto* known = state_.holds.find(t.hold);
   SLUICE_ASSERT(known != nullptr && known->fence == 0, "a session pinned a hold the area lost");
   auto holder = entity_ref::of_session(event_, known->user);
+  if (auto why = why_not_pin(state_.terms, t); why != errc::ok) {
+    out.push_back(tell{holder, part_pinned{t.hold, number_, 0, why}});
+    return;
+  }
   if (state_.stopped || (!state_.sale_open && at.now.level < pays_after_close)) {
     out.push_back(
         tell{holder, part_pinned{t.hold, number_, 0, state_.stopped ? errc::sale_stopped : errc::event_closed}});
@@ -196,6 +200,22 @@ void area::on(const moment&, const book_lost_sale& t, effects& out) {
   state_.confirmed += quantity;
   record(t.hold, stock_move::held, quantity, out);
   record(t.hold, stock_move::confirmed, quantity, out);
+}
+
+void area::on(const moment& at, const hold_lost_sale& t, effects& out) {
+  auto holder = entity_ref::of_session(event_, t.user);
+  bool may_book = state_.stopped && !is_asked_;
+  if (!may_book || t.quantity > available() || state_.holds.find(t.hold) != nullptr) {
+    auto why = may_book ? errc::seat_not_available : errc::action_not_allowed;
+    out.push_back(tell{holder, part_refused{t.hold, number_, why, {}}});
+    return;
+  }
+  state_.held += t.quantity;
+  state_.holds.add(t.hold, {t.user, t.quantity, {}, at.index});
+  record(t.hold, stock_move::held, t.quantity, out);
+  record(t.hold, stock_move::pinned, t.quantity, out);
+  out.push_back(
+      tell{holder, part_held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency}});
 }
 
 void area::record(const hold_id& hold, stock_move move, std::uint32_t quantity, effects& out) {

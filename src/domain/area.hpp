@@ -24,7 +24,7 @@ struct area_state {
 };
 
 /// The area machine: the same messages as a seat block, counted instead of named. Confirmed holds are not kept: the
-/// session, in the same placement group, gives a hold's places back at most once.
+/// session, in the same placement group, gives each of a hold's places back at most once.
 /// Invariant: held + confirmed <= capacity = max(target, held + confirmed).
 /// Owned by one entity actor, hence unsynchronised. Deterministic.
 class area {
@@ -68,6 +68,7 @@ private:
   void on(const moment& at, const give_back& t, effects& out);
   void on(const moment& at, const sale_stop& t, effects& out);
   void on(const moment& at, const book_lost_sale& t, effects& out);
+  void on(const moment& at, const hold_lost_sale& t, effects& out);
 
   void record(const hold_id& hold, stock_move move, std::uint32_t quantity, effects& out);
   std::uint32_t available() const;

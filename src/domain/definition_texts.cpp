@@ -40,6 +40,8 @@ std::string doubt_about_cancel_deadline(const event_definition& d, wall_time now
   auto deadline = d.cancel_deadline();
   if (d.cancel_until.is_default() || !deadline)
     return {};
+  if (d.pays_externally())
+    return "does nothing with external checkout, where only the shop cancels";
   if (*deadline > d.starts_at)
     return "is after startsAt: buyers can cancel for a full refund after the event has started";
   if (*deadline <= now)
@@ -62,6 +64,7 @@ std::vector<definition_error> check_texts(const event_definition& d) {
   c.look("/name", d.name);
   c.look("/venue", d.venue);
   c.look("/raffleValue", d.raffle_value);
+  c.look("/checkoutUrl", d.checkout_url);
   c.look("/organiser/name", d.organiser.name);
   for (std::size_t i = 0; i < d.categories.size(); ++i)
     c.look(pointer_to("/categories", i) + "/name", d.categories[i].name);
@@ -146,6 +149,10 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
   // An empty deadline (never) compares as earlier than any time.
   if (after.cancel_until != before.cancel_until && after.cancel_deadline() < before.cancel_deadline())
     doubts.push_back({"/cancelUntil", "is stricter than before and also applies to existing reservations"});
+  if (after.payment != before.payment)
+    doubts.push_back({"/payment",
+                      "applies only to new payments. Earlier ones are completed and refunded as they began, "
+                      "so keep their account in the nodes' configuration"});
   if (after.raffle && !before.raffle)
     doubts.push_back({"/raffle", "also applies to users who are already waiting: they enter the raffle too"});
   return doubts;

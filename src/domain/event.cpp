@@ -47,7 +47,7 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
             std::is_same_v<body_type, define_event> || std::is_same_v<body_type, put_off_definition>;
         constexpr bool has_asker =
             !is_one_of<body_type, std::variant<pulse, stock_changed, stock_taken, holding_changed, visit_done,
-                                               sale_settled, charges_changed, count_received>>;
+                                               sale_settled, charges_changed, count_received, owner_changed>>;
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
@@ -105,6 +105,8 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
   if (!founded())
     return std::nullopt;
   auto next = room_.next_deadline(now.log, may_pass(now.wall) && room_in_stock() > 0);
+  if (auto due = cancellation_due())
+    next = next ? std::min(*next, *due) : due;
   // A wall-clock schedule is looked at again when log time has covered the distance; if the wall is late, once more.
   auto consider = [&](const std::optional<wall_time>& at) {
     if (!at || *at <= now.wall)
@@ -163,6 +165,8 @@ void event::on(const moment& at, const control_event& c, effects& out) {
   const char* what = "message";
   switch (c.action) {
   case event_action::open:
+    if (head_.cancellation)
+      return refuse("the event is cancelled and cannot be opened again; create a new event");
     if (over)
       return refuse("the sale window is over; move sale.closesAt first");
     head_.opened_by_hand = true;
@@ -228,6 +232,15 @@ void event::on(const moment&, const put_off_removal& t, effects& out) {
 }
 
 void event::remove(const control_event& c, effects& out) {
+  auto refuse = [&](std::string why) { out.push_back(answer{refusal{errc::event_in_sale, std::move(why), {}}}); };
+  // None of these yields to force: buyers could still pay, or would never get their money.
+  if (head_.checkouts_open > 0)
+    return refuse("buyers are at the checkout; close the event and wait for them, or cancel it");
+  if (head_.cancellation && !head_.cancellation->progress.visited_all)
+    return refuse("the cancellation is still refunding buyers; wait for it");
+  if (head_.refunds_failed > 0)
+    return refuse(std::to_string(head_.refunds_failed) +
+                  " refunds are owed; retry or resolve them (sluicectl refund list EVENT --owed)");
   if (stock_.held > 0) {
     out.push_back(answer{refusal{errc::event_in_sale, "seats are held or being paid for; close it and wait", {}}});
     return;
@@ -311,7 +324,7 @@ void event::on(const moment&, const visit_done& t, effects& out) {
   conclude(t.ticket, ticket_state::completed, out);
 }
 
-void event::on(const moment& at, const sale_settled& t, effects&) {
+void event::on(const moment& at, const sale_settled& t, effects& out) {
   head_.sold = static_cast<std::uint64_t>(static_cast<std::int64_t>(head_.sold) + t.seats);
   head_.revenue += t.amount;
   if (t.seats > 0) {
@@ -322,12 +335,18 @@ void event::on(const moment& at, const sale_settled& t, effects&) {
     }
   }
   head_.count_changed = board_changed_ = true;
+  if (head_.cancellation && !t.user.empty() && !is_planted(planted::keeps_late_payment))
+    tell_cancelled(t.user, true, out);
 }
 
 void event::on(const moment&, const charges_changed& t, effects&) {
   head_.charges_open += t.by;
   board_changed_ = true;
   head_.charges_resting += t.rests;
+  head_.checkouts_open += static_cast<std::uint32_t>(t.checkouts);
+  head_.checkouts_total += t.begun;
+  head_.refunds_failed += static_cast<std::uint32_t>(t.failed);
+  head_.money_owed += t.owed;
   // One that got stuck before feature level 4 was not counted.
   head_.payments_stuck =
       static_cast<std::uint32_t>(std::max<std::int64_t>(std::int64_t{head_.payments_stuck} + t.stuck, 0));
@@ -346,7 +365,7 @@ void event::on(const moment&, const count_received& t, effects&) {
 
 event_phase event::phase(wall_time now) const {
   const auto& d = definition();
-  if (head_.closed_by_hand || (d.sale_closes_at && *d.sale_closes_at <= now))
+  if (head_.cancellation || head_.closed_by_hand || (d.sale_closes_at && *d.sale_closes_at <= now))
     return event_phase::closed;
   if (!has_opened(now))
     return d.sale_opens_at && d.pre_queue_seconds > 0 && now >= *line_opens_at() ? event_phase::prequeue
@@ -432,6 +451,13 @@ board_update event::board(const entry_time& now) const {
   update.found = head_.found;
   update.warm = head_.warm;
   update.sale_key = sale_key();
+  update.checkouts_open = head_.checkouts_open;
+  update.checkouts_total = head_.checkouts_total;
+  update.refunds_failed = head_.refunds_failed;
+  update.money_owed = head_.money_owed;
+  if (head_.cancellation)
+    update.cancellation = head_.cancellation->progress;
+  update.admission_cap = room_.rate_cap();
   return update;
 }
 

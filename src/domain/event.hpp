@@ -13,6 +13,35 @@
 
 namespace sluice::domain {
 
+/// An event's cancellation, and how far the event has told its sessions. It walks the queue table backwards, twice: first
+/// to end holds and payments in progress, and then to refund, which is as slow as the provider.
+struct cancellation_walk {
+  cancellation_progress progress;
+  std::string by;
+  bool refunds = false; // the second pass
+  ticket_number next;
+  std::uint32_t rows_left = 0;         // of the queue table, in this pass
+  std::optional<reservation_id> after; // the last of the restored reservations whose owner was told
+  log_time due{};                      // of the next step
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.progress)(2, m.by)(3, m.refunds)(4, m.next)(5, m.after)(6, m.due)(7, m.rows_left);
+  }
+
+  friend bool operator==(const cancellation_walk&, const cancellation_walk&) = default;
+};
+
+struct restored_entry {
+  reservation_id reservation;
+  std::string user; // empty: `restored_owner`
+
+  std::string owner() const { return user.empty() ? restored_owner(reservation) : user; }
+
+  static void fields(auto& m, auto& f) { f(2, m.reservation)(3, m.user); }
+
+  friend bool operator==(const restored_entry&, const restored_entry&) = default;
+};
+
 /// Everything an event remembers beside its tickets and visits.
 struct event_head {
   std::shared_ptr<const placed_event> placed; // empty: not founded, or removed
@@ -43,6 +72,13 @@ struct event_head {
   wall_time sold_out{};             // when everything was paid for, the first time; zero: it never was
   mismatches found;
   warmth warm;
+  // The rest since feature level 5; see board_update.
+  std::uint32_t checkouts_open = 0;
+  std::uint64_t checkouts_total = 0;
+  std::uint32_t refunds_failed = 0;
+  std::int64_t money_owed = 0;
+  std::optional<cancellation_walk> cancellation;
+  std::map<reservation_id, restored_entry> restored; // by the bytes of each one's id, and of its hold's
 };
 
 /// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
@@ -55,6 +91,11 @@ class event {
 public:
   using message = event_message;
   using query = event_query;
+
+  /// A cancellation tells no more sessions while so many calls to the provider are open.
+  static constexpr std::int64_t refunds_in_flight_max = 100;
+  static constexpr milliseconds cancellation_step{100};
+  static constexpr std::size_t restored_max = 200'000; // entries of `event_head::restored`
 
   explicit event(event_number number) : number_{number} {}
 
@@ -97,8 +138,7 @@ private:
     bool is_own = false; // nobody defined anything: the event looks through its stock
   };
 
-  void on(const moment&, const pulse&, effects&) {} // begin and finish do what is due
-
+  void on(const moment& at, const pulse& c, effects& out); // begin and finish do the rest of what is due
   void on(const moment& at, const define_event& c, effects& out);
   void on(const moment& at, const put_off_definition& t, effects& out);
   void on(const moment& at, const stock_taken& t, effects& out);
@@ -125,6 +165,26 @@ private:
   void on(const moment& at, const note_mismatches& c, effects& out);
   void on(const moment& at, const settle_mismatch& c, effects& out);
   void on(const moment& at, const note_warm_up& c, effects& out);
+  void on(const moment& at, const cap_admission& c, effects& out);
+  void on(const moment& at, const cancel_event& c, effects& out);
+  void on(const moment& at, const check_restore& t, effects& out);
+  void on(const moment& at, const owner_changed& t, effects& out);
+  void on(const moment& at, const check_assignment& t, effects& out);
+
+  // cancellation (event_cancellation.cpp)
+  /// When its next step is due; empty: there is none, or it waits for the provider.
+  std::optional<log_time> cancellation_due() const;
+  /// Begins a pass at the last user admitted in order. It ends with the later entries, of which only lanes admit any.
+  void begin_pass();
+  /// Tells the next sessions of the queue table, at most `room`. Returns how much room is left.
+  std::int64_t walk_queue(std::int64_t room, effects& out);
+  /// The same for the owners of restored reservations. True: all were told.
+  bool walk_restored(std::int64_t room, effects& out);
+  void tell_cancelled(std::string user, bool refunds, effects& out) const;
+
+  // owners (event_owners.cpp)
+  reply owner_of(const reservation_id& id) const;
+  std::optional<refusal> why_not_restore(const restore_payment& c) const;
 
   bool founded() const { return head_.placed != nullptr; }
 
@@ -147,6 +207,9 @@ private:
   bool has_opened(wall_time now) const;
   /// Whether the schedule must not open the sale yet.
   bool awaits_warm_up() const;
+  /// Stops the blocks of a new definition whose seats may have been sold before a restore.
+  void stop_after_restore(const moment& at, const define_event& c, const placed_event* before, effects& out);
+  void set_mismatches(mismatches found, effects& out);
   std::uint64_t sale_key() const; // see board_update
   /// Ends the time in which people can enter the raffle, or begins it anew where the sale was put off.
   void time_raffle(const moment& at);

@@ -2,6 +2,7 @@
 
 #include "core/sha256.hpp"
 #include "core/text_id.hpp"
+#include "core/web_address.hpp"
 #include "domain/json_pointer.hpp"
 
 #include <algorithm>
@@ -313,6 +314,28 @@ void check_cancel_policy(const cancel_policy& p, checker& c) {
     c.fail("/cancelUntil", "must be at most 366 days before the start; write never if buyers must not cancel at all");
 }
 
+bool is_loopback_host(std::string_view host) {
+  return host == "localhost" || host == "::1" ||
+         (host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string_view::npos);
+}
+
+void check_payment(const event_definition& d, checker& c) {
+  if (!d.payment.empty() && !is_valid_name(d.payment))
+    c.fail("/payment", "must be external, or the name of a payment account in the nodes' configuration: 1 to 64 "
+                       "characters of A-Z a-z 0-9 . _ ~ -");
+  if (d.checkout_url.empty())
+    return;
+  auto address = web_address::from(d.checkout_url);
+  if (!d.pays_externally())
+    c.fail("/checkoutUrl", "is only used with external checkout; add `payment: external`, or remove it");
+  else if (!address)
+    c.fail("/checkoutUrl", "must be a URL such as https://shop.example/checkout, without spaces or a user name");
+  else if (!address->is_secure && !is_loopback_host(address->at.host))
+    c.fail("/checkoutUrl",
+           "must begin with https://, because buyers pay there; http:// is accepted only for localhost");
+  c.text("/checkoutUrl", d.checkout_url, 2'000);
+}
+
 void check_organiser(const organiser_look& o, checker& c) {
   c.text("/organiser/name", o.name, 200);
   bool is_colour = o.colour.size() == 7 && o.colour[0] == '#' &&
@@ -352,6 +375,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed) {
   check_origins(d.origins, c);
   check_limits(d.limits, c);
   check_cancel_policy(d.cancel_until, c);
+  check_payment(d, c);
   if (d.currency.size() != 3 ||
       !std::all_of(d.currency.begin(), d.currency.end(), [](char x) { return x >= 'A' && x <= 'Z'; }))
     c.fail("/currency", "must be an ISO 4217 code such as EUR");
@@ -421,6 +445,8 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
   else
     put("/cancelUntil", relative_text(d.cancel_until));
   put("/currency", d.currency);
+  put("/payment", d.payment.empty() ? std::string{"default"} : d.payment);
+  put("/checkoutUrl", d.checkout_url);
   for (const auto& row : event_table)
     put("/" + std::string{row.name}, row.text_in(d));
   for (const auto& row : admission_table)

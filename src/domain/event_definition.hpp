@@ -433,6 +433,11 @@ inline constexpr setting<event_definition> event_table[] = {
         29, "history", history_words,
         "how far back `sluicectl replay --state` can show the full state of the event, a block or a session")
         .since(4),
+    number<&event_definition::checkout_seconds>(
+        30, "checkoutSeconds", 10, 1'800,
+        "how long a buyer has to pay on the provider's page or in the shop's checkout; the seats stay reserved meanwhile")
+        .since(accounts_level)
+        .omitted_by_default(),
 };
 
 void event_definition::fields(auto& m, auto& f) {
@@ -442,8 +447,8 @@ void event_definition::fields(auto& m, auto& f) {
   f(60, m.identity_key)(61, m.raffle_value);
   f(62, m.organiser.name)(63, m.organiser.logo)(64, m.organiser.colour)(65, m.lanes);
   f(66, m.origins)(67, m.limits);
-  f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never)(71, m.payment)(72,
-                                                                                                       m.checkout_url);
+  f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never);
+  f(71, m.payment)(72, m.checkout_url);
 }
 
 /// By lane, that of everybody without a code first.

@@ -28,16 +28,20 @@ struct define_event {
   std::string by;               // name of the admin key, for the audit; so in all commands of operators
   std::string request_id = {};  // random, from the bridge: repeated with the same one, a command acts once; likewise
   bool force = false;           // although seats have owners: those keep what they have
+  bool after_restore = false;   // the lost cluster may have sold under this definition; see restores.hpp
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force);
+    f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force)(6, m.after_restore);
   }
 
   std::uint32_t level() const {
+    if (after_restore)
+      return accounts_level;
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
     return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+                     definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
   }
@@ -292,6 +296,7 @@ struct holding_changed {
 struct sale_settled {
   std::int64_t seats = 0;
   std::int64_t amount = 0;
+  std::string user = {}; // of a purchase
 };
 
 /// Tell of a session: the number of answers that the payment provider owes changed. While it owes any, the event cannot
@@ -300,6 +305,11 @@ struct charges_changed {
   std::int32_t by = 0;    // 1, -1 or 0
   std::int32_t rests = 0; // likewise, of given-up payments that the provider does not know, and might still report
   std::int32_t stuck = 0; // likewise, of reservations that are STUCK
+  // The rest since feature level 5.
+  std::int32_t checkouts = 0; // likewise, of buyers at the provider's or the shop's checkout
+  std::uint32_t begun = 0;    // 1 for a new payment
+  std::int32_t failed = 0;    // 1, -1 or 0, of refunds that are owed
+  std::int64_t owed = 0;      // their amount
 };
 
 /// Tell of a session: a buyer wants to cancel. Only the event has the current deadline; it replies with `cancel_deadline_is`.
@@ -308,11 +318,30 @@ struct ask_cancel_deadline {
   reservation_id reservation;
 };
 
+/// Tell of a session. The event refuses the command, passes it to the reservation's owner, or replies with `restore_checked`.
+struct check_restore {
+  restore_payment wish;
+};
+
+/// Tell of a session: it has this restored reservation from here on.
+struct owner_changed {
+  reservation_id reservation;
+  std::optional<hold_id> hold; // empty: it has no seats
+  std::string user;
+};
+
+/// Tell of a session that lacks the reservation to assign: an earlier copy of the command may have moved it.
+struct check_assignment {
+  assign_reservation wish;
+  std::string asked; // that session's user
+};
+
 using event_message =
     std::variant<pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave,
                  claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
                  count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
-                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission>;
+                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
+                 check_restore, owner_changed, check_assignment>;
 
 /// The user's own ticket.
 struct ask_ticket {

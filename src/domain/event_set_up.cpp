@@ -192,6 +192,7 @@ void event::apply_definition(const moment& at, const define_event& c, const take
       event_changed{"defined", d.admission.users_per_minute, d.admission.max_active_users, c.by, std::move(noted)}});
   out.push_back(publish{event_placed{head_.placed}});
   out.push_back(answer{event_reply{number_, head_.placed->revision, true, std::move(conflicts)}});
+  stop_after_restore(at, c, before.get(), out);
   board_changed_ = placed_changed_ = true;
 }
 
@@ -250,7 +251,8 @@ void event::tell_blocks(const moment& at, const placed_event* before, effects& o
 void event::tell_sale_terms(const moment& at, effects& out) {
   if (at.now.level < seats_have_owners)
     return;
-  sale_terms terms{definition().currency, definition().limit_per_user};
+  sale_terms terms{definition().currency, definition().limit_per_user, definition().payment,
+                   head_.cancellation.has_value()};
   if (is_planted(planted::grants_old_limit) && !head_.terms_told.currency.empty())
     terms.limit_per_user = head_.terms_told.limit_per_user;
   if (terms == head_.terms_told)

@@ -188,15 +188,15 @@ struct reservation_moved {
   provider_ref ref = {};
   std::string order_id = {};
   bool restored = false; // consumers may have seen this reservation before the cluster was restored
+  /// Of a cancelled reservation: its latest refund that Sluice was asked for, without `parts`.
+  std::optional<refund_record> refund = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 8;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency)(9,
-                                                                                                               m.parts);
-    f(10, m.method)
-        .unless(payment_account{}, 11, m.account)
-        .unless(provider_ref{}, 12, m.ref)(13, m.order_id)(14, m.restored);
+    f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency);
+    f(9, m.parts)(10, m.method).unless(payment_account{}, 11, m.account).unless(provider_ref{}, 12, m.ref);
+    f(13, m.order_id)(14, m.restored)(15, m.refund);
   }
 };
 
@@ -244,10 +244,17 @@ struct refund_moved {
   std::string currency;
   refund_record refund;
   bool is_new = false; // the first record of this refund: its seats and its amount leave the sale's totals now
+  std::optional<refund_state> before = std::nullopt; // empty in the refund's first record
+  bool cancels = false;                              // the reservation is cancelled, by this refund or earlier
+  std::string by = {};                               // these two of a resolution by an operator
+  std::string note = {};
 
   static constexpr std::uint32_t wire_number = 18;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new)(6, m.before)(7, m.cancels)(8, m.by);
+    f(9, m.note);
+  }
 };
 
 /// Something happened to a reservation that changes neither its state nor a refund. Feature level 5.
@@ -255,7 +262,7 @@ struct payment_noted {
   reservation_id reservation;
   std::string user;   // the owner, from here on
   std::string what;   // "redirected", "rejected", "disputed", "dispute_won", "dispute_lost" or "assigned"
-  std::string detail; // of "rejected": what did not match the reservation
+  std::string detail; // of "rejected": what did not match the reservation; of "assigned": the operator's reason
   std::string by = {};
   provider_ref ref = {};
 

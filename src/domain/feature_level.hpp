@@ -13,7 +13,8 @@ namespace sluice::domain {
 ///   4  machines behave by the level of the entry they execute (`entry_time::level`): what they do otherwise from then on is
 ///      behind `at.now.level >= 4`, so that older entries, and older nodes beside this one, come to the same state
 ///   5  a buyer can cancel a reservation only until the event's `cancelUntil` (cancel_policy.hpp); a log's wall time
-///      can fall (core/wall_correction.hpp)
+///      can fall (core/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
+///      (payment_types.hpp)
 /// Logs hold such commands only once the level is active in the cluster (`activate_feature`), which needs every member to
 /// know it. Alone in its file, so that a test can link a program of another level.
 std::uint32_t feature_level();

@@ -165,10 +165,14 @@ struct refund_record {
   std::string failure;     // the provider's code
   std::string provider_id; // of the refund
   wall_time created{};
+  std::uint32_t replaced_by = 0; // of a resolved one: the refund that pays its amount instead, and counts in its place
+  std::string key = {};          // of the `refund_reservation` that made it; not in the feed
+
+  bool is_owed() const { return state == refund_state::failed || state == refund_state::uncertain; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
-    f(9, m.provider_id)(10, m.created);
+    f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;
@@ -230,5 +234,28 @@ struct charge_details {
 
   friend bool operator==(const charge_details&, const charge_details&) = default;
 };
+
+std::string_view word_of(payment_method m); // "free", "card", "redirect", "external"
+std::string_view word_of(account_mode m);   // "unknown", "test", "live"
+std::string_view word_of(call_fault f);     // "none", "busy", "key_refused", "invalid", "stored_error"
+std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"
+std::string_view word_of(refund_source s);  // "buyer", "operator", "event", "provider", "shop"
+std::string_view word_of(dispute_state s);  // "NONE", "OPEN", "WON", "LOST"
+
+/// "RESERVATION-NUMBER"
+std::string refund_id(const reservation_id& reservation, std::uint32_t number);
+
+/// What the refunds take from their payment, whether it was paid out or is still owed. The rest can be refunded.
+std::int64_t refunded_amount(const std::vector<refund_record>& refunds);
+
+// Limits of what a session accepts and stores. Texts are in bytes.
+constexpr std::size_t refunds_max = 100; // partial refunds of one reservation
+constexpr std::size_t refund_key_max = 255;
+constexpr std::size_t reason_max = 500;
+constexpr std::size_t order_id_max = 200;
+constexpr std::size_t url_max = 4'096;
+
+/// At most `most` bytes of a UTF-8 text, cut between two characters.
+std::string clipped(std::string_view text, std::size_t most);
 
 } // namespace sluice::domain

@@ -154,8 +154,8 @@ struct board_update {
     f(27, m.order_statement).steps(28, m.in_lanes)(29, m.lanes);
     f.steps(30, m.entered).steps(31, m.exited)(32, m.payments_stuck)(33, m.opened)(34, m.sold_out);
     f.unless(mismatches{}, 35, m.found).unless(warmth{}, 36, m.warm).fixed(37, m.sale_key);
-    f(38, m.checkouts_open)(39, m.checkouts_total)(40, m.refunds_failed)(41, m.money_owed)(42, m.cancellation)(
-        43, m.admission_cap);
+    f(38, m.checkouts_open)(39, m.checkouts_total)(40, m.refunds_failed)(41, m.money_owed);
+    f(42, m.cancellation)(43, m.admission_cap);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;
@@ -267,12 +267,17 @@ struct catalogue_update {
   std::uint32_t feature_level = 0; // active: what entries may hold
   std::vector<ban> bans;           // by client
   std::vector<former_event> former_events = {};
+  // See catalogue_state for these.
+  std::uint64_t sale_seed = 0;
+  wall_time restored_at{};
+  std::vector<former_event> lost_events = {};
 
   static constexpr std::uint32_t wire_number = 6;
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.events)(6, m.keys)(7, m.nodes);
     f(8, m.replication)(9, m.feature_level)(10, m.bans)(11, m.former_events);
+    f.fixed(12, m.sale_seed)(13, m.restored_at)(14, m.lost_events);
   }
 
   friend bool operator==(const catalogue_update&, const catalogue_update&) = default;

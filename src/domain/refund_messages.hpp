@@ -64,8 +64,9 @@ struct note_provider_change {
 };
 
 /// The user whose session keeps a payment that was found after a restore, until an operator assigns it. No buyer can have
-/// such an id.
+/// such an id: it is printable, but longer than `is_valid_user` allows.
 std::string restored_owner(const reservation_id& id);
+bool is_restored_owner(std::string_view user);
 
 /// Command of a node, to the session of `restored_owner`, about a payment that the restored cluster does not know. With
 /// `parts` it becomes a CONFIRMED reservation, if their blocks are stopped and have them free; all or nothing. Without, it
@@ -97,10 +98,11 @@ struct assign_reservation {
   reservation_id reservation;
   std::string user;
   std::string by = {};
+  std::string reason = {};
 
   static constexpr std::uint32_t wire_number = 82;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.by); }
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.by)(4, m.reason); }
 
   static std::uint32_t level() { return accounts_level; }
 };

@@ -92,7 +92,7 @@ struct reservation_reply {
   wall_time changed{};
   std::optional<wall_time> silent_since = std::nullopt; // the provider does not answer
   // The rest since feature level 5.
-  payment_method method{}; // `free` also for a card payment that began below that level
+  payment_method method{};
   payment_account account = {};
   provider_ref ref = {};
   std::string redirect_url = {};                      // only while the buyer is to pay there

@@ -189,6 +189,10 @@ void seat_block::on(const moment& at, const pin_hold& t, effects& out) {
   SLUICE_ASSERT(found != state_.holds.end() && found->second.fence == 0, "a session pinned a hold the block lost");
   auto& h = found->second;
   auto holder = entity_ref::of_session(event_, h.user);
+  if (auto why = why_not_pin(state_.terms, t); why != errc::ok) {
+    out.push_back(tell{holder, part_pinned{t.hold, number_, 0, why}});
+    return;
+  }
   if (state_.stopped || (!state_.sale_open && at.now.level < pays_after_close)) {
     out.push_back(
         tell{holder, part_pinned{t.hold, number_, 0, state_.stopped ? errc::sale_stopped : errc::event_closed}});
@@ -255,7 +259,10 @@ void seat_block::on(const moment&, const give_back& t, effects& out) {
     mark(s, state_.seats[s].terms.retired ? seat_status::blocked : seat_status::available);
     state_.seats[s].hold = {};
   }
-  state_.fences.erase(known);
+  if (!t.is_partial)
+    state_.fences.erase(known);
+  else if (is_planted(planted::partial_return_ignored))
+    known->second = 0;
   record(t.hold, stock_move::returned, t.seats, out);
 }
 
@@ -273,6 +280,32 @@ void seat_block::on(const moment& at, const book_lost_sale& t, effects& out) {
   state_.fences.emplace(t.hold, at.index);
   record(t.hold, stock_move::held, booked, out);
   record(t.hold, stock_move::confirmed, booked, out);
+}
+
+void seat_block::on(const moment& at, const hold_lost_sale& t, effects& out) {
+  auto holder = entity_ref::of_session(event_, t.user);
+  part_refused refused{t.hold, number_, errc::seat_not_available, {}};
+  for (auto s : t.seats)
+    if (s >= state_.seats.size() ||
+        (state_.seats[s].status != seat_status::available && !is_planted(planted::books_taken_seat)))
+      refused.taken.push_back(s);
+  if (!state_.stopped || is_asked_about(t.seats))
+    refused.why = errc::action_not_allowed;
+  bool is_in_use = state_.holds.contains(t.hold) || state_.fences.contains(t.hold);
+  if (refused.why == errc::action_not_allowed || !refused.taken.empty() || is_in_use) {
+    out.push_back(tell{holder, std::move(refused)});
+    return;
+  }
+  part_held held{t.hold, number_, {}, 0, 0, 0, state_.terms.currency};
+  for (auto s : t.seats) {
+    mark(s, seat_status::pinned);
+    state_.seats[s].hold = t.hold;
+    held.seats.push_back({s, state_.seats[s].terms.category, state_.seats[s].terms.price});
+  }
+  state_.holds.emplace(t.hold, block_hold{t.user, t.seats, {}, at.index});
+  record(t.hold, stock_move::held, t.seats, out);
+  record(t.hold, stock_move::pinned, t.seats, out);
+  out.push_back(tell{holder, std::move(held)});
 }
 
 void seat_block::mark(seat_index s, seat_status status) {

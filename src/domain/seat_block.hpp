@@ -88,6 +88,7 @@ private:
   void on(const moment& at, const give_back& t, effects& out);
   void on(const moment& at, const sale_stop& t, effects& out);
   void on(const moment& at, const book_lost_sale& t, effects& out);
+  void on(const moment& at, const hold_lost_sale& t, effects& out);
 
   void lapse(const moment& at, effects& out);
   /// The event is deciding about one of these seats.

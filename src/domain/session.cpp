@@ -1,4 +1,4 @@
-// The visit itself, idempotency, and reads. Holds are in session_hold.cpp, the saga in session_payment.cpp.
+// The visit itself, idempotency, and reads. Holds are in session_hold.cpp, the saga in session_payment.cpp and the files beside it.
 #include "domain/session.hpp"
 
 #include "core/assert.hpp"
@@ -12,13 +12,6 @@ namespace sluice::domain {
 
 namespace {
 
-std::uint32_t count_of(const std::vector<priced_part>& parts) {
-  std::uint32_t count = 0;
-  for (const auto& part : parts)
-    count += part.count();
-  return count;
-}
-
 refusal another_request() {
   return {errc::idempotency_key_reused, "the key was used with another request", {}};
 }
@@ -29,10 +22,6 @@ std::uint32_t session_hold::count() const {
   return count_of(parts);
 }
 
-std::uint32_t reservation::count() const {
-  return count_of(parts);
-}
-
 void session::begin(const moment& at, effects& out) {
   // The blocks lapse their parts at this very log time, before any message: the same rule decides here, so that no
   // command finds a hold in the session that its blocks no longer have.
@@ -40,6 +29,8 @@ void session::begin(const moment& at, effects& out) {
     lapse_due(at.now.log, out);
   for (auto& [id, r] : state_.reservations) {
     auto& pay = r.pay;
+    if (pay.checkout)
+      advance_checkout(at, id, r, out);
     if (!pay.step)
       continue;
     if (*pay.step == charge_step::authorise && pay.give_up <= at.now.log) {
@@ -99,15 +90,9 @@ reply session::ask(const entry_time& now, const session_query& query) const {
 
 std::optional<log_time> session::next_deadline(const entry_time&) const {
   std::optional<log_time> next;
-  for (const auto& [id, r] : state_.reservations) {
-    if (!r.pay.step)
-      continue;
-    auto due = r.pay.retry_at;
-    if (*r.pay.step == charge_step::authorise)
-      due = r.pay.give_up;
-    if (due && (!next || *due < *next))
+  for (const auto& [id, r] : state_.reservations)
+    if (auto due = r.next_deadline(); due && (!next || *due < *next))
       next = due;
-  }
   return next;
 }
 
@@ -171,8 +156,14 @@ reply session::answer_repeat(const ask_repeat& q) const {
 reply session::answer_again(const remembered& r) const {
   if (r.hold)
     return *r.hold; // to the byte what was said first
-  auto replay = describe(*r.reservation, state_.reservations.at(*r.reservation));
-  // What was said then, to the last field: a payment is answered the moment it begins.
+  const auto& made = state_.reservations.at(*r.reservation);
+  auto replay = describe(*r.reservation, made);
+  // What was said then: a payment is answered the moment it begins. Only the link and its deadline are the present ones.
+  if (!made.bought.empty())
+    replay.parts = made.bought;
+  replay.ref = {};
+  replay.refunds.clear();
+  replay.dispute = dispute_state::none;
   replay.state = r.first_state;
   replay.reason.clear();
   replay.changed = replay.created;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/effects.hpp"
+#include "domain/reservation.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -44,62 +45,6 @@ struct session_hold {
   }
 
   friend bool operator==(const session_hold&, const session_hold&) = default;
-};
-
-/// What a hold was when its payment began, and is again if that fails.
-struct kept_hold {
-  log_time deadline{};
-  wall_time expires{};
-  std::vector<std::string> extended_by;
-  std::uint32_t declined = 0;
-
-  static void fields(auto& m, auto& f) { f.present(17, m.deadline)(18, m.expires)(19, m.extended_by)(20, m.declined); }
-
-  friend bool operator==(const kept_hold&, const kept_hold&) = default;
-};
-
-/// A payment's progress. `step` is what is awaited from the provider.
-struct payment {
-  std::optional<charge_step> step;
-  std::uint32_t attempt = 0;
-  log_time give_up{};               // of authorise: compensate then; of capture and refund: STUCK from then on
-  std::optional<log_time> retry_at; // the provider's answer was unknown: ask again then
-  payment_method method{};
-  std::string card;
-  std::optional<kept_hold> hold;         // none: the seats return when the payment fails
-  std::optional<log_time> given_up;      // from then on whatever the provider has of it is undone
-  bool resting = false;                  // it has nothing, and is asked now and then whether something came
-  std::optional<wall_time> silent_since; // it does not answer
-
-  static void fields(auto& m, auto& f) {
-    f(11, m.step)(12, m.attempt)(13, m.give_up)(14, m.retry_at)(15, m.method)(16, m.card).group(17, m.hold);
-    f(21, m.given_up)(22, m.resting)(23, m.silent_since);
-  }
-
-  friend bool operator==(const payment&, const payment&) = default;
-};
-
-struct reservation {
-  hold_id hold;
-  log_index fence = 0; // of the pin
-  reservation_state state{};
-  std::string reason;
-  std::vector<priced_part> parts;
-  std::int64_t amount = 0;
-  std::string currency;
-  wall_time created{};
-  wall_time changed{};
-  payment pay;
-
-  std::uint32_t count() const;
-
-  static void fields(auto& m, auto& f) {
-    f(2, m.hold)(3, m.fence)(4, m.state)(5, m.reason)(6, m.parts)(7, m.amount)(8, m.currency)(9, m.created);
-    f(10, m.changed);
-    payment::fields(m.pay, f);
-  }
-
-  friend bool operator==(const reservation&, const reservation&) = default;
 };
 
 /// What an Idempotency-Key was answered with.
@@ -149,7 +94,13 @@ public:
   static constexpr std::size_t lapsed_max = 16;
   static constexpr std::size_t released_max = 2 * holds_max;
   static constexpr std::chrono::hours key_retention{24};
-  static constexpr std::uint32_t declines_max = 5; // cards on one hold
+  static constexpr std::uint32_t declines_max = 5;       // cards on one hold
+  static constexpr std::size_t reservations_max = 1'000; // bounds the shop's calls, which have no idempotency key
+  static constexpr std::uint32_t generations_max = 3;    // new keys that are tried at once after a stored error
+  /// For the link to the provider's page. The page's expiry is fixed when the payment begins, and leaves five minutes.
+  static constexpr std::chrono::minutes link_wait{4};
+  /// For the last read of a payment, and again for its page to be closed.
+  static constexpr std::chrono::seconds closing_wait{15};
   /// Providers let an authorisation go that nobody captured for a week; what comes later than that is not waited for.
   static constexpr std::chrono::hours provider_horizon{7 * 24};
 
@@ -171,7 +122,7 @@ public:
   const session_state& state() const { return state_; }
 
   /// True while a hold or pin waits for its blocks: never between entries.
-  bool mid_entry() const { return !asking_.empty() || !pinning_.empty(); }
+  bool mid_entry() const { return !asking_.empty() || !pinning_.empty() || restoring_.has_value(); }
 
 private:
   /// A hold whose blocks have not all answered. Lives within one entry.
@@ -189,11 +140,22 @@ private:
 
   /// A pin whose blocks have not all answered. Lives within one entry.
   struct asked_pin {
-    pay_hold request;
+    pay_hold request;     // the shop's has no key
+    std::string order_id; // of `book_external`
     std::size_t outstanding = 0;
     errc why{errc::ok};
     std::vector<block_number> pinned;
   };
+
+  /// A restored payment whose blocks have not all answered. Lives within one entry.
+  struct asked_restore {
+    restore_payment request;
+    std::size_t outstanding = 0;
+    std::vector<priced_part> held;
+    refusal refused{}; // `errc::ok` while no block has
+  };
+
+  using payment_wish = decltype(put_off_payment::wish);
 
   void on(const moment&, const pulse&, effects&) {} // begin does what is due
 
@@ -211,6 +173,21 @@ private:
   void on(const moment& at, const cancel_reservation& c, effects& out);
   void on(const moment& at, const cancel_deadline_is& t, effects& out);
   void on(const moment& at, const retry_charge& c, effects& out);
+  void on(const moment& at, const put_off_payment& t, effects& out);
+  void on(const moment& at, const payment_hint& c, effects& out);
+  void on(const moment& at, const abandon_payment& c, effects& out);
+  void on(const moment& at, const begin_external_checkout& c, effects& out);
+  void on(const moment& at, const book_external& c, effects& out);
+  void on(const moment& at, const release_external& c, effects& out);
+  void on(const moment& at, const refund_reservation& c, effects& out);
+  void on(const moment& at, const resolve_refund& c, effects& out);
+  void on(const moment& at, const note_provider_change& c, effects& out);
+  void on(const moment& at, const event_cancelled& t, effects& out);
+  void on(const moment& at, const restore_payment& c, effects& out);
+  void on(const moment& at, const restore_checked& t, effects& out);
+  void on(const moment& at, const report_reservation& t, effects& out);
+  void on(const moment& at, const assign_reservation& c, effects& out);
+  void on(const moment& at, const adopt_reservation& t, effects& out);
 
   // holds (session_hold.cpp)
   std::optional<refusal> why_not_hold(const moment& at, const request_hold& c) const;
@@ -224,38 +201,104 @@ private:
   std::uint64_t seats_taken() const;
 
   // payment (session_payment.cpp)
+  /// True: another command is pinning the hold, and this one runs when that is done.
+  bool put_off(const hold_id& hold, const payment_wish& wish, effects& out);
+  void execute(const moment& at, const pay_hold& c, effects& out);
+  void pin(pay_hold request, std::string order_id, effects& out);
+  void remember_payment(const moment& at, const idempotency& once, const reservation_id& id);
   std::optional<refusal> why_not_pay(const moment& at, const pay_hold& c) const;
   void settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterator asked, effects& out);
   void on_authorised(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
   void on_captured(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
   void on_voided(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
   void void_again(const moment& at, const reservation_id& id, reservation& r, effects& out);
-  void on_refunded(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
+  /// After a stored error, repeats the step under a new idempotency key. False: too many were tried in a row.
+  bool renew_key(const moment& at, const reservation_id& id, reservation& r, effects& out);
+  /// Reports what is wrong with a payment that will not be captured.
+  void note_rejected(const reservation_id& id, const reservation& r, std::string detail, effects& out) const;
   void ask_provider(const moment& at, const reservation_id& id, reservation& r, charge_step step, effects& out);
   void close_charge(const reservation_id& id, reservation& r, effects& out);
   /// The first or the last charge of a payment or refund.
   void count_charge(std::int32_t by, effects& out, std::int32_t rests = 0) const;
+  void count(const charges_changed& change, effects& out) const;
   void retry_later(const moment& at, const reservation_id& id, reservation& r, effects& out);
   /// Those who look at a payment under way read since when the provider is silent.
   void note_silence(const moment& at, const reservation_id& id, reservation& r, bool is_silent, effects& out);
   void confirm(const moment& at, const reservation_id& id, reservation& r, effects& out);
   void fail(const moment& at, const reservation_id& id, reservation& r, std::string reason, effects& out);
-  /// Returns the seats of a confirmed reservation and starts its refund.
-  void cancel(const moment& at, const reservation_id& id, reservation& r, effects& out);
   /// The failed payment's seats stay the customer's until the hold's own end. False: there is no such time left.
   bool keep_hold(const moment& at, reservation& r, effects& out);
+  bool can_keep_hold(const moment& at, const reservation& r) const;
+  milliseconds payment_window() const;
   static void count_decline(reservation& r);
   /// Undoes whatever the provider has, or will have, of the payment.
   void give_up(const moment& at, const reservation_id& id, reservation& r, effects& out);
   /// The provider has nothing of a payment that was given up: that may change.
   void rest(const moment& at, const reservation_id& id, reservation& r, effects& out);
   void confirm_parts(const reservation& r, effects& out);
-  void return_parts(const reservation& r, effects& out);
+  /// `kept`: what the reservation still has afterwards.
+  void return_parts(const reservation& r, const std::vector<priced_part>& returned,
+                    const std::vector<priced_part>& kept, effects& out);
   void release_parts(const reservation& r, effects& out);
   void move_to(const moment& at, const reservation_id& id, reservation& r, reservation_state state, effects& out);
   /// Unless the event lets people stay: the slot of who has booked is free as soon as nothing else is open.
   void end_visit_if_done(effects& out);
   reservation_reply describe(const reservation_id& id, const reservation& r) const;
+  void announce(const reservation_id& id, const reservation& r, effects& out) const;
+  /// Null: the session does not have it, and the command is refused.
+  reservation* find_or_refuse(const reservation_id& id, effects& out);
+
+  // the buyer at the provider's or the shop's checkout (session_checkout.cpp)
+  /// The PAYING reservation of this hold whose checkout can still succeed; null: none.
+  const reservation_id* open_checkout_of(const hold_id& hold) const;
+  void begin_checkout(const moment& at, const reservation_id& id, reservation& r, checkout_terms terms, effects& out);
+  void start_buyer_time(const moment& at, reservation& r) const;
+  void credit_link_wait(const moment& at, reservation& r) const;
+  void on_opened(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
+  void on_checked(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
+  /// Does what is due.
+  void advance_checkout(const moment& at, const reservation_id& id, reservation& r, effects& out);
+  void check_payment(const moment& at, const reservation_id& id, reservation& r, effects& out);
+  void capture_checkout(const moment& at, const reservation_id& id, reservation& r, effects& out);
+  void end_checkout(const moment& at, const reservation_id& id, reservation& r, std::string reason, effects& out);
+  /// Fails a checkout that was closing. The hold returns only if the page is closed.
+  void finish_closing(const moment& at, const reservation_id& id, reservation& r, bool is_closed, effects& out);
+
+  // external checkout (session_external.cpp)
+  void execute(const moment& at, const begin_external_checkout& c, effects& out);
+  void execute(const moment& at, const book_external& c, effects& out);
+  void execute(const moment& at, const release_external& c, effects& out);
+  /// The hold's reservation that has not failed; null: none.
+  const reservation_id* reservation_of(const hold_id& hold) const;
+  std::optional<refusal> why_not_pin_for_shop(const hold_id& hold, const reservation_id& id) const;
+
+  // cancellations and refunds (session_refund.cpp)
+  /// Returns the seats of a confirmed reservation and refunds what is left.
+  void cancel(const moment& at, const reservation_id& id, reservation& r, refund_record refund, effects& out);
+  /// Returns `parts.returned`, and records and sends the refund. It cancels the reservation if no seat is kept.
+  void make_refund(const moment& at, const reservation_id& id, reservation& r, refund_record refund,
+                   divided_parts parts, effects& out);
+  /// Appends a record. `is_new`: its seats and amount leave the sale's totals.
+  void add_refund(const moment& at, const reservation_id& id, reservation& r, refund_record refund, bool is_new,
+                  effects& out);
+  void move_refund(const reservation_id& id, reservation& r, std::uint32_t number, refund_state state, effects& out,
+                   const resolve_refund* resolution = nullptr);
+  refund_moved fact_of(const reservation_id& id, const reservation& r, std::uint32_t number) const;
+  /// Sends the next refund if none is being sent, and publishes the reservation in the state that its refunds give it.
+  void advance_refunds(const moment& at, const reservation_id& id, reservation& r, effects& out);
+  void on_refunded(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c, effects& out);
+  void accept_refund(const moment& at, const reservation_id& id, reservation& r, std::uint32_t number,
+                     const charge_settled& c, effects& out);
+
+  // what changed at the provider (session_provider_change.cpp)
+  /// False: the refund is none of the reservation's records.
+  bool update_refund(const reservation_id& id, reservation& r, const refund_report& found, effects& out);
+  void add_provider_refunds(const moment& at, const reservation_id& id, reservation& r,
+                            const std::vector<refund_report>& unknown, effects& out);
+
+  // after a restore (session_restore.cpp)
+  void settle_restore(const moment& at, effects& out);
+  reservation& add_restored(const moment& at, const restore_payment& c, effects& out);
 
   // repeats
   /// True for the very command whose first copy is still waiting for its blocks: that one's answer goes to the same asker.
@@ -275,6 +318,7 @@ private:
   session_state state_;
   std::map<hold_id, asked_hold> asking_;
   std::map<hold_id, asked_pin> pinning_;
+  std::optional<asked_restore> restoring_;
   // Bounds, not state: they spare a look at every hold and key before every message.
   log_time no_lapse_before_ = log_time::min();
   log_time no_key_ends_before_ = log_time::min();

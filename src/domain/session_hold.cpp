@@ -5,7 +5,6 @@
 #include "core/planted.hpp"
 
 #include <algorithm>
-#include <set>
 
 namespace sluice::domain {
 
@@ -62,14 +61,8 @@ std::optional<refusal> session::why_not_hold(const moment& at, const request_hol
     return refusal{errc::not_admitted, "the visit ended or never began", {}};
   if (state_.holds.contains(c.hold) || asking_.contains(c.hold) || c.parts.empty())
     return refusal{errc::bad_value, "a hold needs seats or places", {}};
-  std::set<block_number> blocks;
-  for (const auto& part : c.parts) {
-    bool twice = !blocks.insert(part.block).second;
-    auto seats = std::set<seat_index>(part.seats.begin(), part.seats.end());
-    if (twice || seats.size() != part.seats.size() || part.area != part.seats.empty() ||
-        part.area != (part.quantity > 0))
-      return refusal{errc::bad_value, "a hold names a seat or block twice, or nothing", {}};
-  }
+  if (!are_well_formed(c.parts))
+    return refusal{errc::bad_value, "a hold names a seat or block twice, or nothing", {}};
   auto limit = state_.admission->terms.limit_per_user;
   if (at.now.level < 4 && seats_taken() + seats_in(c) > limit)
     return over_limit(limit);
@@ -79,15 +72,25 @@ std::optional<refusal> session::why_not_hold(const moment& at, const request_hol
 }
 
 void session::on(const moment& at, const part_held& t, effects& out) {
+  priced_part part{t.block, t.seats.empty(), t.seats, t.quantity, t.category, t.price};
+  if (restoring_) {
+    restoring_->held.push_back(std::move(part));
+    return settle_restore(at, out);
+  }
   auto asked = asking_.find(t.hold);
   SLUICE_ASSERT(asked != asking_.end(), "a block held what nobody asked for");
-  bool area = t.seats.empty();
-  asked->second.held.push_back({t.block, area, t.seats, t.quantity, t.category, t.price});
+  asked->second.held.push_back(std::move(part));
   asked->second.currency = t.currency;
   settle_hold(at, asked, out);
 }
 
 void session::on(const moment& at, const part_refused& t, effects& out) {
+  if (restoring_) {
+    restoring_->refused.why = t.why;
+    for (auto s : t.taken)
+      restoring_->refused.seats.emplace_back(t.block, s);
+    return settle_restore(at, out);
+  }
   auto asked = asking_.find(t.hold);
   SLUICE_ASSERT(asked != asking_.end(), "a block refused what nobody asked for");
   asked->second.why = t.why;
@@ -127,11 +130,7 @@ void session::settle_hold(const moment& at, std::map<hold_id, asked_hold>::itera
   h.deadline = a.deadline;
   no_lapse_before_ = std::min(no_lapse_before_, h.deadline);
   h.expires = a.expires;
-  for (const auto& part : h.parts) {
-    h.amount += part.price * part.quantity;
-    for (const auto& seat : part.seats)
-      h.amount += seat.price;
-  }
+  h.amount = price_of(h.parts);
   auto reply = describe(a.request.hold, h, at.now);
   remembered r;
   r.once = a.request.once;
@@ -254,7 +253,10 @@ refusal session::unknown_hold(const hold_id& id) const {
     if (r.hold == id && (r.state == reservation_state::paying || r.state == reservation_state::stuck))
       return {errc::payment_running, "the hold is being paid for", {}};
   auto failed = std::count_if(state_.reservations.begin(), state_.reservations.end(), [&](const auto& r) {
-    return r.second.hold == id && r.second.state == reservation_state::failed;
+    const auto& why = r.second.reason;
+    bool is_undecided = why == "PAYMENT_UNAVAILABLE" || why == "PAYMENT_ABANDONED" ||
+                        (r.second.pay.checkout && why == "PAYMENT_TIMED_OUT");
+    return r.second.hold == id && r.second.state == reservation_state::failed && !is_undecided;
   });
   if (failed >= declines_max)
     return {errc::cards_declined, "too many cards were declined; the seats went back on sale", {}};

@@ -12,6 +12,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
@@ -214,11 +215,47 @@ struct retry_charge {
   static std::uint32_t level() { return 4; }
 };
 
-using session_message = std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
-                                     part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation,
-                                     charge_settled, retry_charge, cancel_deadline_is, payment_hint, abandon_payment,
-                                     begin_external_checkout, book_external, release_external, refund_reservation,
-                                     resolve_refund, note_provider_change, restore_payment, assign_reservation>;
+/// Tell of a session to itself: another command of this entry is pinning the same hold, so this one waits for the result.
+struct put_off_payment {
+  std::variant<pay_hold, begin_external_checkout, book_external, release_external> wish;
+  std::uint32_t steps = 0; // supersteps that it may still wait
+};
+
+// ---- a cancelled event, and restored reservations --------------------------------------------------------------------
+
+/// Tell of the event: holds and payments in progress end. With `refunds`, bookings are cancelled and refunded too.
+struct event_cancelled {
+  bool refunds = false;
+  std::string reason = {};
+  std::string by = {};
+};
+
+/// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.
+struct restore_checked {
+  restore_payment wish; // with its currency
+};
+
+/// Tell of the event, to the present owner of a restored reservation: answer the command with it.
+struct report_reservation {
+  reservation_id id;
+};
+
+struct reservation;
+
+/// Tell of a session: a restored reservation moves here.
+struct adopt_reservation {
+  assign_reservation wish;
+  std::shared_ptr<const reservation> booking;
+  std::string from; // its last owner; empty: it comes back, because the new one could not take it
+};
+
+using session_message =
+    std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held, part_refused,
+                 part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge,
+                 cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout, book_external,
+                 release_external, refund_reservation, resolve_refund, note_provider_change, restore_payment,
+                 assign_reservation, put_off_payment, event_cancelled, restore_checked, report_reservation,
+                 adopt_reservation>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

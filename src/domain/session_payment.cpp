@@ -4,7 +4,6 @@
 
 #include "core/assert.hpp"
 #include "core/planted.hpp"
-#include "domain/cancel_policy.hpp"
 #include "domain/charge_course.hpp"
 
 #include <algorithm>
@@ -25,31 +24,114 @@ constexpr std::array<milliseconds, 11> retry_delays{
 std::size_t delays_of(charge_step step, std::uint32_t level) {
   constexpr std::size_t before_level_4 = 5;
   constexpr std::size_t up_to_5_minutes = 8;
+  constexpr std::size_t up_to_5_seconds = 3;
   if (level < 4)
     return before_level_4;
+  if (step == charge_step::open)
+    return up_to_5_seconds;
   return step == charge_step::cancel ? retry_delays.size() : up_to_5_minutes;
+}
+
+/// Keeps the provider's ids of the payment, unless the report is about another checkout.
+void note_ids(provider_ref& known, const provider_ref& reported) {
+  constexpr std::size_t id_max = 255;
+  if (reported.checkout.size() > id_max || reported.payment.size() > id_max)
+    return;
+  if (known.checkout.empty())
+    known.checkout = reported.checkout;
+  if (!reported.payment.empty() && (reported.checkout.empty() || reported.checkout == known.checkout))
+    known.payment = reported.payment;
+}
+
+/// The account or the rate limit stopped the call. No bank has decided anything.
+bool is_unavailable(const charge_settled& c) {
+  return c.fault == call_fault::key_refused || c.fault == call_fault::invalid || c.fault == call_fault::busy;
+}
+
+/// Whether the provider has nothing of a payment that was given up, but may still get it. Nothing comes from a closed page,
+/// unless a capture was sent: a provider without a separate authorisation calls that payment expired until it is captured.
+bool may_still_come(const reservation& r, const charge_settled& c) {
+  if (r.pay.checkout)
+    return r.pay.is_at(checkout_stage::authorised) &&
+           (c.payment == payment_state::none || c.payment == payment_state::expired);
+  return c.payment == payment_state::none;
+}
+
+const char* why_not_pinned(errc why, payment_method method, std::uint32_t level) {
+  if (why == errc::sale_stopped)
+    return sale_stopped_text;
+  if (why != errc::method_not_accepted)
+    return level >= accounts_level ? "the event is cancelled" : "the sale is over";
+  return method == payment_method::external
+             ? "the event does not use external checkout; set `payment: external` in its file"
+             : "the event does not take this payment; read the event again for its payment method";
+}
+
+charge_details details_of(const reservation& r, charge_step step) {
+  charge_details details{r.pay.account, r.pay.ref, r.pay.method, r.pay.generation, r.hold, r.created};
+  if (step == charge_step::open)
+    details.checkout = r.pay.checkout->terms;
+  if (step == charge_step::refund) {
+    auto call = r.pay.refunding.value_or(refund_call{0, 0, true, 0}); // one from below feature level 5 has no record
+    details.refund_number = call.number;
+    details.paid = r.amount;
+    details.refunded_before = call.refunded_before;
+    details.is_rest = call.is_rest;
+  }
+  return details;
 }
 
 } // namespace
 
 void session::on(const moment& at, const pay_hold& c, effects& out) {
-  if (is_under_way(c))
+  if (is_under_way(c) || (c.method == payment_method::redirect && put_off(c.hold, c, out)))
     return;
+  execute(at, c, out);
+}
+
+bool session::put_off(const hold_id& hold, const payment_wish& wish, effects& out) {
+  if (!pinning_.contains(hold))
+    return false;
+  // The blocks' replies take two supersteps, and then come first: they belong to an earlier command.
+  out.push_back(tell{entity_ref::of_session(event_, user_), put_off_payment{wish, 1}});
+  return true;
+}
+
+void session::on(const moment& at, const put_off_payment& t, effects& out) {
+  if (t.steps > 0)
+    out.push_back(tell{entity_ref::of_session(event_, user_), put_off_payment{t.wish, t.steps - 1}});
+  else // it does not wait again, so that no number of commands makes the entry longer
+    std::visit([&](const auto& wish) { execute(at, wish, out); }, t.wish);
+}
+
+void session::execute(const moment& at, const pay_hold& c, effects& out) {
   if (auto before = answered_before(at, c.once)) {
     out.push_back(answer{std::move(*before)});
     return;
   }
+  if (c.method == payment_method::redirect)
+    if (const auto* open = open_checkout_of(c.hold); open != nullptr) { // a second click or tab gets the same page
+      remember_payment(at, c.once, *open);
+      out.push_back(answer{answer_again(state_.keys.at(c.once.key))});
+      return;
+    }
   if (auto why = why_not_pay(at, c)) {
     out.push_back(answer{std::move(*why)});
     return;
   }
-  const auto& h = state_.holds.at(c.hold);
-  asked_pin asked;
-  asked.request = c;
-  asked.outstanding = h.parts.size();
-  for (const auto& part : h.parts)
-    out.push_back(tell{block_of(part), pin_hold{c.hold}});
-  pinning_.emplace(c.hold, std::move(asked));
+  pin(c, {}, out);
+}
+
+void session::pin(pay_hold request, std::string order_id, effects& out) {
+  auto hold = request.hold;
+  const auto& parts = state_.holds.at(hold).parts;
+  for (const auto& part : parts)
+    out.push_back(tell{block_of(part), pin_hold{hold, request.method, request.account.name}});
+  pinning_.emplace(hold, asked_pin{std::move(request), std::move(order_id), parts.size(), errc::ok, {}});
+}
+
+void session::remember_payment(const moment& at, const idempotency& once, const reservation_id& id) {
+  state_.keys.emplace(once.key, remembered{once, at.now.log, std::nullopt, id, state_.reservations.at(id).state});
 }
 
 std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c) const {
@@ -60,6 +142,8 @@ std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c)
     return refusal{errc::not_admitted, "the visit ended or never began", {}};
   if (pinning_.contains(c.hold))
     return refusal{errc::payment_running, "the hold is being paid for", {}};
+  if (c.method == payment_method::external)
+    return refusal{errc::method_not_accepted, "only the shop's server can book with external checkout", {}};
   bool free = found->second.amount == 0;
   if (free != (c.method == payment_method::free))
     return refusal{errc::method_not_accepted,
@@ -67,6 +151,14 @@ std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c)
                    {}};
   if (state_.reservations.contains(c.reservation))
     return refusal{errc::bad_value, "the reservation id was used before", {}};
+  if (c.method != payment_method::redirect)
+    return std::nullopt;
+  if (!c.checkout || c.checkout->window <= milliseconds{} || c.checkout->window > std::chrono::hours{1})
+    return refusal{errc::bad_value, "a payment by redirect needs a time to pay of at most an hour", {}};
+  for (const auto* text :
+       {&c.checkout->return_url, &c.checkout->continue_url, &c.checkout->title, &c.checkout->language})
+    if (text->size() > url_max)
+      return refusal{errc::bad_value, "a checkout's URLs must be at most " + std::to_string(url_max) + " bytes", {}};
   return std::nullopt;
 }
 
@@ -88,7 +180,8 @@ void session::settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterato
   auto found = state_.holds.find(hold);
   SLUICE_ASSERT(found != state_.holds.end(), "a hold vanished while it was pinned");
   if (a.why != errc::ok) {
-    bool is_stopped = a.why == errc::sale_stopped; // the seats may be somebody else's: the hold ends
+    // The seats may be somebody else's, or the event is cancelled: the hold ends.
+    bool is_stopped = a.why == errc::sale_stopped || (a.why == errc::event_closed && at.now.level >= accounts_level);
     for (const auto& part : found->second.parts)
       if (std::find(a.pinned.begin(), a.pinned.end(), part.block) != a.pinned.end())
         out.push_back(tell{block_of(part), release_hold_part{hold, at.index}});
@@ -98,7 +191,7 @@ void session::settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterato
       state_.holds.erase(found);
       end_visit_if_done(out);
     }
-    out.push_back(answer{refusal{a.why, is_stopped ? sale_stopped_text : "the sale is over", {}}});
+    out.push_back(answer{refusal{a.why, why_not_pinned(a.why, a.request.method, at.now.level), {}}});
     return;
   }
   reservation r;
@@ -110,35 +203,40 @@ void session::settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterato
   r.currency = std::move(found->second.currency);
   r.created = r.changed = at.now.wall;
   r.pay.method = a.request.method;
-  r.pay.card = a.request.card;
+  r.pay.card = std::move(a.request.card);
+  r.pay.account = std::move(a.request.account);
+  r.order_id = std::move(a.order_id);
   if (at.now.level >= 4)
     r.pay.hold = kept_hold{found->second.deadline, found->second.expires, std::move(found->second.extended_by),
                            found->second.declined};
   state_.holds.erase(found);
   const auto& id = a.request.reservation;
   auto& made = state_.reservations.emplace(id, std::move(r)).first->second;
-  auto window = state_.admission ? state_.admission->terms.payment_window : milliseconds{120'000};
-  made.pay.give_up = at.now.log + window;
-  if (made.amount == 0) {
+  made.pay.give_up = at.now.log + payment_window();
+  bool is_external = made.pay.method == payment_method::external;
+  if (is_external ? !made.order_id.empty() : made.amount == 0) {
     confirm_parts(made, out);
     confirm(at, id, made, out);
+  } else if (is_external || made.pay.method == payment_method::redirect) {
+    begin_checkout(at, id, made, std::move(*a.request.checkout), out);
   } else {
     move_to(at, id, made, reservation_state::paying, out);
     ask_provider(at, id, made, charge_step::authorise, out);
-    count_charge(1, out);
+    count({.by = 1, .begun = at.now.level >= accounts_level ? 1U : 0U}, out);
   }
-  remembered key;
-  key.once = a.request.once;
-  key.at = at.now.log;
-  key.reservation = id;
-  key.first_state = made.state;
-  state_.keys.emplace(a.request.once.key, std::move(key));
+  if (!is_external)
+    remember_payment(at, a.request.once, id);
   out.push_back(answer{describe(id, made)});
 }
 
 // ---- the provider's answers -----------------------------------------------------------------------------------------
 
 void session::on(const moment& at, const charge_settled& c, effects& out) {
+  if (at.now.level >= accounts_level && c.reason.size() > reason_max) {
+    auto shorter = c;
+    shorter.reason = clipped(c.reason, reason_max);
+    return on(at, shorter, out);
+  }
   out.push_back(answer{done{}}); // the desk needs to know that it was logged, not what came of it
   auto found = state_.reservations.find(c.reservation);
   if (found == state_.reservations.end())
@@ -148,10 +246,19 @@ void session::on(const moment& at, const charge_settled& c, effects& out) {
       r.state == reservation_state::failed && c.step == charge_step::authorise && c.outcome == charge_outcome::done;
   if (is_late)
     return void_again(at, c.reservation, r, out);
+  if (r.pay.is_at(checkout_stage::ended) && c.step == charge_step::open && c.report && r.pay.ref == provider_ref{}) {
+    note_ids(r.pay.ref, c.report->ref); // the page was created after the payment had failed
+    if (r.pay.ref == provider_ref{})
+      return;
+    r.pay.given_up = at.now.log;
+    return void_again(at, c.reservation, r, out);
+  }
   if (r.pay.step != c.step || r.pay.attempt != c.attempt || r.pay.retry_at)
-    return;                                                            // late, repeated, or of a step long settled
-  bool is_no_news = r.pay.resting && c.payment == payment_state::none; // asked again and again, for a week
-  if (at.now.level >= 4 && !is_no_news)
+    return;                                                // late, repeated, or of a step long settled
+  bool is_no_news = r.pay.resting && may_still_come(r, c); // asked again and again, for a week
+  if (c.report)
+    note_ids(r.pay.ref, c.report->ref);
+  if (at.now.level >= 4 && !is_no_news && c.step != charge_step::check) // anybody can cause a check
     out.push_back(fact{payment_stepped{c.reservation, c.step, c.attempt, c.outcome, c.reason}});
   switch (c.step) {
   case charge_step::authorise:
@@ -162,6 +269,10 @@ void session::on(const moment& at, const charge_settled& c, effects& out) {
     return on_voided(at, c.reservation, r, c, out);
   case charge_step::refund:
     return on_refunded(at, c.reservation, r, c, out);
+  case charge_step::open:
+    return on_opened(at, c.reservation, r, c, out);
+  case charge_step::check:
+    return on_checked(at, c.reservation, r, c, out);
   }
 }
 
@@ -170,6 +281,11 @@ void session::on_authorised(const moment& at, const reservation_id& id, reservat
   close_charge(id, r, out);
   switch (c.outcome) {
   case charge_outcome::done:
+    if (auto wrong = c.report ? r.mismatch_with(*c.report) : std::string{}; !wrong.empty()) {
+      note_rejected(id, r, std::move(wrong), out);
+      fail(at, id, r, "PAYMENT_MISMATCH", out);
+      return give_up(at, id, r, out);
+    }
     // Seats first, money second: capture leaves only after this entry is complete.
     if (!is_planted(planted::capture_first))
       confirm_parts(r, out);
@@ -178,16 +294,17 @@ void session::on_authorised(const moment& at, const reservation_id& id, reservat
     ask_provider(at, id, r, charge_step::capture, out);
     return;
   case charge_outcome::refused:
-    if (c.reason != card_needed_again)
+    if (c.reason != card_needed_again && !is_unavailable(c))
       count_decline(r);
-    fail(at, id, r, c.reason.empty() ? "PAYMENT_DECLINED" : c.reason, out);
+    fail(at, id, r, is_unavailable(c) ? "PAYMENT_UNAVAILABLE" : c.reason.empty() ? "PAYMENT_DECLINED" : c.reason, out);
     // Of a payment that the provider has not decided, an authorisation may still come.
     if (at.now.level >= 4 && c.payment == payment_state::none)
       return give_up(at, id, r, out);
     count_charge(-1, out);
     return;
   case charge_outcome::unknown:
-    fail(at, id, r, "PROVIDER_UNREACHABLE", out);
+    fail(at, id, r, is_unavailable(c) && c.fault != call_fault::busy ? "PAYMENT_UNAVAILABLE" : "PROVIDER_UNREACHABLE",
+         out);
     give_up(at, id, r, out);
     return;
   }
@@ -195,9 +312,17 @@ void session::on_authorised(const moment& at, const reservation_id& id, reservat
 
 void session::on_captured(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c,
                           effects& out) {
-  // A provider that still knows nothing of it when the time to pay is over has lost the payment.
-  bool is_lost = at.now.level >= 4 && c.payment == payment_state::none && at.now.log >= r.pay.give_up;
-  if (c.outcome == charge_outcome::unknown && !is_lost && !is_planted(planted::guesses_outcome)) {
+  bool is_stored = c.outcome == charge_outcome::unknown && c.fault == call_fault::stored_error &&
+                   !is_planted(planted::repeats_stored_error);
+  if (is_stored && renew_key(at, id, r, out))
+    return;
+  // Every key met an error, and the provider says that it has captured nothing.
+  bool is_hopeless = is_stored && c.payment == payment_state::authorised;
+  // A provider that still knows nothing of it when the time to pay is over has lost the payment. One with a checkout page
+  // may know a payment only once it is captured, and gets an hour more.
+  auto lost_at = r.pay.give_up + (r.pay.checkout ? minutes{60} : minutes{0});
+  bool is_lost = at.now.level >= 4 && c.payment == payment_state::none && at.now.log >= lost_at;
+  if (c.outcome == charge_outcome::unknown && !is_lost && !is_hopeless && !is_planted(planted::guesses_outcome)) {
     note_silence(at, id, r, !c.payment, out);
     return retry_later(at, id, r, out); // never compensate blindly: the money may have moved
   }
@@ -210,10 +335,14 @@ void session::on_captured(const moment& at, const reservation_id& id, reservatio
     count_charge(-1, out);
     return;
   }
-  count_decline(r);
+  bool is_declined = !is_stored && !is_unavailable(c);
+  if (is_declined)
+    count_decline(r);
+  if (r.pay.checkout && c.payment == payment_state::declined)
+    r.pay.checkout->stage = checkout_stage::ended;
   if (!keep_hold(at, r, out))
-    return_parts(r, out);
-  r.reason = c.reason.empty() ? "CAPTURE_REFUSED" : c.reason;
+    return_parts(r, r.parts, {}, out);
+  r.reason = !is_declined ? "PAYMENT_UNAVAILABLE" : c.reason.empty() ? "CAPTURE_REFUSED" : c.reason;
   move_to(at, id, r, reservation_state::failed, out);
   give_up(at, id, r, out);
   end_visit_if_done(out);
@@ -221,12 +350,16 @@ void session::on_captured(const moment& at, const reservation_id& id, reservatio
 
 void session::on_voided(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c,
                         effects& out) {
+  if (c.outcome == charge_outcome::unknown && c.fault == call_fault::stored_error && renew_key(at, id, r, out))
+    return;
   bool is_refused = c.outcome == charge_outcome::refused && at.now.level >= 4; // then money is still there
   bool is_over = r.pay.given_up && at.now.log - *r.pay.given_up >= provider_horizon;
   bool knows_of_money = c.payment && c.payment != payment_state::none;
   if ((c.outcome == charge_outcome::unknown && (knows_of_money || !is_over)) || is_refused)
     return retry_later(at, id, r, out);
-  bool may_come = r.pay.given_up && c.payment == payment_state::none && !is_planted(planted::forgets_given_up);
+  if (r.pay.is_at(checkout_stage::closing))
+    finish_closing(at, id, r, true, out);
+  bool may_come = r.pay.given_up && may_still_come(r, c) && !is_planted(planted::forgets_given_up);
   if (may_come && !is_over)
     return rest(at, id, r, out);
   close_charge(id, r, out);
@@ -239,6 +372,7 @@ void session::on_voided(const moment& at, const reservation_id& id, reservation&
 void session::give_up(const moment& at, const reservation_id& id, reservation& r, effects& out) {
   if (at.now.level >= 4)
     r.pay.given_up = at.now.log;
+  r.pay.generation = 0;
   ask_provider(at, id, r, charge_step::cancel, out);
 }
 
@@ -263,79 +397,23 @@ void session::void_again(const moment& at, const reservation_id& id, reservation
   ask_provider(at, id, r, charge_step::cancel, out);
 }
 
-void session::on_refunded(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c,
-                          effects& out) {
-  if (c.outcome != charge_outcome::done) {
-    r.reason = c.outcome == charge_outcome::refused ? "REFUND_REFUSED" : std::string{};
-    note_silence(at, id, r, !c.payment && c.outcome == charge_outcome::unknown, out);
-    return retry_later(at, id, r, out);
-  }
-  r.pay.silent_since.reset();
-  close_charge(id, r, out);
-  r.reason.clear();
-  move_to(at, id, r, reservation_state::refunded, out);
-  count_charge(-1, out);
+bool session::renew_key(const moment& at, const reservation_id& id, reservation& r, effects& out) {
+  if (++r.pay.generation > generations_max)
+    return false;
+  ask_provider(at, id, r, *r.pay.step, out);
+  return true;
 }
 
-void session::on(const moment& at, const cancel_reservation& c, effects& out) {
-  auto found = state_.reservations.find(c.reservation);
-  if (found == state_.reservations.end()) {
-    out.push_back(answer{refusal{errc::reservation_unknown, {}, {}}});
-    return;
-  }
-  auto& r = found->second;
-  switch (r.state) {
-  case reservation_state::confirmed:
-    if (at.now.level >= cancel_deadline_level && !c.by_operator) {
-      out.push_back(tell{entity_ref::of_event(event_), ask_cancel_deadline{user_, c.reservation}});
-      return; // answered when the event has replied, in this entry
-    }
-    cancel(at, c.reservation, r, out);
-    break;
-  case reservation_state::stuck:
-    if (r.pay.step == charge_step::refund)
-      break; // cancelled before, and the provider is still being asked
-    [[fallthrough]];
-  case reservation_state::paying:
-  case reservation_state::failed:
-    out.push_back(
-        answer{refusal{errc::not_cancellable,
-                       "only a confirmed reservation can be cancelled; this one is " + std::string{word_of(r.state)},
-                       {}}});
-    return;
-  case reservation_state::cancelled:
-  case reservation_state::refund_pending:
-  case reservation_state::refunded:
-    break; // cancelled before: the same answer again
-  }
-  out.push_back(answer{describe(c.reservation, r)});
-}
-
-void session::on(const moment& at, const cancel_deadline_is& t, effects& out) {
-  auto found = state_.reservations.find(t.reservation);
-  SLUICE_ASSERT(found != state_.reservations.end(), "a reservation vanished while it was being cancelled");
-  auto& r = found->second;
-  if (r.state == reservation_state::confirmed) { // otherwise another command of this entry has cancelled it
-    bool is_in_time = t.deadline && (at.now.wall < *t.deadline || is_planted(planted::cancels_late));
-    if (!is_in_time) {
-      const char* why = t.deadline ? "the cancellation deadline (cancelUntil) has passed; contact the organiser"
-                                   : "this event does not allow buyers to cancel; contact the organiser";
-      out.push_back(answer{refusal{errc::cancellation_closed, why, {}}});
-      return;
-    }
-    cancel(at, t.reservation, r, out);
-  }
-  out.push_back(answer{describe(t.reservation, r)});
+void session::note_rejected(const reservation_id& id, const reservation& r, std::string detail, effects& out) const {
+  out.push_back(fact{payment_noted{id, user_, "rejected", std::move(detail), {}, r.pay.ref}});
 }
 
 void session::on(const moment& at, const retry_charge& c, effects& out) {
-  auto found = state_.reservations.find(c.reservation);
-  if (found == state_.reservations.end()) {
-    out.push_back(answer{refusal{errc::reservation_unknown, {}, {}}});
+  auto* r = find_or_refuse(c.reservation, out);
+  if (r == nullptr)
     return;
-  }
-  if (auto& r = found->second; r.pay.step && r.pay.retry_at) // else it is settled, or under way
-    ask_provider(at, c.reservation, r, *r.pay.step, out);
+  if (r->pay.step && r->pay.retry_at) // else it is settled, or under way
+    ask_provider(at, c.reservation, *r, *r->pay.step, out);
   out.push_back(answer{done{}});
 }
 
@@ -346,12 +424,22 @@ void session::ask_provider(const moment& at, const reservation_id& id, reservati
     return count_charge(-1, out);
   if (step != charge_step::authorise)
     r.pay.card.clear(); // the provider knows it by now, and nobody else needs to
-  r.pay.attempt = r.pay.step == step ? r.pay.attempt + 1 : 1;
+  // Checks and refunds recur. Their attempts keep counting, so that a late answer to one is not taken for the next one's.
+  const auto* refund =
+      step == charge_step::refund && r.pay.refunding ? &r.refunds.at(r.pay.refunding->number - 1) : nullptr;
+  if (step == charge_step::check)
+    r.pay.attempt = ++r.pay.checkout->checks;
+  else if (refund != nullptr)
+    r.pay.attempt = ++r.pay.refund_attempts;
+  else
+    r.pay.attempt = r.pay.step == step ? r.pay.attempt + 1 : 1;
   r.pay.step = step;
   r.pay.retry_at.reset();
-  charge call{id, step, r.pay.attempt, r.amount, r.currency, r.pay.card};
-  if (step == charge_step::authorise && at.now.level >= 4)
+  charge call{id, step, r.pay.attempt, refund != nullptr ? refund->amount : r.amount, r.currency, r.pay.card};
+  if ((step == charge_step::authorise && at.now.level >= 4) || step == charge_step::open)
     call.parts = r.parts;
+  if (at.now.level >= accounts_level)
+    call.details = details_of(r, step);
   out.push_back(std::move(call));
 }
 
@@ -362,18 +450,23 @@ void session::close_charge(const reservation_id& id, reservation& r, effects& ou
 }
 
 void session::count_charge(std::int32_t by, effects& out, std::int32_t rests) const {
-  out.push_back(tell{entity_ref::of_event(event_), charges_changed{by, rests}});
+  count({by, rests}, out);
+}
+
+void session::count(const charges_changed& change, effects& out) const {
+  out.push_back(tell{entity_ref::of_event(event_), change});
 }
 
 void session::note_silence(const moment& at, const reservation_id& id, reservation& r, bool is_silent, effects& out) {
   if (at.now.level < 4 || is_silent == r.pay.silent_since.has_value())
     return;
   r.pay.silent_since = is_silent ? std::make_optional(at.now.wall) : std::nullopt;
-  out.push_back(publish{reservation_update{event_, describe(id, r), user_}});
+  announce(id, r, out);
 }
 
 void session::retry_later(const moment& at, const reservation_id& id, reservation& r, effects& out) {
-  auto nth = std::min<std::size_t>(r.pay.attempt, delays_of(*r.pay.step, at.now.level)) - 1;
+  auto tries = r.pay.attempt - (r.pay.refunding ? r.pay.refunding->earlier_attempts : 0);
+  auto nth = std::min<std::size_t>(tries, delays_of(*r.pay.step, at.now.level)) - 1;
   auto wait = retry_delays[nth];
   // Late words of an authorisation begin the void anew, each with a number of its own: time counts, not tries.
   if (*r.pay.step == charge_step::cancel && r.pay.given_up)
@@ -389,7 +482,7 @@ void session::retry_later(const moment& at, const reservation_id& id, reservatio
 void session::confirm(const moment& at, const reservation_id& id, reservation& r, effects& out) {
   r.pay.card.clear();
   move_to(at, id, r, reservation_state::confirmed, out);
-  out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount}});
+  out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount, user_}});
   if (state_.admission)
     state_.admission->booked = true;
   end_visit_if_done(out);
@@ -404,21 +497,18 @@ void session::fail(const moment& at, const reservation_id& id, reservation& r, s
   end_visit_if_done(out);
 }
 
-void session::cancel(const moment& at, const reservation_id& id, reservation& r, effects& out) {
-  return_parts(r, out);
-  if (!is_planted(planted::keeps_sold))
-    out.push_back(tell{entity_ref::of_event(event_), sale_settled{-std::int64_t{r.count()}, -r.amount}});
-  if (r.amount == 0)
-    return move_to(at, id, r, reservation_state::cancelled, out);
-  r.pay.give_up = at.now.log + minutes{5};
-  move_to(at, id, r, reservation_state::refund_pending, out);
-  ask_provider(at, id, r, charge_step::refund, out);
-  count_charge(1, out);
+milliseconds session::payment_window() const {
+  return state_.admission ? state_.admission->terms.payment_window : milliseconds{120'000};
 }
 
 void session::count_decline(reservation& r) {
   if (r.pay.hold)
     ++r.pay.hold->declined;
+}
+
+bool session::can_keep_hold(const moment& at, const reservation& r) const {
+  const auto& kept = r.pay.hold;
+  return kept && state_.admission && kept->declined < declines_max && at.now.log < kept->deadline;
 }
 
 bool session::keep_hold(const moment& at, reservation& r, effects& out) {
@@ -446,9 +536,11 @@ void session::confirm_parts(const reservation& r, effects& out) {
     out.push_back(tell{block_of(part), confirm_hold_part{r.hold, r.fence}});
 }
 
-void session::return_parts(const reservation& r, effects& out) {
-  for (const auto& part : r.parts) {
-    give_back back{r.hold, r.fence, {}, part.quantity};
+void session::return_parts(const reservation& r, const std::vector<priced_part>& returned,
+                           const std::vector<priced_part>& kept, effects& out) {
+  for (const auto& part : returned) {
+    bool is_partial = std::any_of(kept.begin(), kept.end(), [&](const auto& k) { return k.block == part.block; });
+    give_back back{r.hold, r.fence, {}, part.quantity, is_partial};
     for (const auto& seat : part.seats)
       back.seats.push_back(seat.seat);
     out.push_back(tell{block_of(part), std::move(back)});
@@ -467,12 +559,25 @@ void session::move_to(const moment& at, const reservation_id& id, reservation& r
     moved.currency = r.currency;
     moved.parts = r.parts;
     if (bool is_stuck = state == reservation_state::stuck; is_stuck != (r.state == reservation_state::stuck))
-      out.push_back(tell{entity_ref::of_event(event_), charges_changed{0, 0, is_stuck ? 1 : -1}});
+      count({.stuck = is_stuck ? 1 : -1}, out);
+  }
+  if (at.now.level >= accounts_level) {
+    moved.method = r.pay.method;
+    moved.account = r.pay.account;
+    moved.ref = r.pay.ref;
+    moved.order_id = r.order_id;
+    moved.restored = r.restored;
+    auto last = std::find_if(r.refunds.rbegin(), r.refunds.rend(),
+                             [](const auto& refund) { return refund.source != refund_source::provider; });
+    if (last != r.refunds.rend()) {
+      moved.refund = fact_of(id, r, last->number).refund;
+      moved.refund->parts.clear();
+    }
   }
   r.state = state;
   r.changed = at.now.wall;
   out.push_back(fact{std::move(moved)});
-  out.push_back(publish{reservation_update{event_, describe(id, r), user_}});
+  announce(id, r, out);
 }
 
 void session::end_visit_if_done(effects& out) {
@@ -485,7 +590,33 @@ void session::end_visit_if_done(effects& out) {
 }
 
 reservation_reply session::describe(const reservation_id& id, const reservation& r) const {
-  return {id, r.hold, r.state, r.reason, r.parts, r.amount, r.currency, r.created, r.changed, r.pay.silent_since};
+  reservation_reply described{id,           r.hold,        r.state,   r.reason,  r.parts,
+                              r.amount,     r.currency,    r.created, r.changed, r.pay.silent_since,
+                              r.pay.method, r.pay.account, r.pay.ref};
+  if (const auto& checkout = r.pay.checkout) {
+    described.continue_url = checkout->terms.continue_url;
+    if (checkout->stage == checkout_stage::waiting) {
+      described.redirect_url = checkout->redirect_url;
+      described.pay_before = checkout->pay_before;
+    }
+  }
+  described.order_id = r.order_id;
+  described.refunds = r.refunds;
+  described.dispute = r.dispute;
+  described.restored = r.restored;
+  return described;
+}
+
+void session::announce(const reservation_id& id, const reservation& r, effects& out) const {
+  out.push_back(publish{reservation_update{event_, describe(id, r), user_}});
+}
+
+reservation* session::find_or_refuse(const reservation_id& id, effects& out) {
+  auto found = state_.reservations.find(id);
+  if (found != state_.reservations.end())
+    return &found->second;
+  out.push_back(answer{refusal{errc::reservation_unknown, {}, {}}});
+  return nullptr;
 }
 
 } // namespace sluice::domain

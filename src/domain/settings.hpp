@@ -29,6 +29,7 @@ struct setting {
   void (*set)(Owner&, std::uint32_t) = nullptr;
   std::uint32_t level = 1; // see feature_level.hpp
   std::uint32_t newer_from = 0;
+  bool omits_usual = false;
 
   /// Programs understand values from `from` up only since this feature level. A setting that older ones do not know at all
   /// has to mean today's behaviour by default.
@@ -36,6 +37,13 @@ struct setting {
     auto row = *this;
     row.level = feature_level;
     row.newer_from = from;
+    return row;
+  }
+
+  /// Left out of records and written files while it has its default, so that they stay as older programs know them.
+  constexpr setting omitted_by_default() const {
+    auto row = *this;
+    row.omits_usual = true;
     return row;
   }
 
@@ -142,7 +150,8 @@ template <class Owner>
 void list_settings(auto& m, auto& f, std::span<const setting<Owner>> table) {
   for (const auto& row : table) {
     auto value = row.get(m);
-    f(row.number, value).require(row.words.empty() || value < row.words.size());
+    (row.omits_usual ? f.unless(row.usual(), row.number, value) : f(row.number, value))
+        .require(row.words.empty() || value < row.words.size());
     if constexpr (!std::is_const_v<std::remove_reference_t<decltype(m)>>)
       row.set(m, value);
   }

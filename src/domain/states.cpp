@@ -60,6 +60,8 @@ std::string_view word_of(reservation_state s) {
     return "REFUNDED";
   case reservation_state::stuck:
     return "STUCK";
+  case reservation_state::refund_failed:
+    return "REFUND_FAILED";
   }
   return "UNKNOWN";
 }

@@ -1,8 +1,10 @@
 // What a seat block and an area can be told: all of it by the event or a session of the same placement group.
 #pragma once
 
+#include "core/errc.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/payment_types.hpp"
 #include "domain/pulse.hpp"
 
 #include <cstdint>
@@ -55,10 +57,21 @@ struct book_lost_sale {
   std::uint32_t quantity = 0;    // of an area
 };
 
+/// Of a session, to a stopped block: holds and pins all of these or none, for a payment found after a restore. The block
+/// replies with `part_held` or `part_refused`; the fence is the entry's index.
+struct hold_lost_sale {
+  hold_id hold;
+  std::string user;
+  std::vector<seat_index> seats; // of a seat block, ascending
+  std::uint32_t quantity = 0;    // of an area
+};
+
 /// Of the event: the terms of new holds. Told since feature level 4; until then the terms of each visit count.
 struct sale_terms {
   std::string currency; // empty: not told yet
   std::uint32_t limit_per_user = 0;
+  std::string payment = {}; // as in the event's definition; these two since feature level 5
+  bool cancelled = false;
 
   friend bool operator==(const sale_terms&, const sale_terms&) = default;
 };
@@ -115,7 +128,20 @@ struct extend_hold_part {
 /// Of a session: the hold no longer lapses in the block; only the session ends it.
 struct pin_hold {
   hold_id hold;
+  payment_method method = payment_method::card;
+  std::string account = {};
 };
+
+/// Why the event does not take this payment; `errc::ok` if it does.
+inline errc why_not_pin(const sale_terms& terms, const pin_hold& pin) {
+  if (terms.cancelled)
+    return errc::event_closed;
+  bool is_external = pin.method == payment_method::external;
+  bool needs_account = !is_external && pin.method != payment_method::free;
+  if (is_external != (terms.payment == external_payment) || (needs_account && pin.account != terms.payment))
+    return errc::method_not_accepted;
+  return errc::ok;
+}
 
 /// Of a session: the payment failed, before or after the part was confirmed. The part is held again and lapses at its
 /// deadline. `user`, `seats` and `quantity` say what the hold has, since a block forgets that when it confirms.
@@ -140,20 +166,21 @@ struct confirm_hold_part {
   log_index fence = 0;
 };
 
-/// Confirmed seats or places come back.
+/// Confirmed seats or places come back. The session removes them from its reservation first, so none comes back twice.
 struct give_back {
   hold_id hold;
   log_index fence = 0;
   std::vector<seat_index> seats; // of a seat block
   std::uint32_t quantity = 0;    // of an area
+  bool is_partial = false;       // the hold keeps other seats in this block
 };
 
 using seat_block_message = std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided,
                                         hold_seats, extend_hold_part, pin_hold, unpin_hold, release_hold_part,
-                                        confirm_hold_part, give_back, sale_stop, book_lost_sale>;
+                                        confirm_hold_part, give_back, sale_stop, book_lost_sale, hold_lost_sale>;
 
 using area_message = std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided,
                                   hold_places, extend_hold_part, pin_hold, unpin_hold, release_hold_part,
-                                  confirm_hold_part, give_back, sale_stop, book_lost_sale>;
+                                  confirm_hold_part, give_back, sale_stop, book_lost_sale, hold_lost_sale>;
 
 } // namespace sluice::domain

@@ -1,5 +1,6 @@
 #include "codec/event_file.hpp"
 #include "codec/times.hpp"
+#include "domain/event_messages.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -145,6 +146,44 @@ TEST_CASE("event_file: cancelUntil is a time, a duration or never", "[codec][eve
     REQUIRE(errors.size() == 1);
     CHECK(errors.front().pointer == "/cancelUntil");
     CHECK(errors.front().detail.find("never") != std::string::npos);
+  }
+}
+
+TEST_CASE("event_file: payment, checkoutUrl and checkoutSeconds", "[codec][event_file]") {
+  std::vector<document_error> errors;
+  auto with = [&](const std::string& fields) {
+    return read(replaced(small, R"("name": "Demo")", R"("name": "Demo", )" + fields), errors);
+  };
+  auto usual = with(R"("payment": "default", "checkoutSeconds": 600)");
+  CHECK(usual == read(small, errors));
+  for (const char* name : {"\"payment\"", "checkout"}) // an older sluicectl rejects them
+    CHECK(write_event_file(usual).find(name) == std::string::npos);
+  for (const char* fields : {R"("payment": "stripe")", R"("checkoutSeconds": 10)",
+                             R"("payment": "External", "checkoutUrl": "https://shop.example/pay?from=queue")",
+                             R"("payment": "external", "checkoutUrl": "http://127.0.0.1:3000/pay")"}) {
+    CAPTURE(fields);
+    auto d = with(fields);
+    CHECK(read(write_event_file(d), errors) == d);
+    CHECK(errors.empty());
+    CHECK_FALSE(domain::difference(usual, d).empty());
+    CHECK(domain::define_event{d, 0, {}}.level() == domain::accounts_level);
+  }
+  CHECK(domain::define_event{usual, 0, {}}.level() == 1);
+  const std::string external = R"("payment": "external", "checkoutUrl": )";
+  const std::vector<std::pair<std::string, std::string>> mistakes{
+      {R"("payment": "my account")", "/payment"},
+      {R"("checkoutSeconds": 1801)", "/checkoutSeconds"},
+      {R"("checkoutUrl": "https://shop.example")", "/checkoutUrl"},
+      {external + R"("http://shop.example")", "/checkoutUrl"},
+      {external + R"("http://127.0.0.1.shop.example")", "/checkoutUrl"},
+      {external + R"("https://user@shop.example")", "/checkoutUrl"},
+      {external + R"("javascript:pay")", "/checkoutUrl"}};
+  for (const auto& mistake : mistakes) {
+    CAPTURE(mistake.first);
+    errors.clear();
+    with(mistake.first);
+    REQUIRE(errors.size() == 1);
+    CHECK(errors.front().pointer == mistake.second);
   }
 }
 

@@ -87,15 +87,19 @@ private:
     if (f.type() == field::TYPE_STRING)
       return "김" + std::to_string(1'000'000 + count_);
     bool is_admission = f.name() == "admission" || f.name() == "id";
-    return std::string(is_admission ? 16 : 20, static_cast<char>(count_));
+    std::string id(is_admission ? 16 : 20, static_cast<char>(count_));
+    id[0] = static_cast<char>(count_ >> 8); // ascending, as maps write their keys
+    return id;
   }
 
   /// Enumerators, and numbers that name an element of a list of two.
   inline static const std::map<std::string, std::uint32_t> numbers{
-      {"action", 2},      {"call", 3},    {"challenge", 1}, {"gate_when_down", 1}, {"per", 4},          {"category", 1},
-      {"first_state", 2}, {"gate", 2},    {"identity", 1},  {"keys", 1},           {"method", 1},       {"mode", 2},
-      {"move", 3},        {"outcome", 3}, {"payment", 3},   {"phase", 4},          {"raffle_stage", 1}, {"role", 2},
-      {"state", 2},       {"step", 2},    {"why", 10},      {"notices", 2},        {"warm_up", 1},      {"history", 3}};
+      {"action", 2},   {"call", 3},         {"challenge", 1},      {"gate_when_down", 1}, {"per", 4},
+      {"category", 1}, {"first_state", 2},  {"gate", 2},           {"identity", 1},       {"keys", 1},
+      {"method", 1},   {"mode", 2},         {"move", 3},           {"outcome", 3},        {"payment", 3},
+      {"phase", 4},    {"raffle_stage", 1}, {"role", 2},           {"state", 2},          {"step", 2},
+      {"why", 10},     {"notices", 2},      {"warm_up", 1},        {"history", 3},        {"source", 2},
+      {"dispute", 1},  {"fault", 4},        {"checkout_stage", 3}, {"state_before", 3},   {"checkout_seconds", 90}};
   inline static const std::set<std::string> once{"confirmed"};
 
   int alternative_;

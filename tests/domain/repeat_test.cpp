@@ -2,6 +2,7 @@
 // at once or later, a command happens once and is answered alike.
 #include "domain/catalogue.hpp"
 #include "support/group.hpp"
+#include "support/paid_sale.hpp"
 
 #include <functional>
 
@@ -457,6 +458,58 @@ TEST_CASE("repeat: a payment of nothing, and one that failed", "[domain][repeat]
   cancel_reservation cancel{group::reservation_named(1)};
   CHECK(thrice_as<reservation_reply>(g, alice, cancel).state == reservation_state::cancelled);
   CHECK(g.the_event().head().sold == 0);
+}
+
+TEST_CASE("repeat: a payment by redirect, and its refunds", "[domain][repeat]") {
+  test::paid_sale g;
+  thrice_as<reservation_reply>(g, alice, g.by_redirect(1));
+  thrice_as<done>(
+      g, alice,
+      charge_settled{
+          g.first, charge_step::open, 1, charge_outcome::done, {}, payment_state::open, test::paid_sale::page()});
+  SECTION("abandoned") {
+    thrice_as<reservation_reply>(g, alice, abandon_payment{g.first});
+    CHECK(g.open_charge(charge_step::cancel).attempt == 1);
+  }
+  SECTION("paid") {
+    thrice_as<reservation_reply>(g, alice, payment_hint{g.first, "stripe", payment_approval{"pi_1", 1}});
+    thrice_as<reservation_reply>(g, alice,
+                                 payment_hint{g.first, "stripe", payment_approval{"pi_1", test::paid_sale::price}});
+    g.report(charge_step::capture, payment_state::captured);
+    thrice_as<reservation_reply>(g, alice, refund_reservation{g.first, "key", {}, 1'000});
+    g.settle("alice", charge_step::refund, charge_outcome::refused);
+    thrice_as<reservation_reply>(g, alice, resolve_refund{g.first, 1, true});
+    g.accept_refund();
+    thrice_as<reservation_reply>(g, alice,
+                                 note_provider_change{g.first, {.refunded = 1'500, .dispute = dispute_state::won}, 2});
+    CHECK(g.the_event().head().revenue == test::paid_sale::price - 1'500);
+    thrice_as<done>(g, the_event, cap_admission{120, "the account's limit"});
+    thrice_as<done>(g, the_event, cancel_event{"storm", "root", "r1"});
+    CHECK(told(g, "cancelled") == 1);
+  }
+}
+
+TEST_CASE("repeat: the shop's checkout", "[domain][repeat]") {
+  test::paid_sale g{"external"};
+  auto hold = group::hold_named(1);
+  thrice_as<reservation_reply>(g, alice, begin_external_checkout{hold, g.first, 60s});
+  thrice_as<reservation_reply>(g, alice, release_external{hold});
+  thrice_as<reservation_reply>(g, alice, book_external{hold, group::reservation_named(2), "A", test::paid_sale::price});
+  CHECK(g.the_event().head().sold == 4);
+}
+
+TEST_CASE("repeat: a payment is restored and assigned once", "[domain][repeat]") {
+  test::paid_sale g;
+  g.get<done>(the_event, note_mismatches{{1, "restored", {{3}}, true}});
+  auto lost = group::reservation_named(9);
+  auto keeper = entity_ref::of_session(group::number, restored_owner(lost));
+  restore_payment found{lost, {}, {group::places(3, 2)}, 1'400};
+  thrice_as<reservation_reply>(g, keeper, found);
+  thrice_as<reservation_reply>(g, keeper, assign_reservation{lost, "alice"});
+  thrice_as<reservation_reply>(g, alice, assign_reservation{lost, "alice"});
+  thrice_as<reservation_reply>(g, keeper, found);
+  CHECK(g.the_area(3).counts().confirmed == 2);
+  CHECK(g.times("assigned") == 1);
 }
 
 TEST_CASE("repeat: the catalogue", "[domain][repeat]") {

@@ -28,6 +28,7 @@ public:
 
   entry_time now{log_time_from_ms(1'000'000), wall_time_from_ms(1'800'000'000'000)};
   log_index index = 0;
+  std::uint32_t longest_entry = 0; // in supersteps
 
   std::vector<charge> charges; // asked for and not closed
   std::vector<fact> facts;
@@ -58,7 +59,8 @@ public:
     ++index;
     for (ordinal_ = 0; ordinal_ < commands.size(); ++ordinal_)
       deliver(commands[ordinal_].first, commands[ordinal_].second);
-    while (!tells_.empty()) {
+    for (std::uint32_t steps = 2; !tells_.empty(); ++steps) {
+      longest_entry = std::max(longest_entry, steps);
       auto step = std::move(tells_);
       tells_.clear();
       std::stable_sort(step.begin(), step.end(), [](const auto& a, const auto& b) { return a.first < b.first; });

@@ -8,6 +8,7 @@
 #include "rpc/clock_source.hpp"
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -23,6 +24,8 @@ public:
 
   bool has_leader = true;
   bool provider_answers = true;
+  /// The answer to an open charge; empty: none yet. It must be set before the first tick.
+  std::function<std::optional<domain::charge_settled>(const domain::charge&)> provider;
 
   /// Executes a command, and then the notes that it causes.
   void execute(const entity_ref& to, const std::string& body, const partition::origin& from = {}) {
@@ -34,15 +37,22 @@ public:
     }
   }
 
-  /// Sends the pulses that are due, and approves the open charges.
+  /// Sends the pulses that are due, and the provider's answers to the open charges.
   void tick() {
     for (const auto& [ref, deadline] : std::map{deadlines_})
       if (deadline <= now().log)
         execute(ref, codec::encode(domain::pulse{}));
-    if (provider_answers)
-      for (const auto& [key, c] : std::exchange(charges_, {}))
-        execute(key.first, codec::encode(domain::charge_settled{
-                               c.reservation, c.step, c.attempt, domain::charge_outcome::done, {}}));
+    if (!provider_answers)
+      return;
+    std::vector<std::pair<entity_ref, domain::charge_settled>> answers;
+    for (auto open = charges_.begin(); open != charges_.end();) {
+      auto settled = provider(open->second);
+      if (settled)
+        answers.emplace_back(open->first.first, *settled);
+      open = settled ? charges_.erase(open) : std::next(open);
+    }
+    for (const auto& [session, settled] : answers)
+      execute(session, codec::encode(settled));
   }
 
   void propose(partition_id, std::vector<partition::proposal> proposals) override {

@@ -1,0 +1,63 @@
+#include "domain/payment_types.hpp"
+
+#include "core/text_id.hpp"
+
+#include <initializer_list>
+
+namespace sluice::domain {
+
+namespace {
+
+template <class Enum>
+std::string_view word_at(Enum value, std::initializer_list<std::string_view> words) {
+  auto index = static_cast<std::size_t>(value);
+  return index < words.size() ? words.begin()[index] : std::string_view{};
+}
+
+} // namespace
+
+std::string_view word_of(payment_method m) {
+  return word_at(m, {"free", "card", "redirect", "external"});
+}
+
+std::string_view word_of(account_mode m) {
+  return word_at(m, {"unknown", "test", "live"});
+}
+
+std::string_view word_of(call_fault f) {
+  return word_at(f, {"none", "busy", "key_refused", "invalid", "stored_error"});
+}
+
+std::string_view word_of(refund_state s) {
+  return word_at(s, {"", "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"});
+}
+
+std::string_view word_of(refund_source s) {
+  return word_at(s, {"", "buyer", "operator", "event", "provider", "shop"});
+}
+
+std::string_view word_of(dispute_state s) {
+  return word_at(s, {"NONE", "OPEN", "WON", "LOST"});
+}
+
+std::string refund_id(const reservation_id& reservation, std::uint32_t number) {
+  return to_text(reservation) + "-" + std::to_string(number);
+}
+
+std::int64_t refunded_amount(const std::vector<refund_record>& refunds) {
+  std::int64_t sum = 0;
+  for (const auto& refund : refunds)
+    if (refund.replaced_by == 0)
+      sum += refund.amount;
+  return sum;
+}
+
+std::string clipped(std::string_view text, std::size_t most) {
+  if (text.size() <= most)
+    return std::string{text};
+  while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xC0) == 0x80)
+    --most;
+  return std::string{text.substr(0, most)};
+}
+
+} // namespace sluice::domain

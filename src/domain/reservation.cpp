@@ -1,0 +1,148 @@
+#include "domain/reservation.hpp"
+
+#include "core/planted.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace sluice::domain {
+
+std::uint32_t reservation::count() const {
+  return count_of(parts);
+}
+
+bool reservation::is_cancelled_without_record() const {
+  using enum reservation_state;
+  return cancelled_by == 0 && (state == cancelled || state == refund_pending || state == refunded ||
+                               (state == stuck && pay.step == charge_step::refund));
+}
+
+std::optional<log_time> reservation::next_deadline() const {
+  if (pay.step == charge_step::authorise)
+    return pay.give_up;
+  auto next = pay.step ? pay.retry_at : std::nullopt;
+  if (!pay.checkout)
+    return next;
+  auto consider = [&](const std::optional<log_time>& due) {
+    if (due && (!next || *due < *next))
+      next = due;
+  };
+  const auto& checkout = *pay.checkout;
+  if (checkout.stage == checkout_stage::waiting)
+    consider(checkout.deadline);
+  else if (checkout.stage <= checkout_stage::closing)
+    consider(pay.give_up);
+  if (checkout.is_open() && !pay.step) {
+    consider(checkout.half_time);
+    consider(checkout.check_at);
+  }
+  return next;
+}
+
+std::string reservation::mismatch_with(const payment_report& report) const {
+  if (is_planted(planted::captures_wrong_amount))
+    return {};
+  if (report.amount && *report.amount != amount)
+    return "the provider reports the amount " + std::to_string(*report.amount) + " instead of " +
+           std::to_string(amount);
+  if (!report.currency.empty() && report.currency != currency)
+    return "the provider reports the currency " + clipped(report.currency, 16) + " instead of " + currency;
+  if (report.mode != account_mode::unknown && pay.account.mode != account_mode::unknown &&
+      report.mode != pay.account.mode)
+    return "the provider reports " + std::string{word_of(report.mode)} + " mode instead of " +
+           std::string{word_of(pay.account.mode)} + " mode";
+  if (!report.ref.checkout.empty() && !pay.ref.checkout.empty() && report.ref.checkout != pay.ref.checkout)
+    return "the provider reports another checkout than this reservation's";
+  return {};
+}
+
+const refund_record* reservation::next_refund() const {
+  auto next = std::find_if(refunds.begin(), refunds.end(), [&](const refund_record& refund) {
+    return refund.number > pay.refunds_sent && refund.state == refund_state::pending &&
+           refund.source != refund_source::provider;
+  });
+  return next == refunds.end() ? nullptr : &*next;
+}
+
+std::int64_t reservation::refunded_at_provider() const {
+  std::int64_t sum = 0;
+  for (const auto& refund : refunds) {
+    bool is_sent = refund.number <= pay.refunds_sent || refund.source == refund_source::provider;
+    if (refund.state == refund_state::succeeded || (refund.state == refund_state::pending && is_sent))
+      sum += refund.amount;
+  }
+  return sum;
+}
+
+reservation_state reservation::cancelled_state() const {
+  if (pay.refunding)
+    return state == reservation_state::stuck ? state : reservation_state::refund_pending;
+  if (std::any_of(refunds.begin(), refunds.end(), [](const auto& refund) { return refund.is_owed(); }))
+    return reservation_state::refund_failed;
+  if (std::any_of(refunds.begin(), refunds.end(), [](const auto& r) { return r.state == refund_state::pending; }))
+    return reservation_state::refund_pending;
+  // With external checkout, only the shop can say that it has returned the money.
+  bool is_refunded = pay.method == payment_method::external
+                         ? refunds.back().source == refund_source::shop && refunds.back().amount > 0
+                         : left() < amount;
+  return is_refunded ? reservation_state::refunded : reservation_state::cancelled;
+}
+
+std::uint32_t count_of(const std::vector<priced_part>& parts) {
+  std::uint32_t count = 0;
+  for (const auto& part : parts)
+    count += part.count();
+  return count;
+}
+
+std::int64_t price_of(const std::vector<priced_part>& parts) {
+  std::int64_t price = 0;
+  for (const auto& part : parts) {
+    price += part.price * part.quantity;
+    for (const auto& seat : part.seats)
+      price += seat.price;
+  }
+  return price;
+}
+
+bool are_well_formed(const std::vector<wanted_part>& parts) {
+  std::set<block_number> blocks;
+  for (const auto& part : parts) {
+    bool twice = !blocks.insert(part.block).second;
+    auto seats = std::set<seat_index>(part.seats.begin(), part.seats.end());
+    if (twice || seats.size() != part.seats.size() || part.area != part.seats.empty() ||
+        part.area != (part.quantity > 0))
+      return false;
+  }
+  return true;
+}
+
+std::optional<divided_parts> divide(const std::vector<priced_part>& parts, const std::vector<wanted_part>& wanted) {
+  if (!are_well_formed(wanted))
+    return std::nullopt;
+  divided_parts divided;
+  for (const auto& part : parts) {
+    auto asked = std::find_if(wanted.begin(), wanted.end(), [&](const auto& w) { return w.block == part.block; });
+    if (asked == wanted.end()) {
+      divided.kept.push_back(part);
+      continue;
+    }
+    if (asked->area != part.area || asked->quantity > part.quantity)
+      return std::nullopt;
+    priced_part returned{part.block, part.area, {}, asked->quantity, part.category, part.price};
+    priced_part kept{part.block, part.area, {}, part.quantity - asked->quantity, part.category, part.price};
+    const std::set<seat_index> seats(asked->seats.begin(), asked->seats.end());
+    for (const auto& seat : part.seats)
+      (seats.contains(seat.seat) ? returned : kept).seats.push_back(seat);
+    if (returned.seats.size() != seats.size())
+      return std::nullopt;
+    divided.returned.push_back(std::move(returned));
+    if (kept.count() > 0)
+      divided.kept.push_back(std::move(kept));
+  }
+  if (divided.returned.size() != wanted.size())
+    return std::nullopt;
+  return divided;
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,141 @@
+// What happened to a payment at the provider: refunds that completed or failed later, refunds made in its dashboard, and
+// disputes. Reports can be old, repeated or incomplete, so every state only moves forward.
+#include "domain/session.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+/// Whether the provider's report replaces the state of the record.
+bool is_news(const refund_record& refund, refund_state reported) {
+  if (reported == refund.state || reported > refund_state::failed)
+    return false;
+  switch (refund.state) {
+  case refund_state::pending:
+  case refund_state::uncertain:
+    return true;
+  case refund_state::succeeded:
+    return reported == refund_state::failed;
+  case refund_state::failed:
+    return refund.provider_id.empty(); // the provider had never named it
+  case refund_state::resolved:         // an operator took it for paid, and it has failed since
+    return reported == refund_state::failed && refund.failure == uncertain_failure && refund.replaced_by == 0;
+  }
+  return false;
+}
+
+/// Recorded from a total, without the provider's id.
+bool is_unnamed(const refund_record& refund) {
+  return refund.source == refund_source::provider && refund.provider_id.empty();
+}
+
+refund_record made_at_provider(std::int64_t amount, refund_state state, std::string provider_id) {
+  refund_record refund;
+  refund.amount = amount;
+  refund.state = state;
+  refund.source = refund_source::provider;
+  refund.provider_id = std::move(provider_id);
+  return refund;
+}
+
+} // namespace
+
+void session::on(const moment& at, const note_provider_change& c, effects& out) {
+  auto* found = find_or_refuse(c.reservation, out);
+  if (found == nullptr)
+    return;
+  auto& r = *found;
+  if (!c.report.currency.empty() && c.report.currency != r.currency) {
+    out.push_back(
+        answer{refusal{errc::amount_mismatch, "the provider reports another currency than " + r.currency, {}}});
+    return;
+  }
+  auto effects_before = out.size();
+  bool has_provider = r.pay.method == payment_method::card || r.pay.method == payment_method::redirect;
+  bool has_records = has_provider && (r.state == reservation_state::confirmed || r.cancelled_by != 0);
+  if (has_records) {
+    bool is_total_current = c.refunds_known == r.refunds.size() && !r.pay.refunding;
+    std::vector<refund_report> unknown;
+    for (const auto& named : c.report.refunds)
+      if (named.provider_id.size() <= reason_max && !update_refund(c.reservation, r, named, out))
+        unknown.push_back(named);
+    add_provider_refunds(at, c.reservation, r, unknown, out);
+    auto total = std::clamp<std::int64_t>(c.report.refunded.value_or(0), 0, r.amount);
+    auto unexplained = total - refunded_amount(r.refunds);
+    if (is_total_current && unexplained > 0 && r.refunds.size() < 2 * refunds_max)
+      add_refund(at, c.reservation, r, made_at_provider(unexplained, refund_state::succeeded, {}), true, out);
+  }
+  if ((has_records || (has_provider && r.is_cancelled_without_record())) && c.report.dispute > r.dispute) {
+    r.dispute = c.report.dispute;
+    const char* what = r.dispute == dispute_state::open  ? "disputed"
+                       : r.dispute == dispute_state::won ? "dispute_won"
+                                                         : "dispute_lost";
+    out.push_back(fact{payment_noted{c.reservation, user_, what, {}, {}, r.pay.ref}});
+  }
+  if (out.size() > effects_before)
+    advance_refunds(at, c.reservation, r, out);
+  out.push_back(answer{describe(c.reservation, r)});
+}
+
+bool session::update_refund(const reservation_id& id, reservation& r, const refund_report& found, effects& out) {
+  auto known = std::find_if(r.refunds.begin(), r.refunds.end(), [&](const refund_record& refund) {
+    return !found.provider_id.empty() && refund.provider_id == found.provider_id;
+  });
+  if (known == r.refunds.end()) // after a restore, a number can also be that of a refund that the cluster has lost
+    known = std::find_if(r.refunds.begin(), r.refunds.end(), [&](const refund_record& refund) {
+      return refund.number == found.number && refund.source != refund_source::provider &&
+             (refund.provider_id.empty() || found.provider_id.empty());
+    });
+  if (known == r.refunds.end())
+    return false;
+  bool is_unsent = known->source != refund_source::provider && known->number > r.pay.refunds_sent;
+  if (is_unsent || !is_news(*known, found.state))
+    return true; // the answer to its own call decides about one that is being sent
+  if (!found.provider_id.empty())
+    known->provider_id = found.provider_id;
+  known->failure = clipped(found.failure, reason_max);
+  move_refund(id, r, known->number, found.state, out);
+  return true;
+}
+
+void session::add_provider_refunds(const moment& at, const reservation_id& id, reservation& r,
+                                   const std::vector<refund_report>& unknown, effects& out) {
+  // Money that is recorded already without an id: from a total, or by an operator who paid a failed refund by hand.
+  std::int64_t recorded = 0;
+  for (const auto& refund : r.refunds)
+    if (is_unnamed(refund) || (refund.state == refund_state::resolved && refund.replaced_by == 0))
+      recorded += refund.amount;
+  for (const auto& found : unknown) {
+    auto is_same = [&](const refund_record& refund) { return refund.provider_id == found.provider_id; };
+    if (found.provider_id.empty() || found.amount <= 0 || found.state > refund_state::succeeded ||
+        std::any_of(r.refunds.begin(), r.refunds.end(), is_same))
+      continue;
+    auto unnamed = std::find_if(r.refunds.begin(), r.refunds.end(), [&](const refund_record& refund) {
+      return is_unnamed(refund) && refund.amount == found.amount;
+    });
+    auto amount = found.amount - std::min(found.amount, recorded);
+    recorded -= found.amount - amount;
+    if (unnamed != r.refunds.end() && amount == 0) {
+      unnamed->provider_id = found.provider_id;
+      move_refund(id, r, unnamed->number, unnamed->state, out);
+    }
+    if (amount == 0 || r.refunds.size() >= 2 * refunds_max)
+      continue;
+    // If it is more than what is left, it can only be the payment of a refund that is owed.
+    auto owed = std::find_if(r.refunds.begin(), r.refunds.end(),
+                             [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
+    bool replaces = amount > r.left() && owed != r.refunds.end();
+    if (replaces) {
+      owed->replaced_by = static_cast<std::uint32_t>(r.refunds.size()) + 1;
+      move_refund(id, r, owed->number, refund_state::resolved, out);
+    }
+    amount = std::min(amount, r.left());
+    if (amount > 0)
+      add_refund(at, id, r, made_at_provider(amount, found.state, found.provider_id), !replaces, out);
+  }
+}
+
+} // namespace sluice::domain
