@@ -242,6 +242,10 @@ void core::answer_queries(const reading& now, outputs& out) {
         out.refusals.push_back({q.from, errc::event_unknown});
         return true;
       }
+      if (q.is_barrier) {
+        out.answers.push_back({q.from, state_.applied, {}});
+        return true;
+      }
       ask a{std::move(q),     state_.slots.time_of(of, leader_.present(now)),
             state_.applied,   state_.slots.index_of(of, state_.applied),
             activation::none, {}};

@@ -64,6 +64,9 @@ struct query {
   entity_ref to;
   origin from;
   std::string body;
+  /// Reaches no entity. The leader answers without a body once a majority has confirmed it, and it has executed every
+  /// entry committed before the query. Only for the node's own replica: it is not sent between nodes.
+  bool is_barrier = false;
 };
 
 // ---- between a partition and its entities ----------------------------------------------------------------------------

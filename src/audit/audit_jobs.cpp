@@ -5,16 +5,16 @@
 namespace sluice::audit {
 
 audit_jobs::audit_jobs(const parts& p)
-    : parts_{p}, reconciler_{{&p.models, &p.commands, p.payment_provider, p.reconcile_interval, p.leads, &p.feeds,
+    : parts_{p}, reconciler_{{p.models, p.commands, p.accounts, p.feeds, p.system, p.reconcile_interval, p.leads,
                               p.secrets}},
-      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, p.payment_provider, p.leads}},
-      rehearsal_{{&p.models, &p.commands, &p.calls, &p.routes}}, history_{{&p.store, &p.models, &p.routes,
-                                                                           &p.statuses}},
-      housekeeping_{
-          {&p.store, &p.models, &p.commands, p.routes.assigned().partitions(), p.feed_retention, p.leads, &p.feeds}} {}
+      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, &p.accounts, p.leads}}, rehearsal_{{&p.models, &p.commands,
+                                                                                                 &p.calls, &p.routes}},
+      history_{{&p.store, &p.models, &p.routes, &p.statuses}}, housekeeping_{{&p.store, &p.models, &p.commands,
+                                                                              p.routes.assigned().partitions(),
+                                                                              p.feed_retention, p.leads, &p.feeds}} {}
 
 void audit_jobs::tick() {
-  reconciler_.look();
+  reconciler_.tick();
   warm_up_.look();
   rehearsal_.look();
   history_.look();

@@ -20,7 +20,8 @@ public:
     node::questions& calls;
     node::command_port& commands;
     const event_feed_source& feeds;
-    std::string payment_provider;
+    payments::account_directory& accounts;
+    caf::actor_system& system; // for background jobs
     std::chrono::seconds reconcile_interval;
     std::chrono::seconds feed_retention; // 0: records never expire
     std::function<bool(event_number)> leads;
@@ -36,14 +37,14 @@ public:
   /// Runs an operator's request for an event that this node leads.
   void run(const http::sale_request& request, const rpc::on_text& done);
 
-  /// See reconciler::has_compared_all.
-  bool has_compared_all(bool has_unlisted) { return reconciler_.has_compared_all(has_unlisted); }
+  /// See reconciler::is_restore_secured.
+  bool is_restore_secured(bool has_unlisted) { return reconciler_.is_restore_secured(has_unlisted); }
 
 private:
   result<std::string> search_or_replay(const node::event_feed& feed, const http::sale_request& request);
 
   parts parts_;
-  node::reconciler reconciler_;
+  reconciler reconciler_;
   node::warm_up warm_up_;
   node::rehearsal rehearsal_;
   node::history_watch history_;

@@ -1,72 +1,66 @@
-// Compares the sales that this node leads, again and again in the background and when an operator asks. It tells the event
-// what it found, which stops the blocks in doubt; anything else changes only by an operator's command.
+// Connects the reconciliation state machine to the node: what it observes, where its calls go, and operators' requests.
 #pragma once
 
-#include "actors/worker.hpp"
-#include "audit/comparison.hpp"
-#include "audit/event_feed_source.hpp"
+#include "audit/reconciler_actor.hpp"
+#include "audit/snapshot_reader.hpp"
 #include "auth/credentials.hpp"
+#include "payments/account_directory.hpp"
 #include "rpc/command_port.hpp"
-#include "views/read_models.hpp"
+#include "rpc/sale_request.hpp"
 
-namespace sluice::node {
-
-using on_report = std::function<void(result<std::string>)>;
+namespace sluice::audit {
 
 /// Thread-safe.
 class reconciler {
 public:
   struct parts {
-    const http::read_models* models = nullptr;
-    command_port* commands = nullptr;
-    std::string provider;
-    std::chrono::seconds every{};
+    const http::read_models& models;
+    node::command_port& commands;
+    payments::account_directory& accounts;
+    const event_feed_source& feeds;
+    caf::actor_system& system;
+    std::chrono::seconds every;
     std::function<bool(event_number)> leads;
-    const audit::event_feed_source* feeds = nullptr;
     std::function<std::shared_ptr<const http::credentials>()> secrets;
   };
 
-  explicit reconciler(parts p) : parts_{std::move(p)}, provider_{parts_.provider, stopping_} {}
+  explicit reconciler(parts p);
 
-  void stop();
+  void stop() { actor_.stop(); }
 
-  /// Once a second: compares what is due, and rests fifty times as long.
-  void look();
-  /// After a restore: compares every event once. True when that is done; the first call begins it.
-  /// `has_unlisted`: the old cluster made payments that the provider's list cannot show.
-  bool has_compared_all(bool has_unlisted);
+  /// Once a second.
+  void tick() const { actor_.send(reconciliation::tick{}); }
+
+  /// After a restore: stops the sales that may have lost payments. True when the node may serve; the first call begins it.
+  /// `has_unlisted`: the old cluster made payments that the provider's list cannot show. For one thread.
+  bool is_restore_secured(bool has_unlisted);
   /// For the tasks `reconcile` and `certificate`.
-  void answer(const http::sale_request& asked, const on_report& done);
+  void answer(const http::sale_request& asked, const rpc::on_text& done);
 
 private:
-  using clock = std::chrono::steady_clock;
-
-  struct last_check {
-    clock::time_point at = clock::now();
-    log_index first = 0; // of its facts: what its partition has before them is not read again
+  struct request {
+    event_number event;
+    bool certifies = false;
+    rpc::on_text done;
   };
 
-  result<comparison> compare(event_number event);
-  /// Compares, and tells the event.
-  result<comparison> check(event_number event);
-  /// Closed events have a share of time of their own, so that old ones never delay a sale's turn.
-  void check_due(bool closed);
-  /// False: the event must not sell, and could not be stopped.
-  bool check_restored(const http::event_view& event, bool has_unlisted, clock::time_point until);
-  std::optional<error> tell(event_number event, const domain::mismatches& found) const;
-  result<std::string> reconcile(const http::sale_request& asked);
-  std::optional<error> settle(const http::sale_request& asked, const mismatch& m, bool repairs);
-  result<std::string> certify(event_number event);
+  using on_result = reconciler_actor::on_result;
+
+  std::vector<reconciliation::sale_status> sales(bool only_led) const;
+  reconciliation::observation observe() const;
+  void perform(const reconciliation::output& out, const on_result& reply);
+  template <class To, class Message>
+  void send(const To& to, Message message, const reconciliation::caller& from, const on_result& reply) const;
+  void finish(const reconciliation::request_answered& answered);
 
   parts parts_;
-  std::atomic<bool> stopping_{false};
-  std::atomic<bool> has_begun_all_{false};
-  std::atomic<bool> has_compared_all_{false};
-  // On `worker_` only:
-  provider_books provider_;
-  std::map<event_number, last_check> checked_;
-  std::map<bool, clock::time_point> rests_until_; // by `closed`
-  actors::worker worker_{"reconcile", 10};
+  snapshot_reader snapshots_{parts_.models, parts_.feeds};
+  std::mutex lock_;
+  std::map<std::uint64_t, request> requests_;
+  std::uint64_t last_request_ = 0;
+  std::optional<std::chrono::steady_clock::time_point> restore_observed_;
+  std::atomic<bool> is_restore_secured_{false};
+  reconciler_actor actor_; // last: it stops before the others are destroyed
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

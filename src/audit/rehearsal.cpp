@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::chrono::minutes rehearsal_lasts_max{5};
 
-/// The event's stock and prices, open to anybody at once.
+/// The event's stock and prices, open to anybody at once. It pays by card whatever the event does: no call reaches a provider.
 domain::event_definition hidden_copy(const domain::event_definition& of) {
   domain::event_definition d;
   std::tie(d.id, d.name, d.starts_at, d.local_date, d.currency) =
@@ -153,7 +153,7 @@ void rehearsal::look() {
       worker_.run([this, copy] { remove(copy->number()); }, 1);
 }
 
-void rehearsal::answer(const http::sale_request& asked, const on_report& done) {
+void rehearsal::answer(const http::sale_request& asked, const rpc::on_text& done) {
   if (running_.exchange(true))
     return done(error{errc::action_not_allowed, "a rehearsal is running; wait for its end"});
   worker_.run([this, asked, done] {

@@ -2,8 +2,12 @@
 // payments that reach no provider.
 #pragma once
 
-#include "audit/reconciler.hpp"
+#include "actors/worker.hpp"
+#include "rpc/command_port.hpp"
+#include "rpc/on_text.hpp"
 #include "rpc/questions.hpp"
+#include "rpc/sale_request.hpp"
+#include "views/read_models.hpp"
 
 namespace sluice::node {
 
@@ -23,7 +27,7 @@ public:
 
   /// Once a second: removes copies that a node left behind.
   void look();
-  void answer(const http::sale_request& asked, const on_report& done);
+  void answer(const http::sale_request& asked, const rpc::on_text& done);
 
 private:
   result<std::string> run(const http::sale_request& asked);

@@ -1,7 +1,11 @@
 #include "audit/warm_up.hpp"
 
 #include "codec/document.hpp"
+#include "core/slot.hpp"
+#include "core/text_id.hpp"
 #include "core/wall_clock.hpp"
+#include "crypto/crypto.hpp"
+#include "domain/restores.hpp"
 #include "rpc/request_id.hpp"
 
 #include <spdlog/spdlog.h>
@@ -33,7 +37,7 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
 
 } // namespace
 
-warm_up::warm_up(parts p) : parts_{std::move(p)}, provider_{parts_.provider, stopping_} {
+warm_up::warm_up(parts p) : parts_{std::move(p)} {
   parts_.asked->answer_with<question::warm>([this](const question::warm& q, const auto& done) {
     done(question::warm::answer{what_is_cold(*parts_.models, q)});
   });
@@ -48,7 +52,7 @@ void warm_up::look() {
   worker_.run([this] { run_due(); }, 1);
 }
 
-void warm_up::answer(const http::sale_request& asked, const on_report& done) {
+void warm_up::answer(const http::sale_request& asked, const rpc::on_text& done) {
   constexpr std::size_t waiting_max = 20;
   if (!worker_.run([this, asked, done] { done(run(asked.event, asked.by)); }, waiting_max))
     done(error{errc::overloaded, "too many warm-ups are waiting"});
@@ -89,6 +93,25 @@ void warm_up::check_nodes(const http::plan_view& plan, std::vector<finding>& to)
   }
 }
 
+std::string warm_up::payment_problem(const domain::placed_event& placed) {
+  const auto& name = placed.definition.payment;
+  auto account = parts_.accounts->find(name);
+  if (!account)
+    return "the leader's configuration has no payment account " + payments::label_of_account(name);
+  if (account->settings.redirects() && parts_.accounts->public_url().empty())
+    return "the payment account " + name + " redirects buyers, and the leader has no --public-url";
+  // A proxy cannot answer for the provider that it has no such payment.
+  auto unknown = make_routed_id<reservation_id>(slot_of(placed.number), placed.number, http::random_bytes<14>());
+  auto answer = awaited<domain::provider_answer>(stopping_, [&](auto done) {
+    parts_.accounts->read(name, unknown, {{}, to_text(unknown)}, done);
+  });
+  if (answer && answer->fault == domain::call_fault::key_refused)
+    return "the payment provider refuses the account's key";
+  // Another sale may be using the account's whole call budget.
+  bool answers = answer && (answer->payment || answer->fault == domain::call_fault::busy);
+  return answers ? "" : "the payment provider does not answer";
+}
+
 result<std::string> warm_up::run(event_number event, const std::string& by) {
   auto view = parts_.models->find(event);
   auto plan = view ? view->plan() : nullptr;
@@ -101,10 +124,8 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
       {"definition", mistakes.empty() ? "" : mistakes.front().pointer + " " + mistakes.front().detail},
       {"stock", board.found.stopped.empty() ? "" : "blocks are stopped by a mismatch"}};
   check_nodes(*plan, all);
-  if (takes_money(d)) {
-    bool answers = provider_.answers_inquiries(event);
-    all.push_back({"provider", answers ? "" : "the payment provider does not answer"});
-  }
+  if (domain::takes_money(d) && !d.pays_externally())
+    all.push_back({"provider", payment_problem(plan->placed())});
   std::string failure;
   for (const auto& f : all)
     if (f.blocks && !f.failure.empty())

@@ -2,8 +2,13 @@
 // through the event's log, where `warmUp: require` lets it decide about the opening.
 #pragma once
 
-#include "audit/reconciler.hpp"
+#include "actors/worker.hpp"
+#include "payments/account_directory.hpp"
+#include "rpc/command_port.hpp"
+#include "rpc/on_text.hpp"
 #include "rpc/questions.hpp"
+#include "rpc/sale_request.hpp"
+#include "views/read_models.hpp"
 
 namespace sluice::node {
 
@@ -15,7 +20,7 @@ public:
     command_port* commands = nullptr;
     questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
-    std::string provider;
+    payments::account_directory* accounts = nullptr;
     std::function<bool(event_number)> leads;
   };
 
@@ -25,7 +30,7 @@ public:
 
   /// Once a second.
   void look();
-  void answer(const http::sale_request& asked, const on_report& done);
+  void answer(const http::sale_request& asked, const rpc::on_text& done);
 
 private:
   struct finding {
@@ -38,11 +43,12 @@ private:
   /// `by` is empty for the schedule, which logs only a result that differs from the last one.
   result<std::string> run(event_number event, const std::string& by);
   void check_nodes(const http::plan_view& plan, std::vector<finding>& to);
+  /// Why buyers could not pay through the event's account; empty: they can.
+  std::string payment_problem(const domain::placed_event& placed);
 
   parts parts_;
   std::atomic<bool> stopping_{false};
-  provider_books provider_; // on `worker_` only, like the next
-  std::map<event_number, std::chrono::steady_clock::time_point> rests_until_;
+  std::map<event_number, std::chrono::steady_clock::time_point> rests_until_; // on `worker_` only
   actors::worker worker_{"warm-up"};
 };
 

@@ -2,7 +2,9 @@
 
 #include "core/assert.hpp"
 #include "core/planted.hpp"
+#include "core/sha256.hpp"
 #include "core/slot.hpp"
+#include "domain/restores.hpp"
 
 #include <algorithm>
 
@@ -62,15 +64,33 @@ void catalogue::publish_all(const entry_time&, effects& out) {
   for (const auto& [client, ban] : state_.bans)
     update.bans.push_back(ban);
   update.former_events = state_.former_events;
+  update.sale_seed = sale_seed();
+  update.restored_at = state_.restored_at;
+  update.lost_events = state_.lost_events;
   out.push_back(publish{std::move(update)});
 }
 
-void catalogue::on(const moment&, const found_cluster& c, effects& out) {
+/// Secret, and known to every backup, also to one from before feature level 5. It is stored before the keys change.
+std::uint64_t catalogue::sale_seed() const {
+  auto seed = state_.sale_seed;
+  if (seed == 0)
+    for (auto byte : sha256("sales " + state_.wrapped_keys))
+      seed = seed << 8 | byte;
+  return seed;
+}
+
+void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
   if (!state_.founded || c.epoch > state_.epoch) {
+    bool is_restored = state_.founded && c.first && c.first->feature_level >= accounts_level;
     state_.founded = changed_ = true;
     state_.cluster_id = c.cluster_id;
     state_.epoch = c.epoch;
     state_.last_event = std::max(state_.last_event, c.last_event.value);
+    if (is_restored) {
+      state_.sale_seed = sale_seed();
+      state_.restored_at = at.now.wall;
+      state_.last_event += event_numbers_skipped;
+    }
     state_.nodes.clear();
     state_.join_tokens.clear();
     state_.replication = 1;
@@ -107,7 +127,27 @@ std::string catalogue::settle_keys(const found_cluster& c) {
   return ended;
 }
 
+void catalogue::add_lost_number(const register_event& c, effects& out) {
+  auto known = std::ranges::find(state_.lost_events, c.lost, &former_event::number);
+  bool is_new = known == state_.lost_events.end();
+  bool is_in_use = std::any_of(state_.events.begin(), state_.events.end(),
+                               [&](const auto& event) { return event.second.number == c.lost; });
+  if (!state_.events.contains(c.slug) || is_in_use ||
+      (is_new ? state_.lost_events.size() >= events_max : known->slug != c.slug)) {
+    out.push_back(
+        answer{refusal{errc::action_not_allowed, "another event has the number in the reservation's id", {}}});
+    return;
+  }
+  if (is_new) {
+    state_.lost_events.push_back({c.lost, c.slug});
+    changed_ = true;
+  }
+  out.push_back(answer{done{}});
+}
+
 void catalogue::on(const moment&, const register_event& c, effects& out) {
+  if (c.lost.value != 0)
+    return add_lost_number(c, out);
   auto known = state_.events.find(c.slug);
   if (known != state_.events.end()) {
     out.push_back(answer{registered_reply{known->second.number, known->second.slot, false}});
@@ -133,6 +173,7 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
   changed_ = true;
   if (n.removed) {
     state_.events.erase(known);
+    std::erase_if(state_.lost_events, [&](const auto& lost) { return lost.slug == n.slug; });
     if (state_.feature_level >= 4)
       state_.former_events.push_back({n.event, n.slug});
     if (state_.former_events.size() > events_max)
@@ -186,6 +227,8 @@ void catalogue::on(const moment&, const renew_keys& c, effects& out) {
     out.push_back(answer{refusal{errc::action_not_allowed, "the keys were just rotated by another request", {}}});
     return;
   }
+  if (state_.feature_level >= accounts_level)
+    state_.sale_seed = sale_seed();
   state_.wrapped_keys = c.wrapped_keys;
   changed_ = true;
   audit(cluster_changed{"signing keys renewed", {}, {}, c.by}, out);

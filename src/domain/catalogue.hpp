@@ -41,6 +41,10 @@ struct catalogue_state {
   request_memory requests;                 // of operators
   std::map<std::string, ban> bans;         // by client
   std::vector<former_event> former_events; // the last `events_max`, since feature level 4
+  // The rest since feature level 5; see restores.hpp.
+  std::uint64_t sale_seed = 0;           // 0: it still follows from `wrapped_keys`
+  wall_time restored_at{};               // of the last restore or recovery; zero: there was none
+  std::vector<former_event> lost_events; // the numbers that current events had in a lost cluster
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -49,6 +53,7 @@ struct catalogue_state {
         .values(8, m.nodes, &node_entry::id);
     f(9, m.last_node).values(10, m.join_tokens, &join_token::hash)(11, m.replication)(12, m.feature_level);
     f.unless(request_memory{}, 13, m.requests).values(14, m.bans, &ban::client)(15, m.former_events);
+    f.fixed(16, m.sale_seed)(17, m.restored_at)(18, m.lost_events);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -101,6 +106,8 @@ private:
   void on(const moment& at, const set_replication& c, effects& out);
   void on(const moment& at, const activate_feature& c, effects& out);
 
+  std::uint64_t sale_seed() const;
+  void add_lost_number(const register_event& c, effects& out);
   /// Says what that ended, for the audit.
   std::string settle_keys(const found_cluster& c);
   std::optional<refusal> unfit(const join_cluster& c) const;

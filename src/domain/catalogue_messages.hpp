@@ -295,10 +295,15 @@ struct note_deed {
 struct register_event {
   std::string slug;
   std::string request_id = {};
+  /// If set, nothing is registered: the event of this slug, which must exist, takes over the reservations that have this
+  /// number in their ids. It had that number in a cluster that was lost. Feature level 5.
+  event_number lost = {};
 
   static constexpr std::uint32_t wire_number = 41;
 
-  static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.request_id); }
+  static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.request_id)(3, m.lost); }
+
+  std::uint32_t level() const { return lost.value != 0 ? 5 : 1; }
 };
 
 /// Note of an event: what the catalogue lists.

@@ -15,8 +15,13 @@ struct mismatches {
   std::string first;                 // for people
   std::vector<block_number> stopped; // ascending: these might sell a seat twice, and sell nothing
   bool with_provider = false;        // some can only be seen by asking it
+  // After a restore, from feature level 5; see restores.hpp.
+  bool awaits_list = false;   // the provider's list has not yet caught up with the payments made after the backup
+  bool awaits_orders = false; // no operator has confirmed that the shop has sent its orders again
 
-  static void fields(auto& m, auto& f) { f(1, m.count)(2, m.first)(3, m.stopped)(4, m.with_provider); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.count)(2, m.first)(3, m.stopped)(4, m.with_provider)(5, m.awaits_list)(6, m.awaits_orders);
+  }
 
   friend bool operator==(const mismatches&, const mismatches&) = default;
 };
@@ -42,11 +47,11 @@ struct note_mismatches {
 
   static void fields(auto& m, auto& f) { f(1, m.found)(2, m.request_id); }
 
-  static std::uint32_t level() { return 4; }
+  std::uint32_t level() const { return found.awaits_list || found.awaits_orders ? accounts_level : 4; }
 };
 
 /// Command of an operator: a mismatch is dealt with. With `parts`, a sale that only the payment provider knows is booked; their
-/// blocks must be stopped, and the seats free.
+/// blocks must be stopped, and the seats free. From feature level 5, `restore_payment` books it instead.
 struct settle_mismatch {
   std::string mismatch; // its id
   std::string what;     // "accepted" or "repaired"

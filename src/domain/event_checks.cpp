@@ -3,6 +3,7 @@
 
 #include "core/planted.hpp"
 #include "core/sha256.hpp"
+#include "domain/restores.hpp"
 
 #include <algorithm>
 
@@ -12,6 +13,11 @@ namespace {
 
 bool is_stopped(const mismatches& m, block_number block) {
   return std::binary_search(m.stopped.begin(), m.stopped.end(), block);
+}
+
+/// Whether the seats in doubt could be anywhere, and so also in a block that a new definition adds.
+bool awaits_all(const mismatches& m, const placed_event& placed) {
+  return m.with_provider && m.stopped.size() == placed.blocks.size();
 }
 
 } // namespace
@@ -42,9 +48,29 @@ void event::on(const moment& at, const note_warm_up& c, effects& out) {
 
 void event::on(const moment&, const note_mismatches& c, effects& out) {
   out.push_back(answer{done{}});
-  auto found = c.found;
+  set_mismatches(c.found, out);
+}
+
+void event::stop_after_restore(const moment& at, const define_event& c, const placed_event* before, effects& out) {
+  if (at.now.level < accounts_level)
+    return;
+  const auto& d = definition();
+  auto is_paid = [](const event_definition& of) { return takes_money(of) || of.pays_externally(); };
+  bool is_other_sale = before == nullptr || !is_paid(before->definition) || before->definition.payment != d.payment;
+  auto found = head_.found;
+  if (c.after_restore && is_other_sale && is_paid(d))
+    found = stop_for_restore(*head_.placed, found.awaits_list || !d.pays_externally(),
+                             found.awaits_orders || d.pays_externally());
+  else if (before != nullptr && awaits_all(found, *before))
+    found.stopped = stop_for_restore(*head_.placed, false, false).stopped;
+  set_mismatches(std::move(found), out);
+}
+
+void event::set_mismatches(mismatches found, effects& out) {
   std::sort(found.stopped.begin(), found.stopped.end());
   std::erase_if(found.stopped, [&](block_number b) { return !b || b.value > head_.placed->blocks.size(); });
+  if (found.awaits_list || found.awaits_orders) // the sender may not know the latest definition
+    found.stopped = stop_for_restore(*head_.placed, false, false).stopped;
   if (found == head_.found)
     return;
   for (const auto& block : head_.placed->blocks)

@@ -32,7 +32,8 @@ milliseconds startup_job::step(time_point now) {
                  listen.address().to_string(), listen.port(), parts_.peers.peer_address(), parts_.who.partitions,
                  parts_.settings.data.string(), (now - *began_) / milliseconds{1});
   }
-  return milliseconds{parts_.health.has_served() ? 100 : 5};
+  bool is_starting = !parts_.health.has_served() && now - *began_ < std::chrono::seconds{10};
+  return milliseconds{is_starting ? 5 : 100};
 }
 
 void startup_job::install_keys() {
@@ -56,14 +57,15 @@ void startup_job::install_keys() {
   installed_keys_ = catalogue->wrapped_keys;
 }
 
-/// A restored cluster issues no tokens, and so sells nothing, until it has asked the provider what was sold after its
-/// backup.
+/// A restored cluster issues no tokens, and so sells nothing, until it has stopped the sales that may have
+/// payments from after its backup.
 bool startup_job::awaits_comparison() {
   auto& folder = parts_.folder;
   if (!folder.awaits_comparison())
     return false;
   auto seen = parts_.health.observe_readiness();
-  if (!seen.is_stopping && diagnosis::is_loaded(seen) && parts_.audits.has_compared_all(folder.has_unlisted_payments()))
+  if (!seen.is_stopping && diagnosis::is_loaded(seen) &&
+      parts_.audits.is_restore_secured(folder.has_unlisted_payments()))
     folder.mark_compared();
   return folder.awaits_comparison();
 }

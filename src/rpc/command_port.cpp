@@ -4,7 +4,8 @@
 
 namespace sluice::node {
 
-command_port::command_port(actors::router& routes) : requester_{context_, routes, {}, in_flight_} {
+command_port::command_port(actors::cluster_router& routes)
+    : requester_{context_, routes, {}, in_flight_}, barriers_{routes} {
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "commands");
     tick();
@@ -24,18 +25,16 @@ void command_port::stop() {
 }
 
 void command_port::tick() {
+  auto now = std::chrono::steady_clock::now();
   if (in_flight_ > 0)
-    requester_.tick(std::chrono::steady_clock::now());
+    requester_.tick(now);
+  barriers_.tick(now);
   timer_.expires_after(milliseconds{100});
   timer_.async_wait([this](const auto&) { tick(); });
 }
 
-domain::reply command_port::wait_for(std::function<void(http::requester&, http::requester::on_reply)> send) {
-  auto reply = awaited<domain::reply>(stopping_, [&](auto done) {
-    boost::asio::post(context_, [this, send = std::move(send), done] {
-      send(requester_, [done](const domain::reply& r, log_index) { done(r); });
-    });
-  });
+domain::reply command_port::wait_for(const std::function<void(on_reply)>& begin) {
+  auto reply = awaited<domain::reply>(stopping_, begin);
   return std::move(reply).value_or(domain::refusal{errc::shutting_down, "the node is stopping", {}});
 }
 

@@ -1,7 +1,8 @@
-// Sends commands and queries of this node's background work to any entity, with a bridge's retries, and waits for the answers.
+// Sends commands and queries of this node's background work to any entity, with a bridge's retries.
 #pragma once
 
 #include "rpc/awaited.hpp"
+#include "rpc/read_barriers.hpp"
 #include "rpc/requester.hpp"
 
 #include <boost/asio/post.hpp>
@@ -14,31 +15,44 @@ namespace sluice::node {
 /// To be made before any request goes through the router. Thread-safe.
 class command_port {
 public:
-  explicit command_port(actors::router& routes);
+  using on_reply = std::function<void(const domain::reply&)>;
+
+  explicit command_port(actors::cluster_router& routes);
   ~command_port();
 
   /// Ends all waiting.
   void stop();
 
-  /// Blocks until the entity answers; a refusal if it does not.
+  /// Passes the entity's answer, or a refusal, to `done`, which must not block. After `stop` it may never be called.
   template <entity_kind Kind, class Body>
-  domain::reply send(const entity_at<Kind>& to, const Body& body) {
-    return wait_for([to, body](http::requester& through, http::requester::on_reply done) {
+  void post(const entity_at<Kind>& to, const Body& body, on_reply done) {
+    boost::asio::post(context_, [this, to, body, done = std::move(done)] {
+      auto pass_on = [done](const domain::reply& reply, log_index) { done(reply); };
       if constexpr (domain::is_for<Body, Kind>)
-        through.propose(to, body, std::move(done));
+        requester_.propose(to, body, std::move(pass_on));
       else
-        through.ask(to, body, std::move(done));
+        requester_.ask(to, body, std::move(pass_on));
     });
   }
 
+  /// Blocks until the entity answers; a refusal if it does not.
+  template <entity_kind Kind, class Body>
+  domain::reply send(const entity_at<Kind>& to, const Body& body) {
+    return wait_for([&](on_reply done) { post(to, body, std::move(done)); });
+  }
+
+  /// A read barrier; see read_barriers::confirm.
+  void confirm_leadership(event_number event, on_reply done) { barriers_.confirm(event, std::move(done)); }
+
 private:
-  domain::reply wait_for(std::function<void(http::requester&, http::requester::on_reply)> send);
+  domain::reply wait_for(const std::function<void(on_reply)>& begin);
   void tick();
 
   boost::asio::io_context context_{1};
   boost::asio::steady_timer timer_{context_};
   std::atomic<std::uint64_t> in_flight_{0};
   http::requester requester_;
+  rpc::read_barriers barriers_;
   std::atomic<bool> stopping_{false};
   std::thread thread_;
 };

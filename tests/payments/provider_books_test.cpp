@@ -32,17 +32,4 @@ TEST_CASE("node: an authorisation waits until its seats can be named, an inquiry
   CHECK(provider.calls == 1);
 }
 
-TEST_CASE("provider_books: only a definite answer means that there is no list", "[node]") {
-  using outcome = node::provider_list::outcome;
-  for (long status : {404, 405, 501}) {
-    CAPTURE(status);
-    CHECK(node::outcome_without_list(status, true) == outcome::not_offered);
-    CHECK(node::outcome_without_list(status, false) == outcome::away);
-  }
-  for (long status : {0, 200, 204, 302, 400, 401, 403, 407, 408, 409, 429, 500, 502, 503}) {
-    CAPTURE(status);
-    CHECK(node::outcome_without_list(status, true) == outcome::away);
-  }
-}
-
 } // namespace provider_books_test

@@ -52,10 +52,10 @@ std::string provider_text(const codec::document& told) {
   auto word = text_in(told, "provider");
   return word == "COMPARED" ? "compared with the payment provider's list"
          : word == "PARTIAL"
-             ? "payments from before the restore were not compared: the provider's list cannot show them"
+             ? "some payments were not compared: they are from before a restore, or their provider offers no list"
          : word == "NO_LIST" ? "not compared with the payment provider, which offers no list of payments"
          : word == "AWAY"    ? "not compared with the payment provider, which is unreachable or refuses the request"
-                             : "no payments to compare: the event is free";
+                             : "no payments to compare: the event is free, or the shop takes the money";
 }
 
 /// Runs the check, prints its report, and fails unless it is ok.
@@ -75,6 +75,8 @@ void print_reconciled(const codec::document& told) {
   put_line(printable(text_in(told, "event")) + ": " +
            (flag_in(told, "ok") ? "adds up" : "mismatches: " + std::to_string(all.size())) +
            "; reservations: " + figure_in(told, "reservations") + ", " + provider_text(told));
+  if (auto failure = text_in(told, "providerFailure"); !failure.empty())
+    put_line("the payment provider: " + printable(failure));
   if (number_in(told, "settled") > 0)
     put_line("repaired or accepted, and recorded in the audit log: " + figure_in(told, "settled"));
   if (auto stopped = texts_in(told, "stopped"); !stopped.empty())
@@ -170,6 +172,9 @@ void show_certificate(const settings& s, const std::string& event) {
   put_line(event + ": capacity " + figure_in(*claims, "capacity") + ", sold " + figure_in(*claims, "sold") +
            ", refunded " + figure_in(*claims, "refunded") + ", oversold " + figure_in(*claims, "oversold") +
            "; revenue " + money(number_in(*claims, "revenue"), text_in(*claims, "currency")));
+  if (auto owed = number_in(*claims, "moneyOwed"); owed > 0)
+    put_line("still owed to buyers: " + money(owed, text_in(*claims, "currency")) + "; see `sluicectl refund list " +
+             event + " --owed`");
   put_line(provider_text(*claims) +
            "; mismatches that an operator accepted: " + figure_in(*claims, "acceptedMismatches"));
   put_line("signed statement (JWS); verify it with the keys at /.well-known/jwks.json:\n" +

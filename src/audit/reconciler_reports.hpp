@@ -1,0 +1,18 @@
+// The reconciliation report and the end-of-sale certificate, as JSON.
+#pragma once
+
+#include "auth/credentials.hpp"
+#include "reconciliation/messages.hpp"
+#include "views/read_models.hpp"
+
+namespace sluice::audit {
+
+std::string reconciliation_report(const reconciliation::sale_report& report);
+
+/// Why the sale cannot be certified yet; empty: it is over.
+std::optional<error> unfinished_sale(const http::event_view& event, const http::plan_view& plan);
+
+result<std::string> certificate(const reconciliation::sale_report& report, const http::event_view& event,
+                                const http::plan_view& plan, const http::credentials& secrets);
+
+} // namespace sluice::audit

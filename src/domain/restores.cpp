@@ -1,0 +1,41 @@
+#include "domain/restores.hpp"
+
+#include "core/sha256.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+bool follows_restore(const catalogue_update& catalogue, wall_time at) {
+  return catalogue.restored_at != wall_time{} && at < catalogue.restored_at + restore_period;
+}
+
+std::uint64_t sale_seed_of(const catalogue_update& catalogue, std::string_view slug) {
+  if (catalogue.feature_level < accounts_level)
+    return 0;
+  std::uint64_t seed = 0;
+  for (auto byte : sha256(std::to_string(catalogue.sale_seed) + " " + std::string{slug}))
+    seed = seed << 8 | byte;
+  return seed;
+}
+
+event_number event_of(const catalogue_update& catalogue, const reservation_id& reservation) {
+  auto lost = std::ranges::find(catalogue.lost_events, reservation.event(), &former_event::number);
+  if (lost == catalogue.lost_events.end())
+    return reservation.event();
+  auto current = std::ranges::find(catalogue.events, lost->slug, &catalogue_entry::slug);
+  return current == catalogue.events.end() ? reservation.event() : current->number;
+}
+
+bool takes_money(const event_definition& d) {
+  return std::any_of(d.categories.begin(), d.categories.end(), [](const auto& c) { return c.price > 0; });
+}
+
+mismatches stop_for_restore(const placed_event& placed, bool awaits_list, bool awaits_orders) {
+  mismatches found{1, "seats may have been sold after the backup", {}, awaits_list, awaits_list, awaits_orders};
+  for (const auto& block : placed.blocks)
+    found.stopped.push_back(block.number);
+  return found;
+}
+
+} // namespace sluice::domain

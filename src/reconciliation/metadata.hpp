@@ -1,0 +1,36 @@
+// The text that Sluice stores with each payment at the provider, by which a restored cluster finds its seats.
+#pragma once
+
+#include "domain/parts.hpp"
+#include "domain/publications.hpp"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::reconciliation {
+
+/// "concert.9f86d081884c7d65": names the events of one id in one cluster, also after a restore.
+std::string sale_name(std::string_view event_id, std::uint64_t sale_key);
+
+/// "sale=NAME; seats=A-1-1,A-1-2" or "sale=NAME; area=floor; quantity=2". Ids have none of these separators.
+std::string payment_metadata(const std::string& sale, const domain::placed_event& placed,
+                             const std::vector<domain::priced_part>& parts);
+
+bool is_of_sale(std::string_view metadata, const std::string& sale);
+
+/// Finds the seats and areas that metadata names. `placed` must outlive it.
+class place_finder {
+public:
+  explicit place_finder(const domain::placed_event& placed);
+
+  /// Empty if it names nothing, or something that the event does not have.
+  std::vector<domain::wanted_part> parts_in(std::string_view metadata) const;
+
+private:
+  std::map<std::string_view, std::pair<block_number, seat_index>> seats_;
+  std::map<std::string_view, block_number> areas_;
+};
+
+} // namespace sluice::reconciliation

@@ -1,0 +1,207 @@
+#include "reconciliation/payment_rules.hpp"
+
+#include "core/text_id.hpp"
+#include "domain/money.hpp"
+
+#include <algorithm>
+
+namespace sluice::reconciliation {
+
+namespace {
+
+using domain::payment_state;
+using domain::refund_state;
+using domain::reservation_state;
+
+/// How much the provider must have returned, and how much it may have.
+struct refund_range {
+  std::int64_t least = 0;
+  std::int64_t most = 0;
+};
+
+refund_range refunds_of(const booking& b, bool with_dashboard) {
+  auto state = b.last.state;
+  if (b.refunds.empty() && state != reservation_state::confirmed) // without records, all of it goes back
+    return {state == reservation_state::refunded || state == reservation_state::failed ? b.last.amount : 0,
+            b.last.amount};
+  refund_range range;
+  for (const auto& r : b.refunds) {
+    if (r.state == refund_state::failed || r.replaced_by != 0 ||
+        (r.source == domain::refund_source::provider && !with_dashboard))
+      continue;
+    range.least += r.state == refund_state::succeeded ? r.amount : 0;
+    range.most += r.amount;
+  }
+  return range;
+}
+
+/// A released adapter lists only one amount, which may or may not shrink with a refund.
+bool reports_refunds(const provider_payment& p) {
+  return p.report.refunded || p.state == payment_state::refunded;
+}
+
+/// How much of the reservation's amount the provider does not have.
+std::int64_t missing_of(const booking& b, const provider_payment& p) {
+  if (p.state == payment_state::refunded)
+    return b.last.amount;
+  return b.last.amount - p.report.amount.value_or(b.last.amount) + p.report.refunded.value_or(0);
+}
+
+domain::note_provider_change change_of(const booking& b, domain::payment_report report) {
+  return {b.last.reservation, std::move(report), static_cast<std::uint32_t>(b.refunds.size())};
+}
+
+class payment_comparer {
+public:
+  payment_comparer(const booking& b, const provider_payment& p) : b_{b}, p_{p} {}
+
+  std::vector<mismatch> run() && {
+    if (!p_.state)
+      add("UNKNOWN_STATE", states() + ", a state that Sluice does not know",
+          "look the payment up at the provider, then accept the mismatch");
+    else if (b_.last.state == reservation_state::confirmed)
+      compare_confirmed();
+    else if (p_.state == payment_state::captured && b_.last.state != reservation_state::refund_pending)
+      compare_refunds(refunds_of(b_, true));
+    if (is_disputed())
+      add("DISPUTED",
+          subject() + (dispute() == domain::dispute_state::open ? " is disputed" : " was lost in a dispute"),
+          "answer an open dispute at the provider. To free the seats, cancel the reservation with `sluicectl refund "
+          "create ID --all-seats --amount 0`. Then accept the mismatch");
+    return std::move(found_);
+  }
+
+private:
+  void compare_confirmed() {
+    const auto& r = b_.last;
+    auto own = refunds_of(b_, false);
+    if (p_.state != payment_state::captured) {
+      if (p_.state != payment_state::refunded || own.most < r.amount)
+        add_not_paid();
+      return;
+    }
+    auto missing = missing_of(b_, p_);
+    auto amount = p_.report.amount.value_or(r.amount);
+    const auto& currency = p_.report.currency.empty() ? r.currency : p_.report.currency;
+    if (currency != r.currency || amount > r.amount || (reports_refunds(p_) && amount != r.amount)) {
+      add("WRONG_AMOUNT", states() + " with " + money_text(amount, provider_text(currency, 3)),
+          "settle the difference at the provider, or accept the mismatch");
+    } else if (missing > own.most && reports_refunds(p_)) {
+      add("PROVIDER_REFUND", subject() + " was refunded " + money(missing - own.most) + " outside Sluice",
+          "the refund is recorded, and the seats stay sold. To return seats without more money, use `sluicectl refund "
+          "create ID --seat SEAT --amount 0`. Then accept the mismatch");
+    } else if (missing > own.most) {
+      // Without Sluice's own refunds, so that one of those does not make an accepted difference look new.
+      auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + own.most),
+                    own.most > 0 ? "Sluice's own refunds of " + money(own.most) + " are not subtracted here; " : "");
+      m.remedy += "settle the difference at the provider, or accept the mismatch, which records it as a refund";
+      m.on_accept = change_of(b_, {.refunded = missing});
+    } else {
+      compare_refunds(own);
+    }
+  }
+
+  void add_not_paid() {
+    bool can_cancel = p_.state == payment_state::refunded && !b_.last.user.empty() && !is_disputed();
+    add("NOT_PAID", states(),
+        can_cancel ? "cancel the reservation, so that its seats go back on sale"
+                   : "its seats stay sold; ask the provider, then accept the mismatch")
+        .fix = can_cancel ? mismatch::repair::cancel : mismatch::repair::none;
+  }
+
+  void compare_refunds(refund_range expected) {
+    auto missing = missing_of(b_, p_);
+    bool is_whole = expected.least == b_.last.amount;
+    if (missing >= expected.least || (!reports_refunds(p_) && missing == 0 && !is_whole))
+      return;
+    if (is_whole && missing == 0)
+      add("NOT_REFUNDED", states(), "the customer has paid and has no seats: refund the payment at the provider");
+    else
+      add("NOT_REFUNDED",
+          subject() + " has " + money(expected.least - missing) + " more at the provider than its refunds leave",
+          "refund that amount at the provider");
+  }
+
+  domain::dispute_state dispute() const { return std::max(b_.dispute, p_.report.dispute); }
+
+  bool is_disputed() const {
+    return dispute() == domain::dispute_state::open || dispute() == domain::dispute_state::lost;
+  }
+
+  std::string money(std::int64_t amount) const { return money_text(amount, b_.last.currency); }
+
+  std::string subject() const { return "reservation " + to_text(b_.last.reservation) + " of " + money(b_.last.amount); }
+
+  std::string states() const {
+    return subject() + " is " + std::string{word_of(b_.last.state)} + ", but " +
+           (p_.state ? std::string{word_of(*p_.state)} : provider_text(p_.state_text, 64)) + " at the provider";
+  }
+
+  mismatch& add(std::string_view kind, std::string detail, std::string remedy) {
+    return found_.emplace_back(mismatch{.id = std::string{kind} + "-" + to_text(b_.last.reservation),
+                                        .kind = kind,
+                                        .detail = std::move(detail),
+                                        .remedy = std::move(remedy),
+                                        .reservation = b_.last.reservation,
+                                        .user = b_.last.user});
+  }
+
+  const booking& b_;
+  const provider_payment& p_;
+  std::vector<mismatch> found_;
+};
+
+bool is_recorded(const booking& b, const domain::refund_report& reported) {
+  auto record = std::ranges::find_if(b.refunds, [&](const domain::refund_record& r) {
+    if (!reported.provider_id.empty() && !r.provider_id.empty())
+      return r.provider_id == reported.provider_id;
+    return r.number == reported.number;
+  });
+  if (record == b.refunds.end())
+    return reported.state == refund_state::failed;
+  return record->state == reported.state || record->state == refund_state::resolved;
+}
+
+} // namespace
+
+std::string money_text(std::int64_t amount, const std::string& currency) {
+  return domain::amount_text(amount, currency) + " " + currency;
+}
+
+std::string provider_text(std::string_view text, std::size_t length_max) {
+  text = text.substr(0, length_max);
+  bool has_controls = std::ranges::any_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });
+  return is_utf8(text) && !has_controls ? std::string{text} : std::string{};
+}
+
+bool has_listed_payment(const booking& b) {
+  return b.last.amount > 0 && !b.last.currency.empty() && b.last.method != domain::payment_method::external;
+}
+
+bool is_comparable(const booking& b) {
+  return b.last.state != reservation_state::paying && b.last.state != reservation_state::stuck;
+}
+
+std::vector<mismatch> differences(const booking& b, const provider_payment& p) {
+  return payment_comparer{b, p}.run();
+}
+
+std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p) {
+  bool has_session = !b.last.user.empty();
+  bool was_paid = p.state == payment_state::captured || p.state == payment_state::refunded;
+  if (!has_session || !was_paid || b.last.state == reservation_state::failed)
+    return std::nullopt;
+  auto refunded = p.state == payment_state::refunded ? b.last.amount : p.report.refunded.value_or(0);
+  bool has_records = !b.refunds.empty() || b.last.state == reservation_state::confirmed;
+  bool has_news =
+      p.report.dispute > b.dispute || refunded > refunds_of(b, true).most ||
+      (has_records && !std::ranges::all_of(p.report.refunds, [&](const auto& r) { return is_recorded(b, r); }));
+  if (!has_news)
+    return std::nullopt;
+  auto change = change_of(b, p.report);
+  if (p.state == payment_state::refunded)
+    change.report.refunded = refunded;
+  return change;
+}
+
+} // namespace sluice::reconciliation

@@ -1,0 +1,51 @@
+#include "reconciliation/provider_payment.hpp"
+
+#include <algorithm>
+
+namespace sluice::reconciliation {
+
+namespace {
+
+/// Ids stay, and a dispute only moves forward: not every answer says how it ended.
+void merge_report(domain::payment_report& to, const domain::payment_report& from, bool takes_amounts) {
+  if (!from.ref.checkout.empty())
+    to.ref.checkout = from.ref.checkout;
+  if (!from.ref.payment.empty())
+    to.ref.payment = from.ref.payment;
+  to.dispute = std::max(to.dispute, from.dispute);
+  if (!takes_amounts)
+    return;
+  to.amount = from.amount;
+  to.currency = from.currency;
+  to.mode = from.mode;
+  to.refunded = from.refunded;
+  to.refunds = from.refunds;
+}
+
+} // namespace
+
+void provider_payment::take(const domain::listed_payment& entry, bool may_have_changed) {
+  merge_report(report, entry.report, entry.is_complete);
+  if (!entry.metadata.empty())
+    metadata = entry.metadata;
+  if (!entry.is_complete) {
+    is_stale = is_stale || may_have_changed || !is_described();
+    return;
+  }
+  state = entry.state;
+  state_text = state ? "" : entry.state_text.empty() ? "?" : entry.state_text;
+  read_for.reset();
+}
+
+void provider_payment::take(const domain::provider_answer& answer, wall_time booking_changed) {
+  // An adapter may answer a read with the state alone, and have the amount only in its list.
+  merge_report(report, answer.report, answer.report.amount.has_value());
+  if (!answer.metadata.empty())
+    metadata = answer.metadata;
+  state = answer.payment;
+  state_text = state ? "" : answer.state_text;
+  is_stale = false;
+  read_for = booking_changed;
+}
+
+} // namespace sluice::reconciliation
