@@ -14,7 +14,7 @@ namespace {
 /// How far before a restore the payments of a lost event are looked for, in the list of a whole account.
 constexpr std::chrono::days lost_event_age_max{90};
 
-std::set<std::string> accounts_of(const sale_snapshot& sale, const node_state& node) {
+std::set<std::string> accounts_of(const sale_snapshot& sale, const context& c) {
   std::set<std::string> names;
   if (const auto& d = sale.placed->definition; domain::takes_money(d) && !d.pays_externally())
     names.insert(d.payment);
@@ -22,9 +22,9 @@ std::set<std::string> accounts_of(const sale_snapshot& sale, const node_state& n
     if (b.last.amount > 0 && b.last.method != domain::payment_method::external)
       names.insert(b.last.account.name);
   // The event may have moved to another account after the backup. The default account exists even if nobody uses it.
-  if (node.is_restored() && sale.found.with_provider && !sale.found.stopped.empty())
-    for (const auto& account : node.accounts)
-      if (!account.first.empty())
+  if (c.node.is_restored() && sale.found.with_provider && !sale.found.stopped.empty())
+    for (const auto& account : c.node.accounts)
+      if (!account.first.empty() || c.sale.accounts.contains(account.first))
         names.insert(account.first);
   return names;
 }
@@ -200,7 +200,7 @@ void comparison_round::take(const context& c, const snapshot_taken& in) {
   sale_ = *in.sale;
   c.sale.cost += sale_->cost;
   c.sale.created = sale_->records.created;
-  auto needed = accounts_of(*sale_, c.node);
+  auto needed = accounts_of(*sale_, c);
   bool began_to_wait = sale_->found.awaits_list && !c.sale.status.awaits_list;
   c.sale.status.awaits_list = sale_->found.awaits_list;
   auto is_listed = [this](const std::string& name) {

@@ -55,7 +55,7 @@ domain::mismatches summary_of(const comparison& c) {
 }
 
 comparison seen_twice(comparison first, comparison second) {
-  // A payment that only one of them shows may still be real, so the wait after a restore goes on.
+  // A payment that only one of them shows may still be real, so earlier stops and the wait after a restore go on.
   bool has_doubt = first.awaits_list || second.awaits_list;
   if (first.is_blind() != second.is_blind()) {
     auto& sighted = second.is_blind() ? first : second;
@@ -69,7 +69,7 @@ comparison seen_twice(comparison first, comparison second) {
     seen.insert(key_of(m));
   std::erase_if(second.mismatches, [&](const mismatch& m) {
     bool is_new = !seen.contains(key_of(m));
-    has_doubt = has_doubt || (is_new && !m.stops.empty());
+    second.is_complete = second.is_complete && !(is_new && m.reservation && !m.stops.empty());
     return is_new;
   });
   std::set<reservation_id> strays;
@@ -77,7 +77,7 @@ comparison seen_twice(comparison first, comparison second) {
     strays.insert(stray.reservation);
   auto new_strays =
       std::erase_if(second.strays, [&](const auto& stray) { return !strays.contains(stray.reservation); });
-  second.awaits_list = second.sale->found.awaits_list && (has_doubt || new_strays > 0);
+  second.awaits_list = second.sale->found.awaits_list && (has_doubt || !second.is_complete || new_strays > 0);
   return second;
 }
 

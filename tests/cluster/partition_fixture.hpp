@@ -105,6 +105,13 @@ public:
     return number;
   }
 
+  /// Answered with `done`.
+  std::uint64_t barrier(const entity_ref& to) {
+    auto number = ++requests_;
+    handle(ask_all{{{to, {self_, 1, number}, {}, true}}});
+    return number;
+  }
+
   /// A command and all that follows from it.
   reply run(const entity_ref& to, const sluice::test::any_message& m) {
     auto number = propose(to, m);
@@ -301,7 +308,8 @@ private:
     std::move(out.publications.begin(), out.publications.end(), std::back_inserter(publications));
     for (auto& a : out.answers) {
       CHECK_FALSE(refusals.contains(a.to.request));
-      CHECK(answers.emplace(a.to.request, actors::unbox(a.body)).second); // one answer each
+      CHECK(
+          answers.emplace(a.to.request, a.body.body ? actors::unbox(a.body) : reply{done{}}).second); // one answer each
     }
     for (const auto& r : out.refusals) {
       CHECK_FALSE(answers.contains(r.to.request));

@@ -159,4 +159,23 @@ TEST_CASE("replicas: a question that waits while a checkpoint is taken over wake
   CHECK(former.refusals.at(question) == errc::not_leader);
 }
 
+TEST_CASE("replicas: only a leader that a majority confirms passes a read barrier", "[cluster][partition]") {
+  three_replicas three;
+  auto& paused = three.leader();
+  open_house(paused, {"alice"});
+  auto in_time = paused.barrier(the_event);
+  auto of_follower = three.followers().front()->barrier(the_event);
+  three.pass(20ms);
+  CHECK(paused.answers.contains(in_time));
+  CHECK(three.followers().front()->refusals.at(of_follower) == errc::not_leader);
+  paused.ended = "paused"; // its clock stands still, and it hears nothing
+  three.pass(2s);
+  three.leader().get<ticket_reply>(the_event, join{"bob"});
+  paused.ended.reset();
+  REQUIRE(paused.core().leading());
+  auto too_late = paused.barrier(the_event);
+  three.pass(1s);
+  CHECK(paused.refusals.at(too_late) == errc::not_leader);
+}
+
 } // namespace replicas_test

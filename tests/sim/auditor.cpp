@@ -1,5 +1,7 @@
 #include "auditor.hpp"
 
+#include "reconciliation_audit.hpp"
+
 #include "core/slot.hpp"
 #include "core/text_id.hpp"
 
@@ -25,6 +27,8 @@ void auditor::audit(const domain::placed_event& event) {
   domain::note_warm_up warm_up{event.revision, run_.dice.coin() ? "cold" : "", {}};
   net_.call(
       to, [warm_up] { return warm_up; }, [](const outcome&) {});
+  if (reconciliation_audit::is_hosted(run_))
+    return;
   const auto& block = run_.dice.one_of(event.blocks);
   domain::note_mismatches command;
   if (run_.dice.coin())

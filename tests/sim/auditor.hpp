@@ -1,5 +1,5 @@
-// Does what a node's checks would, in the middle of holds and payments: reports warm-ups and mismatches, and books lost sales on
-// seats that may have been taken since.
+// Reports warm-ups in the middle of holds and payments. In runs that begin below feature level 5 it also stops blocks at
+// random, and books lost sales as that level does, on seats that may have been taken since.
 #pragma once
 
 #include "operator_client.hpp"

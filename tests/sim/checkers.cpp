@@ -138,6 +138,8 @@ void checkers::tell(const entry_stamp& at, event_number event, std::string_view 
           money.on(at, event, f);
       },
       *fact);
+  if (on_fact)
+    on_fact(event, at.wall, *fact);
 }
 
 void checkers::published(const entry_stamps& stamps, const std::vector<partition::publication_out>& all,
@@ -163,6 +165,8 @@ void checkers::published(const entry_stamps& stamps, const std::vector<partition
 }
 
 void checkers::publish(const domain::publication& p) {
+  if (on_publication)
+    on_publication(p);
   if (const auto* placed = std::get_if<domain::event_placed>(&p))
     placed_[placed->event->number] = placed->event;
   else if (const auto* removed = std::get_if<domain::event_removed>(&p))

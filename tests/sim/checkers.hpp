@@ -38,6 +38,9 @@ public:
   token_checker tokens;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
+  /// For the reconciler, as the models learn of them; may be null.
+  std::function<void(event_number, wall_time, const domain::fact&)> on_fact;
+  std::function<void(const domain::publication&)> on_publication;
 
   /// One life of a node.
   using process = std::pair<node_id, std::uint64_t>;

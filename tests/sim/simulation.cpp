@@ -13,6 +13,7 @@
 #include "page_buyers.hpp"
 #include "provider_follower.hpp"
 #include "reckoning.hpp"
+#include "reconciliation_audit.hpp"
 #include "refund_operator.hpp"
 #include "scene.hpp"
 #include "shop.hpp"
@@ -47,6 +48,7 @@ public:
     bans_.begin();
     readers_.begin();
     auditor_.begin();
+    reconciliation_.begin();
     historian_.begin();
     for (auto& u : users_)
       u.begin();
@@ -111,6 +113,11 @@ private:
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
+    reconciliation_.finish();
+    for (int i = 0; i < 600 && going() && reconciliation_.is_at_work(); ++i)
+      until(run_.time.now() + second);
+    if (reconciliation_.is_at_work())
+      run_.fail("liveness", "an operator's reconciliation does not end");
     for (int i = 0; i < (run_.has_accounts_level() ? 60 : 20) && going() && is_money_moving(); ++i)
       until(run_.time.now() + 10 * second); // what was given up is looked after ever more rarely
   }
@@ -194,6 +201,7 @@ private:
   shop shop_{run_, checkers_, net_};
   refund_operator refunds_{run_, checkers_, net_, operators_, provider_};
   provider_follower follower_{run_, checkers_, net_, provider_};
+  reconciliation_audit reconciliation_{run_, checkers_, net_, provider_};
   clock_faults clocks_{run_};
   feed_readers readers_{run_, checkers_, net_, home_};
   auditor auditor_{run_, checkers_, net_, operators_};
