@@ -17,7 +17,7 @@ def restored(case, backup, name, provider_port, *options):
     node = Node(case.make_folder(name), provider_port, "--restore", str(backup), *options)
     case.programs.append(node)
     node.launch("--data", node.data, "--listen", f"{node.host}:{node.port}", "--payment-provider",
-                f"127.0.0.1:{provider_port}", *node.options)
+                f"127.0.0.1:{provider_port}", "--payment-list-lag", "0", *node.options)
     return node
 
 

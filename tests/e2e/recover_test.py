@@ -140,7 +140,10 @@ class PartitionsLost(ClusterCase):
             self.assertNotIn(event, self.listed())
             self.assertEqual(self.survivor.client().get(f"/api/v1/events/{event}").status, 404)
             self.survivor.put_event(definition(event, rows=2, seats=10))
-            Customer(self.survivor, event).enter().buy("A-1-1")
+            self.assertEqual(self.survivor.act(event, "reconcile", {"repair": True})["settled"], 1, "the provider has its payment")
+            again = Customer(self.survivor, event).enter()
+            self.assert_problem(again.try_hold({"seats": ["A-1-1"]}), 409, "SEAT_NOT_AVAILABLE")
+            again.buy("A-1-2")
             self.rename(event)
 
     def test_an_event_that_moved_is_where_it_came_to(self):
