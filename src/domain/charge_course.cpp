@@ -263,7 +263,9 @@ std::optional<charge_move> charge_course::after_error(const provider_answer& rea
     acts_ = stored_errors_ = 0;
     return std::nullopt;
   }
-  return settle(charge_outcome::unknown, read, is_partial_ ? call_fault::stored_error : call_fault::none);
+  // An operator decides. Only a whole refund in Sluice's protocol is retried, since its error may be a passing one.
+  return settle(charge_outcome::unknown, read,
+                is_partial_ || is_redirect() ? call_fault::stored_error : call_fault::none);
 }
 
 /// The answer leaves the payment as it was. The same step may be under way from an earlier call; or the refusal is final, and

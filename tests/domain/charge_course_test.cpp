@@ -485,10 +485,12 @@ TEST_CASE("charge_course: a refund is recognised by its number, not by its amoun
   }
 }
 
-TEST_CASE("charge_course: a partial refund that met a stored error is uncertain, and gets no new key",
-          "[domain][charge]") {
-  for (auto [amount, fault] : {std::pair{2'000, call_fault::stored_error}, {5'000, call_fault::none}}) {
-    journey j{refund_of(amount)};
+TEST_CASE("charge_course: a refund that met a stored error is uncertain, and gets no new key", "[domain][charge]") {
+  for (auto [amount, method, fault] : {std::tuple{2'000, payment_method::redirect, call_fault::stored_error},
+                                       {5'000, payment_method::redirect, call_fault::stored_error},
+                                       {2'000, payment_method::card, call_fault::stored_error},
+                                       {5'000, payment_method::card, call_fault::none}}) {
+    journey j{refund_of(amount, false, method)};
     for (const auto& sent : j.until_settled(fault_is(call_fault::stored_error), captured_with(0)))
       CHECK(sent.details.generation == 0);
     CHECK(j.outcome() == charge_outcome::unknown);
