@@ -119,8 +119,9 @@ class Example(ShopCase):
         self.node.start()
         late = Customer(self.node, "show").enter()
         self.assertEqual(late.try_hold({"seats": ["A-1-3"]}).json["code"], "SALE_STOPPED")
+        new_key = self.node.admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
         for _ in range(2):
-            self.assertEqual(self.ok(shop.staff().post("/resend", {})), {"sent": 3})
+            self.assertEqual(self.ok(shop.staff().post("/resend", {"key": new_key})), {"sent": 3})
         restored = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])
         self.assertEqual((restored["state"], restored["orderId"], restored["restored"]), ("CONFIRMED", after_backup, True))
         [mismatch] = self.node.act("show", "reconcile")["mismatches"]

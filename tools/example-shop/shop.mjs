@@ -4,6 +4,7 @@
 //     SLUICE_KEY=<caller key> node shop.mjs SLUICE_URL[,SLUICE_URL…] PORT [URL of Sluice's pages]
 import { createHash, randomUUID, timingSafeEqual } from 'node:crypto';
 import { createServer } from 'node:http';
+import { json as readJson } from 'node:stream/consumers';
 import { Refusal, Sluice } from './sluice.mjs';
 
 /**
@@ -74,8 +75,9 @@ async function refund(order, what, once) {
   return ledgerEntry(order); // refund the rise in `refundedAmount` with your payment provider here
 }
 
-/** After Sluice was restored from a backup. */
-async function resendAll() {
+/** After Sluice was restored from a backup, which revokes all keys. @param {string} newKey */
+async function resendAll(newKey) {
+  sluice.key = newKey;
   const paid = [...orders.values()].filter((order) => order.state === 'PAID' && order.booking.state === 'CONFIRMED');
   for (const order of paid) await sluice.resend(order.event, order.id, order.booking);
   return { sent: paid.length };
@@ -109,6 +111,9 @@ function checkoutPage({ id, booking }) {
     <button id="cancel" formaction="/orders/${id}/cancel">Cancel</button></form>`);
 }
 
+/** @param {import('node:http').IncomingMessage} request @returns {Promise<any>} */
+const bodyOf = (request) => readJson(request);
+
 /** @param {import('node:http').IncomingMessage} request */
 function isStaff(request) {
   const digest = (/** @type {string} */ text) => createHash('sha256').update(text).digest();
@@ -130,11 +135,9 @@ async function route(request) {
   }
   if (!isStaff(request)) return page(404, '<p>There is no such page.</p>');
   if (url.pathname === '/orders') return json(200, { orders: [...orders.values()].map(ledgerEntry) });
-  if (url.pathname === '/resend' && request.method === 'POST') return json(200, await resendAll());
+  if (url.pathname === '/resend' && request.method === 'POST') return json(200, await resendAll((await bodyOf(request)).key));
   if (!order || action !== 'refunds') return json(404, { detail: 'there is no such order or action' });
-  const chunks = [];
-  for await (const chunk of request) chunks.push(chunk);
-  return json(200, await refund(order, JSON.parse(Buffer.concat(chunks).toString()), String(request.headers['idempotency-key'] ?? '')));
+  return json(200, await refund(order, await bodyOf(request), String(request.headers['idempotency-key'] ?? '')));
 }
 
 /** @param {import('node:http').IncomingMessage} request @param {unknown} error @returns {Reply} */

@@ -169,18 +169,20 @@ void restore_unless_known(bridge& b, const call_ptr& c, const domain::restore_pa
     if (owner == nullptr)
       return is_unknown(found) ? restore() : answer_done(b, c, found);
     auto session = entity_ref::of_session(event, owner->user);
-    b.partitions().ask(session, domain::ask_reservation{command.reservation},
-                       [&b, c, session, command, restore, is_unknown](const domain::reply& reply, log_index) {
-                         const auto* known = std::get_if<domain::reservation_reply>(&reply);
-                         if (known == nullptr)
-                           return is_unknown(reply) ? restore() : answer_done(b, c, reply);
-                         // The backup may have been taken while the buyer was at the checkout, which may have timed out since.
-                         if (known->state == domain::reservation_state::failed)
-                           return restore();
-                         propose_for_shop(
-                             b, c, session,
-                             domain::book_external{known->hold, known->reservation, command.order_id, command.amount});
-                       });
+    b.partitions().ask(
+        session, domain::ask_reservation{command.reservation},
+        [&b, c, session, command, restore, is_unknown](const domain::reply& reply, log_index) {
+          const auto* known = std::get_if<domain::reservation_reply>(&reply);
+          if (known == nullptr)
+            return is_unknown(reply) ? restore() : answer_done(b, c, reply);
+          // The backup may have been taken while the buyer was at the checkout, which may have timed out since.
+          if (known->state == domain::reservation_state::failed)
+            return restore();
+          // A booked order is sent with its amount after refunds.
+          auto amount = known->state == domain::reservation_state::paying ? command.amount : known->amount;
+          propose_for_shop(b, c, session,
+                           domain::book_external{known->hold, known->reservation, command.order_id, amount});
+        });
   };
   b.partitions().ask(event_of(c), domain::ask_owner{command.reservation}, std::move(on_owner));
 }
