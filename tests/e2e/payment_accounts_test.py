@@ -42,12 +42,14 @@ class OverTls(Case):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.provider = provider = HostedProvider.start_for(cls)
+        cls.provider = provider = HostedProvider(cls.make_folder("0"))
         folder = cls.make_folder("tls")
         make_certificates(folder)
         cls.direct, cls.tunnelled, cls.untrusted = fronts = [TlsFront(provider, folder) for _ in range(3)]
         cls.proxy = ConnectProxy(cls.tunnelled, "sluice:50%:hidden")
-        cls.programs.extend([*fronts, cls.proxy])
+        cls.programs.extend([provider, *fronts, cls.proxy])
+        provider.options = ("--public-url", cls.direct.url)  # Sluice shows no link to plain HTTP at another address
+        provider.start()
         (folder / "login").write_text("sluice:50%:hidden\n")
         cls.node = cls.make_node(provider=provider)
         key, ca = provider.secret_files["stripe"], folder / "ca.crt"
@@ -88,11 +90,10 @@ class OverTls(Case):
     def test_card_payments_share_connections_to_a_provider_with_a_private_ca(self):
         self.assertIn("connected with verified TLS", self.check("cards", 0))
         self.node.put_event(definition("cards", payment="cards"))
-        buyer = Customer(self.node, "cards").enter()
         before = len(self.direct.handshakes)
         for seat in range(1, 9):
-            buyer.buy(f"A-1-{seat}")
-        self.assertEqual(self.provider.totals()["captured"], 8 * 5000)
+            Customer(self.node, "cards").enter().buy(f"A-1-{seat}")
+        self.assertEqual(self.provider.totals()["captured"], {"count": 8, "amounts": {"EUR": 40_000}})
         self.assertLess(len(self.direct.handshakes) - before, 16, "8 authorisations and 8 captures")
 
     def test_a_payment_goes_through_the_proxy_which_sees_no_key(self):
@@ -151,6 +152,7 @@ class Rotation(Case):
         node.start().put_event(definition("sale", payment="stripe"))
         buyer = Customer(node, "sale").enter()
         buy_by_redirect(provider, buyer, buyer.hold("A-1-1"))
+        buyer = Customer(node, "sale").enter()
         hold = buyer.hold("A-1-2")
 
         provider.habits(revokedKey=STRIPE_KEY)
@@ -163,7 +165,7 @@ class Rotation(Case):
             self.assertIn("key refused", told)
             self.assertNotRegex(told, "unreachable|has not answered")
         for _ in range(10):  # more often than a card may be declined
-            self.assert_problem(buyer.try_pay(hold, {"method": "redirect"}), 503, "PAYMENT_UNAVAILABLE")
+            self.assertEqual(begin_payment(buyer, hold)["reason"], "PAYMENT_UNAVAILABLE")
 
         file = provider.secret_files["stripe"]
         file.write_text("pk_test_wrong\n")
@@ -207,6 +209,7 @@ class Rotation(Case):
         self.assertTrue(all(node.is_ready() for node in cluster.nodes))
 
         provider.habits(revokedKey=STRIPE_KEY)
+        buyer = Customer(rotated, "sale").enter()
         hold = buyer.hold("A-1-2")
         self.assertEqual(begin_payment(buyer, hold)["reason"], "PAYMENT_UNAVAILABLE")
         wait_for(lambda: {p["leader"] for p in rotated.describe()["partitions"]} == {rotated.id}, 60, "the node with the new key leads")
