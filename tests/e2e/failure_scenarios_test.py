@@ -37,13 +37,13 @@ class Editor(http.server.ThreadingHTTPServer):
     """Stands before the provider, and changes what it says of some payments."""
 
     lags = False  # its list
-    refusals = {}  # by the start of a path: the status to answer with instead, without a body
+    refusals = {}  # by a part of the path: the status to answer with instead, without a body
 
     class Relay(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
             body = self.rfile.read(int(self.headers.get("Content-Length", 0))) or None
             for path, status in self.server.refusals.items():
-                if self.path.startswith(path):
+                if path in self.path:
                     self.send_response(status)
                     return self.end_headers()
             answer = Client(self.server.provider.port).request(self.command, self.path, headers=dict(self.headers), raw=body)
@@ -86,11 +86,14 @@ class Money(Case):
         return sorted(m["kind"] for m in node.act("show", "reconcile")["mismatches"])
 
     def test_2_confirming_keeps_failing(self):
-        node = self.start("stuck")
+        editor = Editor(self.provider)
+        editor.refusals = {"/capture": 503}  # after a stored 500, Sluice would give the payment up instead
+        self.programs.append(editor)
+        node = self.start("stuck", provider=editor)
         node.put_event(definition("show", paymentWindowSeconds=10))
         self.receiver.hook(node, "alarm", types=["reservation.stuck"])
         ann = Customer(node, "show").enter()
-        booking = ann.pay(ann.hold("A-1-1"), "4000000000000184")
+        booking = ann.pay(ann.hold("A-1-1"))
         ann.await_state(booking, "STUCK", seconds=120)
         self.assertEqual(self.receiver.await_taken("alarm", 1)[0]["data"]["reservationId"], booking)
         self.assertIn('sluice_payments_stuck{event="show"} 1', metrics(node))
@@ -99,7 +102,7 @@ class Money(Case):
         self.assertIn("cannot be discarded", node.ctl("deadletter", "discard", booking).stderr)
         self.assertEqual(status_of(node, "show", "A-1-1"), "CONFIRMED")
         self.assertEqual(node.ctl("deadletter", "retry", booking).stdout, "dead letters retried: 1\n")
-        self.provider.control(cards={"4000000000000184": "approve"})
+        editor.refusals = {}
         ann.await_state(booking, "CONFIRMED")
         self.assertEqual((letters(node), self.provider.payments()[booking]["captures"]), ([], 1))
 
@@ -184,7 +187,7 @@ class Money(Case):
         for name in ("bad-key", "proxy"):
             self.assert_problem(Customer(nodes[name], "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
             self.assertEqual(self.kinds(nodes[name]), ["UNCHECKED"])
-        self.assertIn("answered 401", nodes["bad-key"].log_text())
+        self.assertIn("status 401", nodes["bad-key"].log_text())
         self.assertIn("sale.not-compared", nodes["no-list"].log_text())
         Customer(nodes["no-list"], "show").enter().hold("A-1-3")
 
@@ -249,7 +252,7 @@ class Money(Case):
         self.assertEqual(self.kinds(node), [])
         editor.lags = False
         self.provider.client().post(f"/v1/payments/{refunded}/refund", {"amount": 5000, "currency": "EUR"}, key=secrets.token_hex(8))
-        editor.edits = {voided: {"state": "VOIDED"}, kept: {"state": "CAPTURED"}}
+        editor.edits = {voided: {"state": "VOIDED"}, kept: {"state": "CAPTURED", "amount": 5000}}
         wait_for(lambda: 'sluice_mismatches{event="show"} 3' in metrics(node), 60, "they are found unasked", 0.2)
         self.assertEqual(self.kinds(node), ["NOT_PAID", "NOT_PAID", "NOT_REFUNDED"])
         self.assertEqual(node.act("show", "reconcile", {"repair": True})["settled"], 1)
