@@ -11,9 +11,11 @@ import shutil
 import signal
 import subprocess
 import tempfile
+import types
 import unittest
 
-from harness import OUTPUT, PROGRAMS, REPOSITORY, free_port, main, wait_for
+from harness import OUTPUT, PROGRAMS, REPOSITORY, Client, Customer, free_port, main, wait_for
+from hosted_provider import HostedProvider
 
 PAGES = ["README.md", "docs/first-sale.md", "docs/event-files.md", "docs/gate.md", "docs/robots.md", "docs/feed.md", "docs/checks.md"]
 SAMPLE = """\
@@ -159,6 +161,14 @@ class Readme(unittest.TestCase):
                 if block.expects:
                     self.assertIn(block.expects, output, where)
         self.assertEqual(len(outputs) // 2, len(blocks), "the shell ended early: " + done.stderr)
+
+    def test_2_a_demo_event_pays_by_redirect(self):
+        buyer = Customer(types.SimpleNamespace(client=lambda: Client(self.port)), "festival").enter()
+        reservation = buyer.try_pay(buyer.hold("T-1-1"), {"method": "redirect"}).json["reservationId"]
+        provider = HostedProvider(self.folder, self.port + 10)  # the one that tools/run started
+        provider.pay(wait_for(lambda: buyer.reservation(reservation).get("redirectUrl"), what="there is a link"))
+        buyer.await_state(reservation, "CONFIRMED")
+        self.assertEqual(provider.money(reservation)["net"], 9500)
 
     def test_2_a_second_one_is_told_what_is_taken(self):
         def refused(*arguments):

@@ -116,7 +116,7 @@ class SignedWebhooks(Case):
 
     def event(self, changes=None, **more):
         """A webhook's body about the reservation's session."""
-        session = self.provider.client(STRIPE_KEY).get(f"/v1/checkout/sessions/{self.provider.checkout(self.reservation)['id']}").json
+        session = self.provider.client().get(f"/v1/checkout/sessions/{self.provider.checkout(self.reservation)['id']}", STRIPE_KEY).json
         return json.dumps({"id": "evt_1", "object": "event", "api_version": "2026-12-16.endive", "livemode": False,
                            "type": "checkout.session.completed", "data": {"object": {**session, **(changes or {})}}, **more})
 
