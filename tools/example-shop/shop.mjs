@@ -29,7 +29,11 @@ const orders = new Map();
 
 // ---- the purchase ----
 
-/** Prices come from Sluice, never from the browser. @param {string} event @param {string} hold */
+/**
+ * Prices come from Sluice, never from the browser.
+ * @param {string} event
+ * @param {string} hold
+ */
 async function openOrder(event, hold) {
   const booking = await sluice.checkout(event, hold);
   const known = [...orders.values()].find((order) => order.booking.reservationId === booking.reservationId);
@@ -39,7 +43,10 @@ async function openOrder(event, hold) {
   return order;
 }
 
-/** Seats first, money second. @param {Order} order */
+/**
+ * Seats first, money second.
+ * @param {Order} order
+ */
 async function pay(order) {
   if (order.state === 'PAID' || order.state === 'VOIDED') return;
   order.state = 'AUTHORISED'; // authorise the amount with your payment provider here
@@ -69,13 +76,21 @@ function ledgerEntry({ id, event, hold, state, booking }) {
   return { id, event, hold, reservation: booking.reservationId, state, amount: booking.amount, captured, refunded: booking.refundedAmount ?? 0 };
 }
 
-/** Sluice checks and records the refund first. @param {Order} order @param {object} what @param {string} once */
+/**
+ * Sluice checks and records the refund first.
+ * @param {Order} order
+ * @param {object} what
+ * @param {string} once
+ */
 async function refund(order, what, once) {
   order.booking = await sluice.refund(order.event, order.booking.reservationId, what, once);
   return ledgerEntry(order); // refund the rise in `refundedAmount` with your payment provider here
 }
 
-/** After Sluice was restored from a backup, which revokes all keys. @param {string} newKey */
+/**
+ * After Sluice was restored from a backup, which revokes all keys.
+ * @param {string} newKey
+ */
 async function resendAll(newKey) {
   sluice.key = newKey;
   const paid = [...orders.values()].filter((order) => order.state === 'PAID' && order.booking.state === 'CONFIRMED');

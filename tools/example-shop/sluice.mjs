@@ -32,7 +32,11 @@ export class Sluice {
     this.current = 0;
   }
 
-  /** Pins the hold while the buyer pays. @param {string} event @param {string} hold */
+  /**
+   * Pins the hold while the buyer pays.
+   * @param {string} event
+   * @param {string} hold
+   */
   checkout(event, hold) {
     return this.send('POST', [event, 'holds', hold, 'checkout'], {});
   }
@@ -52,7 +56,12 @@ export class Sluice {
     return this.send('POST', [event, 'orders', reservation, 'refunds'], what, { 'Idempotency-Key': once });
   }
 
-  /** After a restore. @param {string} event @param {string} orderId @param {Reservation} booked as Sluice last returned it */
+  /**
+   * After a restore.
+   * @param {string} event
+   * @param {string} orderId
+   * @param {Reservation} booked as Sluice last returned it
+   */
   resend(event, orderId, booked) {
     const { reservationId, seats, area, quantity, amount, refundedAmount = 0 } = booked;
     const items = area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
@@ -74,6 +83,7 @@ export class Sluice {
           method,
           headers: { Authorization: `Bearer ${this.key}`, ...(body && { 'Content-Type': 'application/json' }), ...headers },
           body: body && JSON.stringify(body),
+          // @ts-ignore: older versions of TypeScript do not know this function
           signal: AbortSignal.timeout(10_000),
         });
         const answer = await response.json();
