@@ -5,6 +5,9 @@ from node import CONCERT, http
 from page_case import PageTest
 from programs import wait_for
 
+# Fits on a phone without scrolling.
+NARROW = [{"id": "floor", "name": "Floor", "blocks": [{"id": "A", "name": "Block A", "category": "front", "rows": 3, "seatsPerRow": 8}]}]
+
 
 class PaymentTest(PageTest):
     def setUp(self):
@@ -14,7 +17,7 @@ class PaymentTest(PageTest):
         self.addCleanup(self.hosted.behave)
 
     def hold(self, *seats, **event):
-        self.sell(CONCERT, **event)
+        self.sell(CONCERT, sections=NARROW, areas=[], **event)
         self.join()
         self.choose(*seats)
 

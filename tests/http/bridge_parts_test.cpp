@@ -136,7 +136,8 @@ TEST_CASE("long polls: a waiter without a client is dropped", "[http][waiting]")
   http::long_polls polls{context};
   constexpr steady_time start{};
   int runs = 0;
-  polls.await_reservation(http::call{}, {}, start + 10s, [&](const domain::reservation_reply*) { ++runs; });
+  polls.await_reservation(http::call{}, {}, http::awaited::outcome, start + 10s,
+                          [&](const domain::reservation_reply*) { ++runs; });
   SECTION("by the sweep, without a call") {
     polls.tick(start + 1s);
     polls.tick(start + 10s);
