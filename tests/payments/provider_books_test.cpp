@@ -20,7 +20,9 @@ TEST_CASE("node: an authorisation waits until its seats can be named, an inquiry
   request.step = domain::charge_step::authorise;
   request.parts.emplace_back();
   domain::charge_patience patience;
-  domain::charge_course course{patience, request.step, false};
+  domain::charge what;
+  what.step = request.step;
+  domain::charge_course course{patience, what, false};
   auto first = course.begin();
   std::optional<domain::charge_move> next;
   front.call(request, [&](const domain::provider_answer& a) { next = course.on({}, a); });
