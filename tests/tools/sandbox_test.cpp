@@ -358,8 +358,8 @@ TEST_CASE("sandbox: each test card does what its name says", "[tools][sandbox]")
   }
   SECTION("stuck at capture") {
     CHECK(p.authorise("r", "4000000000000184").status == 200);
-    CHECK(p.step("r", "capture").status == 500);
-    CHECK(p.step("r", "capture").status == 500);
+    CHECK(p.step("r", "capture").status == 502);
+    CHECK(p.step("r", "capture").status == 502);
     CHECK(p.step("r", "void").says("VOIDED"));
   }
   SECTION("a bank that thinks") {

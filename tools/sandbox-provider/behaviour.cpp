@@ -20,7 +20,7 @@ constexpr std::array<test_card, 19> cards{{
     {"4000000000000168", behaviour::cut_after_effect, "each step takes effect; the connection of its first try is cut"},
     {"4000000000000176", behaviour::garbage_after_effect,
      "each step takes effect; its first try is answered with garbage"},
-    {"4000000000000184", behaviour::stuck_at_capture, "authorise succeeds; capture never takes effect: 500"},
+    {"4000000000000184", behaviour::stuck_at_capture, "authorise succeeds; capture never takes effect: 502"},
     {"4000000000000192", behaviour::bank_thinks, "authorise succeeds after 70 seconds"},
     {"4000000000000200", behaviour::busy_at_first,
      "the first try of each step has no effect: 429 with Retry-After: 2; the next succeeds"},

@@ -247,7 +247,8 @@ void service::perform(call c, wish w, behaviour does) {
   w.card = masked(w.card);
   auto decided = books_.decide(w, decline);
   bool harmless = c.meets == fault::error_without_effect || c.meets == fault::silence_without_effect ||
-                  c.meets == fault::cut_without_effect || c.meets == fault::busy_without_effect;
+                  c.meets == fault::cut_without_effect || c.meets == fault::busy_without_effect ||
+                  c.meets == fault::bad_gateway_without_effect;
   if (!decided.effect && does == behaviour::forgets_keys)
     c.meets = fault::none; // nothing happens: the refusal is heard
   if (!decided.effect || harmless)
@@ -373,7 +374,7 @@ service::fault service::fault_of(behaviour b, const wish& w, std::string_view& d
   case behaviour::garbage_after_effect:
     return fault::garbage_after_effect;
   case behaviour::stuck_at_capture:
-    return w.step == step::capture ? fault::error_without_effect : fault::none;
+    return w.step == step::capture ? fault::bad_gateway_without_effect : fault::none;
   case behaviour::busy_at_first:
     return is_first_try(w.key) ? fault::busy_without_effect : fault::none;
   case behaviour::forgets_keys:
@@ -412,6 +413,8 @@ void service::carry_out(const call& c, const std::string& reference, const answe
   case fault::error_without_effect:
   case fault::error_after_effect:
     return send(c, json_response(500, R"({"code":"SOMETHING_BROKE"})"));
+  case fault::bad_gateway_without_effect:
+    return send(c, json_response(502, R"({"code":"BANK_UNREACHABLE"})"));
   case fault::garbage_after_effect:
     return send(c, json_response(200, "}{ not what you asked for"));
   case fault::busy_without_effect: {

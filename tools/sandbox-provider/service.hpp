@@ -45,6 +45,7 @@ private:
     cut_without_effect,
     busy_without_effect,
     proxy_after_effect,
+    bad_gateway_without_effect,
     none,
   };
 
