@@ -31,6 +31,11 @@ void account_watch::on_result(host_time now, const call_result& result) {
     return;
   auto mode = reply.headers.find("sluice-mode");
   state_.is_sandbox = mode != reply.headers.end() && mode->second == "test";
+  if (!checks_key_first_) // otherwise only a response that shows whether the key is accepted counts
+    note_contact(now);
+}
+
+void account_watch::note_contact(host_time now) {
   // A real provider may take over a sandbox's address while this node runs.
   contact_at_ = state_.is_sandbox && may_be_sandbox_ ? std::optional{now + sandbox_check_interval} : std::nullopt;
 }
@@ -56,6 +61,7 @@ void account_watch::note_key(watch_time now, const std::string& endpoint, const 
   if (answer.fault == domain::call_fault::busy || answer.come_back.count() > 0)
     return; // a provider may apply its rate limit before it looks at the key
   is_key_doubted_ = false;
+  note_contact(now.steady);
   if (answer.fault == domain::call_fault::key_refused) {
     state_.key_refused_since = state_.key_refused_since.value_or(now.wall);
     state_.refusal = answer.detail;

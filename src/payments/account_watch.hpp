@@ -59,6 +59,7 @@ public:
   account_state state(host_time now) const;
 
 private:
+  void note_contact(host_time now);
   void note_key(watch_time now, const std::string& endpoint, const domain::provider_answer& answer);
 
   bool redirects_;

@@ -208,6 +208,19 @@ TEST_CASE("scenario 16: a revoked key is refused, not unreachable, until a new o
   CHECK_FALSE(r.client.is_key_refused());
 }
 
+TEST_CASE("account_client: a key is tested when an event first needs it, also after a failed check", "[payments]") {
+  rig r{card_account("wrong", account_mode::live)};
+  std::string checked;
+  r.client.check({}, [&checked](std::string json) { checked = std::move(json); });
+  r.respond(unauthorised);
+  CHECK_THAT(checked, Contains("key refused"));
+  r.pass(1min);
+  CHECK(r.sent.empty());
+  r.pass(100ms, true);
+  r.respond(unauthorised);
+  CHECK(r.client.is_key_refused());
+}
+
 TEST_CASE("account_client: a key that may not list can still take payments", "[payments]") {
   rig r{card_account("key")};
   r.list();
