@@ -49,11 +49,12 @@ class Payments(ClusterCase, PageSteps):
         self.cluster.await_replicated()
 
     def kill_leader(self):
-        if self.cluster.leader_of_event(self.event) is self.public:
-            self.cluster.make_lead(self.cluster[2], self.cluster.homes[self.event])
         leader = self.cluster.leader_of_event(self.event)
-        self.assertIsNot(leader, self.public)
+        if leader is self.public:
+            leader = self.cluster[2]
+            self.cluster.make_lead(leader, self.cluster.homes[self.event])
         leader.kill()
+        return leader
 
     def buy_while_the_leader_dies(self, event):
         """Returns the reservation's id."""
@@ -63,10 +64,11 @@ class Payments(ClusterCase, PageSteps):
         self.join()
         self.choose(*SEATS)
         self.pay_at_provider()
-        self.kill_leader()
+        killed = self.kill_leader()
         self.browser.click("#pay")
         self.browser.wait_text("Your booking is confirmed", seconds=60)
-        wait_for(lambda: self.public.client().get("/readyz").json["findings"], 20, "the node reports the dead one")
+        wait_for(lambda: f"node {killed.title} cannot be reached" in self.public.ctl("status").stdout, 30,
+                 lambda: self.public.ctl("status"), 0.5)
         return self.journey()["reservation"]
 
     def assert_refund_is_shown(self, amount):

@@ -281,7 +281,7 @@ export const korean = {
   'This takes longer than usual.': '평소보다 시간이 오래 걸리고 있습니다.',
   'This way of paying cannot be used for this order.': '이 주문에는 쓸 수 없는 결제 방법입니다.',
   'Time left to enter': '입장 마감까지',
-  'Time left to pay': '결제 남은 시간',
+  'Time left to pay': '남은 결제 시간',
   "To tell people from robots, this page sends a code made of your browser's settings.": '사람과 로봇을 구별하기 위해 이 화면은 브라우저 설정으로 만든 코드를 보냅니다.',
   'Too many cards were declined, and the seats went back on sale.': '카드 결제가 여러 번 거절되어 좌석 확보가 해제되었습니다.',
   'Too many requests come from your network at once.': '같은 네트워크에서 한꺼번에 너무 많은 요청이 오고 있습니다.',
