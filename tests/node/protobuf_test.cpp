@@ -54,6 +54,8 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   auto declared = test::records_under({"src/", "actors/", "tools/"});
   std::erase_if(declared, is_checked_by_codec_tests);
   std::erase_if(declared, is_sent_as_words);
+  // The sandbox provider stores its records as JSON.
+  std::erase_if(declared, [](const auto& record) { return record.file.starts_with("tools/sandbox-provider/"); });
   check.check_all_records_reached(declared, {
                                                 "sluice::wire::detail::map_entry", // how the reader takes any map
                                                 "sluice::feed::record_head",       // reads two fields of a FeedRecord
