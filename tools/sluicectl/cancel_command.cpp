@@ -64,7 +64,7 @@ void cancel_event(const settings& s, const refund_arguments& a) {
     if (std::exchange(last_line, line) != line)
       told == nullptr ? say(line) : put_line(s.json ? told->text : line);
   };
-  for (;; stats = api.get_if_available(path)) {
+  for (;; stats = a.no_wait ? api.get(path) : api.get_if_available(path)) {
     if (!stats) {
       show("sluicectl: the node does not answer; the cancellation goes on without this command. Trying again", nullptr);
     } else if (const auto* so_far = stats->body.find("cancellation")) {

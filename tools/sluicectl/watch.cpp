@@ -98,6 +98,13 @@ private:
     return samples;
   }
 
+  /// Empty unless the payment account's rate limit is what holds admission back.
+  static std::string cap_note(const codec::document& stats) {
+    auto cap = number_in(stats, "admissionCap");
+    bool binds = cap > 0 && number_in(stats, "usersPerMinute") >= cap && number_in(stats, "waitingUsers") > 0;
+    return binds ? "the payment provider's rate limit allows " + grouped(cap) + " users per minute" : "";
+  }
+
   void print(const std::vector<sample>& samples) {
     std::string text;
     for (const auto& s : samples) {
@@ -112,6 +119,8 @@ private:
         w.field("currency", text_in(s.stats, "currency")).field("asOf", text_in(s.stats, "asOf"));
         if (flag_in(s.stats, "standsStill"))
           w.field("standsStill", true);
+        if (auto cap = number_in(s.stats, "admissionCap"); cap > 0)
+          w.field("admissionCap", cap);
         w.end_object();
       } else {
         text += text_in(s.stats, "asOf") + ' ' + printable(s.id) + " phase=" + text_in(s.stats, "phase");
@@ -121,6 +130,8 @@ private:
                 " revenue=" + printable(money(number_in(s.stats, "revenue"), text_in(s.stats, "currency")));
         if (flag_in(s.stats, "standsStill"))
           text += " STANDS STILL without a leader; see: sluicectl cluster status";
+        else if (auto note = cap_note(s.stats); !note.empty())
+          text.append(" CAPPED: ").append(note);
       }
       text += '\n';
     }
@@ -145,6 +156,9 @@ private:
       lines.insert(lines.end(), rows.begin(), rows.end());
       if (samples.size() > room)
         lines.push_back("… and " + std::to_string(samples.size() - room) + " more events");
+      for (const auto& s : samples)
+        if (auto note = cap_note(s.stats); !note.empty())
+          lines.push_back(printable(s.id).append(": ").append(note));
       if (samples.empty())
         lines.emplace_back("no events yet");
     } else {
