@@ -6,6 +6,7 @@
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/lost_event.hpp"
 #include "version/version.hpp"
 
 #include <spdlog/spdlog.h>
@@ -244,7 +245,8 @@ void action_runner::run(const remove_lost_event& a, const controller_ref& reply_
   gone.event = a.event.number;
   gone.slug = a.event.slug;
   gone.removed = true;
-  gone.by = "recovery or restore: partition " + std::to_string(a.partition.value) + " has no data of it";
+  gone.by =
+      std::string{domain::lost_in_recovery} + "partition " + std::to_string(a.partition.value) + " has no data of it";
   parts_.catalogue.propose(gone, lost_event_timeout,
                            [reply_to, event = a.event.number](const std::optional<domain::reply>&) {
                              reply_to.send(removal_timed_out{event});

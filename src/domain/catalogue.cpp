@@ -4,6 +4,7 @@
 #include "core/planted.hpp"
 #include "core/sha256.hpp"
 #include "core/slot.hpp"
+#include "domain/lost_event.hpp"
 #include "domain/restores.hpp"
 
 #include <algorithm>
@@ -173,7 +174,10 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
   changed_ = true;
   if (n.removed) {
     state_.events.erase(known);
-    std::erase_if(state_.lost_events, [&](const auto& lost) { return lost.slug == n.slug; });
+    if (!n.by.starts_with(lost_in_recovery))
+      std::erase_if(state_.lost_events, [&](const auto& lost) { return lost.slug == n.slug; });
+    else if (state_.feature_level >= accounts_level && state_.lost_events.size() < events_max)
+      state_.lost_events.push_back({n.event, n.slug}); // its payments belong to the event that is applied again
     if (state_.feature_level >= 4)
       state_.former_events.push_back({n.event, n.slug});
     if (state_.former_events.size() > events_max)

@@ -45,6 +45,11 @@ public:
     }
     for (const auto& entry : c.node.catalogue->events)
       known_.insert(entry.number);
+    for (const auto& lost : c.node.catalogue->lost_events)
+      if (lost.slug == c.sale.id()) { // a recovery removed it, not an operator
+        known_.erase(lost.number);
+        deleted_.erase(lost.number);
+      }
   }
 
   bool passes(const reservation_id& id, const std::string& metadata) const {

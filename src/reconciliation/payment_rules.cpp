@@ -159,7 +159,9 @@ bool is_recorded(const booking& b, const domain::refund_report& reported) {
   });
   if (record == b.refunds.end())
     return reported.state == refund_state::failed;
-  return record->state == reported.state || record->state == refund_state::resolved;
+  if (record->state == refund_state::resolved) // an operator may have taken it for paid, and it can still fail
+    return reported.state != refund_state::failed || record->replaced_by != 0;
+  return record->state == reported.state;
 }
 
 } // namespace

@@ -8,7 +8,7 @@ namespace sluice::reconciliation {
 class sale_job {
 public:
   /// A repair waits for the provider's list to catch up with a restore, if that takes no longer.
-  static constexpr std::chrono::seconds repair_wait_max{90};
+  static constexpr std::chrono::minutes repair_wait_max{3};
 
   /// Without a request, it only checks.
   sale_job(const caller& self, std::optional<operator_request> request, bool is_thorough);

@@ -1,6 +1,7 @@
 // What the catalogue and an event keep, so that a restored cluster finds the payments of the lost one.
 #include "core/slot.hpp"
 #include "domain/catalogue.hpp"
+#include "domain/lost_event.hpp"
 #include "domain/restores.hpp"
 #include "support/group.hpp"
 
@@ -89,6 +90,9 @@ TEST_CASE("catalogue: a reservation of a lost event leads to the event that was 
   CHECK(std::holds_alternative<refusal>(restored.run(register_event{"none", {}, {77}})));
   restored.run(event_summary{again, "show", {}, {}, {}, {}, true});
   CHECK(restored.published.lost_events.empty());
+  restored.run(event_summary{kept, "kept", {}, {}, {}, {}, true, std::string{lost_in_recovery} + "partition 2"});
+  auto kept_again = restored.add("kept");
+  CHECK(event_of(restored.published, make_routed_id<reservation_id>(slot_of(kept), kept, {})) == kept_again);
 }
 
 TEST_CASE("event: a definition after a restore sells nothing that the lost cluster may have sold", "[domain][checks]") {

@@ -75,7 +75,9 @@ TEST_CASE("restore: only a provider that answers, and has no list, lets the sale
   sale_world w;
   w.provider.lag = 30s;
   auto is = GENERATE(list_page::outcome::not_offered, list_page::outcome::failed);
-  w.provider.list_habit = [is](const list_query&) { return list_page{.is = is, .failure = "answered 401"}; };
+  w.provider.list_habit = [is](const list_query& q) {
+    return q.sale.empty() ? std::nullopt : std::optional{list_page{.is = is, .failure = "answered 401"}};
+  };
   w.restore();
   bool has_no_list = is == list_page::outcome::not_offered;
   CHECK(w.is_secured == has_no_list);
@@ -112,6 +114,11 @@ TEST_CASE("restore: an event that is applied again finds the payments made under
   SECTION("not long after one") {
     w.catalogue.restored_at = w.cluster.now.wall - restore_period - 1h;
     CHECK(w.listed().empty());
+  }
+  SECTION("also if a recovery removed that number") {
+    w.catalogue.restored_at = w.cluster.now.wall - 1h;
+    w.catalogue.former_events.push_back(w.catalogue.lost_events.emplace_back(former_event{{41}, id}));
+    CHECK(w.listed() == ids{id_of("LOST_SALE", lost)});
   }
   SECTION("soon after one") {
     w.catalogue.restored_at = w.cluster.now.wall - 1h;
