@@ -229,8 +229,9 @@ void reconciler_host::perform(const reconciliation::request_answered& a) {
 
 void reconciler_host::send(const entity_ref& to, const test::any_message& m, bool is_query,
                            const reconciliation::caller& from) {
-  auto done = [from, reply = receiver()](const outcome& o) {
-    reply(reconciliation::replied{from, o.reply ? *o.reply : domain::refusal{errc::timed_out, {}, {}}});
+  auto done = [this, from, reply = receiver()](const outcome& o) {
+    auto why = checkers_.lines.removed(from.event) ? errc::event_unknown : errc::timed_out;
+    reply(reconciliation::replied{from, o.reply ? *o.reply : domain::refusal{why, {}, {}}});
   };
   if (is_query)
     net_.ask(to, m, done);

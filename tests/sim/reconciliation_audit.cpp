@@ -177,7 +177,8 @@ void reconciliation_audit::check_findings(const report& r) {
                                           !is_old(*m.reservation) || !has_steady_clock();
     if (!has_cause)
       return run_.fail("reconciliation", "a false alarm: " + m.detail);
-    if (m.fix == reconciliation::mismatch::repair::book)
+    // A cancelled event refunds a booking at once, which frees its seat for a second lost payment.
+    if (m.fix == reconciliation::mismatch::repair::book && !checkers_.lines.cancelled_at(m.reservation->event()))
       return run_.fail("reconciliation", "one repair did not settle: " + m.detail);
   }
   for (const auto& b : host_.records(r.compared.sale->placed->number).book.all()) {
