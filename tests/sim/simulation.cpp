@@ -130,7 +130,8 @@ private:
   /// Given-up payments are asked about now and then, for a week, and an opening time is looked at again and again while the wall
   /// clock is behind: the end is looked at between two questions. Notes that overtook each other are sent again after 3 s.
   void quiet_moment() {
-    for (int i = 0; i < 1'000 && going() && home_.is_at_work(); ++i)
+    int new_events = run_.settings.payments.has_accounts ? 4 : 1; // one for each way to pay, and each sends notes
+    for (int i = 0; i < 1'000 * new_events && going() && home_.is_at_work(); ++i)
       until(run_.time.now() + 10 * ms);
   }
 
