@@ -85,7 +85,8 @@ class Calls(ShopCase):
             self.assertIn(field, answer.body.decode())
         self.assert_problem(self.call(f"/holds/{hold}/book", {"orderId": "o", "amount": 5000, "currency": "USD"}), 409, "AMOUNT_MISMATCH")
         self.assert_problem(self.book(hold[:-8] + "7" * 8, "o"), 404, "HOLD_UNKNOWN")
-        self.assertEqual(self.ok(self.book(hold, "주문 <1>"))["orderId"], "주문 <1>")
+        booked = self.call(f"/holds/{hold}/book", {"orderId": "주문 <1>", "amount": 5000, "currency": "eur"})
+        self.assertEqual(self.ok(booked)["orderId"], "주문 <1>")
 
 
 class Example(ShopCase):
@@ -104,6 +105,9 @@ class Example(ShopCase):
             self.assertEqual((refunded["captured"], refunded["refunded"]), (10000, 5000))
         self.assert_problem(self.call(f"/orders/{refunded['reservation']}/refunds", {"amount": 5001}, key="more"), 409, "REFUND_TOO_LARGE")
 
+        for body in ({}, {"amount": None}, {"allSeats": False}, {"allSeats": True, "amount": None}):
+            self.assertIn(self.call(f"/orders/{refunded['reservation']}/refunds", body, key="unclear").status, (400, 422), body)
+
         undecided = Customer(self.node, "show").enter()
         hold = undecided.hold("A-1-2")
         self.assertEqual(shop.press(shop.open_checkout("show", hold), "cancel").status, 303)
@@ -111,7 +115,10 @@ class Example(ShopCase):
         self.assertEqual(self.node.ctl("backup", "create").returncode, 0)
         backup = shutil.copytree(next((self.node.data / "backups").iterdir()), self.folder / "backup")
         self.assertEqual(shop.press(during_backup, "pay").status, 303)
-        after_backup = self.buy(shop, "A-1-3")
+        self.ok(shop.staff().post(f"/orders/{during_backup}/refunds", {"amount": 500}, key="goodwill"))
+        self.ok(shop.staff().post(f"/orders/{first}/refunds", {"allSeats": True, "amount": 4000}, key="keeps-a-fee"))
+        after_backup = self.buy(shop, "A-1-1", "A-1-3")
+        buyer = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])["userId"]
 
         self.node.kill()
         shutil.rmtree(self.node.data)
@@ -123,7 +130,7 @@ class Example(ShopCase):
         for _ in range(2):
             self.assertEqual(self.ok(shop.staff().post("/resend", {"key": new_key})), {"sent": 3})
         restored = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])
-        self.assertEqual((restored["state"], restored["orderId"], restored["restored"]), ("CONFIRMED", after_backup, True))
+        self.assertEqual((restored["state"], restored["orderId"], restored["restored"], restored["userId"]), ("CONFIRMED", after_backup, True, buyer))
         [mismatch] = self.node.act("show", "reconcile")["mismatches"]
         accepted = self.node.ctl("reconcile", "show", "--accept", mismatch["id"], "--reason", "the shop has sent its orders")
         self.assertEqual(accepted.returncode, 0, accepted)

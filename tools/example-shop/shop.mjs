@@ -93,7 +93,8 @@ async function refund(order, what, once) {
  */
 async function resendAll(newKey) {
   sluice.key = newKey;
-  const paid = [...orders.values()].filter((order) => order.state === 'PAID' && order.booking.state === 'CONFIRMED');
+  const paid = [...orders.values()].filter((order) => order.state === 'PAID');
+  // Oldest first, so that a returned seat is free before the order that bought it next.
   for (const order of paid) await sluice.resend(order.event, order.id, order.booking);
   return { sent: paid.length };
 }

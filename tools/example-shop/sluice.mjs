@@ -4,6 +4,7 @@
 /**
  * @typedef {object} Reservation
  * @property {string} reservationId
+ * @property {string} [userId]
  * @property {string} state
  * @property {Seat[]} seats
  * @property {string} [area]
@@ -63,9 +64,10 @@ export class Sluice {
    * @param {Reservation} booked as Sluice last returned it
    */
   resend(event, orderId, booked) {
-    const { reservationId, seats, area, quantity, amount, refundedAmount = 0 } = booked;
-    const items = area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
-    return this.send('POST', [event, 'orders'], { orderId, reservationId, amount: amount - refundedAmount, ...items });
+    const { reservationId, userId, state, seats, area, quantity, amount, refundedAmount = 0 } = booked;
+    const kept = area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
+    const items = state === 'CONFIRMED' ? kept : { cancelled: true };
+    return this.send('POST', [event, 'orders'], { orderId, reservationId, userId, amount: amount - refundedAmount, ...items });
   }
 
   /**
@@ -86,9 +88,9 @@ export class Sluice {
           // @ts-ignore: older versions of TypeScript do not know this function
           signal: AbortSignal.timeout(10_000),
         });
-        const answer = await response.json();
+        const answer = response.status === 204 ? null : await response.json();
         if (response.ok) return answer;
-        if (response.status < 500 && response.status !== 429 && answer.code) throw new Refusal(response.status, answer);
+        if (response.status < 500 && ![401, 403, 429].includes(response.status) && answer.code) throw new Refusal(response.status, answer);
         throw new Error(`Sluice answered ${response.status}`);
       } catch (error) {
         if (error instanceof Refusal || Date.now() > deadline) throw error;

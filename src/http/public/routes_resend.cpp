@@ -1,0 +1,150 @@
+// After a restore, the shop sends each order as it stands now: the seats that it still has, and its amount after refunds. This
+// books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
+// so the shop repeats a call that ended half way.
+#include "core/slot.hpp"
+#include "core/text_id.hpp"
+#include "domain/reservation.hpp"
+#include "http/public/shop_calls.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+struct resent_order {
+  domain::restore_payment payment; // without parts: the order is cancelled
+  std::string user;                // empty: the shop does not say
+};
+
+/// The refund that turns the reservation into the order; empty if they agree.
+result<std::optional<domain::refund_reservation>> missing_refund(const domain::reservation_reply& known,
+                                                                 const domain::restore_payment& order) {
+  bool has_seats =
+      known.state == domain::reservation_state::paying || known.state == domain::reservation_state::confirmed;
+  auto parts = domain::divide(has_seats ? known.parts : std::vector<domain::priced_part>{}, order.parts);
+  auto amount = known.amount - domain::refunded_amount(known.refunds) - order.amount;
+  if (!parts || amount < 0)
+    return error{errc::order_conflict, "the order has seats or money that its reservation does not have; send only the "
+                                       "seats that it still has, and its amount after refunds"};
+  std::optional<domain::refund_reservation> refund;
+  if (parts->kept.empty() && amount == 0)
+    return refund;
+  refund = {.reservation = known.reservation,
+            .key = "resent-" + std::to_string(known.refunds.size()),
+            .amount = amount,
+            .source = domain::refund_source::shop,
+            .reason = "refunded after the backup",
+            .by = order.by};
+  for (const auto& part : parts->kept) {
+    auto& returned = refund->parts.emplace_back(domain::wanted_part{part.block, part.area, {}, part.quantity});
+    for (const auto& seat : part.seats)
+      returned.seats.push_back(seat.seat);
+  }
+  return refund;
+}
+
+void assign_resent(bridge& b, const call_ptr& c, const shop_session& session, const resent_order& order,
+                   const domain::reply& reply) {
+  const auto* r = std::get_if<domain::reservation_reply>(&reply);
+  bool is_confirmed = r != nullptr && r->state == domain::reservation_state::confirmed;
+  if (!is_confirmed || order.user.empty() || !domain::is_restored_owner(session.user))
+    return answer_shop(b, c, session.user, reply);
+  b.partitions().propose(
+      session, domain::assign_reservation{r->reservation, order.user, order.payment.by},
+      [&b, c, user = order.user](const domain::reply& assigned, log_index) { answer_shop(b, c, user, assigned); });
+}
+
+void restore_resent(bridge& b, const call_ptr& c, const resent_order& order) {
+  if (order.payment.parts.empty())
+    return answer_done(b, c, domain::done{});
+  auto session = entity_ref::of_session(c->event->number(), domain::restored_owner(order.payment.reservation));
+  b.partitions().propose(session, order.payment, [&b, c, session, order](const domain::reply& reply, log_index) {
+    assign_resent(b, c, session, order, reply);
+  });
+}
+
+void update_resent(bridge& b, const call_ptr& c, const shop_session& session, const resent_order& order,
+                   const domain::reservation_reply& known) {
+  auto refund = missing_refund(known, order.payment);
+  if (!refund)
+    return b.fail(c, refund.why());
+  if (*refund && !c->event->with_board([](const serving_board& board) { return board.figures().found.awaits_orders; }))
+    return b.fail(
+        c, errc::action_not_allowed,
+        "the order differs from its reservation, and the event is not stopped after a restore; record a refund instead");
+  // This checks the order id, and completes a checkout that was open when the backup was made.
+  domain::book_external book{known.hold, known.reservation, order.payment.order_id, known.amount};
+  b.partitions().propose(session, book,
+                         [&b, c, session, order, missing = *refund](const domain::reply& reply, log_index) {
+                           if (missing && std::holds_alternative<domain::reservation_reply>(reply))
+                             return propose_for_shop(b, c, session, *missing);
+                           assign_resent(b, c, session, order, reply);
+                         });
+}
+
+void look_up_resent(bridge& b, const call_ptr& c, const resent_order& order) {
+  auto restore_if_unknown = [&b, c, order](const domain::reply& reply) {
+    const auto* why = std::get_if<domain::refusal>(&reply);
+    why != nullptr && why->why == errc::reservation_unknown ? restore_resent(b, c, order) : answer_done(b, c, reply);
+  };
+  auto on_owner = [&b, c, order, restore_if_unknown](const domain::reply& found, log_index) {
+    const auto* owner = std::get_if<domain::owner_reply>(&found);
+    if (owner == nullptr)
+      return restore_if_unknown(found);
+    auto session = entity_ref::of_session(c->event->number(), owner->user);
+    auto on_reservation = [&b, c, session, order, restore_if_unknown](const domain::reply& reply, log_index) {
+      const auto* known = std::get_if<domain::reservation_reply>(&reply);
+      if (known == nullptr)
+        return restore_if_unknown(reply);
+      // A checkout that was open in the backup may have timed out since the restore.
+      known->state == domain::reservation_state::failed ? restore_resent(b, c, order)
+                                                        : update_resent(b, c, session, order, *known);
+    };
+    b.partitions().ask(session, domain::ask_reservation{order.payment.reservation}, std::move(on_reservation));
+  };
+  b.partitions().ask(event_of(c), domain::ask_owner{order.payment.reservation}, std::move(on_owner));
+}
+
+/// An event that was applied again after the restore has another number, which is part of every id.
+reservation_id rerouted(const reservation_id& id, event_number event) {
+  std::array<std::uint8_t, 14> rest{};
+  std::copy(id.bytes.end() - rest.size(), id.bytes.end(), rest.begin());
+  return make_routed_id<reservation_id>(slot_of(event), event, rest);
+}
+
+} // namespace
+
+void resend_order(bridge& b, const call_ptr& c) {
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
+  resent_order order{{.reservation = {}, .method = domain::payment_method::external, .by = c->key_name}, {}};
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  auto parts = read_order_parts(*c->plan, *body, r, mistakes);
+  std::string reservation;
+  bool is_cancelled = false;
+  read_order_id(r, order.payment.order_id);
+  r.read("reservationId", reservation, true).read("amount", order.payment.amount, 0, order_amount_max, true);
+  r.read("cancelled", is_cancelled).read("userId", order.user);
+  auto id = reservation_id_from(reservation);
+  auto event = c->event->number();
+  if (mistakes.empty() && (!id || (id->event() != event && b.services().models.exists(id->event()))))
+    r.fail("reservationId", "must be the id that `book` returned for this event");
+  if (parts && parts->empty() != is_cancelled)
+    r.fail("seats", "name either seats, or an area and a quantity, or \"cancelled\": true");
+  if (!order.user.empty() && !is_valid_user(order.user))
+    r.fail("userId", "must be the id that `book` returned");
+  r.finish();
+  if (!b.accept(c, mistakes) || !has_external_checkout(b, c))
+    return;
+  if (!parts)
+    return b.fail(c, parts.why());
+  order.payment.reservation = rerouted(*id, event);
+  order.payment.parts = std::move(*parts);
+  order.payment.currency = c->plan->definition().currency;
+  look_up_resent(b, c, order);
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,56 @@
+#include "http/public/shop_calls.hpp"
+
+#include "views/views.hpp"
+#include "views/wanted_parts.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+bool has_external_checkout(bridge& b, const call_ptr& c) {
+  if (c->plan->definition().pays_externally())
+    return true;
+  b.fail(c, errc::method_not_accepted, "the event does not use external checkout; set `payment: external` in its file");
+  return false;
+}
+
+void read_order_id(codec::object_reader& r, std::string& order_id) {
+  const auto* given = r.take("orderId", codec::document::kind::string, true);
+  if (given == nullptr)
+    return;
+  order_id = given->text;
+  auto is_control = [](unsigned char x) { return x < 0x20 || x == 0x7F; };
+  if (order_id.empty() || order_id.size() > domain::order_id_max ||
+      std::any_of(order_id.begin(), order_id.end(), is_control))
+    r.fail("orderId", "must be 1 to " + std::to_string(domain::order_id_max) + " bytes without control characters");
+}
+
+result<std::vector<domain::wanted_part>> read_order_parts(const plan_view& plan, const codec::document& body,
+                                                          codec::object_reader& r,
+                                                          std::vector<codec::document_error>& mistakes) {
+  codec::document selection;
+  selection.is = body.is;
+  for (const char* name : {"seats", "area", "quantity"})
+    if (const auto* given = r.take(name))
+      selection.fields.push_back({name, *given});
+  if (selection.fields.empty())
+    return std::vector<domain::wanted_part>{};
+  return wanted_parts(plan, selection, mistakes);
+}
+
+void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply) {
+  const auto* r = std::get_if<domain::reservation_reply>(&reply);
+  if (r == nullptr)
+    return answer_done(b, c, reply);
+  auto plan = c->event->plan();
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object();
+  write_reservation_fields(w, plan ? *plan : *c->plan, *r, detail_level::buyers);
+  if (!domain::is_restored_owner(user))
+    w.field("userId", user);
+  w.end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+} // namespace sluice::http::routes
