@@ -11,9 +11,15 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::chrono::seconds check_interval{1};    // between two reads, however many hints come
 constexpr std::chrono::seconds check_retry_delay{5}; // after a read that failed
 constexpr std::chrono::seconds noticeable_wait{5};   // for the link; from then on the hold gets that time back
+
+/// Between two reads, however many hints come. It grows, because a buyer can send hints, and reads count against the account's
+/// rate limit.
+std::chrono::seconds check_interval(std::uint32_t checks) {
+  constexpr std::uint32_t quick_checks = 5;
+  return std::chrono::seconds{1 << (std::clamp<std::uint32_t>(checks, quick_checks, quick_checks + 5) - quick_checks)};
+}
 
 bool is_usable_link(const std::string& url) {
   return (url.starts_with("https://") || url.starts_with("http://")) && url.size() <= url_max &&
@@ -121,7 +127,7 @@ void session::on(const moment& at, const payment_hint& c, effects& out) {
     auto& checkout = *r.pay.checkout;
     if (!c.approval) {
       if (!checkout.check_at)
-        checkout.check_at = checkout.checks == 0 ? at.now.log : checkout.checked_at + check_interval;
+        checkout.check_at = checkout.checks == 0 ? at.now.log : checkout.checked_at + check_interval(checkout.checks);
       advance_checkout(at, c.reservation, r, out);
     } else if (auto wrong = mismatch_of(*c.approval, r); wrong.empty()) {
       capture_checkout(at, c.reservation, r, out);

@@ -74,6 +74,9 @@ void session::on(const moment& at, const note_provider_change& c, effects& out) 
                        : r.dispute == dispute_state::won ? "dispute_won"
                                                          : "dispute_lost";
     out.push_back(fact{payment_noted{c.reservation, user_, what, {}, {}, r.pay.ref}});
+    for (const auto& refund : r.refunds) // the bank has returned what the cancellation could not
+      if (r.dispute == dispute_state::lost && refund.is_owed() && refund.failure == "DISPUTED")
+        move_refund(c.reservation, r, refund.number, refund_state::resolved, out);
   }
   if (out.size() > effects_before)
     advance_refunds(at, c.reservation, r, out);
@@ -87,7 +90,7 @@ bool session::update_refund(const reservation_id& id, reservation& r, const refu
   if (known == r.refunds.end()) // after a restore, a number can also be that of a refund that the cluster has lost
     known = std::find_if(r.refunds.begin(), r.refunds.end(), [&](const refund_record& refund) {
       return refund.number == found.number && refund.source != refund_source::provider &&
-             (refund.provider_id.empty() || found.provider_id.empty());
+             (found.provider_id.empty() || (refund.provider_id.empty() && refund.amount == found.amount));
     });
   if (known == r.refunds.end())
     return false;
@@ -124,10 +127,10 @@ void session::add_provider_refunds(const moment& at, const reservation_id& id, r
     }
     if (amount == 0 || r.refunds.size() >= 2 * refunds_max)
       continue;
-    // If it is more than what is left, it can only be the payment of a refund that is owed.
+    // The buyer has got the amount of a refund that is owed, so that one is settled.
     auto owed = std::find_if(r.refunds.begin(), r.refunds.end(),
                              [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
-    bool replaces = amount > r.left() && owed != r.refunds.end();
+    bool replaces = owed != r.refunds.end();
     if (replaces) {
       owed->replaced_by = static_cast<std::uint32_t>(r.refunds.size()) + 1;
       move_refund(id, r, owed->number, refund_state::resolved, out);

@@ -269,11 +269,10 @@ void session::add_refund(const moment& at, const reservation_id& id, reservation
     refund.state = refund_state::succeeded; // there is nothing to send
   if (refund.is_owed())
     count({.failed = 1, .owed = refund.amount}, out);
-  // A cancelled reservation counts for no revenue, even if some of its money is kept.
   bool cancels = refund.number == r.cancelled_by;
-  if (is_new && r.state == reservation_state::confirmed && !(cancels && is_planted(planted::keeps_sold)))
-    out.push_back(tell{entity_ref::of_event(event_),
-                       sale_settled{-std::int64_t{count_of(refund.parts)}, cancels ? -r.left() : -refund.amount}});
+  if (is_new && !(cancels && is_planted(planted::keeps_sold)))
+    out.push_back(
+        tell{entity_ref::of_event(event_), sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.amount}});
   r.refunds.push_back(std::move(refund));
   auto added = fact_of(id, r, r.refunds.back().number);
   added.is_new = is_new;
@@ -372,6 +371,16 @@ void session::accept_refund(const moment& at, const reservation_id& id, reservat
     for (const auto& named : c.report->refunds)
       if (named.number == number && named.state <= refund_state::failed)
         made = named;
+  // After a restore, the provider can have a refund with this number that the cluster has lost. A retry gets a new number.
+  bool is_less_than_rest = call.is_rest && made.amount < refund.amount && c.payment == payment_state::refunded;
+  auto has_same_id = [&](const refund_record& other) {
+    return &other != &refund && other.provider_id == made.provider_id;
+  };
+  if (!made.provider_id.empty() && ((made.amount != refund.amount && !is_less_than_rest) ||
+                                    std::any_of(r.refunds.begin(), r.refunds.end(), has_same_id))) {
+    refund.failure = "NUMBER_USED_BEFORE_RESTORE";
+    return move_refund(id, r, call.number, refund_state::failed, out);
+  }
   refund.provider_id = clipped(made.provider_id, reason_max);
   refund.failure = clipped(made.failure, reason_max);
   // The provider had less left: the difference was refunded there before.

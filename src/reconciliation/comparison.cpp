@@ -230,9 +230,10 @@ private:
       m.remedy = "book its seats as sold";
       m.lost_sale = std::move(lost);
     } else {
-      m.remedy = "its seats are taken. If they are only held, repair once that hold has ended. If their buyer returned "
-                 "them after the backup, return them again with `sluicectl refund create --amount 0`, and repair. If "
-                 "they are sold twice, refund one of the two payments at the provider";
+      m.remedy =
+          "its seats are taken. If they are only held, repair once that hold has ended. If their buyer returned "
+          "them after the backup, return them again with `sluicectl refund create ID --seat SEAT --amount 0 --reason TEXT`, and repair. If "
+          "they are sold twice, refund one of the two payments at the provider";
     }
     add(std::move(m));
   }

@@ -66,8 +66,8 @@ public:
     if (is_disputed())
       add("DISPUTED",
           subject() + (dispute() == domain::dispute_state::open ? " is disputed" : " was lost in a dispute"),
-          "answer an open dispute at the provider. To free the seats, cancel the reservation with `sluicectl refund "
-          "create ID --all-seats --amount 0`. Then accept the mismatch");
+          "answer the dispute at the provider if it is open. If the reservation still has seats, free them with `sluicectl refund "
+          "create ID --all-seats --amount 0 --reason TEXT`. Then accept the mismatch");
     return std::move(found_);
   }
 
@@ -89,7 +89,7 @@ private:
     } else if (missing > own.most && reports_refunds(p_)) {
       add("PROVIDER_REFUND", subject() + " was refunded " + money(missing - own.most) + " outside Sluice",
           "the refund is recorded, and the seats stay sold. To return seats without more money, use `sluicectl refund "
-          "create ID --seat SEAT --amount 0`. Then accept the mismatch");
+          "create ID --seat SEAT --amount 0 --reason TEXT`. Then accept the mismatch");
     } else if (missing > own.most) {
       // Without Sluice's own refunds, so that one of those does not make an accepted difference look new.
       auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + own.most),

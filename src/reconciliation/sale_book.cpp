@@ -124,10 +124,12 @@ void sale_book::resume(booking b) {
 }
 
 void sale_book::count(const booking& b, int sign) {
-  if (b.last.state != domain::reservation_state::confirmed)
-    return;
-  sold += sign * std::int64_t{b.last.seats};
-  revenue += sign * b.left();
+  bool is_confirmed = b.last.state == domain::reservation_state::confirmed;
+  if (is_confirmed)
+    sold += sign * std::int64_t{b.last.seats};
+  if (is_confirmed ||
+      !b.refunds.empty()) // a cancellation can keep a fee; below feature level 5 it has no record, and keeps none
+    revenue += sign * b.left();
 }
 
 const booking* sale_book::find(const reservation_id& id) const {

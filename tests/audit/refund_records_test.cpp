@@ -103,14 +103,14 @@ TEST_CASE("scenario 18: two refunds of the same price leave the other seats in t
   CHECK(book.revenue == 10'000);
   CHECK(book.all().front().last.parts == seats({0, 3}));
 
-  auto rest = refund(1, 3, 10'000, seats({0, 3}));
+  auto rest = refund(1, 3, 9'000, seats({0, 3}));
   rest.cancels = true;
   book.take({}, rest);
   auto ended = confirmed(1, {0, 3});
   ended.state = reservation_state::refund_pending;
   book.take({}, ended);
   CHECK(book.sold == 0);
-  CHECK(book.revenue == 0);
+  CHECK(book.revenue == 1'000); // the fee that the cancellation kept
 }
 
 TEST_CASE("sale book: a retried refund counts once", "[node]") {

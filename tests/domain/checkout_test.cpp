@@ -88,6 +88,19 @@ TEST_CASE("scenario 4: hints that come together and twice cause one capture", "[
   g.check_quiet();
 }
 
+TEST_CASE("checkout: a buyer who sends hints all the time causes few reads", "[domain][checkout]") {
+  paid_sale g;
+  g.redirect();
+  int reads = 0;
+  for (int second = 0; second < 200; ++second, g.wait(1s)) {
+    g.hint();
+    for (; !g.charges.empty(); ++reads)
+      g.report(charge_step::check, payment_state::open);
+  }
+  CHECK(reads > 10);
+  CHECK(reads < 20);
+}
+
 TEST_CASE("scenario 5: a double click or a second tab gets the same page", "[domain][checkout]") {
   paid_sale g;
   auto answers = g.run_together(g.alice, {g.by_redirect(1), g.by_redirect(2), g.by_redirect(3)});

@@ -103,7 +103,7 @@ public:
       return "the event has another amount owed";
     if (kept != (r.state == reservation_state::confirmed))
       return "the state does not follow the seats";
-    if (head().revenue != (kept ? paid - refunded_amount(r.refunds) : 0))
+    if (head().revenue != paid - refunded_amount(r.refunds))
       return "the revenue is wrong";
     if (block(1).counts().confirmed != 4 - free_seats_.size() || the_area(3).counts().confirmed != 5 - free_places_ ||
         head().sold != 9 - free_seats_.size() - free_places_)

@@ -88,6 +88,7 @@ TEST_CASE("refund: a cancellation can keep a fee, which can be refunded later", 
   g.check_quiet();
   CHECK(g.note_change({.refunds = {{"re_1", 1, 18'000, refund_state::succeeded}}}).state ==
         reservation_state::refunded);
+  CHECK(g.head().revenue == 2'000);
   CHECK(g.refund("rest", {}).refunds.back().amount == 2'000);
   g.accept_refund();
   CHECK(g.refused(g.alice, refund_reservation{g.first, "more"}) == errc::not_refundable);
@@ -141,6 +142,37 @@ TEST_CASE("scenario 19: a refund that is refused, or fails a week later, is mone
   CHECK(g.head().money_owed == 0);
   CHECK(g.head().revenue == 0);
   g.get<done>(g.event_ref, control_event{event_action::remove, {}, false, "root"});
+}
+
+TEST_CASE("refund: a failed partial refund that is paid in the dashboard counts once", "[domain][refund]") {
+  booking g;
+  g.refund("part", {}, 3'000);
+  g.fault(charge_step::refund, charge_outcome::refused, call_fault::invalid);
+  CHECK(g.head().money_owed == 3'000);
+  auto r = g.note_change({.refunded = 3'000, .refunds = {{"re_x", 0, 3'000, refund_state::succeeded}}});
+  CHECK(refunded_amount(r.refunds) == 3'000);
+  CHECK(g.head().money_owed == 0);
+  CHECK(g.refund("rest", {}).refunds.back().amount == paid_sale::price - 3'000);
+}
+
+TEST_CASE("refund: a lost dispute settles what was owed", "[domain][refund]") {
+  booking g;
+  g.note_change({.dispute = dispute_state::open});
+  g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
+  CHECK(g.head().money_owed == paid_sale::price);
+  CHECK(g.note_change({.dispute = dispute_state::lost}).refunds.at(0).state == refund_state::resolved);
+  CHECK(g.head().money_owed == 0);
+}
+
+TEST_CASE("refund: one that a restore has lost is not taken for a new one with its number", "[domain][refund]") {
+  booking g;
+  auto amount = GENERATE(std::int64_t{3'000}, std::int64_t{paid_sale::price});
+  g.refund("new", {}, amount);
+  payment_report lost{.refunded = 2'000, .refunds = {{"re_lost", 1, 2'000, refund_state::succeeded}}};
+  g.report(charge_step::refund, payment_state::captured, lost);
+  CHECK(g.look().refunds.at(0).state == refund_state::failed);
+  CHECK(g.note_change(lost).refunds.at(0).state == refund_state::failed);
+  CHECK(g.head().money_owed == amount);
 }
 
 TEST_CASE("refund: silence repeats the call, and a stored error leaves it to an operator", "[domain][refund]") {

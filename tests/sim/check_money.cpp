@@ -28,10 +28,10 @@ bool buyer_may_cancel(const domain::event_definition& d, wall_time now) {
 
 sale_totals totals_of(const booking& b) {
   sale_totals t;
-  if (b.state == reservation_state::confirmed) {
+  if (b.state == reservation_state::confirmed)
     t.seats = b.seats;
+  if (b.state == reservation_state::confirmed || b.is_cancelled)
     t.revenue = b.left();
-  }
   for (const auto& refund : b.refunds)
     if (refund.is_owed()) {
       ++t.refunds_owed;

@@ -178,6 +178,11 @@ void assign_to_buyer(bridge& b, const call_ptr& c) {
     const auto* given = r.take("userId", codec::document::kind::string, true);
     if (given != nullptr && !is_valid_user(command.user = given->text))
       r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
+    else if (given != nullptr && c->plan->definition().identity == domain::identity_mode::anonymous &&
+             !command.user.starts_with("v-"))
+      r.fail(
+          "userId",
+          "must begin with \"v-\", as all ids of an event with `identity: anonymous` do; it is the claim `sub` of the buyer's token");
   };
   if (!read_with_reason(b, c, command.reason, read_user))
     return;
