@@ -372,14 +372,14 @@ void session::accept_refund(const moment& at, const reservation_id& id, reservat
       if (named.number == number && named.state <= refund_state::failed)
         made = named;
   // After a restore, the provider can have a refund with this number that the cluster has lost. A retry gets a new number.
-  bool is_less_than_rest = call.is_rest && made.amount < refund.amount && c.payment == payment_state::refunded;
+  bool is_less_than_rest = made.amount < refund.amount && c.payment == payment_state::refunded;
   auto has_same_id = [&](const refund_record& other) {
     return &other != &refund && other.provider_id == made.provider_id;
   };
   if (!made.provider_id.empty() && ((made.amount != refund.amount && !is_less_than_rest) ||
                                     std::any_of(r.refunds.begin(), r.refunds.end(), has_same_id))) {
     refund.failure = "NUMBER_USED_BEFORE_RESTORE";
-    return move_refund(id, r, call.number, refund_state::failed, out);
+    return move_refund(id, r, number, refund_state::failed, out);
   }
   refund.provider_id = clipped(made.provider_id, reason_max);
   refund.failure = clipped(made.failure, reason_max);

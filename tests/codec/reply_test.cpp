@@ -52,7 +52,8 @@ std::vector<reply> one_of_each() {
           event_reply{{9}, 10, true},
           registered_reply{{11}, {4095}, true},
           joined_reply{{12}, 13, 5},
-          consumers_reply{{consumer{}}}};
+          consumers_reply{{consumer{}}},
+          owner_reply{"alice"}};
 }
 
 template <class Change>
