@@ -223,6 +223,8 @@ void reconciler_host::perform(const reconciliation::catalogue_call&) {
 
 void reconciler_host::perform(const reconciliation::request_answered& a) {
   auto report = a.report ? *a.report : nullptr;
+  if (!report || report->compared.is_blind())
+    run_.say("reconciler: a request fails: " + (report ? report->compared.provider_failure : a.report.why().detail));
   if (auto known = requests_.extract(a.request))
     run_.time.after(ms, [done = std::move(known.mapped()), report] { done(report.get()); });
 }
