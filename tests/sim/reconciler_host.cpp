@@ -9,6 +9,21 @@ namespace {
 
 constexpr milliseconds reconcile_interval{2'000};
 
+/// A client may pick only nodes that are down, and give up. The reconciler's own node is up, so in the calm its calls arrive.
+void reach(scene& run, network& net, const entity_ref& to, const test::any_message& m, bool is_query,
+           const network::handler& done, int tries = 8) {
+  auto or_again = [&run, &net, to, m, is_query, done, tries](const outcome& o) {
+    if (o.reply || run.stormy || tries == 1)
+      return done(o);
+    reach(run, net, to, m, is_query, done, tries - 1);
+  };
+  if (is_query)
+    net.ask(to, m, or_again);
+  else
+    net.call(
+        to, [m] { return m; }, or_again);
+}
+
 } // namespace
 
 reconciler_host::reconciler_host(scene& run, checkers& all, network& net, sim_provider& provider)
@@ -182,11 +197,11 @@ void reconciler_host::perform(const reconciliation::snapshot_call& c) {
 
 /// Any answer to a query comes from a confirmed leader, and the snapshots have all that a leader has executed.
 void reconciler_host::perform(const reconciliation::barrier_call& c) {
-  net_.ask(entity_ref::of_event(c.from.event), domain::ask_ticket{"nobody", {1}},
-           [c, reply = receiver()](const outcome& o) {
-             reply(reconciliation::replied{c.from, o.reply ? domain::reply{domain::done{}}
-                                                           : domain::refusal{errc::timed_out, {}, {}}});
-           });
+  reach(run_, net_, entity_ref::of_event(c.from.event), domain::ask_ticket{"nobody", {1}}, true,
+        [c, reply = receiver()](const outcome& o) {
+          reply(reconciliation::replied{c.from, o.reply ? domain::reply{domain::done{}}
+                                                        : domain::refusal{errc::timed_out, {}, {}}});
+        });
 }
 
 void reconciler_host::perform(const reconciliation::event_call& c) {
@@ -235,11 +250,7 @@ void reconciler_host::send(const entity_ref& to, const test::any_message& m, boo
     auto why = checkers_.lines.removed(from.event) ? errc::event_unknown : errc::timed_out;
     reply(reconciliation::replied{from, o.reply ? *o.reply : domain::refusal{why, {}, {}}});
   };
-  if (is_query)
-    net_.ask(to, m, done);
-  else
-    net_.call(
-        to, [m] { return m; }, done);
+  reach(run_, net_, to, m, is_query, done);
 }
 
 } // namespace sluice::simulation
