@@ -73,7 +73,7 @@ class Calls(ShopCase):
         self.assertEqual(self.call(f"/holds/{hold}/checkout", {}, event="own").json["code"], "METHOD_NOT_ACCEPTED")
         self.assertEqual(self.book(hold, "free", 0, event="own").json["code"], "METHOD_NOT_ACCEPTED")
         reservation = buyer.try_pay(hold, {"method": "free"}).json["reservationId"]
-        self.assert_problem(self.call(f"/orders/{reservation}/refunds", {}, event="own", key="k"), 409, "NOT_REFUNDABLE")
+        self.assert_problem(self.call(f"/orders/{reservation}/refunds", {"allSeats": True}, event="own", key="k"), 409, "NOT_REFUNDABLE")
 
     def test_bad_input_books_nothing(self):
         hold = Customer(self.node, "show").enter().hold("A-1-4")
