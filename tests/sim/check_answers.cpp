@@ -97,7 +97,11 @@ void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& 
     return fail("hold " + to_text(m.hold) + " was extended, but is gone");
   auto& ends = extended_to_[m.hold];
   ends.insert(r.expires);
-  if (ends.size() > asked_.extensions(m.hold))
+  // A hold gets a long wait for a link back, so a repeat may show a deadline that no extension set.
+  auto redirects = std::ranges::count_if(money_.bookings(), [&m](const auto& known) {
+    return known.second.hold == m.hold && known.second.method == domain::payment_method::redirect;
+  });
+  if (ends.size() > asked_.extensions(m.hold) + static_cast<std::size_t>(redirects))
     fail("hold " + to_text(m.hold) + " was extended more often than asked for");
   stock_.promised(m.hold, at_.log + milliseconds{r.expires_in_ms});
   stock_.extension_answered(m.hold, m.request_id);

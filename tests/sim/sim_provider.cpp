@@ -149,6 +149,8 @@ sim_provider::call_key sim_provider::key_of(const provider_request& r) {
 provider_answer sim_provider::perform(const provider_request& r) {
   if (r.inquire)
     return inquire(r);
+  if (r.is_partial && r.details.generation > 0) // the call under the earlier key may still be paid
+    run_.fail("money", "a partial refund of " + to_text(r.reservation) + " is sent under a second idempotency key");
   auto key = key_of(r);
   auto known = keys_.find(key);
   if (known != keys_.end() && run_.time.now() < known->second.until)
@@ -196,7 +198,7 @@ bool sim_provider::meets_error(const provider_request& r, payment& p) {
 }
 
 provider_answer sim_provider::store_error(const provider_request& r, payment& p) {
-  if (r.step == charge_step::capture && p.state() == payment_state::authorised)
+  if (r.step == charge_step::capture && p.state() == payment_state::authorised && !p.capture_refused)
     before_capture(r.reservation);
   if (accounts_dice_.below(3) == 0) {
     ++p.effects_to_come;
