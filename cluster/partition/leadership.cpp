@@ -73,12 +73,14 @@ entry_time leadership::stamp(const reading& now) {
 void leadership::watch_wall_clock(const reading& now) {
   constexpr std::chrono::seconds interval{1};
   constexpr std::chrono::seconds step_min{1};
+  constexpr std::uint32_t oldest_released_level = 3;
   if (now.host < watch_at_)
     return;
   watch_at_ = now.host + interval;
   bool is_ahead = is_far_ahead(std::max(state_.last.wall, state_.slots.highest_floor()), now.wall);
   bool may_correct = std::max(now.level, state_.last.level) >= wall_correction_level;
-  needs_watch_ = may_correct || is_ahead; // no input announces a new feature level
+  // No input announces a new feature level, and the clock can step back after it has risen.
+  needs_watch_ = is_ahead || std::max(now.level, state_.last.level) >= oldest_released_level;
   if (!may_correct)
     return;
   // Events compute their deadlines from the wall time that is left, which a step of the clock changes.

@@ -82,6 +82,18 @@ TEST_CASE("wall time: a future time stored at level 4 falls when level 5 begins"
   CHECK(shown_by(r) == event_phase::open);
 }
 
+// Found by simulation: the idle leader slept through both changes.
+TEST_CASE("wall time: it falls if level 5 begins before the clock is corrected", "[cluster][partition][clock]") {
+  replica r;
+  open_sale(r, GENERATE(3U, 4U));
+  close_by_wrong_clock(r);
+  r.pass(20min);
+  r.level = 5;
+  r.clock_error = {};
+  r.pass(2s);
+  CHECK(shown_by(r) == event_phase::open);
+}
+
 TEST_CASE("wall time: a fall lapses no hold and prolongs none", "[cluster][partition][clock]") {
   replica r;
   r.level = 5;
