@@ -267,7 +267,8 @@ config read_command_line(int argc, char** argv) {
                  "Certificate that this node presents to other nodes (PEM)");
   app.add_option("--cluster-key", c.cluster_tls.key, "Private key for --cluster-cert (PEM)");
   app.add_flag("--insecure-peers", c.insecure_peers, "Allow peer connections between machines without TLS");
-  app.add_option("--io-threads", c.io_threads, "Number of HTTP threads (0: half the cores)")->capture_default_str();
+  app.add_option("--io-threads", c.io_threads, "Number of HTTP threads (0: half the cores); a node uses at most 48")
+      ->capture_default_str();
   app.add_option("--workers", c.workers, "Number of actor threads (0: the number of cores minus one)")
       ->capture_default_str();
   app.add_option("--log-level", c.log_level, "Log level: trace, debug, info, warn or error")

@@ -53,7 +53,9 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
   edge_.limits = settings.limits;
   if (edge_.limits.connections_max == 0)
     edge_.limits.connections_max = default_connections_max();
-  auto threads = settings.io_threads ? settings.io_threads : std::max(1u, std::thread::hardware_concurrency() / 2);
+  constexpr unsigned threads_max = 48; // each takes one of the router's 64 ports
+  auto threads =
+      std::clamp(settings.io_threads ? settings.io_threads : std::thread::hardware_concurrency() / 2, 1U, threads_max);
   try {
     http::require_free(at);
     for (unsigned i = 0; i < threads; ++i) {
