@@ -114,6 +114,8 @@ def definition(event, rows=2, seats=10, price=5000, area=0, admission=None, **mo
 class Case(unittest.TestCase):
     """One folder a test class; nodes and providers made here end with it. A failure keeps folder and logs."""
 
+    failures = None  # a skipped class runs without setUpClass
+
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-e2e-"))
