@@ -85,7 +85,7 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
     if (line.empty() || line.front() == '#' || line.front() == ';')
       continue;
     auto origin = "--config, line " + std::to_string(number);
-    auto fail = [&origin](const std::string& why) { throw CLI::ConfigError{origin + ": " + why}; };
+    auto fail = [&origin](const std::string& why) { throw CLI::ConfigError{(origin + ": ").append(why)}; };
     if (line.front() == '[') {
       auto name = accounts_ != nullptr ? account_in(line) : std::nullopt;
       if (!name)

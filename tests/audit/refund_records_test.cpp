@@ -108,6 +108,7 @@ TEST_CASE("scenario 18: two refunds of the same price leave the other seats in t
   book.take({}, rest);
   auto ended = confirmed(1, {0, 3});
   ended.state = reservation_state::refund_pending;
+  ended.amount = 20'000; // what was paid
   book.take({}, ended);
   CHECK(book.sold == 0);
   CHECK(book.revenue == 1'000); // the fee that the cancellation kept

@@ -77,7 +77,7 @@ TEST_CASE("event cancellation: a disputed payment is not refunded, and is owed u
   g.get<done>(g.event_ref, cancel_event{"storm"});
   g.wait(1s);
   CHECK(g.head().sold == 0);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().revenue == (dispute == dispute_state::open ? 0 : paid_sale::price)); // a chargeback is no refund
   CHECK(g.head().money_owed == (dispute == dispute_state::open ? paid_sale::price : 0));
   g.check_quiet();
 }

@@ -294,7 +294,10 @@ class Gate(Case):
     def test_a_route_passes_unless_it_is_for_operators(self):
         """Every route of openapi.json, which a unit test keeps equal to the route table. Only a node echoes X-Request-ID."""
         described = self.node.client().get("/openapi.json").json["paths"]
-        routes = [(method.upper(), path, operation.get("security") == [{"adminKey": []}] or path == "/metrics")
+
+        def needs_operator(operation):  # a shop's calls are part of a purchase, like its joins with a caller key
+            return operation.get("security") == [{"adminKey": []}] and operation["tags"] != ["external checkout"]
+        routes = [(method.upper(), path, needs_operator(operation) or path == "/metrics")
                   for path, item in described.items() for method, operation in item.items()
                   if method in ("get", "put", "post", "patch", "delete")]
         self.assertIn(("GET", "/api/v1/feed", True), routes)

@@ -99,7 +99,8 @@ class Properties(Case):
             answer = http.request(method, path, body, headers=self.headers(path), raw=raw)
             with self.subTest(n=n, method=method, path=path, body=body or raw):
                 self.assertNotEqual(answer.status, 500, answer)
-                if answer.status >= 400 and not (pattern == "/readyz" and answer.status == 503):
+                is_page = "/return/" in pattern and answer.headers["Content-Type"].startswith("text/html")  # for the buyer's browser
+                if answer.status >= 400 and not is_page and not (pattern == "/readyz" and answer.status == 503):
                     self.assert_problem(answer, answer.status, answer.json["code"])
                     self.assertEqual(contract.mistakes(answer.json, contract.PROBLEM), [])
                 if not answer.body or re.search(r"[/+]json", answer.headers["Content-Type"]):

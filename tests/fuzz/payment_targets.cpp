@@ -118,8 +118,8 @@ std::vector<std::string> provider_answer_samples() {
           refund + "]}}}",
       "200{'has_more':false,'data':[{'type':'charge.dispute.closed','data':{'object':{'payment_intent':'pi_1'}}}]}",
       "400{'error':{'code':'amount_too_small','message':'Too small'},'code':'PROVIDER_ERROR'}",
-      "200{'paymentKey':'k','orderId':'$R','status':'READY','totalAmount':500,'balanceAmount':400,'currency':'KRW',"
-      "'checkout':{'url':'https://pay.example/k'},'cancels':[{'cancelAmount':100,'cancelReason':'예매 환불 (Sluice #1)'}]}",
+      ("200{'paymentKey':'k','orderId':'$R','status':'READY','totalAmount':500,'balanceAmount':400,'currency':'KRW',"
+       "'checkout':{'url':'https://pay.example/k'},'cancels':[{'cancelAmount':100,'cancelReason':'예매 환불 (Sluice #1)'}]}"),
       "200[{'transactionKey':'t','paymentKey':'k','orderId':'$R','status':'DONE'}]",
       "402{'state':'CAPTURED','code':'NO','amount':500,'refunded':1,'refunds':[{'number':1,'id':'r','amount':1}]}",
       "200{'payments':[{'reference':'$R','state':'CAPTURED','amount':5,'metadata':'sale=show; area=a'}],'next':1}",

@@ -22,7 +22,8 @@ namespace {
 class blunt_server {
 public:
   blunt_server(const char* address, std::vector<std::string> answers)
-      : acceptor_{context_, tcp::endpoint{asio::ip::make_address(address), 0}}, thread_{[this, answers] {
+      : acceptor_{context_, tcp::endpoint{asio::ip::make_address(address), 0}}, thread_{[this,
+                                                                                         answers = std::move(answers)] {
           for (const auto& text : answers) {
             tcp::socket s{context_};
             acceptor_.accept(s);

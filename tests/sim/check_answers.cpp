@@ -43,7 +43,7 @@ void answer_checker::on(const domain::claim_turn& m, const domain::visit_reply& 
   if (t == nullptr || t->user != m.user || (r.ticket != m.ticket && t->former != m.ticket))
     return fail("a claim was answered with somebody else's ticket");
   auto [first, is_new] = visits_.emplace(std::make_pair(to_->event, r.ticket), r);
-  if (renewed_.contains(first->first))
+  if (t->is_renewed)
     first->second.expires = r.expires; // the site behind the gate was used
   if (!is_new && !(first->second == r))
     fail("ticket " + std::to_string(r.ticket.value) + " was claimed twice, with different answers");
@@ -58,11 +58,6 @@ answer_checker::remembered* answer_checker::key(const domain::idempotency& once)
     return &known->second;
   fail("key " + once.key + " was answered for two different requests");
   return nullptr;
-}
-
-void answer_checker::on(const domain::renew_visits& m, const domain::done&) {
-  for (auto t : m.tickets)
-    renewed_.emplace(to_->event, t);
 }
 
 void answer_checker::on(const domain::request_hold& m, const domain::hold_reply& r) {

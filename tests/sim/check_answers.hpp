@@ -35,7 +35,6 @@ public:
 private:
   void on(const domain::join& m, const domain::ticket_reply& r);
   void on(const domain::claim_turn& m, const domain::visit_reply& r);
-  void on(const domain::renew_visits& m, const domain::done& r);
   void on(const domain::request_hold& m, const domain::hold_reply& r);
   void on(const domain::extend_hold& m, const domain::hold_reply& r);
   void on(const domain::extend_hold& m, const domain::refusal& r);
@@ -80,7 +79,6 @@ private:
   bool is_current_ = true;
   std::map<std::tuple<event_number, std::string, std::string>, remembered> keys_;
   std::map<std::pair<event_number, ticket_number>, domain::visit_reply> visits_;
-  std::set<std::pair<event_number, ticket_number>> renewed_; // they last longer than their first answer says
   std::map<hold_id, std::set<wall_time>> extended_to_;
 
   struct granted_refund {

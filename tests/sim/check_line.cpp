@@ -415,6 +415,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::v
     if (k == nullptr || k->state != ticket_state::active || l->definition->gate != domain::gate_mode::renewed ||
         !asked_.used(event, t))
       return fail(at, event, "the visit of ticket " + std::to_string(t.value) + " cannot go on");
+    k->is_renewed = true;
     k->deadline = at.log + std::chrono::seconds{l->definition->admission.active_ttl_seconds};
   }
 }

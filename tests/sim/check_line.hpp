@@ -76,6 +76,7 @@ public:
     ticket_number former{}; // that lots were drawn for
     std::vector<std::string> party{};
     std::uint32_t lane = 0;
+    bool is_renewed = false; // its visit lasts longer than the first claim's answer says
   };
 
   const ticket* find(event_number event, ticket_number t) const;

@@ -116,7 +116,7 @@ void draw_payments(plan& p, const run_options& options) {
   m.dashboard_refund = rate(fault::dashboard_refund, 250, 700);
   m.dispute = rate(fault::dispute, 200, 500);
   m.webhook_lost = rate(fault::lost_webhook, 200, 1'000);
-  m.webhook_repeated = rate(fault::repeated_webhook, 100, 600);
+  m.webhook_repeated = rate(fault::repeated_webhook, 500, 1'000);
   m.webhook_late = rate(fault::late_webhook, 100, 600);
   m.refused_key_every = static_cast<micros>(rate(fault::refused_key, 5'000, 20'000)) * ms;
 }
