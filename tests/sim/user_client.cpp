@@ -128,9 +128,11 @@ void user_client::join() {
       [name = name_, party, code] {
         return domain::join{name, false, party, code};
       },
-      [this](const outcome& o) {
+      [this, joined = event_](const outcome& o) {
         if (const auto* t = o.as<domain::ticket_reply>()) {
-          if (ticket_ != t->ticket) {
+          if (joined != event_) { // the user has left that event meanwhile
+            tickets_.push_back({joined, t->ticket});
+          } else if (ticket_ != t->ticket) {
             ticket_ = t->ticket;
             admission_.reset();
             lazy_until_ = run_.time.now() + (run_.dice.below(5) == 0 ? run_.dice.between(0, 7 * second) : 0);
