@@ -62,6 +62,9 @@ void definition_book::draw_cancel_deadline() {
   case 3:
     now_.starts_at = soon;
     return;
+  case 4:
+    now_.cancel_until.never = run_.options.seed % 3 == 0;
+    return;
   default:
     return; // postponed: buyers can cancel again
   }
