@@ -21,6 +21,20 @@ bool did_nothing(call_fault fault) {
   return fault == call_fault::busy || fault == call_fault::key_refused || fault == call_fault::invalid;
 }
 
+/// In Sluice's protocol a refund of the whole rest is not listed, and shows only in that nothing is left. Once an earlier refund
+/// has failed, money is left again, and the unlisted amount may or may not be this refund.
+bool hides_whole_refund(const payment_report& report) {
+  auto unlisted = report.refunded.value_or(0);
+  bool has_failed = false;
+  for (const auto& refund : report.refunds) {
+    if (refund.state == refund_state::failed)
+      has_failed = true;
+    else
+      unlisted -= refund.amount;
+  }
+  return has_failed && unlisted > 0;
+}
+
 } // namespace
 
 void classify_by_status(provider_answer& a) {
@@ -328,6 +342,8 @@ std::optional<charge_move> charge_course::size_refund(const provider_answer& rea
     amount_ = left;
     return left > 0 ? std::nullopt : std::make_optional(settle(charge_outcome::done, read));
   }
+  if (!is_redirect() && may_have_acted_ && hides_whole_refund(read.report))
+    return settle(charge_outcome::unknown, read, call_fault::stored_error); // an operator decides
   if (charge_.amount > left && !details_.is_rest)
     return refuse(read, refund_exceeds_rest);
   amount_ = std::min(charge_.amount, left);

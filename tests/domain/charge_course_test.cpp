@@ -498,6 +498,21 @@ TEST_CASE("charge_course: a refund that met a stored error is uncertain, and get
   }
 }
 
+TEST_CASE("charge_course: a whole refund is not sent again when an earlier refund fails meanwhile",
+          "[domain][charge]") {
+  refund_report failed{"re_1", 1, 2'000, refund_state::failed};
+  journey j{refund_of(3'000, true, payment_method::card)};
+  CHECK(j.gets(captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}})).acts());
+  CHECK(j.hears(0).asks());
+  SECTION("it arrived") {
+    CHECK(j.gets(captured_with(3'000, {failed})).outcome() == charge_outcome::unknown);
+    CHECK(j.settled().fault == call_fault::stored_error);
+  }
+  SECTION("it did not arrive") {
+    CHECK(j.gets(captured_with(0, {failed})).acts());
+  }
+}
+
 TEST_CASE("charge_course: only a certain refusal ends a refund", "[domain][charge]") {
   journey rejected{refund_of(2'000)};
   CHECK(rejected.until_settled(fault_is(call_fault::invalid, "CHARGE_DISPUTED"), captured_with(0)).size() == 1);
