@@ -2,7 +2,6 @@
 
 #include "actors/entity_shell.hpp"
 #include "core/overloaded.hpp"
-#include "core/wall_clock.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -74,11 +73,14 @@ void event_view::show_if_loaded() {
 
 void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
   auto made = std::make_shared<const plan_view>(std::move(placed));
-  auto weights = domain::lane_weights(made->definition());
-  std::lock_guard lock{lock_};
-  board_.set_lane_weights(std::move(weights));
-  (plan_ ? plan_ : loading_) = std::move(made);
-  show_if_loaded();
+  auto outline = sale_outline::of(made->definition());
+  {
+    std::lock_guard lock{lock_};
+    board_.set_outline(std::move(outline));
+    (plan_ ? plan_ : loading_) = std::move(made);
+    show_if_loaded();
+  }
+  board_changes_.fetch_add(1, std::memory_order_release); // the opening may have moved
 }
 
 void event_view::end() {
@@ -94,7 +96,7 @@ void event_view::end() {
 bool event_view::heard_of(ticket_number t) {
   if (!watches_presence_.load(std::memory_order_relaxed))
     return false;
-  signs_.heard(t, std::chrono::steady_clock::now());
+  signs_.heard(t, clock_.steady());
   return with_board([t](const serving_board& board) { return board.is_away(t); });
 }
 
@@ -113,15 +115,14 @@ void event_view::apply(const domain::tickets_drawn& u) {
 }
 
 std::string event_view::silence(ticket_number first, ticket_number last) const {
-  return signs_.silence_of(first, last, std::chrono::steady_clock::now());
+  return signs_.silence_of(first, last, clock_.steady());
 }
 
 void event_view::apply(log_index version, const domain::board_update& u) {
   {
     std::lock_guard lock{lock_};
-    auto wall = wall_now();
-    auto now = std::chrono::steady_clock::now();
-    board_.apply(version, u, wall, now);
+    auto now = clock_.steady();
+    board_.apply(version, u, clock_.wall(), now);
     bool watches = u.admission.away_after_seconds > 0;
     if (watches && !watches_presence_)
       signs_.forget_all(); // nobody listened meanwhile
@@ -289,7 +290,7 @@ std::shared_ptr<event_view> read_models::view_of(event_number number) {
   std::unique_lock lock{lock_};
   auto& view = events_[number];
   if (!view)
-    view = std::make_shared<event_view>(number, news_);
+    view = std::make_shared<event_view>(number, news_, *clock_);
   return view;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/messages.hpp"
+#include "core/clock_source.hpp"
 #include "domain/publications.hpp"
 #include "views/ban_list.hpp"
 #include "views/leader_news.hpp"
@@ -85,10 +86,13 @@ struct block_view {
 class event_view {
 public:
   /// `news` null: the view never becomes stale.
-  explicit event_view(event_number number, std::shared_ptr<const leader_news> news = nullptr)
-      : number_{number}, news_{std::move(news)} {}
+  explicit event_view(event_number number, std::shared_ptr<const leader_news> news = nullptr,
+                      const clock_source& clock = machine_clock())
+      : number_{number}, news_{std::move(news)}, clock_{clock} {}
 
   event_number number() const { return number_; }
+
+  const clock_source& clock() const { return clock_; }
 
   /// This node has had no news from the event's leader for too long: positions and seats may have changed since.
   bool is_stale() const { return news_ && news_->is_stale(source_.load(std::memory_order_relaxed)); }
@@ -148,6 +152,7 @@ private:
 
   event_number number_;
   std::shared_ptr<const leader_news> news_;
+  const clock_source& clock_;
   std::atomic<partition_id> source_{};
   mutable std::mutex lock_;
   std::shared_ptr<const plan_view> plan_;
@@ -173,6 +178,10 @@ public:
 
 class read_models final : public actors::publication_port {
 public:
+  read_models() = default;
+
+  explicit read_models(const clock_source& clock) : clock_{&clock} {}
+
   void take(partition_id partition, const std::vector<partition::publication_out>& publications) override;
 
   /// Null if the event is unknown. One that is found may have no plan yet.
@@ -202,6 +211,7 @@ public:
 private:
   std::shared_ptr<event_view> view_of(event_number number);
 
+  const clock_source* clock_ = &machine_clock();
   mutable std::shared_mutex lock_;
   std::map<event_number, std::shared_ptr<event_view>> events_;
   std::map<std::string, event_number, std::less<>> slugs_;

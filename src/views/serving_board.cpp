@@ -86,25 +86,21 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
   if (u.full) {
     gone_.clear();
     away_.clear();
-    away_in_lanes_.clear();
     lanes_.clear();
     inside_.clear();
   }
-  for (std::size_t i = 0; i < u.in_lanes.size(); ++i) {
-    for (auto& lane : lanes_)
-      lane.remove(u.in_lanes[i]);
-    if (auto lane = u.lanes[i]; lane > 0) {
-      lanes_.resize(std::max<std::size_t>(lanes_.size(), lane));
-      lanes_[lane - 1].add(u.in_lanes[i]);
-    }
-  }
+  for (std::size_t i = 0; i < u.in_lanes.size(); ++i)
+    set_lane(u.in_lanes[i], u.lanes[i]);
   for (auto t : u.gone)
     gone_.add(t);
-  for (auto t : u.away)
-    (lane_of(t) > 0 ? away_in_lanes_ : away_).add(t);
+  for (auto t : u.away) {
+    auto lane = lane_of(t);
+    (lane == 0 ? away_ : lanes_[lane - 1].away).add(t);
+  }
   for (auto t : u.not_away) {
     away_.remove(t);
-    away_in_lanes_.remove(t);
+    for (auto& lane : lanes_)
+      lane.away.remove(t);
   }
   for (auto t : u.entered)
     inside_.add(t);
@@ -127,37 +123,62 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
   figures_.lanes.clear();
   figures_.entered.clear();
   figures_.exited.clear();
+  figures_.admitted.clear();
+  figures_.vacated.clear();
   sample(now);
+  present_.resize(std::max(lanes_.size() + 1, estimator_.outline().lane_weights.size()));
+  for (std::uint32_t lane = 0; lane < present_.size(); ++lane) {
+    auto waiting = waiting_in(lane);
+    present_[lane] = waiting == 0 ? 0 : waiting - std::min(waiting, away_in(lane).between({}, u.last_ticket));
+  }
+  estimator_.observe(u, present_, now);
+}
+
+/// `lane` 0: it no longer waits in any.
+void serving_board::set_lane(ticket_number t, std::uint32_t lane) {
+  bool was_away = is_away(t);
+  for (auto& other : lanes_) {
+    other.waiting.remove(t);
+    other.away.remove(t);
+  }
+  if (lane == 0)
+    return;
+  away_.remove(t);
+  lanes_.resize(std::max<std::size_t>(lanes_.size(), lane));
+  lanes_[lane - 1].waiting.add(t);
+  if (was_away)
+    lanes_[lane - 1].away.add(t);
+}
+
+bool serving_board::is_away(ticket_number t) const {
+  return away_in(lane_of(t)).contains(t);
+}
+
+std::uint32_t serving_board::away() const {
+  std::uint32_t count = 0;
+  for (std::uint32_t lane = 0; lane <= lanes_.size(); ++lane)
+    count += away_in(lane).between({}, figures_.last_ticket);
+  return count;
 }
 
 std::uint32_t serving_board::lane_of(ticket_number t) const {
   for (std::size_t i = 0; i < lanes_.size(); ++i)
-    if (lanes_[i].contains(t))
+    if (lanes_[i].waiting.contains(t))
       return static_cast<std::uint32_t>(i + 1);
   return 0;
-}
-
-std::uint32_t serving_board::share_of(ticket_number t) const {
-  auto own = lane_of(t);
-  if (weights_.size() < 2 || own >= weights_.size())
-    return 100;
-  std::uint32_t all = 0;
-  for (std::uint32_t lane = 0; lane < weights_.size(); ++lane)
-    all += waiting_in(lane) > 0 ? weights_[lane] : 0;
-  return std::max(all, weights_[own]) * 100 / weights_[own];
 }
 
 ticket_number serving_board::first_in_lanes() const {
   ticket_number first;
   for (const auto& lane : lanes_)
-    if (auto t = lane.first(); t && (!first || t < first))
+    if (auto t = lane.waiting.first(); t && (!first || t < first))
       first = t;
   return first;
 }
 
 std::uint32_t serving_board::waiting_in(std::uint32_t lane) const {
   if (lane > 0)
-    return lane > lanes_.size() ? 0 : lanes_[lane - 1].between({}, figures_.last_ticket);
+    return lane > lanes_.size() ? 0 : lanes_[lane - 1].waiting.between({}, figures_.last_ticket);
   auto others = figures_.waiting;
   for (std::uint32_t other = 1; other <= lanes_.size(); ++other)
     others -= std::min(others, waiting_in(other));
@@ -166,7 +187,7 @@ std::uint32_t serving_board::waiting_in(std::uint32_t lane) const {
 
 std::optional<std::uint32_t> serving_board::users_ahead(ticket_number t) const {
   if (auto lane = known_ ? lane_of(t) : 0; lane > 0)
-    return lanes_[lane - 1].between({}, t) - 1;
+    return lanes_[lane - 1].waiting.between({}, t) - 1;
   if (!known_ || t > figures_.last_ticket || gone_.contains(t))
     return std::nullopt;
   auto serving = figures_.now_serving;
@@ -183,15 +204,71 @@ std::optional<std::uint32_t> serving_board::users_ahead(ticket_number t) const {
   return t.value - serving.value - gone_.between(serving, t) - 1 + passed(serving);
 }
 
-wait_estimate serving_board::estimate(std::uint32_t users_ahead, std::uint32_t share) const {
-  auto rate = std::max<std::uint64_t>(figures_.admission.users_per_minute, 1);
-  auto people = (std::uint64_t{users_ahead} + 1) * share / 100;
-  auto at_best = people * 60 / rate;
-  // When visits last long, the cap on active users slows admission: base the upper bound on the observed rate.
-  auto seen = admitted_last_minute_;
-  auto at_worst = seen == 0 ? at_best * 2 + figures_.admission.claim_window_seconds : people * 60 / seen * 3 / 2;
-  auto clip = [](std::uint64_t s) { return static_cast<std::uint32_t>(std::min<std::uint64_t>(s, 604'800)); };
-  return {clip(at_best), clip(std::max(at_worst, at_best + 1))};
+std::optional<queue_standing> serving_board::standing_of(ticket_number t, steady_time now, wall_time wall) const {
+  auto ahead = users_ahead(t);
+  if (!ahead)
+    return std::nullopt;
+  auto lane = lane_of(t);
+  auto away_ahead = std::min(away_in(lane).between({}, {t.value - 1}), *ahead);
+  auto standing = standing_at({lane, *ahead - away_ahead, away_ahead, false}, now, wall);
+  standing.is_away = away_in(lane).contains(t);
+  const auto& raffle = figures_.raffle;
+  if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || t <= raffle.entrants)) {
+    standing.in_draw = true;
+    standing.users_ahead = figures_.waiting - std::min(figures_.waiting, latecomers() + 1); // anybody may be last
+  }
+  return standing;
+}
+
+queue_standing serving_board::standing_of_newcomer(steady_time now, wall_time wall) const {
+  const auto& f = figures_;
+  bool has_room = f.active < f.admission.max_active_users && f.servable != 1;
+  if (present_.empty() || (f.phase == domain::event_phase::open && has_room))
+    return {};
+  auto standing = standing_at({0, present_.front(), waiting_in(0) - present_.front(), false}, now, wall);
+  if (estimator_.awaits_draw())
+    standing.in_draw = f.raffle.at == domain::raffle_state::stage::gathering;
+  return standing;
+}
+
+queue_standing serving_board::standing_at(queue_place place, steady_time now, wall_time wall) const {
+  place.is_standby =
+      figures_.servable > 0 && !estimator_.awaits_draw() && admitted_before(place) + 1 >= figures_.servable;
+  queue_standing standing;
+  standing.users_ahead = place.present_ahead + place.away_ahead;
+  standing.is_standby = place.is_standby;
+  if (estimator_.outline().has_raffle)
+    standing.in_draw = false;
+  standing.wait = estimator_.estimate(place, now, wall);
+  return standing;
+}
+
+std::uint64_t serving_board::admitted_before(const queue_place& place) const {
+  const auto& weights = estimator_.outline().lane_weights;
+  const auto& turns = figures_.lane_turns;
+  auto weight = [&](std::size_t lane) -> std::uint64_t { return lane < weights.size() ? weights[lane] : 1; };
+  auto had = [&](std::size_t lane) -> std::uint64_t { return lane < turns.size() ? turns[lane] : 0; };
+  std::uint64_t before = place.present_ahead;
+  for (std::size_t lane = 0; lane < present_.size(); ++lane) {
+    if (lane == place.lane)
+      continue;
+    // A lane goes first while it has had fewer turns for its weight; the lower lane wins a tie.
+    auto level = (had(place.lane) + place.present_ahead) * weight(lane) + (lane < place.lane ? 1 : 0);
+    auto reached = (level + weight(place.lane) - 1) / weight(place.lane);
+    before += std::min<std::uint64_t>(present_[lane], reached - std::min(reached, had(lane)));
+  }
+  return before;
+}
+
+std::uint32_t serving_board::latecomers() const {
+  auto entrants = figures_.raffle.entrants;
+  auto last = figures_.last_ticket;
+  if (figures_.raffle.at != domain::raffle_state::stage::closed || last <= entrants)
+    return 0;
+  auto count = last.value - entrants.value - gone_.between(entrants, last);
+  for (const auto& lane : lanes_)
+    count += lane.waiting.between(entrants, last);
+  return count;
 }
 
 void serving_board::sample(std::chrono::steady_clock::time_point now) {

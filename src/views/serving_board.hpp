@@ -5,6 +5,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/publications.hpp"
+#include "views/wait_estimator.hpp"
 
 #include <array>
 #include <chrono>
@@ -40,9 +41,13 @@ private:
   std::vector<std::uint32_t> tree_;
 };
 
-struct wait_estimate {
-  std::uint32_t min_seconds = 0;
-  std::uint32_t max_seconds = 0;
+/// What somebody who waits is told.
+struct queue_standing {
+  std::uint32_t users_ahead = 0; // in their lane; in a draw, the other entrants
+  bool is_away = false;
+  bool is_standby = false;     // the stock can serve only those who are admitted earlier
+  std::optional<bool> in_draw; // empty: the event has no raffle
+  wait_estimate wait;
 };
 
 /// Not thread-safe: event_view guards it with its lock.
@@ -64,21 +69,24 @@ public:
   /// admitted, is gone, or is newer than the board.
   std::optional<std::uint32_t> users_ahead(ticket_number t) const;
 
-  /// Its owner has been silent, and the line goes past.
-  bool is_away(ticket_number t) const { return away_.contains(t) || away_in_lanes_.contains(t); }
+  /// Empty as for `users_ahead`.
+  std::optional<queue_standing> standing_of(ticket_number t, steady_time now, wall_time wall) const;
 
-  std::uint32_t away() const {
-    return away_.between({}, figures_.last_ticket) + away_in_lanes_.between({}, figures_.last_ticket);
-  }
+  /// The same for somebody who joins now without an access code. No wait: they pass at once.
+  queue_standing standing_of_newcomer(steady_time now, wall_time wall) const;
+
+  /// Its owner has been silent, and the line goes past.
+  bool is_away(ticket_number t) const;
+
+  std::uint32_t away() const;
 
   /// The lane in which it waits; 0: that of everybody without an access code.
   std::uint32_t lane_of(ticket_number t) const;
 
-  /// See domain::lane_weights.
-  void set_lane_weights(std::vector<std::uint32_t> weights) { weights_ = std::move(weights); }
+  void set_outline(sale_outline outline) { estimator_.set_outline(std::move(outline)); }
 
-  /// How many turns all lanes where people wait have together for each one of the ticket's, in hundredths.
-  std::uint32_t share_of(ticket_number t) const;
+  /// When the sale opens, while it has not.
+  std::optional<wall_time> opens_at() const { return estimator_.opens_at(); }
 
   /// Its owner's visit has begun and lasts.
   bool is_inside(ticket_number t) const { return inside_.contains(t); }
@@ -88,15 +96,6 @@ public:
 
   /// How many wait in a lane.
   std::uint32_t waiting_in(std::uint32_t lane) const;
-
-  /// The stock can serve only those in front of somebody at this place.
-  bool is_standby(std::uint32_t users_ahead) const {
-    return figures_.servable > 0 && users_ahead + 1 >= figures_.servable;
-  }
-
-  /// Estimates the wait from the configured outflow rate and from the admissions of the last minute. `share`: how many turns there are
-  /// for each one of this lane, in hundredths.
-  wait_estimate estimate(std::uint32_t users_ahead, std::uint32_t share = 100) const;
 
   /// Users admitted within the last minute.
   std::uint64_t admitted_last_minute() const { return admitted_last_minute_; }
@@ -110,18 +109,32 @@ public:
   std::uint64_t wait_ms_total() const { return wait_ms_total_; }
 
 private:
+  struct lane_sets {
+    ticket_set waiting;
+    ticket_set away; // of them
+  };
+
   void sample(std::chrono::steady_clock::time_point now);
+  void set_lane(ticket_number t, std::uint32_t lane);
+
+  const ticket_set& away_in(std::uint32_t lane) const { return lane == 0 ? away_ : lanes_[lane - 1].away; }
+
+  queue_standing standing_at(queue_place place, steady_time now, wall_time wall) const;
+  /// How many people of all lanes are admitted before this place, if nobody joins or leaves. Follows domain::lanes.
+  std::uint64_t admitted_before(const queue_place& place) const;
+  /// Who waits, and joined after entry to the raffle had closed.
+  std::uint32_t latecomers() const;
 
   bool known_ = false;
   log_index version_ = 0;
   wall_time as_of_{};
-  domain::board_update figures_; // without its lists
-  ticket_set gone_;              // will not be served
-  ticket_set away_;
-  std::vector<ticket_set> lanes_; // who wait in 1, 2, …; for everybody else they are gone
-  ticket_set away_in_lanes_;
+  domain::board_update figures_;       // without its lists
+  ticket_set gone_;                    // will not be served
+  ticket_set away_;                    // in lane 0
+  std::vector<lane_sets> lanes_;       // 1, 2, …; for everybody else these tickets are gone
+  std::vector<std::uint32_t> present_; // by lane: who waits and is not away
   ticket_set inside_;
-  std::vector<std::uint32_t> weights_;
+  wait_estimator estimator_;
   std::array<std::pair<std::int64_t, std::uint64_t>, 60> samples_{}; // {second, admitted_total}, a ring
   std::uint64_t admitted_last_minute_ = 0;
   std::array<std::uint64_t, 13> waits_{};

@@ -3,7 +3,6 @@
 #include "codec/times.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
-#include "core/wall_clock.hpp"
 
 #include <algorithm>
 #include <map>
@@ -64,6 +63,33 @@ void write_operator_details(codec::json_writer& w, const domain::reservation_rep
   write_unless_empty(w, "providerPaymentId", r.ref.payment);
 }
 
+void write_wait(codec::json_writer& w, const wait_estimate& wait) {
+  w.key("estimatedWaitSeconds").begin_object().field("min", wait.min_seconds).field("max", wait.max_seconds);
+  if (wait.unknown)
+    w.field("unknown", word_of(*wait.unknown));
+  else
+    w.field("likely", wait.likely_seconds);
+  w.end_object();
+}
+
+ticket_view view_of(const serving_board& board, ticket_number ticket, const queue_standing& standing) {
+  const auto& f = board.figures();
+  ticket_view v;
+  v.ticket = ticket;
+  v.state = f.phase == domain::event_phase::closed ? domain::ticket_state::expired : domain::ticket_state::waiting;
+  v.users_ahead = standing.users_ahead;
+  v.waiting = f.waiting;
+  v.wait = standing.wait;
+  v.version = board.version();
+  v.phase = f.phase;
+  v.text = f.text;
+  v.is_away = standing.is_away;
+  v.is_standby = standing.is_standby;
+  v.in_draw = standing.in_draw;
+  v.opens_at = board.opens_at();
+  return v;
+}
+
 /// What the buyer has got back, or is about to.
 std::int64_t paid_back(const domain::reservation_reply& r) {
   auto sum = domain::refunded_amount(r.refunds);
@@ -85,29 +111,10 @@ domain::stock_counts stock_of(const event_view& event, const plan_view& plan) {
 // ---- tickets ---------------------------------------------------------------------------------------------------------
 
 std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket) {
-  auto found = event.with_board([&](const serving_board& board) -> std::optional<ticket_view> {
-    auto ahead = board.users_ahead(ticket);
-    if (!ahead)
-      return std::nullopt;
-    const auto& f = board.figures();
-    auto state = f.phase == domain::event_phase::closed ? domain::ticket_state::expired : domain::ticket_state::waiting;
-    ticket_view v{ticket, state,           *ahead,  f.waiting, board.estimate(*ahead, board.share_of(ticket)),
-                  {},     board.version(), f.phase, f.text};
-    v.is_away = board.is_away(ticket);
-    v.is_standby = board.is_standby(*ahead);
-    return v;
+  return event.with_board([&](const serving_board& board) -> std::optional<ticket_view> {
+    auto standing = board.standing_of(ticket, event.clock().steady(), event.clock().wall());
+    return standing ? std::optional{view_of(board, ticket, *standing)} : std::nullopt;
   });
-  if (found && found->phase == domain::event_phase::prequeue)
-    if (auto plan = event.plan(); plan && plan->definition().sale_opens_at) {
-      if (plan->definition().raffle) // everybody may be last
-        found->users_ahead = std::max(found->waiting, 1u) - 1;
-      auto now = wall_now();
-      auto closed = std::chrono::ceil<std::chrono::seconds>(*plan->definition().sale_opens_at - now).count();
-      auto until = static_cast<std::uint32_t>(std::clamp<std::int64_t>(closed, 0, 604'800));
-      found->wait.min_seconds += until;
-      found->wait.max_seconds += until;
-    }
-  return found;
 }
 
 std::string_view state_word(const ticket_view& v) {
@@ -117,23 +124,20 @@ std::string_view state_word(const ticket_view& v) {
 }
 
 ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version) {
-  ticket_view v;
-  if (auto known = look_up(event, reply.ticket))
-    v = std::move(*known);
-  else
-    event.with_board([&](const serving_board& board) {
-      v.phase = board.figures().phase;
-      v.waiting = board.figures().waiting;
-      v.text = board.figures().text;
-      v.wait = board.estimate(0);
-    });
-  v.ticket = reply.ticket;
+  auto v = event.with_board([&](const serving_board& board) {
+    if (reply.state != domain::ticket_state::waiting)
+      return view_of(board, reply.ticket, {});
+    auto now = event.clock().steady();
+    auto wall = event.clock().wall();
+    auto standing = board.standing_of(reply.ticket, now, wall);
+    if (!standing && reply.ticket > board.figures().last_ticket) // the answer overtook the board
+      standing = board.standing_of_newcomer(now, wall);
+    return view_of(board, reply.ticket, standing.value_or(queue_standing{}));
+  });
   v.state = reply.state;
   v.ends = reply.ends;
   v.version = std::max(v.version, version);
-  if (v.state != domain::ticket_state::waiting)
-    v.users_ahead = 0;
-  else if (v.phase == domain::event_phase::closed)
+  if (v.state == domain::ticket_state::waiting && v.phase == domain::event_phase::closed)
     v.state = domain::ticket_state::expired;
   return v;
 }
@@ -145,18 +149,21 @@ std::uint32_t poll_after_ms(const ticket_view& v) {
     return 30'000;
   if (v.is_away)
     return 1'000; // by then it is back
-  auto wait = std::uint64_t{v.wait.min_seconds} * 1000 / 4;
+  auto wait = std::uint64_t{v.wait.soonest_seconds} * 1000 / 4;
   auto base = static_cast<std::uint32_t>(std::clamp<std::uint64_t>(wait, 1'000, 20'000));
   return base + static_cast<std::uint32_t>(mix(v.ticket.value) % (base / 4));
 }
 
 std::string etag_of(const ticket_view& v) {
-  return "\"" + std::to_string(static_cast<unsigned>(v.state)) + "-" + std::to_string(v.users_ahead) + "-" +
-         std::to_string(static_cast<unsigned>(v.phase)) + "-" + std::to_string(hash_of(v.text) & 0xFFFF) +
-         (v.is_away      ? "a"
-          : v.is_standby ? "s"
-                         : "") +
-         "\"";
+  auto tag = "\"" + std::to_string(static_cast<unsigned>(v.state)) + "-" + std::to_string(v.users_ahead) + "-" +
+             std::to_string(static_cast<unsigned>(v.phase)) + "-" + std::to_string(hash_of(v.text) & 0xFFFF);
+  if (v.is_away || v.is_standby)
+    tag += v.is_away ? 'a' : 's';
+  if (v.wait.unknown)
+    tag += 'u' + std::to_string(static_cast<unsigned>(*v.wait.unknown));
+  if (v.opens_at)
+    tag += 'o' + std::to_string(to_ms(*v.opens_at));
+  return tag + '"';
 }
 
 void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt) {
@@ -165,8 +172,11 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
   w.begin_object().field("state", state_word(v)).field("ticketNumber", v.ticket.value);
   w.field("position", waits ? v.users_ahead + 1 : 0).field("usersAhead", v.users_ahead);
   w.field("waitingUsers", v.waiting);
-  w.key("estimatedWaitSeconds").begin_object();
-  w.field("min", waits ? v.wait.min_seconds : 0).field("max", waits ? v.wait.max_seconds : 0).end_object();
+  write_wait(w, waits ? v.wait : wait_estimate{});
+  if (waits && v.in_draw)
+    w.field("inDraw", *v.in_draw);
+  if (v.opens_at)
+    w.field("opensAt", codec::to_text(*v.opens_at));
   w.field("pollAfterMs", poll_after_ms(v)).field("phase", word_of(v.phase));
   if (v.ends != wall_time{}) {
     auto ends = codec::to_text(v.ends);
@@ -208,11 +218,9 @@ std::string status_json(const event_view& event, const plan_view& plan) {
     w.begin_object().field("phase", word_of(f.phase)).field("nowServing", f.now_serving.value);
     w.field("lastTicket", f.last_ticket.value).field("waitingUsers", f.waiting).field("activeUsers", f.active);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
-    auto wait = board.estimate(f.waiting);
-    w.key("estimatedWaitSeconds").begin_object();
-    w.field("min", f.waiting > 0 ? wait.min_seconds : 0)
-        .field("max", f.waiting > 0 ? wait.max_seconds : 0)
-        .end_object();
+    write_wait(w, board.standing_of_newcomer(event.clock().steady(), event.clock().wall()).wait);
+    if (auto opens = board.opens_at())
+      w.field("opensAt", codec::to_text(*opens));
     if (f.servable > 0)
       w.field("standbyFrom", f.servable);
     if (plan.definition().shows_order() && !f.order_statement.empty())
@@ -312,6 +320,20 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
   return text;
 }
 
+namespace {
+
+/// How much of the stock reconciliation keeps off sale; empty: nothing.
+std::string_view stopped_part(const domain::mismatches& found, const domain::placed_event& placed) {
+  if (found.stopped.empty())
+    return {};
+  auto sells = [&](const domain::placed_block& block) {
+    return !block.retired && !std::binary_search(found.stopped.begin(), found.stopped.end(), block.number);
+  };
+  return std::any_of(placed.blocks.begin(), placed.blocks.end(), sells) ? "PART" : "ALL";
+}
+
+} // namespace
+
 void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
                  const payment_offer& payment) {
   const auto& d = plan.definition();
@@ -321,6 +343,10 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   w.field("currency", d.currency).field("capacity", d.capacity());
   if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
     w.field("cancelled", true);
+  if (auto stopped =
+          event.with_board([&](const serving_board& b) { return stopped_part(b.figures().found, plan.placed()); });
+      !stopped.empty())
+    w.field("saleStopped", stopped);
   if (!in_full) {
     w.end_object();
     return;

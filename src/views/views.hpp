@@ -19,10 +19,12 @@ struct ticket_view {
   wall_time ends{};
   log_index version = 0;
   domain::event_phase phase{};
-  std::string text;        // the operator's message
-  bool is_away = false;    // was silent; the line has gone past, or will
-  bool is_standby = false; // the stock can serve only those in front
-  log_index joined_in = 0; // beside a receipt: the log entry of the join that is answered
+  std::string text;                  // the operator's message
+  bool is_away = false;              // was silent; the line has gone past, or will
+  bool is_standby = false;           // the stock can serve only those in front
+  std::optional<bool> in_draw;       // empty: the event has no raffle
+  std::optional<wall_time> opens_at; // while the sale has not opened
+  log_index joined_in = 0;           // beside a receipt: the log entry of the join that is answered
 };
 
 /// The place according to the serving board; empty when only the leader can tell.
@@ -37,7 +39,8 @@ std::string_view state_word(const ticket_view& v);
 void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt = {});
 /// When the client should poll again: sooner near the front, and varied by ticket so that clients do not poll in step.
 std::uint32_t poll_after_ms(const ticket_view& v);
-/// Changes with the ticket's state, the users ahead, the phase and the operator's message, and with nothing else.
+/// Changes with the ticket's state, the users ahead, the phase, the operator's message, the opening time and the reason why
+/// the wait is unknown. The estimated seconds do not count.
 std::string etag_of(const ticket_view& v);
 
 /// An event's public status, the same for every visitor.

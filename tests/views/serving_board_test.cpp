@@ -99,45 +99,46 @@ TEST_CASE("serving_board: a late update of an old leader changes nothing, a new 
   CHECK_FALSE(board.users_ahead({4}));
 }
 
-TEST_CASE("serving_board: the wait is told from the configured rate, and from what was admitted in the last minute",
-          "[http][board]") {
+TEST_CASE("serving_board: admissions are counted for a minute", "[http][board]") {
   serving_board board;
   domain::board_update u;
-  u.admission.users_per_minute = 60;
-  u.admission.claim_window_seconds = 120;
   log_index version = 0;
   auto at = [&](int second, std::uint64_t admitted_in_all) {
     u.admitted_total = admitted_in_all;
     board.apply(++version, u, {}, std::chrono::steady_clock::time_point{std::chrono::seconds{second}});
   };
-  auto told = [&](std::uint32_t users_ahead) {
-    auto wait = board.estimate(users_ahead);
-    return std::pair{wait.min_seconds, wait.max_seconds};
-  };
-  using seconds = std::pair<std::uint32_t, std::uint32_t>;
   at(100, 500);
-  CHECK(told(0) == seconds{1, 122}); // nobody was let in yet: twice as long, and somebody may not claim the turn
-  CHECK(told(59) == seconds{60, 240});
   at(130, 530);
-  CHECK(told(59) == seconds{60, 180}); // 30 in the last minute: half as fast as configured, and half as long again
   at(159, 530);
   CHECK(board.admitted_last_minute() == 30);
   at(160, 530);
   CHECK(board.admitted_last_minute() == 0);
-  CHECK(told(59) == seconds{60, 240});
-  at(161, 6'530);
-  CHECK(told(59) == seconds{60, 61}); // never less than the rate allows
-  u.admission.users_per_minute = 0;
-  at(162, 6'530);
-  CHECK(told(0).first == 60);
-  CHECK(told(4'000'000'000).first == 7 * 24 * 60 * 60); // a week says it all
+}
+
+TEST_CASE("serving_board: a leader that reports no visits leaves the wait unknown, unless the rate alone decides it",
+          "[http][board]") {
+  serving_board board;
+  domain::board_update u;
+  u.phase = domain::event_phase::queueing;
+  u.admission.users_per_minute = 60;
+  u.admission.max_active_users = 100;
+  u.admitted_total = u.active = 50;
+  u.now_serving = {50};
+  u.waiting = 4'000'000'000;
+  u.last_ticket = {u.waiting + 50};
+  board.apply(1, u, {}, {});
+  auto wait_at = [&](std::uint32_t position) { return board.standing_of({50 + position}, {}, {}).value().wait; };
+  CHECK_FALSE(wait_at(30).unknown);
+  CHECK(wait_at(30).likely_seconds == Approx(30).margin(1));
+  CHECK(wait_at(1'000).unknown == unknown_wait::measuring);
+  CHECK(wait_at(u.waiting).max_seconds == 7 * 24 * 60 * 60); // the most that is told
 }
 
 TEST_CASE("serving_board: who is near the front asks more often, and nobody in step with others", "[http][board]") {
   ticket_view v;
   auto asks_after = [&](domain::ticket_state state, std::uint32_t wait = 0) {
     v.state = state;
-    v.wait = {wait, 2 * wait};
+    v.wait.soonest_seconds = wait;
     return poll_after_ms(v);
   };
   using domain::ticket_state;

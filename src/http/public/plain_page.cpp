@@ -72,7 +72,7 @@ void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seco
   if (refresh_seconds > 0)
     r.field("Refresh", std::to_string(refresh_seconds));
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
-  r.field("Vary", "Accept-Language");
+  r.field("Vary", "Accept-Language").field("X-Robots-Tag", "noindex");
   r.field("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; "
                                      "form-action 'self'; frame-ancestors 'none'");
   b.answer(call_, std::move(r));

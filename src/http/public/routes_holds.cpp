@@ -4,6 +4,8 @@
 #include "views/views.hpp"
 #include "views/wanted_parts.hpp"
 
+#include <algorithm>
+
 namespace sluice::http::routes {
 
 namespace {
@@ -54,6 +56,26 @@ void show_hold(bridge& b, const call_ptr& c) {
                      [&b, c](const domain::reply& reply, log_index) { answer_hold(b, c, reply, 200); });
 }
 
+void list_holds(bridge& b, const call_ptr& c) {
+  constexpr std::uint32_t lists_holds = 5; // below this feature level, a leader may answer without them
+  if (!b.is_active(c, lists_holds))
+    return;
+  b.partitions().ask(session_of(c), domain::ask_reservations{}, [&b, c](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail(c, *why);
+    auto holds = std::get<domain::reservations_reply>(reply).holds;
+    std::stable_sort(holds.begin(), holds.end(), [](const auto& x, const auto& y) { return x.expires > y.expires; });
+    auto plan = c->event->plan();
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().key("holds").begin_array();
+    for (const auto& hold : holds)
+      write_hold(w, plan ? *plan : *c->plan, hold);
+    w.end_array().end_object();
+    b.answer_json(c, 200, std::move(text));
+  });
+}
+
 void extend_hold(bridge& b, const call_ptr& c) {
   auto id = hold_in_path(*c);
   if (!id)
@@ -102,7 +124,9 @@ std::vector<route> hold_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr preconditions admitted{.event = true, .token = token_need::admission};
+  constexpr preconditions visitor{.event = true, .token = token_need::any};
   return {
+      {get, "/api/v1/events/{event}/holds", kind::none, {}, list_holds, visitor},
       {post, "/api/v1/events/{event}/holds", kind::json, {}, make_hold, idempotent_step(domain::limited_call::hold)},
       {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold, admitted},
       {post, "/api/v1/events/{event}/holds/{hold}/extend", kind::optional_json, {}, extend_hold, admitted},

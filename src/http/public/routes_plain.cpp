@@ -18,9 +18,23 @@ std::string cookie_for(const call_ptr& c) {
   return "sluice-line-" + c->plan->definition().id;
 }
 
+/// The page with the form sets this cookie, and the form's address begins with the marker. A post with the marker but without the
+/// cookie comes from a browser that could not keep a place.
+constexpr std::string_view probe_cookie = "sluice-cookies";
+constexpr std::string_view probe_marker = "probe&";
+
+std::string cookie_field(const call_ptr& c, std::string_view name, std::string_view value) {
+  return std::string{name} + '=' + std::string{value} + "; HttpOnly; SameSite=Lax" + (c->req.secure ? "; Secure" : "");
+}
+
+std::string query_without_marker(const call_ptr& c) {
+  return c->req.query.substr(c->req.query.starts_with(probe_marker) ? probe_marker.size() : 0);
+}
+
 /// This page once more, with the way back to where its reader came from.
 std::string address_of(const call_ptr& c) {
-  return "./" + c->plan->definition().id + (c->req.query.empty() ? "" : "?" + c->req.query);
+  auto query = query_without_marker(c);
+  return "./" + c->plan->definition().id + (query.empty() ? "" : "?" + query);
 }
 
 void go_to_line(bridge& b, const call_ptr& c, const std::string& token) {
@@ -28,7 +42,7 @@ void go_to_line(bridge& b, const call_ptr& c, const std::string& token) {
   r.status = 303;
   r.field("Location", address_of(c));
   if (!token.empty())
-    r.field("Set-Cookie", cookie_for(c) + '=' + token + "; HttpOnly; SameSite=Lax" + (c->req.secure ? "; Secure" : ""));
+    r.field("Set-Cookie", cookie_field(c, cookie_for(c), token));
   b.answer(c, std::move(r));
 }
 
@@ -55,6 +69,17 @@ void ask_for_script(bridge& b, const call_ptr& c) {
                "이 행사는 로봇이 아님을 확인하며, 이 확인에는 자바스크립트가 필요합니다. 자바스크립트를 켜거나 다른 "
                "기기를 이용하세요."));
   page.answer(b, page.say("JavaScript is needed", "자바스크립트가 필요합니다"));
+}
+
+void ask_for_cookies(bridge& b, const call_ptr& c) {
+  plain_page page{c};
+  page.paragraph(page.say(
+      "Your browser blocks cookies, so your place in line cannot be kept. Allow cookies for this site, then try again.",
+      "브라우저가 쿠키를 차단하고 있어 대기 순서를 유지할 수 없습니다. 이 사이트의 쿠키를 허용한 뒤 다시 시도해 주세요."));
+  page.add("<p><a class=\"button\" href=\"" + html_escaped(address_of(c)) + "\">")
+      .add(page.say("Try again", "다시 시도"))
+      .add("</a></p>");
+  page.answer(b, page.say("This site needs cookies", "이 사이트를 이용하려면 쿠키가 필요합니다"));
 }
 
 void tell_of_block(bridge& b, const call_ptr& c) {
@@ -105,29 +130,65 @@ void enter_site(bridge& b, const call_ptr& c) {
   });
 }
 
-void tell_of_wait(plain_page& page, const domain::event_definition& d, const ticket_view& v) {
-  using phase = domain::event_phase;
-  bool is_early = v.phase == phase::prequeue || v.phase == phase::scheduled;
-  bool awaits_draw = is_early && d.raffle;
-  std::string_view halt;
-  if (awaits_draw)
-    halt = page.say("Places are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
-  else if (is_early)
-    halt = page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다.");
-  else if (v.phase == phase::paused)
-    halt = page.say("The sale is paused. You keep your place.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
-  else if (v.is_standby || v.phase == phase::sold_out)
-    halt = page.say("You are on stand-by: the places may be gone when your turn comes.",
+std::string_view explain(const plain_page& page, const ticket_view& v, unknown_wait why) {
+  switch (why) {
+  case unknown_wait::draw:
+    if (v.in_draw.value_or(false))
+      return page.say("Places are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
+    return page.say("You joined after entry to the draw had closed. Your place is behind everybody in the draw.",
+                    "추첨 접수가 끝난 뒤에 줄을 섰습니다. 내 순서는 추첨 참여자 다음입니다.");
+  case unknown_wait::paused:
+    return page.say("The sale is paused. You keep your place.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
+  case unknown_wait::opening_delayed:
+    return page.say("The opening is delayed. You keep your place.",
+                    "판매 시작이 늦어지고 있습니다. 내 순서는 유지됩니다.");
+  case unknown_wait::standby:
+  case unknown_wait::sold_out:
+    return page.say("You are on stand-by: the places may be gone when your turn comes.",
                     "예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.");
-  if (!halt.empty())
-    page.paragraph(halt);
+  case unknown_wait::may_sell_out:
+    return page.say("The event may sell out before your turn comes.", "차례가 오기 전에 매진될 수 있습니다.");
+  case unknown_wait::closed:
+  case unknown_wait::measuring:
+    break;
+  }
+  return page.say("The wait is not known yet.", "아직 대기 시간을 알 수 없습니다.");
+}
+
+std::string in_minutes(const wait_estimate& wait) {
+  auto most = std::to_string(std::max<std::uint32_t>((wait.max_seconds + 59) / 60, 1));
+  auto least = std::to_string(wait.min_seconds / 60);
+  return wait.min_seconds < 60 || least == most ? "≤ " + most : least + "–" + most;
+}
+
+void tell_of_wait(plain_page& page, const domain::event_definition& d, const ticket_view& v, wall_time now) {
+  bool opens_later = v.opens_at && *v.opens_at > now;
+  if (v.wait.unknown)
+    page.paragraph(explain(page, v, *v.wait.unknown));
+  if (opens_later && v.wait.unknown != unknown_wait::draw)
+    page.paragraph(page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다."));
   page.add("<dl class=\"facts\">");
-  if (!awaits_draw)
+  if (!v.in_draw.value_or(false))
     page.fact(page.say("Your place in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
   page.fact(page.say("People in line", "전체 대기 인원"), std::to_string(v.waiting));
-  if (auto minutes = std::max<std::uint32_t>((v.wait.max_seconds + 59) / 60, 1); halt.empty())
-    page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), "≤ " + std::to_string(minutes));
+  if (opens_later)
+    page.fact(page.say("The sale opens", "판매 시작"), page.time(*v.opens_at, d.time_zone));
+  if (!v.wait.unknown)
+    page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), in_minutes(v.wait));
   page.add("</dl>");
+}
+
+/// Where the organiser's site vouches for people, only that site can join for them.
+void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) {
+  using enum domain::identity_mode;
+  auto identity = c->plan->definition().identity;
+  auto action = html_escaped('?' + std::string{probe_marker} + query_without_marker(c));
+  if (identity == anonymous || identity == trusted)
+    page.add("<form method=\"post\" action=\"" + action + "\"><button class=\"main\">")
+        .add(label)
+        .add("</button></form>");
+  else
+    page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
 }
 
 void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
@@ -137,6 +198,17 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
   if (!v.text.empty())
     page.add("<p class=\"message\">" + html_escaped(v.text) + "</p>");
   using state = domain::ticket_state;
+  constexpr std::uint32_t keeps_turns = 5; // from this feature level on, a turn waits for a postponed sale
+  bool is_early = v.phase == domain::event_phase::prequeue || v.phase == domain::event_phase::scheduled;
+  if (v.state == state::admitted && is_early && b.services().models.catalogue()->feature_level >= keeps_turns) {
+    page.paragraph(page.say("Your turn is kept until the sale opens. This page refreshes itself.",
+                            "판매가 시작될 때까지 내 차례가 유지됩니다. 이 화면은 자동으로 새로 고쳐집니다."));
+    if (v.opens_at)
+      page.add("<dl class=\"facts\">")
+          .fact(page.say("The sale opens", "판매 시작"), page.time(*v.opens_at, d.time_zone))
+          .add("</dl>");
+    return page.answer(b, page.say("The sale is postponed", "판매가 연기되었습니다"), poll_after_ms(v) / 1'000);
+  }
   if (v.state == state::admitted || v.state == state::active) {
     if (d.gate != domain::gate_mode::off)
       return enter_site(b, c);
@@ -154,12 +226,10 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
     return page.answer(b, page.say("It is your turn", "내 차례입니다"), 15);
   }
   if (domain::is_terminal(v.state)) {
-    page.add("<form method=\"post\"><button class=\"main\">")
-        .add(page.say("Join again", "다시 줄 서기"))
-        .add("</button></form>");
+    offer_to_join(page, c, page.say("Join again", "다시 줄 서기"));
     return page.answer(b, page.say("Your place in this line has ended", "이 줄에서의 순서가 끝났습니다"));
   }
-  tell_of_wait(page, d, v);
+  tell_of_wait(page, d, v, b.clock().wall());
   page.paragraph(
       page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
   constexpr std::uint32_t shortest = 3;
@@ -220,14 +290,10 @@ void line(bridge& b, const call_ptr& c) {
   if (d.challenge == domain::challenge_policy::at_join)
     return ask_for_script(b, c);
   add_needs(page, d);
-  using enum domain::identity_mode;
-  if (d.identity == anonymous || d.identity == trusted)
-    page.add("<form method=\"post\"><button class=\"main\">")
-        .add(page.say("Join the line", "줄 서기"))
-        .add("</button></form>");
-  else
-    page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
-  page.answer(b, d.name);
+  offer_to_join(page, c, page.say("Join the line", "줄 서기"));
+  response r;
+  r.field("Set-Cookie", cookie_field(c, probe_cookie, "1"));
+  page.answer(b, d.name, 0, std::move(r));
 }
 
 void join_line(bridge& b, const call_ptr& c) {
@@ -237,8 +303,12 @@ void join_line(bridge& b, const call_ptr& c) {
   auto identity = c->plan->definition().identity;
   if (identity != anonymous && identity != trusted)
     return go_to_line(b, c, {});
+  bool keeps_cookies = !c->req.cookie_named(probe_cookie).empty() || !c->req.cookie_named(cookie_for(c)).empty();
+  if (c->req.query.starts_with(probe_marker) && !keeps_cookies)
+    return ask_for_cookies(b, c);
   joiner j;
-  j.user = (identity == anonymous ? "v-" : "guest-") + base32(random_bytes<15>());
+  // Whoever has joined before stays the same person: the limit per user counts their earlier purchases.
+  j.user = has_place(b, c) ? c->who.user : (identity == anonymous ? "v-" : "guest-") + base32(random_bytes<15>());
   if (auto refused = b.filter().check(*c, domain::limited_call::join, j.user)) {
     if (refused->status == status_of(errc::client_blocked))
       return tell_of_block(b, c);

@@ -1,0 +1,71 @@
+// How long visits really last, measured on a bounded sample of them.
+#pragma once
+
+#include "core/ids.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <vector>
+
+namespace sluice::http {
+
+/// The share of visits that last beyond a given age. Times are in seconds.
+struct survival_curve {
+  std::vector<double> ages;   // ascending: where the share falls
+  std::vector<double> shares; // from each of them on
+  double oldest = 0;          // no visit was observed at a greater age
+  double residual = 1;        // assumed: the mean time that a visit has left at that age
+  double limit = 0;           // no visit lasts longer
+
+  double at(double age) const;
+
+  struct moments {
+    double mean = 0;
+    double dispersion = 0; // variance / mean²
+  };
+
+  moments summary() const;
+};
+
+/// Follows visits from their admission until they free their slot, whether or not the turn was claimed. Pure: times come
+/// with the calls, in seconds. Not thread-safe.
+class visit_lengths {
+public:
+  static constexpr std::size_t open_max = 1'024;
+  static constexpr std::size_t ended_max = 512;
+
+  void begin(ticket_number t, double now);
+  void end(ticket_number t, double now);
+
+  /// Forgets the open visits, after updates may have been missed.
+  void forget_open() { open_.clear(); }
+
+  /// The Nelson-Aalen estimate, without a `limit`. It counts open visits too: the first ones to end are the short ones, so
+  /// their mean alone would be too low.
+  survival_curve curve(double now) const;
+
+  /// Of the sampled open visits, ascending.
+  std::vector<double> ages(double now) const;
+
+  /// How many visits each sampled one stands for.
+  std::uint32_t stride() const { return stride_; }
+
+  std::size_t ended() const { return ended_.size(); }
+
+private:
+  struct span {
+    double begun = 0;
+    double ended = 0;
+  };
+
+  bool is_sampled(ticket_number t) const;
+
+  std::map<ticket_number, double> open_; // when each began
+  std::deque<span> ended_;               // the latest
+  double complete_since_ = 0;            // every sampled visit that ended later is in `ended_`
+  std::uint32_t stride_ = 1;             // a power of two
+};
+
+} // namespace sluice::http

@@ -1,0 +1,148 @@
+// Estimates how long somebody in a queue still waits, or says why that is unknown. docs/http.md has the method and its accuracy.
+#pragma once
+
+#include "core/clock_source.hpp"
+#include "domain/publications.hpp"
+#include "views/vacancy_forecast.hpp"
+#include "views/visit_lengths.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace sluice::http {
+
+enum class unknown_wait : std::uint8_t {
+  closed,
+  sold_out,
+  draw,
+  paused,
+  opening_delayed,
+  standby,
+  may_sell_out,
+  measuring, // the wait depends on how long visits last, and too few have ended
+};
+
+std::string_view word_of(unknown_wait why);
+
+struct wait_estimate {
+  std::uint32_t min_seconds = 0;
+  std::uint32_t max_seconds = 0;
+  std::uint32_t likely_seconds = 0;
+  std::uint32_t soonest_seconds = 0;                  // if only the rate held the queue back; sets the poll interval
+  std::optional<unknown_wait> unknown = std::nullopt; // then `min` and `max` are only loose bounds
+};
+
+/// What the estimate needs of an event's definition.
+struct sale_outline {
+  std::optional<wall_time> opens_at;
+  std::uint64_t capacity = 0; // 0: it sells nothing
+  bool has_raffle = false;
+  bool renews_visits = false;
+  std::vector<std::uint32_t> lane_weights{1};
+
+  static sale_outline of(const domain::event_definition& d);
+};
+
+/// Where somebody stands.
+struct queue_place {
+  std::uint32_t lane = 0;
+  std::uint32_t present_ahead = 0; // in that lane
+  std::uint32_t away_ahead = 0;
+  bool is_standby = false;
+};
+
+/// Reads no clock: it is fed with board updates and their times. It is not replicated and decides nothing in a sale, so it may
+/// use floating point. Its memory is bounded. Not thread-safe, even for `estimate`, which caches its results for a second.
+class wait_estimator {
+public:
+  void set_outline(sale_outline outline);
+
+  const sale_outline& outline() const { return outline_; }
+
+  /// `present`: by lane, who waits and is not away after this update.
+  void observe(const domain::board_update& u, std::vector<std::uint32_t> present, steady_time now);
+
+  wait_estimate estimate(const queue_place& place, steady_time now, wall_time wall) const;
+
+  /// A raffle has yet to give out the places.
+  bool awaits_draw() const { return outline_.has_raffle && raffle_.at != domain::raffle_state::stage::over; }
+
+  /// When the sale opens, while it has not.
+  std::optional<wall_time> opens_at() const { return is_early() ? outline_.opens_at : std::nullopt; }
+
+private:
+  /// Events per unit of exposure, with older ones fading.
+  struct fading_ratio {
+    double events = 0;
+    double exposure = 0;
+
+    void pass(double seconds, double memory, double exposure_per_second);
+  };
+
+  struct arrivals {
+    fading_ratio recent;
+    fading_ratio lasting;
+  };
+
+  /// What is measured of the crowd.
+  struct crowd {
+    fading_ratio drop_outs;  // per person and second of waiting
+    fading_ratio returns;    // per person who went away
+    fading_ratio admissions; // per admission that the rate allowed while nothing else held the queue back
+    std::vector<arrivals> lanes;
+  };
+
+  enum class outlook : std::uint8_t { fast, likely, slow };
+
+  /// What is computed for the present second.
+  struct cache {
+    double made = 0;
+    std::uint32_t active = 0;
+    crowd seen;
+    std::vector<vacancy_forecast> vacancies; // by outlook; empty until one is needed
+    std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, wait_estimate> estimates;
+  };
+
+  struct demand {
+    double turns = 0; // of all lanes, up to and including one's own
+    double variance = 0;
+  };
+
+  bool is_early() const { return phase_ == domain::event_phase::scheduled || phase_ == domain::event_phase::prequeue; }
+
+  void pass(crowd& seen, double seconds) const;
+  void count_crowd(const domain::board_update& u, const std::vector<std::uint32_t>& present);
+  std::optional<unknown_wait> why_halted(wall_time wall) const;
+  /// `delay`: seconds until the sale opens. So in the next ones, whose times count from the opening.
+  wait_estimate compute(const queue_place& place, double delay) const;
+  demand demand_until(const queue_place& place, double delay, double time, outlook crowd_outlook) const;
+  /// The time at which rate and free slots meet the demand, if chance and the crowd follow one outlook, and the visits that
+  /// outlast all observed ones another.
+  double solve(const queue_place& place, double delay, outlook chance, outlook visits) const;
+  bool may_sell_out(double turns, double time) const;
+  const vacancy_forecast& vacancies(outlook visits) const;
+  /// Admissions per second.
+  double rate(outlook o) const;
+
+  sale_outline outline_;
+  visit_lengths visits_;
+  crowd seen_;
+  std::optional<double> observed_; // when, last
+  // Of the last update:
+  domain::event_phase phase_{};
+  domain::admission_settings settings_;
+  domain::raffle_state raffle_;
+  std::vector<std::uint32_t> present_;
+  ticket_number last_ticket_;
+  std::uint64_t admitted_total_ = 0;
+  std::uint64_t sold_ = 0;
+  std::uint32_t active_ = 0;
+  std::uint32_t servable_ = 0;
+  mutable std::optional<cache> cache_;
+};
+
+} // namespace sluice::http

@@ -1,0 +1,63 @@
+// Brings what this browser has stored in line with the server, which also knows what another device or an `intent` has done.
+import * as api from './api.js';
+import * as store from './store.js';
+
+/**
+ * @typedef {{id: string, name: string}} Named
+ * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string,
+ *   categories: Named[], blocks: Named[], areas: Named[]}} Sale
+ * @typedef {{holdId: string, expiresInSeconds: number}} Hold
+ * @typedef {{reservationId: string, state: string, amount: number, currency: string, createdAt: string, area?: string,
+ *   seats: {id: string, block: string, category: string}[]}} Reservation
+ */
+
+/**
+ * Stores a reservation with as much of its event as is needed to show it offline.
+ * @param {Sale} event
+ * @param {Reservation} order
+ * @param {string} token
+ */
+export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas }, order, token) {
+  const own = new Set([order.area, ...order.seats.flatMap((s) => [s.block, s.category])]);
+  const used = (/** @type {Named[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.name }));
+  store.keepBooking({
+    id: order.reservationId,
+    order,
+    event: { id, name, venue, startsAt, timeZone, currency, categories: used(categories), blocks: used(blocks), areas: used(areas) },
+    name,
+    token,
+    amount: order.amount,
+    currency: order.currency,
+    at: order.createdAt,
+    state: order.state,
+  });
+}
+
+/**
+ * Stores the buyer's bookings, and moves the journey on to a payment in progress, a hold, or the booking that ended the visit.
+ * A request that fails changes nothing.
+ * @param {Sale} event
+ * @param {{signal: AbortSignal, state?: string, intentHold?: Hold}} known `state`: of the queue entry. `intentHold`: from the
+ *   claim, which repeats it even after its end; used only if the node cannot list holds, as version 0.2 cannot
+ * @returns {Promise<boolean>} the journey is at another step
+ */
+export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold }) {
+  const { token } = store.journey(event.id);
+  if (!token || !event.categories.length) return false;
+  const options = { signal, tries: 2 };
+  // Holds first: one that is paid for in between then shows among the reservations.
+  /** @type {Hold[]} */
+  const holds = state !== 'ACTIVE' ? [] : await api.holds(event.id, token, options).catch(() => (intentHold ? [intentHold] : []));
+  /** @type {Reservation[]} */
+  const orders = await api.reservations(token, options).catch(() => []);
+  const journey = store.journey(event.id);
+  if (signal.aborted || journey.token !== token) return false;
+  for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
+  if (journey.hold || journey.holding || journey.reservation) return false; // this browser's own order goes first
+  const order =
+    orders.find((r) => ['PAYING', 'STUCK'].includes(r.state)) ?? orders.find((r) => state === 'COMPLETED' && r.state === 'CONFIRMED');
+  const hold = holds.find((h) => h.holdId !== journey.givenUp);
+  if (order) store.update(event.id, { reservation: order.reservationId, outcome: order.state });
+  else if (hold) store.update(event.id, { hold });
+  return Boolean(order ?? hold);
+}

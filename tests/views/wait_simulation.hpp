@@ -1,0 +1,274 @@
+// A simulated sale on the real state machines, which compares what a serving board tells people with how long they then wait.
+#pragma once
+
+#include "domain/feature_level.hpp"
+#include "support/group.hpp"
+#include "support/property.hpp"
+#include "views/serving_board.hpp"
+
+#include <cmath>
+#include <functional>
+#include <limits>
+#include <map>
+#include <numbers>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::test {
+
+/// Times are in seconds, shares between 0 and 1.
+struct simulated_sale {
+  admission_settings admission;
+  std::uint32_t people = 0;
+  std::uint32_t seats = 0;    // 0: nothing is sold
+  double rush = 0;            // the share that joins in the first five seconds
+  double arrival_seconds = 0; // during which the others join
+  double visit_median = 0;    // of those who end their visit themselves; log-normal
+  double visit_sigma = 0;
+  double no_shows = 0;           // never claim their turn
+  double idlers = 0;             // stay until the visit expires
+  double patience = 0;           // mean, exponential; 0: nobody gives up
+  double silent = 0;             // of those who give up, the share that does not say so
+  std::uint32_t lane_weight = 0; // 0: no lanes
+  double in_lane = 0;
+  double opens_after = 0;
+  double pause_at = 0;
+  double pause_seconds = 0;
+  bool raffle = false;
+};
+
+struct told_wait {
+  http::wait_estimate told;
+  double at = 0;
+  double real = 0; // infinite: the event sold out first
+};
+
+class wait_simulation {
+public:
+  /// Changes an update on its way to the board.
+  using tampering = std::function<void(board_update&)>;
+
+  wait_simulation(const simulated_sale& sale, std::uint64_t seed, tampering tamper = {})
+      : sale_{sale}, dice_{seed}, tamper_{std::move(tamper)}, people_(sale.people) {}
+
+  /// Leaves out people who gave up or went away: they have no real wait.
+  std::vector<told_wait> run() {
+    define();
+    for (std::uint32_t who = 0; who < sale_.people; ++who)
+      after(uniform() * (uniform() < sale_.rush ? 5 : sale_.arrival_seconds), [this, who] { arrive(who); });
+    if (sale_.pause_seconds > 0) {
+      after(sale_.pause_at, [this] { control(event_action::pause); });
+      after(sale_.pause_at + sale_.pause_seconds, [this] { control(event_action::resume); });
+    }
+    if (sale_.raffle)
+      after(sale_.opens_after + 3, [this] { draw(); });
+    after(1, [this] { look(); });
+    if (sale_.admission.away_after_seconds > 0)
+      after(5, [this] { mark_silent(); });
+    while (!is_over())
+      step();
+    for (const auto& p : people_)
+      for (const auto& told : p.is_waiting ? p.told : std::vector<told_wait>{})
+        results_.push_back({told.told, told.at, std::numeric_limits<double>::infinity()});
+    return std::move(results_);
+  }
+
+private:
+  struct person {
+    ticket_number ticket;
+    bool is_waiting = false;
+    std::optional<double> silent_since;
+    std::vector<told_wait> told;
+  };
+
+  static std::string name(std::uint32_t who) { return std::to_string(who); }
+
+  double uniform() { return (static_cast<double>(below(dice_, 1'000'000)) + 0.5) / 1'000'000; }
+
+  double normal() {
+    auto radius = std::sqrt(-2 * std::log(uniform()));
+    return radius * std::cos(2 * std::numbers::pi * uniform());
+  }
+
+  double seconds() const { return std::chrono::duration<double>{group_.now.log - start_}.count(); }
+
+  steady_time steady() const { return steady_time{group_.now.log.time_since_epoch()}; }
+
+  bool is_over() const {
+    return (arrived_ == sale_.people && board_.figures().waiting == board_.away()) ||
+           board_.figures().phase == event_phase::sold_out;
+  }
+
+  void after(double delay, std::function<void()> act) {
+    agenda_.emplace(group_.now.log + milliseconds{static_cast<std::int64_t>(delay * 1'000)}, std::move(act));
+  }
+
+  void step() {
+    auto next = agenda_.begin();
+    if (auto due = group_.the_event().next_deadline(group_.now); due && *due < next->first) {
+      auto latency = milliseconds{1 + below(dice_, 10)};
+      group_.pass(std::max(*due - group_.now.log, milliseconds{}) + latency);
+      send(pulse{});
+      return;
+    }
+    group_.pass(std::max(next->first - group_.now.log, milliseconds{}));
+    agenda_.extract(next).mapped()();
+  }
+
+  void define() {
+    group_.now.level = feature_level();
+    auto d = group::two_blocks_and_a_floor();
+    d.sections.clear();
+    d.areas[0].capacity = sale_.seats > 0 ? sale_.seats : 100'000;
+    d.admission = sale_.admission;
+    d.raffle = sale_.raffle;
+    if (sale_.lane_weight > 0)
+      d.lanes.push_back({"members", "Members", sale_.lane_weight, {"MEMBER"}});
+    if (sale_.opens_after > 0) {
+      d.sale_opens_at = group_.now.wall + milliseconds{static_cast<std::int64_t>(sale_.opens_after * 1'000)};
+      d.pre_queue_seconds = 3'600;
+    }
+    board_.set_outline(http::sale_outline::of(d));
+    group_.define(d);
+    publish();
+  }
+
+  std::optional<reply> send(const any_message& command, const entity_ref& to = entity_ref::of_event(group::number)) {
+    auto answer = group_.run(to, command);
+    publish();
+    return answer;
+  }
+
+  void publish() {
+    for (auto& published : group_.publications) {
+      auto* update = std::get_if<board_update>(&published);
+      if (update == nullptr)
+        continue;
+      for (auto ticket : update->admitted)
+        admit(static_cast<std::uint32_t>(std::stoul(std::string{group_.the_event().room().book().user_of(ticket)})),
+              ticket);
+      if (tamper_)
+        tamper_(*update);
+      board_.apply(group_.index, *update, group_.now.wall, steady());
+    }
+    group_.publications.clear();
+    group_.facts.clear();
+  }
+
+  void control(event_action action) { send(control_event{action, {}, false, {}}); }
+
+  void draw() {
+    send(draw_places{std::string(64, 'a'), std::string(64, 'b')});
+    for (std::uint32_t who = 0; who < sale_.people; ++who)
+      people_[who].ticket = group_.the_event().room().book().find(name(who));
+  }
+
+  void arrive(std::uint32_t who) {
+    ++arrived_;
+    auto& p = people_[who];
+    p.is_waiting = true;
+    auto answer = send(join{name(who), false, {}, sale_.lane_weight > 0 && uniform() < sale_.in_lane ? "MEMBER" : ""});
+    p.ticket = std::get<ticket_reply>(*answer).ticket;
+    if (sale_.patience > 0)
+      after(-sale_.patience * std::log(uniform()), [this, who] { give_up(who); });
+  }
+
+  void give_up(std::uint32_t who) {
+    auto& p = people_[who];
+    if (!p.is_waiting)
+      return;
+    p.is_waiting = false;
+    p.told.clear();
+    if (uniform() >= sale_.silent) {
+      send(leave{name(who), p.ticket});
+      return;
+    }
+    p.silent_since = seconds();
+    if (uniform() < 0.25)
+      after(60 + 240 * uniform(), [this, who] {
+        people_[who].silent_since.reset();
+        send(come_back{name(who), people_[who].ticket});
+      });
+  }
+
+  /// As a node does it: only near the front.
+  void mark_silent() {
+    const auto& a = sale_.admission;
+    auto last = board_.figures().now_serving.value + 2 * a.users_per_minute + a.max_active_users;
+    mark_away silent;
+    for (const auto& p : people_)
+      if (p.silent_since && seconds() - *p.silent_since >= a.away_after_seconds && p.ticket.value <= last &&
+          board_.users_ahead(p.ticket) && !board_.is_away(p.ticket))
+        silent.tickets.push_back(p.ticket);
+    if (!silent.tickets.empty())
+      send(silent);
+    after(5, [this] { mark_silent(); });
+  }
+
+  void admit(std::uint32_t who, ticket_number ticket) {
+    auto& p = people_[who];
+    p.is_waiting = false;
+    for (const auto& told : std::exchange(p.told, {}))
+      results_.push_back({told.told, told.at, seconds() - told.at});
+    if (!p.silent_since && uniform() >= sale_.no_shows)
+      after(0.3 + 3 * uniform(), [this, who, ticket] { visit(who, ticket); });
+  }
+
+  template <class Id>
+  static Id id_of(std::uint32_t who) {
+    Id id;
+    id.bytes[0] = 1;
+    id.bytes[14] = static_cast<std::uint8_t>(who >> 8);
+    id.bytes[15] = static_cast<std::uint8_t>(who);
+    return id;
+  }
+
+  void visit(std::uint32_t who, ticket_number ticket) {
+    send(claim_turn{name(who), ticket, id_of<admission_id>(who)});
+    if (uniform() < sale_.idlers)
+      return;
+    after(sale_.visit_median * std::exp(sale_.visit_sigma * normal()), [this, who, ticket] {
+      if (sale_.seats > 0)
+        buy(who);
+      send(complete_visit{name(who), ticket});
+    });
+  }
+
+  void buy(std::uint32_t who) {
+    auto session = entity_ref::of_session(group::number, name(who));
+    auto admission = id_of<admission_id>(who);
+    auto hold = id_of<hold_id>(who);
+    for (auto wanted = static_cast<std::uint32_t>(1 + below(dice_, 3)); wanted > 0; --wanted) {
+      idempotency once{"hold-" + std::to_string(wanted), {wanted, 1}};
+      if (!std::holds_alternative<hold_reply>(
+              *send(request_hold{once, admission, hold, {group::places(1, wanted)}}, session)))
+        continue;
+      send(pay_hold{{"pay", {1, 2}}, admission, hold, id_of<reservation_id>(who), payment_method::free, {}}, session);
+      return;
+    }
+  }
+
+  /// About 20 of those who wait look at their page: often in the first seconds, then every 20 s.
+  void look() {
+    auto share = 20.0 / std::max(board_.figures().waiting, 100u);
+    for (auto& p : people_)
+      if (p.is_waiting && uniform() < share)
+        if (auto standing = board_.standing_of(p.ticket, steady(), group_.now.wall))
+          p.told.push_back({standing->wait, seconds(), 0});
+    after(std::min(seconds(), 20.0), [this] { look(); });
+  }
+
+  simulated_sale sale_;
+  rng dice_;
+  tampering tamper_;
+  std::vector<person> people_;
+  group group_;
+  log_time start_ = group_.now.log;
+  http::serving_board board_;
+  std::multimap<log_time, std::function<void()>> agenda_;
+  std::uint32_t arrived_ = 0;
+  std::vector<told_wait> results_;
+};
+
+} // namespace sluice::test
