@@ -24,6 +24,17 @@ enum class planted : std::uint8_t {
   first_stays_first,    // in a raffle, whoever joined first is let in first
   saves_turns_up,       // a lane that was empty goes on until it had as many turns as the others
   gate_stays_open,      // gates do not hear that a visit ended
+  // the queue's rules from feature level 5
+  party_forgets_bought,      // seats that a member already has do not count against the party's limit
+  reserves_for_sated,        // admitByStock reserves stock for people who are at their limit
+  party_counts_as_one,       // admitByStock reserves one buyer's stock for a whole party
+  keeps_party_bound,         // members cannot join on their own after their leader's visit
+  expires_while_held,        // waiting tickets expire while nobody can enter
+  keeps_turn_when_postponed, // a turn runs out although the sale was postponed
+  newcomer_passes,           // a newcomer is admitted before people who wait
+  ignores_rejoin,            // an access code or party sent on rejoining is neither applied nor refused
+  member_forgets_share,      // seats that a party bought for a member do not count against the member's limit
+  hides_raffle_removal,      // a raffle is removed after entry closed, and no record says so
   // seats and holds
   no_lapse_first,     // a hold that is due is still there for the command that comes with the entry
   pinned_lapses,      // a hold being paid for lapses
@@ -150,6 +161,10 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(cap_off_by_one), SLUICE_PLANTED(double_admission), SLUICE_PLANTED(skips_the_first),
     SLUICE_PLANTED(refills_bucket), SLUICE_PLANTED(second_ticket), SLUICE_PLANTED(late_claim),
     SLUICE_PLANTED(lost_pulse), SLUICE_PLANTED(forgets_who_was_away), SLUICE_PLANTED(stops_for_absent), SLUICE_PLANTED(oversees_stock), SLUICE_PLANTED(first_stays_first), SLUICE_PLANTED(saves_turns_up), SLUICE_PLANTED(gate_stays_open),
+    SLUICE_PLANTED(party_forgets_bought), SLUICE_PLANTED(reserves_for_sated), SLUICE_PLANTED(party_counts_as_one),
+    SLUICE_PLANTED(keeps_party_bound), SLUICE_PLANTED(expires_while_held), SLUICE_PLANTED(keeps_turn_when_postponed),
+    SLUICE_PLANTED(newcomer_passes), SLUICE_PLANTED(ignores_rejoin), SLUICE_PLANTED(member_forgets_share),
+    SLUICE_PLANTED(hides_raffle_removal),
     SLUICE_PLANTED(no_lapse_first), SLUICE_PLANTED(pinned_lapses),
     SLUICE_PLANTED(releases_one_part), SLUICE_PLANTED(limit_forgets_paid), SLUICE_PLANTED(sale_never_closes),
     SLUICE_PLANTED(closed_for_good), SLUICE_PLANTED(opened_for_good), SLUICE_PLANTED(area_oversells), SLUICE_PLANTED(extends_lapsed), SLUICE_PLANTED(removes_at_once),

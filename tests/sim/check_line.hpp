@@ -1,5 +1,4 @@
-// A naive line, retold from the facts: tickets dense and admitted in order, rate and cap kept, nobody expired too early or
-// let in too late, nothing that nobody asked for.
+// A simple model of every queue, built from the feed records. Each check_line_*.cpp file checks one group of rules on it.
 #pragma once
 
 #include "history.hpp"
@@ -13,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sluice::simulation {
@@ -23,7 +23,10 @@ struct entry_stamp {
   log_index index = 0; // as the event counts, wherever it is
   log_time log{};
   wall_time wall{};
+  std::uint32_t level = 1; // the entry's feature level
 };
+
+using domain::queue_rules_level;
 
 /// Of the events of one entry.
 using entry_stamps = std::map<event_number, entry_stamp>;
@@ -43,10 +46,13 @@ public:
   /// As of the present fact: how much is free, and whether a user has any of the rest.
   std::function<std::uint64_t(event_number)> available;
   std::function<bool(event_number, const std::string&)> has_any;
+  /// Whether `admitByStock` certainly has stock for one more ticket. From queue_rules_level.
+  std::function<bool(event_number)> has_spare_stock;
 
   void on(const entry_stamp& at, event_number event, const domain::event_changed& f);
   void on(const entry_stamp& at, event_number event, const domain::user_joined& f);
   void on(const entry_stamp& at, event_number event, const domain::users_admitted& f);
+  void on(const entry_stamp& at, event_number event, const domain::user_called& f);
   void on(const entry_stamp& at, event_number event, const domain::turn_claimed& f);
   void on(const entry_stamp& at, event_number event, const domain::ticket_ended& f);
   void on(const entry_stamp& at, event_number event, const domain::presence_changed& f);
@@ -77,11 +83,25 @@ public:
     std::vector<std::string> party{};
     std::uint32_t lane = 0;
     bool is_renewed = false; // its visit lasts longer than the first claim's answer says
+    log_index joined_at = 0, admitted_at = 0;
+    std::uint32_t found_waiting = 0; // tickets that waited, and were not away, when it joined
+    std::uint32_t claim_level = 0;   // the feature level of its claim
+
+    /// The user, then the party.
+    std::vector<std::string> people() const;
   };
 
   const ticket* find(event_number event, ticket_number t) const;
   /// The user's live ticket, or the last one.
   std::optional<ticket_number> ticket_of(event_number event, const std::string& user) const;
+  /// The ticket of the user's present or last visit.
+  std::optional<ticket_number> last_visit_of(event_number event, const std::string& user) const;
+  /// The tickets that are admitted or active.
+  std::vector<ticket_number> inside(event_number event) const;
+  /// Whether the user had a live ticket, or was in the party of one, at some time in this entry.
+  bool had_place(event_number event, const std::string& user, log_index index) const;
+  /// Whether the user has ever claimed a turn for a party.
+  bool led_party(event_number event, const std::string& user) const;
   /// The visit of this user ended, or began, in this entry.
   bool visit_changed(event_number event, const std::string& user, log_index index) const;
   std::uint32_t limit_of(event_number event, const std::string& user) const;
@@ -109,6 +129,17 @@ private:
     bool opened = false, closed = false, paused = false, draining = false;
   };
 
+  /// Of one kind of timeouts. They are suspended while their owners cannot enter, and then start again.
+  struct suspension {
+    bool is_on = false;
+    std::optional<log_time> restarted;
+    // Records do not show the supersteps of an entry, so the engine may see a suspension that this model does not.
+    std::optional<log_time> last_possible;
+    log_index last_possible_at = 0;
+  };
+
+  enum class raffle_stage : std::uint8_t { gathering, awaits_draw, over, drawn };
+
   struct line {
     std::optional<domain::event_definition> definition;
     log_index defined_at = 0;
@@ -120,8 +151,6 @@ private:
     std::optional<log_index> cancelled_at;
     bool was_cancelled = false; // as of the last entry
     bool cancellation_finished = false;
-    // Whether the schedule counts again depends on the entry's feature level, which facts do not tell: the next board does.
-    bool is_unclear = false;
     /// The sale opened or ended in the entry of a new definition. One that asks the blocks first takes effect after that, any
     /// other before; facts do not tell which it was, the next board does.
     bool may_be_cold = false;
@@ -131,7 +160,10 @@ private:
     wall_time seen{};                                     // the last entry that addressed the event
     std::vector<ticket> tickets;                          // by number - 1
     std::map<std::string, ticket_number> latest;
-    std::map<std::string, ticket_number> shares; // who came in somebody's party
+    std::map<std::string, ticket_number> shares;  // who came in somebody's party
+    std::map<std::string, log_index> party_ended; // of its members
+    std::map<std::string, ticket_number> last_visit;
+    std::set<std::string> party_leaders;
     std::map<std::string, log_index> visit_changed;
     std::map<std::string, std::uint32_t> limits; // granted with the visit
     ticket_number now_serving{};
@@ -160,9 +192,13 @@ private:
     log_index timed_at = 0;
     std::map<log_index, entry_stamp> addressed; // after `begun_at`
     log_index begun_at = 0;
-    enum class raffle { gathering, awaits_draw, over, drawn } raffle{};
-    bool awaited_draw = false;      // as of the last entry
-    std::set<ticket_number> inside; // as gates know, from this leader
+    suspension waits, visits;
+    log_time claim_grace{}, visit_grace{}; // the latest deadlines that a restart may have set
+    raffle_stage raffle{};
+    bool awaited_draw = false;       // as of the last entry
+    bool owes_raffle_record = false; // this entry changed the definition while the raffle awaited its draw
+    bool owes_rescheduled = false;   // this entry moved the start or the opening
+    std::set<ticket_number> inside;  // as gates know, from this leader
     std::optional<log_term> gates_from{};
     bool has_board = false;
 
@@ -182,23 +218,53 @@ private:
     return false;
   }
 
+  void fail(const entry_stamp& at, event_number event, const std::string& what, std::string_view checker = "line");
+  /// Follows the entries before `index` that addressed the event.
+  void catch_up(event_number event, line& l, log_index index);
+
+  // check_line_schedule.cpp
+  void defined(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
+  void controlled(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
   void follow_schedule(const entry_stamp& at, event_number event, line& l);
-  void capped(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
-  void back_to_schedule(line& l);
-  void settings_changed(const entry_stamp& at, line& l);
+  static void back_to_schedule(const entry_stamp& at, line& l);
+  static bool may_pass(const line& l, wall_time now);
+  static bool is_cold(const line& l);
+  bool is_selling(event_number event, const line& l, wall_time now) const;
+  domain::event_phase phase(event_number event, const line& l, wall_time now) const;
+
+  // check_line_order.cpp
+  void check_party(const entry_stamp& at, event_number event, line& l, const domain::user_joined& f);
   /// The first one in a lane who is there; nobody: 0.
   static ticket_number first_in(const line& l, std::uint32_t lane);
   static std::uint64_t weight_of(const line& l, std::uint32_t lane);
   static bool has_lanes(const line& l);
   static void begin_lane(line& l, std::uint32_t lane);
   void check_order(const entry_stamp& at, event_number event, line& l, ticket_number t);
+
+  // check_line_raffle.cpp
+  void raffle_withdrawn(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
+  void check_raffle_record(const entry_stamp& at, event_number event, line& l);
+
+  // check_line_rate.cpp
+  void steered(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
+  void capped(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
+  static void settings_changed(const entry_stamp& at, line& l);
   void check_rate(const entry_stamp& at, event_number event, const line& l);
+  void check_stock_at_level_4(const entry_stamp& at, event_number event, const line& l, ticket_number t);
   void check_progress(const entry_stamp& at, event_number event, line& l);
-  bool may_pass(const line& l, wall_time now) const;
-  static bool is_cold(const line& l);
-  bool is_selling(event_number event, const line& l, wall_time now) const;
-  domain::event_phase phase(event_number event, const line& l, wall_time now) const;
-  void fail(const entry_stamp& at, event_number event, const std::string& what);
+
+  // check_line_timeouts.cpp
+  /// Suspends and restarts timeouts by the present phase. Only for entries that address the event.
+  void follow_suspensions(const entry_stamp& at, event_number event, line& l);
+  /// Extends the latest deadlines if the engine may have timeouts suspended at this point of an entry.
+  void allow_for_suspension(const entry_stamp& at, event_number event, line& l);
+  void restart_timeouts(const entry_stamp& at, event_number event, line& l, bool waits, bool visits);
+  void check_expiry(const entry_stamp& at, event_number event, line& l, ticket_number t);
+  /// `restarted`: when the timeouts of waiting tickets last started again.
+  static log_time waiting_deadline(const line& l, const ticket& k, std::optional<log_time> restarted);
+  static log_time earliest_expiry(const line& l, const ticket& k);
+  static log_time latest_expiry(const line& l, const ticket& k);
+  static bool is_suspended(const line& l, const ticket& k);
 
   scene& run_;
   const history& asked_;

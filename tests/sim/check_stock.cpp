@@ -314,6 +314,8 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
     if (!c.refunded.contains(hold)) // money_checker compares what a refund has left
       check_whole(at, event, hold, found->second);
     bool is_limited = !asked->is_restore && !c.got_bookings.contains(asked->user);
+    if (at.level >= queue_rules_level && lines_.led_party(event, asked->user))
+      is_limited = false; // some of these seats count for other people: see limit_checker
     if (c.begun.contains(hold) && is_limited && taken_[{event, asked->user}] > limit_for(at, event, asked->user))
       return fail(at, event,
                   asked->user + " has " + std::to_string(taken_[{event, asked->user}]) + " seats, the limit is " +

@@ -9,14 +9,18 @@
 namespace sluice::simulation {
 
 checkers::checkers(scene& run, const sim_provider& provider)
-    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster}, money{run, asked,
-                                                                                                            lines,
-                                                                                                            stock,
-                                                                                                            provider},
-      answers{run, asked, lines, stock, money}, replay{run}, tokens{run}, run_{run} {
+    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
+      money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
+      limits{run, asked, lines, chairs}, standby{run, lines, stock, limits}, joins{run, lines}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event); };
   lines.available = [this](event_number event) { return stock.available(event); };
   lines.has_any = [this](event_number event, const std::string& user) { return stock.has_any(event, user); };
+  lines.has_spare_stock = [this](event_number event) { return standby.has_spare_stock(event); };
+}
+
+void checkers::executes(partition_id partition, log_index index, std::uint32_t level) {
+  if (auto& levels = positions_[partition].levels; level > levels.rbegin()->second)
+    levels[index] = level;
 }
 
 void checkers::feed(partition_id partition, const partition::feed_out& f) {
@@ -80,6 +84,8 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
     ++run_.counts[deed::late_answers];
   if (const auto* defined = lines.definition(question.to.event))
     tokens.answered(to.node, *defined, question.to, *question.what, r);
+  if (const auto* join = question.what->get_if<domain::join>(); join != nullptr && is_current)
+    joins.answered(at, question.to.event, *join, r);
   if (is_query)
     answers.told(at, question.to, *question.what, r, is_current);
   else
@@ -96,11 +102,12 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
   if (!record.ParseFromString(bytes))
     return run_.fail("feed", "a record does not parse");
   entry_stamps touched;
+  auto level = std::prev(positions_[partition].levels.upper_bound(index))->second;
   for (const auto& item : record.items()) {
     bool has_own_clock = item.index() != 0;
     entry_stamp at{partition, has_own_clock ? item.index() : index,
                    log_time_from_ms(has_own_clock ? item.log_time_ms() : record.log_time_ms()),
-                   wall_time_from_ms(has_own_clock ? item.wall_time_ms() : record.wall_time_ms())};
+                   wall_time_from_ms(has_own_clock ? item.wall_time_ms() : record.wall_time_ms()), level};
     tell(at, {item.event()}, item.fact());
     touched.emplace(event_number{item.event()}, at);
   }
@@ -108,6 +115,8 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
     chairs.end_entry(at, event);
     stock.end_entry(at, event);
     money.end_entry(at, event);
+    limits.end_entry(at, event);
+    standby.end_entry(event);
     lines.end_entry(at, event);
     if (lines.removed(event)) {
       chairs.group_ended(event);
@@ -130,12 +139,16 @@ void checkers::tell(const entry_stamp& at, event_number event, std::string_view 
       [&](const auto& f) {
         if constexpr (requires { chairs.on(at, event, f); })
           chairs.on(at, event, f);
+        if constexpr (requires { standby.on(at, event, f); })
+          standby.on(at, event, f);
         if constexpr (requires { lines.on(at, event, f); })
           lines.on(at, event, f);
         if constexpr (requires { stock.on(at, event, f); })
           stock.on(at, event, f);
         if constexpr (requires { money.on(at, event, f); })
           money.on(at, event, f);
+        if constexpr (requires { limits.on(at, event, f); })
+          limits.on(at, event, f);
       },
       *fact);
   if (on_fact)
@@ -158,6 +171,7 @@ void checkers::published(const entry_stamps& stamps, const std::vector<partition
   }
   for (const auto& [event, board] : boards) {
     lines.compare(stamps.at(event), *board);
+    standby.compare(stamps.at(event), *board);
     money.compare(*board);
   }
   for (const auto& [key, block] : blocks)

@@ -4,9 +4,12 @@
 #include "check_answers.hpp"
 #include "check_chairs.hpp"
 #include "check_cluster.hpp"
+#include "check_joins.hpp"
+#include "check_limits.hpp"
 #include "check_line.hpp"
 #include "check_money.hpp"
 #include "check_replay.hpp"
+#include "check_standby.hpp"
 #include "check_stock.hpp"
 #include "check_tokens.hpp"
 #include "history.hpp"
@@ -36,6 +39,9 @@ public:
   answer_checker answers;
   replay_checker replay;
   token_checker tokens;
+  limit_checker limits;
+  standby_checker standby;
+  join_checker joins;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
   /// For the reconciler, as the models learn of them; may be null.
@@ -45,6 +51,8 @@ public:
   /// One life of a node.
   using process = std::pair<node_id, std::uint64_t>;
 
+  /// A replica delivers a message of this entry. Feed records do not have the feature level.
+  void executes(partition_id partition, log_index index, std::uint32_t level);
   /// The facts of one entry, from any replica; the models hear of them when the leader has executed it.
   void feed(partition_id partition, const partition::feed_out& f);
   /// A leader executed its log up to here: the models follow.
@@ -94,7 +102,8 @@ private:
     process leader{};
     log_index index = 0;
     log_index heard = 0;
-    std::map<log_index, std::string> waiting; // facts nobody who leads has executed yet
+    std::map<log_index, std::string> waiting;          // facts nobody who leads has executed yet
+    std::map<log_index, std::uint32_t> levels{{0, 1}}; // by the first entry that had each
   };
 
   void tell(partition_id partition, log_index index, const std::string& record);

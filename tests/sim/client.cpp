@@ -58,8 +58,11 @@ void network::back(const exchange_pointer& x, const node_answer& a, std::uint32_
   if (x->answered)
     return;
   if (!a.reply) {
-    if (x->tries == attempt)
-      again(x, run_.dice.between(20, 300) * ms);
+    if (x->tries != attempt)
+      return;
+    if (!run_.stormy && a.why == errc::overloaded)
+      ++x->shed;
+    again(x, run_.dice.between(20, 300) * ms);
     return;
   }
   x->answered = true;
@@ -67,7 +70,7 @@ void network::back(const exchange_pointer& x, const node_answer& a, std::uint32_
 }
 
 void network::again(const exchange_pointer& x, micros wait) {
-  if (x->tries >= tries_max) {
+  if (x->tries - x->shed >= tries_max) {
     x->answered = true; // whatever comes now, nobody listens
     x->done({nullptr, true});
     return;

@@ -49,6 +49,7 @@ private:
     handler done;
     bool is_query = false;
     std::uint32_t tries = 0;
+    std::uint32_t shed = 0; // tries after the storm that a full queue refused; the run's deadlines bound those
     bool answered = false;
     node_id node; // whose bridge is asked; another one after every failure
   };

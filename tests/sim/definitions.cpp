@@ -43,7 +43,7 @@ void definition_book::draw_manners(admission_settings& a) {
 }
 
 void definition_book::draw_cancel_deadline() {
-  if (run_.level() < cancel_deadline_level || deadlines_.below(4) != 0)
+  if (run_.level() < cancel_deadline_level || deadlines_.below(3) != 0)
     return;
   constexpr std::chrono::seconds month{30 * 86'400};
   auto soon = run_.wall() + milliseconds{deadlines_.between(-2'000, 20'000)};
@@ -51,6 +51,7 @@ void definition_book::draw_cancel_deadline() {
   now_.cancel_until = {};
   switch (deadlines_.below(8)) {
   case 0:
+  case 4:
     now_.cancel_until.never = true;
     return;
   case 1:
@@ -61,9 +62,6 @@ void definition_book::draw_cancel_deadline() {
     return;
   case 3:
     now_.starts_at = soon;
-    return;
-  case 4:
-    now_.cancel_until.never = run_.options.seed % 3 == 0;
     return;
   default:
     return; // postponed: buyers can cancel again
@@ -146,6 +144,7 @@ event_definition definition_book::first() {
   d.warm_up = is_gated ? warm_up_policy::require : warm_up_policy::warn;
   draw_cancel_deadline();
   draw_payment();
+  queue_.vary(d, 2);
   return d;
 }
 
@@ -167,6 +166,7 @@ event_definition definition_book::next() {
   draw_cancel_deadline();
   if (accounts_.below(run_.settings.level_5_from > 0 ? 2 : 4) == 0)
     draw_payment();
+  queue_.vary(now_, 8);
   if (now_.sale_opens_at || now_.sale_closes_at)
     now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
@@ -174,6 +174,18 @@ event_definition definition_book::next() {
   now_.admission.users_per_minute = fresh_rate(60, 6'000);
   if (run_.dice.coin())
     now_.name = "Event " + slug_ + " at rate " + std::to_string(now_.admission.users_per_minute);
+  return now_;
+}
+
+event_definition definition_book::postponed() {
+  queue_.postpone(now_);
+  now_.admission.users_per_minute = fresh_rate(60, 6'000);
+  return now_;
+}
+
+event_definition definition_book::without_raffle() {
+  now_.raffle = false;
+  now_.admission.users_per_minute = fresh_rate(60, 6'000);
   return now_;
 }
 
@@ -322,6 +334,14 @@ admission_patch definition_book::patch() {
     p.set<&admission_settings::admit_by_stock>(a.admit_by_stock ? 1 : 0);
     p.set<&admission_settings::queue_above_per_minute>(a.queue_above_per_minute);
   }
+  return p;
+}
+
+admission_patch definition_book::patch(admission_mode mode) {
+  auto& a = now_.admission;
+  admission_patch p;
+  p.set<&admission_settings::users_per_minute>(a.users_per_minute = fresh_rate(60, 6'000));
+  p.set<&admission_settings::mode>(static_cast<std::uint32_t>(a.mode = mode));
   return p;
 }
 

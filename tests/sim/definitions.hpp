@@ -1,6 +1,7 @@
 // Event definitions as operators write them, drawn and changed at random, always small.
 #pragma once
 
+#include "queue_settings.hpp"
 #include "scene.hpp"
 
 #include "core/hash.hpp"
@@ -16,14 +17,21 @@ class definition_book {
 public:
   definition_book(scene& run, std::string slug)
       : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))},
-        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)}, accounts_{mix(run.options.seed ^ hash_of(slug_) ^
-                                                                                     0xACC2)} {}
+        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)},
+        accounts_{mix(run.options.seed ^ hash_of(slug_) ^ 0xACC2)}, queue_{run, mix(run.options.seed ^ hash_of(slug_) ^
+                                                                                    0x9E0E)} {}
 
   domain::event_definition first();
   /// One or a few changes: seats, areas, prices, rates, times, limits.
   domain::event_definition next();
   /// New admission settings, all or only some, always with a rate never used before.
   domain::admission_patch patch();
+
+  /// The same event with its opening a few seconds from now.
+  domain::event_definition postponed();
+  domain::event_definition without_raffle();
+  /// Sets the mode, and a new rate.
+  domain::admission_patch patch(domain::admission_mode mode);
 
   /// Told so, the operator goes back to it when a later one is refused.
   void accepted(const domain::event_definition& d) { accepted_ = d; }
@@ -58,6 +66,7 @@ private:
   chance edits_;     // dice of their own: what seeds did before edits were made, most of them still do
   chance deadlines_; // a separate stream, so that the other draws of a seed do not depend on it
   chance accounts_;  // likewise
+  queue_settings queue_;
   domain::event_definition now_;
   std::optional<domain::event_definition> accepted_;
   std::uint32_t seats_made_ = 0;

@@ -4,7 +4,8 @@ namespace sluice::simulation {
 
 using domain::event_action;
 
-operator_client::operator_client(scene& run, network& net) : run_{run}, net_{net} {
+operator_client::operator_client(scene& run, network& net)
+    : run_{run}, net_{net}, queue_dice_{mix(run.options.seed) ^ 0x9E0F} {
   for (std::uint32_t i = 0; i < run.settings.events; ++i)
     shows_.push_back({"show" + std::to_string(i + 1), {}, nullptr, false});
 }
@@ -19,6 +20,9 @@ void operator_client::begin() {
   for (std::size_t i = 0; i < shows_.size(); ++i)
     enrol(i);
   think();
+  if (run_.options.level_max >= queue_rules_level && !run_.options.speed && run_.options.spike == 0 &&
+      queue_dice_.coin())
+    interrupt_sales();
 }
 
 void operator_client::think() {
@@ -28,6 +32,61 @@ void operator_client::think() {
     act(static_cast<std::size_t>(run_.dice.below(shows_.size())));
     think();
   });
+}
+
+void operator_client::interrupt_sales() {
+  run_.time.after(queue_dice_.about(8 * second), [this] {
+    if (!run_.stormy)
+      return;
+    auto which = static_cast<std::size_t>(queue_dice_.below(shows_.size()));
+    if (shows_[which].defined && run_.level() >= queue_rules_level)
+      queue_dice_.coin() ? postpone(which) : pause_briefly(which);
+    interrupt_sales();
+  });
+}
+
+/// Soon after the new opening, a raffle is drawn, removed or reopened.
+void operator_client::postpone(std::size_t which) {
+  auto d = shows_[which].book->postponed();
+  define(which, d);
+  if (!d.raffle)
+    return;
+  auto wait = ((*d.sale_opens_at - run_.wall()).count() + queue_dice_.between(0, 1'500)) * ms;
+  later(which, wait, [this, which] {
+    auto choice = queue_dice_.below(6);
+    if (choice < 3)
+      draw(which);
+    else if (choice < 5)
+      define(which, shows_[which].book->without_raffle());
+    else
+      postpone(which);
+  });
+}
+
+/// In half of the pauses the mode becomes `off`, which admits everybody at the end of the pause and nobody before.
+void operator_client::pause_briefly(std::size_t which) {
+  control(which, event_action::pause);
+  auto length = queue_dice_.between(300, 4'000) * ms;
+  if (queue_dice_.coin())
+    later(which, length / 2,
+          [this, which] { set_admission(which, shows_[which].book->patch(domain::admission_mode::off)); });
+  later(which, length, [this, which] { control(which, event_action::resume); });
+}
+
+void operator_client::later(std::size_t which, micros wait, std::function<void()> action) {
+  run_.time.after(wait, [this, which, number = shows_[which].number, action = std::move(action)] {
+    if (run_.stormy && shows_[which].number == number)
+      action();
+  });
+}
+
+void operator_client::set_admission(std::size_t which, const domain::admission_patch& patch) {
+  net_.call(
+      entity_ref::of_event(shows_[which].number),
+      [patch] {
+        return domain::set_admission{patch, "operator"};
+      },
+      [](const outcome&) {});
 }
 
 void operator_client::enrol(std::size_t which) {
@@ -119,12 +178,7 @@ void operator_client::act(std::size_t which) {
   if (choice < 35)
     define(which, s.book->next());
   else if (choice < 55)
-    net_.call(
-        entity_ref::of_event(s.number),
-        [p = s.book->patch()] {
-          return domain::set_admission{p, "operator"};
-        },
-        [](const outcome&) {});
+    set_admission(which, s.book->patch());
   else if (choice < 70)
     control(which, event_action::open);
   else if (choice < 78)

@@ -5,6 +5,7 @@
 #include "definitions.hpp"
 #include "scene.hpp"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -34,6 +35,13 @@ public:
 
 private:
   void think();
+  /// From feature level 5: postponements and pauses that end within the run.
+  void interrupt_sales();
+  void postpone(std::size_t which);
+  void pause_briefly(std::size_t which);
+  /// Does something to the event later, unless the storm is over or the event was removed.
+  void later(std::size_t which, micros wait, std::function<void()> action);
+  void set_admission(std::size_t which, const domain::admission_patch& patch);
   void steer(std::size_t which);
   void draw(std::size_t which);
   void act(std::size_t which);
@@ -43,6 +51,7 @@ private:
 
   scene& run_;
   network& net_;
+  chance queue_dice_; // a separate stream for interrupt_sales
   std::vector<show> shows_;
 };
 

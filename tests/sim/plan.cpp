@@ -20,6 +20,11 @@ std::bitset<static_cast<std::size_t>(fault::count_)> struck(chance& dice, const 
   on[static_cast<std::size_t>(fault::flipped_state)] = chance{mix(options.seed) ^ 0xF1}.below(4) == 0;
   for (auto f = static_cast<std::size_t>(fault::late_authorisation); f < on.size(); ++f)
     on[f] = chance{mix(options.seed) ^ (0xBA2C00 + f)}.coin();
+  // Few runs reach the situations in which these strike, so they are on in three runs of four.
+  chance rare{mix(options.seed) ^ 0xACC9};
+  for (auto f : {fault::hidden_payment, fault::pending_refund, fault::late_webhook})
+    if (rare.coin())
+      on.set(static_cast<std::size_t>(f));
   if (dice.below(12) == 0)
     on.reset();                                               // the engine in peace
   on.set(static_cast<std::size_t>(fault::overtaken_message)); // in the runs whose links do not keep their order
@@ -110,14 +115,14 @@ void draw_payments(plan& p, const run_options& options) {
   m.stored_error = rate(fault::stored_error, 150, 600);
   m.late_payment = rate(fault::late_payment, 200, 700);
   m.wrong_amount = rate(fault::wrong_amount, 200, 500);
-  m.hidden_payment = rate(fault::hidden_payment, 300, 1'000);
-  m.pending_refund = rate(fault::pending_refund, 200, 800);
+  m.hidden_payment = rate(fault::hidden_payment, 700, 1'000);
+  m.pending_refund = rate(fault::pending_refund, 500, 900);
   m.failed_refund = rate(fault::failed_refund, 200, 600);
   m.dashboard_refund = rate(fault::dashboard_refund, 250, 700);
   m.dispute = rate(fault::dispute, 200, 500);
   m.webhook_lost = rate(fault::lost_webhook, 200, 1'000);
   m.webhook_repeated = rate(fault::repeated_webhook, 500, 1'000);
-  m.webhook_late = rate(fault::late_webhook, 100, 600);
+  m.webhook_late = rate(fault::late_webhook, 400, 900);
   m.refused_key_every = static_cast<micros>(rate(fault::refused_key, 5'000, 20'000)) * ms;
 }
 

@@ -246,7 +246,8 @@ void replica::deliver(entity& e, const partition::delivery& d) {
   if (executing_ != d.index)
     stamps_.clear();
   executing_ = d.index;
-  stamps_[e.ref.event] = {id_, d.as_of, d.now.log, d.now.wall};
+  stamps_[e.ref.event] = {id_, d.as_of, d.now.log, d.now.wall, d.now.level};
+  node_.all_checkers().executes(id_, d.index, d.now.level);
   if (e.ref.kind == entity_kind::event)
     node_.all_checkers().lines.addressed(stamps_[e.ref.event], e.ref.event);
   if (!core_->slots().is_shifted(e.ref.event)) // else it has a clock of its own
@@ -277,7 +278,7 @@ void replica::save(const entity_pointer& e, const partition::save_request& s) {
 void replica::ask(entity& e, partition::ask& a) {
   if (!wake(e))
     return;
-  entry_stamps stamps{{e.ref.event, {id_, a.as_of, a.now.log, a.now.wall}}};
+  entry_stamps stamps{{e.ref.event, {id_, a.as_of, a.now.log, a.now.wall, a.now.level}}};
   node_.answer(id_, a.index, stamps, {{a.what.from, a.as_of, e.shell->ask(a.now, a.what.body)}}, true);
 }
 

@@ -212,6 +212,14 @@ enum class deed : std::uint8_t {
   assigned,
   event_cancelled,
   capped,
+  // the queue's rules from feature level 5
+  held_for_party,
+  member_joined,  // alone, after the party's visit
+  rejoin_refused, // with another access code or party
+  stood_by,       // boards on which the stock serves nobody who waits
+  wait_restarted, // tickets whose timeout started again after a suspension
+  visit_restarted,
+  raffle_withdrawn, // removed or reopened after its entry had closed
   count_,
 };
 
@@ -283,7 +291,14 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "restored",
                                                                                           "assigned",
                                                                                           "event_cancelled",
-                                                                                          "capped"};
+                                                                                          "capped",
+                                                                                          "held_for_party",
+                                                                                          "member_joined",
+                                                                                          "rejoin_refused",
+                                                                                          "stood_by",
+                                                                                          "wait_restarted",
+                                                                                          "visit_restarted",
+                                                                                          "raffle_withdrawn"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};

@@ -10,8 +10,10 @@ namespace sluice::simulation {
 
 user_client::user_client(scene& run, checkers& all, network& net, const operator_client& operators, page_buyers& pages,
                          shop& external, std::string name)
-    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, pages_{pages}, shop_{external},
-      name_{std::move(name)}, payment_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0xACC3)} {}
+    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, pages_{pages}, shop_{external}, name_{std::move(
+                                                                                                       name)},
+      payment_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0xACC3)}, queue_dice_{mix(run.options.seed ^
+                                                                                      hash_of(name_) ^ 0x9E10)} {}
 
 void user_client::begin() {
   think();
@@ -112,6 +114,21 @@ void user_client::call(entity_ref to, network::maker make, network::handler done
 
 // ---- the line ------------------------------------------------------------------------------------------------------
 
+void user_client::vary_join(domain::join& wish, const domain::event_definition& d) {
+  if (d.party_size > 1 && queue_dice_.below(3) == 0) {
+    wish.party.clear();
+    for (auto others = queue_dice_.between(1, d.party_size - 1); others > 0; --others) {
+      // Guests never join by themselves, and so are often free. Several users name the same ones.
+      auto member = queue_dice_.coin() ? "guest" + std::to_string(queue_dice_.between(1, 4))
+                                       : "user" + std::to_string(queue_dice_.between(1, run_.settings.users));
+      if (member != name_ && std::ranges::count(wish.party, member) == 0)
+        wish.party.push_back(std::move(member));
+    }
+  }
+  if (queue_dice_.below(40) == 0)
+    wish.access_code = "UNKNOWN";
+}
+
 /// Sometimes with a friend, who may have a place already.
 void user_client::join() {
   std::vector<std::string> party;
@@ -123,12 +140,13 @@ void user_client::join() {
   std::string code;
   if (placed != nullptr && !placed->definition.lanes.empty() && whim / 100 % 3 == 0)
     code = placed->definition.lanes[whim / 300 % placed->definition.lanes.size()].codes.front();
+  domain::join wish{name_, false, party, code};
+  bool is_varied = placed != nullptr && run_.level() >= queue_rules_level;
+  if (is_varied)
+    vary_join(wish, placed->definition);
   call(
-      event(),
-      [name = name_, party, code] {
-        return domain::join{name, false, party, code};
-      },
-      [this, joined = event_](const outcome& o) {
+      event(), [wish] { return wish; },
+      [this, joined = event_, is_varied](const outcome& o) {
         if (const auto* t = o.as<domain::ticket_reply>()) {
           if (joined != event_) { // the user has left that event meanwhile
             tickets_.push_back({joined, t->ticket});
@@ -140,6 +158,9 @@ void user_client::join() {
             if (t->state == domain::ticket_state::admitted && run_.dice.below(3) == 0)
               dawdle(*t);
           }
+        } else if (is_varied && (o.why() == errc::already_queued || o.why() == errc::bad_value)) {
+          if (ticket_ && joined == event_ && queue_dice_.below(4) == 0)
+            leave(); // to join again with the code or party
         } else if (o.reply) {
           event_ = {};
         }
@@ -167,7 +188,7 @@ void user_client::claim() {
         if (const auto* visit = o.as<domain::visit_reply>()) {
           admission_ = visit->id;
           entry_ = visit->ticket;
-        } else if (o.why() != errc::ok) {
+        } else if (o.why() != errc::ok && o.why() != errc::event_not_open) { // a postponed turn is kept
           forget_visit();
         }
       });

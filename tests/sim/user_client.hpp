@@ -61,6 +61,8 @@ private:
   void inside();
   void forget_visit();
 
+  /// Adds a party or an access code, which may differ from those of the live ticket or be invalid.
+  void vary_join(domain::join& wish, const domain::event_definition& d);
   void join();
   void claim();
   void dawdle(const domain::ticket_reply& t);
@@ -102,6 +104,7 @@ private:
   shop& shop_;
   std::string name_;
   chance payment_dice_; // for what needs feature level 5
+  chance queue_dice_;   // likewise
   std::uint64_t joins_ = 0;
   std::uint64_t looks_ = 0;
   bool busy_ = false;

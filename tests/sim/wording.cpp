@@ -41,6 +41,13 @@ std::string words_for(const domain::refund_record& r) {
   return text;
 }
 
+std::string party_words(const std::vector<std::string>& party) {
+  std::string text;
+  for (const auto& member : party)
+    text += " +" + member;
+  return text;
+}
+
 } // namespace
 
 std::string words_for(const domain::fact& f) {
@@ -52,7 +59,7 @@ std::string words_for(const domain::fact& f) {
           },
           [](const domain::user_joined& x) {
             return "joined " + x.user + " ticket " + number(x.ticket.value) +
-                   (x.lane > 0 ? " lane " + number(x.lane) : std::string{});
+                   (x.lane > 0 ? " lane " + number(x.lane) : std::string{}) + party_words(x.party);
           },
           [](const domain::users_admitted& x) {
             std::string text = "admitted";
@@ -109,6 +116,7 @@ std::string words_for(const domain::fact& f) {
           [](const domain::order_stated& x) { return "stated " + x.statement; },
           [](const domain::payment_stepped& x) { return "a step of payment " + brief(x.reservation); },
           [](const domain::user_called& x) { return x.user + " is called"; },
+          [](const domain::user_rescheduled& x) { return x.user + " is told of the new schedule"; },
           [](const domain::sale_checked& x) { return "check: " + x.what; },
           [](const domain::visits_renewed& x) {
             std::string text = "renewed:";
@@ -124,7 +132,10 @@ std::string words_for(const domain::fact& f) {
 std::string words_for(const test::any_message& m) {
   return m.visit(overloaded{
       [](const domain::define_event& x) {
-        auto text = "define rate " + number(x.definition.admission.users_per_minute);
+        auto text = "define rate " + number(x.definition.admission.users_per_minute) + " limit " +
+                    number(x.definition.limit_per_user);
+        text += x.definition.raffle ? " raffle" : "";
+        text += x.definition.admission.admit_by_stock ? " by stock" : "";
         if (const auto& opens = x.definition.sale_opens_at)
           text += " opens " + std::to_string(to_ms(*opens));
         if (const auto& closes = x.definition.sale_closes_at)
@@ -135,7 +146,7 @@ std::string words_for(const test::any_message& m) {
       [](const domain::set_admission& x) {
         return "set_admission rate " + number(x.patch.get<&domain::admission_settings::users_per_minute>().value_or(0));
       },
-      [](const domain::join& x) { return "join " + x.user; },
+      [](const domain::join& x) { return "join " + x.user + party_words(x.party) + " " + x.access_code; },
       [](const domain::leave& x) { return "leave " + x.user + " " + number(x.ticket.value); },
       [](const domain::steer& x) { return "steer " + number(x.users_per_minute); },
       [](const domain::draw_places& x) { return "draw_places " + x.seed; },

@@ -1,0 +1,75 @@
+// Nobody exceeds the limit per user, alone or through parties. No feed record says which member a party's seat counts for,
+// so this checker searches for any assignment of seats to people that keeps every limit.
+#pragma once
+
+#include "check_chairs.hpp"
+#include "check_line.hpp"
+#include "history.hpp"
+#include "scene.hpp"
+
+#include "domain/facts.hpp"
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace sluice::simulation {
+
+class limit_checker {
+public:
+  limit_checker(scene& run, const history& asked, const line_checker& lines, const chair_checker& chairs)
+      : run_{run}, asked_{asked}, lines_{lines}, chairs_{chairs} {}
+
+  void on(const entry_stamp& at, event_number event, const domain::turn_claimed& f);
+  void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
+  void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
+  /// Checks the holds that the entry made.
+  void end_entry(const entry_stamp& at, event_number event);
+
+  /// Whether a seat certainly counts for the user.
+  bool has_seat(event_number event, const std::string& user) const;
+  /// Whether a seat may have counted for the user at some time from the entry `since` on. Holds that the present visit has
+  /// given up before the entry `now` do not count.
+  bool may_have_seat(event_number event, const std::string& user, log_index since, log_index now) const;
+  /// Whether the visit has seats, in whatever stage.
+  bool has_seats(event_number event, ticket_number visit) const;
+  /// At least the number of people for whom purchases have been made.
+  std::uint64_t buyers_max(event_number event) const;
+
+private:
+  /// The seats of one hold, also after it has become a booking.
+  struct purchase {
+    ticket_number visit;
+    std::vector<std::string> people;
+    std::uint32_t seats = 0;
+    std::uint32_t limit = 0; // per person, when it was held
+    bool was_confirmed = false;
+  };
+
+  struct sale {
+    std::map<hold_id, purchase> purchases;
+    std::set<hold_id> begun; // in this entry
+    std::uint64_t buyers_max = 0;
+    std::set<std::string> exempt;              // were in a party that was claimed before queue_rules_level
+    std::set<std::string> assignees;           // were given a restored booking, which no limit refuses
+    std::map<std::string, log_index> had_seat; // until this entry
+    std::map<std::string, log_index> gave_up;  // a hold of the present visit, in this entry
+  };
+
+  void add_seats(const entry_stamp& at, event_number event, sale& s, const hold_id& hold, std::uint32_t seats);
+  void remove_seats(const entry_stamp& at, event_number event, sale& s, const hold_id& hold, std::uint32_t seats);
+  static bool is_exempt(const sale& s, const purchase& p);
+  /// Whether some of its people can take the seats of a new hold and stay within its limit.
+  static bool fits(const sale& s, const purchase& added);
+
+  scene& run_;
+  const history& asked_;
+  const line_checker& lines_;
+  const chair_checker& chairs_;
+  std::map<event_number, sale> sales_;
+};
+
+} // namespace sluice::simulation

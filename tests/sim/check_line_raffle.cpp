@@ -1,0 +1,79 @@
+// A raffle can be reproduced from its seed, and cannot be withdrawn unnoticed.
+#include "check_line.hpp"
+
+#include "core/sha256.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::simulation {
+
+using domain::ticket_state;
+
+void line_checker::time_raffle(const entry_stamp& at, line& l) {
+  using raffle = raffle_stage;
+  const auto& d = *l.definition;
+  bool has_opened = l.flags.opened || !d.sale_opens_at || at.wall >= *d.sale_opens_at;
+  if (!has_opened)
+    l.raffle = l.raffle == raffle::drawn ? raffle::drawn : raffle::gathering;
+  else if (l.raffle == raffle::awaits_draw && !d.raffle)
+    l.raffle = raffle::over;
+  else if (l.raffle == raffle::gathering)
+    l.raffle = d.raffle && l.waiting > 0 ? raffle::awaits_draw : raffle::over;
+}
+
+/// Computed again: those who took part by the hash of seed and ticket, the others behind them as they came.
+void line_checker::on(const entry_stamp& at, event_number event, const domain::places_drawn& f) {
+  auto* l = known(at, event, "a draw");
+  if (l == nullptr)
+    return;
+  if (l->raffle != raffle_stage::awaits_draw)
+    return fail(at, event, "lots were drawn, though the event has no raffle, or people can still enter it");
+  ++run_.counts[deed::drawn];
+  std::vector<std::pair<std::string, ticket_number>> lots;
+  for (std::uint32_t t = 1; t <= l->tickets.size(); ++t)
+    if (l->at({t})->state == ticket_state::waiting)
+      lots.emplace_back(t <= f.entrants.value ? hex_of(sha256(f.seed + ":" + std::to_string(t))) : "later",
+                        ticket_number{t});
+  std::sort(lots.begin(), lots.end());
+  if (lots.size() != f.tickets.size())
+    return fail(at, event,
+                "lots were drawn for " + std::to_string(f.tickets.size()) + " people, but " +
+                    std::to_string(lots.size()) + " wait");
+  if (!lots.empty())
+    l->now_serving = {static_cast<std::uint32_t>(l->tickets.size())};
+  for (std::size_t i = 0; i < lots.size(); ++i) {
+    auto t = f.tickets[i];
+    if (lots[i].second != t)
+      return fail(at, event, "the lot of ticket " + std::to_string(t.value) + " is not place " + std::to_string(i + 1));
+    auto anew = *l->at(t);
+    anew.since = at.log;
+    anew.former = t;
+    l->at(t)->state = ticket_state::drawn;
+    l->tickets.push_back(anew);
+    ticket_number given{static_cast<std::uint32_t>(l->tickets.size())};
+    l->latest[anew.user] = given;
+    for (const auto& other : anew.party)
+      l->shares[other] = given;
+  }
+  l->first.clear();
+  l->raffle = raffle_stage::drawn;
+}
+
+void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, line& l,
+                                    const domain::event_changed& f) {
+  bool is_known = f.what == "raffle_reopened" || (f.what == "raffle_removed" && !l.definition->raffle);
+  if (!is_known || at.level < queue_rules_level || l.raffle == raffle_stage::drawn)
+    return fail(at, event, "'" + f.what + "' does not fit the event's raffle");
+  ++run_.counts[deed::raffle_withdrawn];
+  l.owes_raffle_record = false;
+}
+
+/// Once entry has closed, the operator can predict the result. So the feed must show a raffle that is not drawn then.
+void line_checker::check_raffle_record(const entry_stamp& at, event_number event, line& l) {
+  bool is_withdrawn = l.raffle == raffle_stage::gathering || l.raffle == raffle_stage::over;
+  if (std::exchange(l.owes_raffle_record, false) && is_withdrawn && !l.removed)
+    fail(at, event, "the raffle was removed or reopened after its entry had closed, and no record says so");
+}
+
+} // namespace sluice::simulation

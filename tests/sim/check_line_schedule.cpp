@@ -1,0 +1,198 @@
+// The event's phase: its definitions, its schedule and what operators do.
+#include "check_line.hpp"
+
+#include "core/wall_correction.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::simulation {
+
+void line_checker::on(const entry_stamp& at, event_number event, const domain::event_changed& f) {
+  auto& l = lines_[event];
+  if (l.removed && l.removed_at != at.index)
+    return fail(at, event, "'" + f.what + "' after it was removed");
+  if (f.what == "checked")
+    return; // by itself, when the feature level rose
+  if (f.what != "defined" && !l.definition)
+    return fail(at, event, "'" + f.what + "' before it was defined");
+  if (f.what == "steered")
+    return steered(at, event, l, f);
+  if (f.what == "capped")
+    return capped(at, event, l, f);
+  if (f.what.starts_with("raffle_"))
+    return raffle_withdrawn(at, event, l, f);
+  if (f.by != "operator")
+    return fail(at, event, "'" + f.what + "' does not say who did it");
+  if (f.what == "defined") {
+    defined(at, event, l, f);
+  } else if (f.what == "rescheduled") {
+    if (!std::exchange(l.owes_rescheduled, false))
+      return fail(at, event, "it was rescheduled, but neither its start nor its opening moved");
+  } else if (f.what == "admission") {
+    const auto* patch = asked_.patched(event, f.users_per_minute);
+    if (patch == nullptr)
+      return fail(at, event, "admission settings nobody asked for");
+    l.definition->admission = domain::patched(l.definition->admission, *patch);
+    if (l.definition->admission.max_active_users != f.max_active_users)
+      return fail(at, event, "another cap than asked for");
+    settings_changed(at, l);
+  } else {
+    controlled(at, event, l, f);
+  }
+  allow_for_suspension(at, event, l);
+}
+
+void line_checker::defined(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f) {
+  const auto* d = asked_.defined(event, f.users_per_minute);
+  if (d == nullptr || d->admission.max_active_users != f.max_active_users)
+    return fail(at, event, "a definition nobody asked for");
+  ++run_.counts[l.definition ? deed::redefined : deed::defined];
+  if (l.defined_at != at.index)
+    l.replaced.clear();
+  if (l.definition) {
+    const auto& before = *l.definition;
+    if (d->warm_up == domain::warm_up_policy::require && is_selling(event, l, at.wall) != l.was_selling)
+      l.may_be_cold = l.was_selling = true;
+    bool moves_opening = d->sale_opens_at != before.sale_opens_at;
+    if (moves_opening && d->sale_opens_at && at.wall < *d->sale_opens_at)
+      back_to_schedule(at, l);
+    if (at.level >= queue_rules_level) {
+      l.owes_rescheduled = moves_opening || d->starts_at != before.starts_at;
+      l.owes_raffle_record = l.owes_raffle_record || l.raffle == raffle_stage::awaits_draw;
+    }
+    if (!std::ranges::equal(d->lanes, before.lanes, {}, &domain::lane_definition::weight,
+                            &domain::lane_definition::weight))
+      l.turns.clear();
+    l.replaced.push_back(before);
+  }
+  l.definition = *d;
+  l.is_warm = false;
+  l.defined_at = at.index;
+  l.is_forced = l.is_forced || !f.detail.empty();
+  settings_changed(at, l);
+}
+
+void line_checker::controlled(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f) {
+  if (f.what == "cancellation_finished") {
+    if (!l.cancelled_at || std::exchange(l.cancellation_finished, true))
+      fail(at, event, "a cancellation finished twice, or never began");
+    return;
+  }
+  if (!asked_.controlled(event, f.what))
+    return fail(at, event, "'" + f.what + "', which nobody asked for");
+  ++run_.counts[deed::controlled];
+  if (f.what == "open")
+    l.flags = {true, false, false, false};
+  else if (f.what == "pause")
+    l.flags.paused = true;
+  else if (f.what == "resume")
+    (l.flags.paused ? l.flags.paused : l.flags.draining) = false;
+  else if (f.what == "drain")
+    l.flags.draining = true;
+  else if (f.what == "close") {
+    l.flags.closed = true;
+    if (auto opens = l.definition->sale_opens_at; opens && at.wall < *opens)
+      back_to_schedule(at, l);
+  } else if (f.what == "cancelled") {
+    if (std::exchange(l.cancelled_at, at.index))
+      return fail(at, event, "it was cancelled twice");
+    ++run_.counts[deed::event_cancelled];
+  } else if (f.what == "removed") {
+    l.removed = true;
+    l.removed_at = at.index;
+    ++run_.counts[deed::removed];
+  }
+}
+
+void line_checker::on(const entry_stamp&, event_number event, const domain::sale_checked& f) {
+  if (f.what == "warmed_up" || f.what == "warm_up_failed")
+    lines_[event].is_warm = f.what == "warmed_up";
+}
+
+/// What was done by hand counts no more.
+void line_checker::back_to_schedule(const entry_stamp& at, line& l) {
+  constexpr std::uint32_t schedule_level = 4;
+  if (at.level >= schedule_level)
+    l.flags = {};
+}
+
+void line_checker::follow_schedule(const entry_stamp& at, event_number event, line& l) {
+  l.was_selling = is_selling(event, l, at.wall);
+  l.awaited_draw = l.raffle == raffle_stage::awaits_draw;
+  if (!may_pass(l, at.wall))
+    l.could_pass_since.reset();
+  if (l.addressed.contains(at.index))
+    follow_suspensions(at, event, l);
+}
+
+bool line_checker::is_cold(const line& l) {
+  return l.definition->warm_up == domain::warm_up_policy::require && !l.is_warm && !l.was_selling && !l.flags.opened;
+}
+
+bool line_checker::is_selling(event_number event, const line& l, wall_time now) const {
+  using enum domain::event_phase;
+  auto p = phase(event, l, now);
+  return p != scheduled && p != prequeue && p != closed;
+}
+
+bool line_checker::may_pass(const line& l, wall_time now) {
+  const auto& d = *l.definition;
+  bool closed = l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now);
+  bool scheduled = !l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at;
+  bool awaits_draw = d.raffle && l.raffle == raffle_stage::awaits_draw;
+  return !closed && !scheduled && !l.flags.paused && !awaits_draw && !is_cold(l);
+}
+
+domain::event_phase line_checker::phase(event_number event, const line& l, wall_time now) const {
+  using domain::event_phase;
+  const auto& d = *l.definition;
+  if (l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now))
+    return event_phase::closed;
+  if (!l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at)
+    return now < *d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds} ? event_phase::scheduled
+                                                                              : event_phase::prequeue;
+  if (is_cold(l))
+    return event_phase::scheduled;
+  if (l.flags.paused)
+    return event_phase::paused;
+  if (d.raffle && l.raffle == raffle_stage::awaits_draw)
+    return event_phase::prequeue;
+  if (sold_out(event))
+    return event_phase::sold_out;
+  if (l.flags.draining)
+    return event_phase::draining;
+  return l.waiting > l.away ? event_phase::queueing : event_phase::open;
+}
+
+bool line_checker::fits_schedule(event_number event, domain::event_phase shown, wall_time now) const {
+  using enum domain::event_phase;
+  const auto& l = lines_.at(event);
+  if (l.removed || !l.definition || l.definition->warm_up == domain::warm_up_policy::require)
+    return true;
+  auto is_off_sale = [](domain::event_phase p) { return p == scheduled || p == prequeue || p == closed; };
+  for (auto offset = -2 * wall_lead_max; offset <= 2 * wall_lead_max; ++offset)
+    if (auto counted = phase(event, l, now + offset);
+        counted == shown || (!is_off_sale(counted) && !is_off_sale(shown)))
+      return true;
+  return false;
+}
+
+bool line_checker::sale_open(event_number event, wall_time now, bool before) const {
+  auto found = lines_.find(event);
+  if (found == lines_.end() || !found->second.definition)
+    return false;
+  const auto& l = found->second;
+  if (before ? l.was_cancelled : l.cancelled_at.has_value())
+    return false;
+  const auto& flags = before ? l.flags_before : l.flags;
+  auto opens = before ? l.opens_before : l.definition->sale_opens_at;
+  auto closes = before ? l.closes_before : l.definition->sale_closes_at;
+  // Blocks hear of a closing hour from the event, hence when it is next addressed: `seen` is when it last was.
+  bool closed = flags.closed || (closes && *closes <= std::min(l.seen, now));
+  bool scheduled = !flags.opened && opens && std::max(l.seen, now) < *opens; // the same after wall time fell
+  bool awaits_draw = l.definition->raffle && (before ? l.awaited_draw : l.raffle == raffle_stage::awaits_draw);
+  return !closed && !scheduled && !awaits_draw && !is_cold(l);
+}
+
+} // namespace sluice::simulation

@@ -1,0 +1,214 @@
+// Claims, visits and the end of tickets. Nothing expires early or late, or while its owner could not have entered.
+#include "check_line.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace sluice::simulation {
+
+using domain::ticket_state;
+
+namespace {
+
+bool is_postponed(domain::event_phase phase) {
+  return phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue;
+}
+
+bool keeps_people_out(domain::event_phase phase) {
+  return is_postponed(phase) || phase == domain::event_phase::paused;
+}
+
+} // namespace
+
+void line_checker::follow_suspensions(const entry_stamp& at, event_number event, line& l) {
+  if (at.level < queue_rules_level || l.removed)
+    return;
+  allow_for_suspension(at, event, l);
+  auto now = phase(event, l, at.wall);
+  bool waits_end = std::exchange(l.waits.is_on, keeps_people_out(now)) && !l.waits.is_on;
+  bool visits_end = std::exchange(l.visits.is_on, is_postponed(now)) && !l.visits.is_on;
+  if ((waits_end || visits_end) && now != domain::event_phase::closed)
+    restart_timeouts(at, event, l, waits_end, visits_end);
+}
+
+void line_checker::allow_for_suspension(const entry_stamp& at, event_number event, line& l) {
+  if (at.level < queue_rules_level || !l.definition)
+    return;
+  const auto& a = l.definition->admission;
+  auto now = phase(event, l, at.wall);
+  auto extend = [&at](log_time& grace, std::uint32_t timeout) {
+    grace = std::max(grace, at.log + std::chrono::seconds{timeout});
+  };
+  if (l.waits.is_on || l.may_be_cold || keeps_people_out(now))
+    l.waits.last_possible = at.log;
+  if (l.visits.is_on || l.may_be_cold || is_postponed(now)) {
+    l.visits.last_possible_at = at.index;
+    extend(l.claim_grace, a.claim_window_seconds);
+    extend(l.visit_grace, a.active_ttl_seconds);
+  }
+}
+
+void line_checker::restart_timeouts(const entry_stamp& at, event_number event, line& l, bool waits, bool visits) {
+  if (waits)
+    l.waits.restarted = at.log;
+  auto definitions = in_force(event, at.index);
+  for (auto& k : l.tickets) {
+    bool is_waiting = k.state == ticket_state::waiting;
+    if (domain::is_terminal(k.state) || !(is_waiting ? waits : visits))
+      continue;
+    ++run_.counts[is_waiting ? deed::wait_restarted : deed::visit_restarted];
+    if (is_waiting)
+      continue;
+    auto shortest = std::numeric_limits<std::uint32_t>::max();
+    for (const auto* d : definitions)
+      shortest = std::min(shortest, k.state == ticket_state::admitted ? d->admission.claim_window_seconds
+                                                                      : d->admission.active_ttl_seconds);
+    k.deadline = std::max(k.deadline, at.log + std::chrono::seconds{shortest});
+  }
+}
+
+void line_checker::check_expiry(const entry_stamp& at, event_number event, line& l, ticket_number t) {
+  follow_suspensions(at, event, l); // tickets expire at the beginning of a superstep
+  const auto& k = *l.at(t);
+  auto complain = [&](const std::string& how) {
+    fail(at, event, "ticket " + std::to_string(t.value) + " expired " + how, "timeouts");
+  };
+  if (is_suspended(l, k))
+    return complain("while it could not have entered");
+  if (auto due = earliest_expiry(l, k); at.log < due)
+    return complain(std::to_string((due - at.log).count()) + " ms early");
+  auto due = std::max(latest_expiry(l, k), l.rates.back().from); // settings may have made it due at once
+  if (due + line_patience < at.log)
+    complain(std::to_string((at.log - due).count()) + " ms late");
+}
+
+log_time line_checker::waiting_deadline(const line& l, const ticket& k, std::optional<log_time> restarted) {
+  const auto& a = l.definition->admission;
+  if (!k.is_away)
+    return std::max(k.since, restarted.value_or(k.since)) + std::chrono::seconds{a.waiting_ttl_seconds};
+  std::chrono::seconds timeout{std::min(a.away_ttl_seconds, a.waiting_ttl_seconds)};
+  return restarted ? std::max(k.deadline, *restarted + timeout) : k.deadline;
+}
+
+log_time line_checker::earliest_expiry(const line& l, const ticket& k) {
+  return k.state == ticket_state::waiting ? waiting_deadline(l, k, l.waits.restarted) : k.deadline;
+}
+
+log_time line_checker::latest_expiry(const line& l, const ticket& k) {
+  if (k.state == ticket_state::waiting)
+    return waiting_deadline(l, k, l.waits.last_possible);
+  return std::max(k.deadline, k.state == ticket_state::admitted ? l.claim_grace : l.visit_grace);
+}
+
+bool line_checker::is_suspended(const line& l, const ticket& k) {
+  return k.state == ticket_state::waiting ? l.waits.is_on : l.visits.is_on;
+}
+
+void line_checker::on(const entry_stamp& at, event_number event, const domain::user_called& f) {
+  const auto* k = find(event, f.ticket);
+  if (k == nullptr || k->user != f.user || k->state != ticket_state::admitted)
+    fail(at, event, f.user + " was told that it is their turn, but is not admitted");
+}
+
+void line_checker::on(const entry_stamp& at, event_number event, const domain::turn_claimed& f) {
+  auto* l = known(at, event, "a claim");
+  if (l == nullptr)
+    return;
+  ++run_.counts[deed::claimed];
+  auto* k = l->at(f.ticket);
+  bool was_asked = k != nullptr && asked_with(*l, f.ticket, [&](auto t) { return asked_.claimed(event, t, k->user); });
+  if (k == nullptr || k->state != ticket_state::admitted || !was_asked)
+    return fail(at, event,
+                "ticket " + std::to_string(f.ticket.value) + " was claimed, but not admitted or not asked for");
+  if (l->visits.is_on && is_postponed(phase(event, *l, at.wall)))
+    return fail(at, event, "ticket " + std::to_string(f.ticket.value) + " was claimed before the opening", "timeouts");
+  if (at.log >= latest_expiry(*l, *k))
+    return fail(at, event, "ticket " + std::to_string(f.ticket.value) + " was claimed after its window");
+  const auto& d = *l->definition;
+  k->state = ticket_state::active;
+  k->since = at.log;
+  k->deadline = at.log + std::chrono::seconds{d.admission.active_ttl_seconds};
+  k->claim_level = at.level;
+  l->last_visit[k->user] = f.ticket;
+  if (!k->party.empty())
+    l->party_leaders.insert(k->user);
+  l->limits[k->user] = d.limit_per_user;
+  l->visit_changed[k->user] = at.index;
+}
+
+void line_checker::on(const entry_stamp& at, event_number event, const domain::visits_renewed& f) {
+  auto* l = known(at, event, "a visit that goes on");
+  if (l == nullptr)
+    return;
+  ++run_.counts[deed::renewed];
+  for (auto t : f.tickets) {
+    auto* k = l->at(t);
+    bool used_site = l->definition->gate == domain::gate_mode::renewed && asked_.used(event, t);
+    if (k == nullptr || k->state != ticket_state::active || (!used_site && l->visits.last_possible_at != at.index))
+      return fail(at, event, "the visit of ticket " + std::to_string(t.value) + " cannot go on");
+    k->is_renewed = true;
+    k->deadline = std::max(k->deadline, at.log + std::chrono::seconds{l->definition->admission.active_ttl_seconds});
+  }
+}
+
+void line_checker::on(const entry_stamp& at, event_number event, const domain::ticket_ended& f) {
+  auto* l = known(at, event, "an end of a ticket");
+  if (l == nullptr)
+    return;
+  auto name = "ticket " + std::to_string(f.ticket.value);
+  auto* k = l->at(f.ticket);
+  if (k == nullptr || domain::is_terminal(k->state) || !domain::is_terminal(f.state))
+    return fail(at, event, name + " ended, but does not live");
+  if (f.state == ticket_state::left &&
+      !asked_with(*l, f.ticket, [&](auto t) { return asked_.left(event, t, k->user); }))
+    return fail(at, event, name + " left without asking");
+  if (f.state == ticket_state::expired)
+    check_expiry(at, event, *l, f.ticket);
+  if (f.state == ticket_state::completed) {
+    ++l->completed_total;
+    ++run_.counts[deed::completed];
+    if (k->state == ticket_state::waiting)
+      return fail(at, event, name + " completed without having been inside");
+  }
+  if (f.state == ticket_state::left)
+    ++run_.counts[deed::left];
+  --(k->state == ticket_state::waiting ? l->waiting : l->active);
+  l->in_lanes -= k->state == ticket_state::waiting && k->lane > 0 ? 1 : 0;
+  l->away -= k->is_away ? 1 : 0;
+  l->first.erase(f.ticket);
+  k->is_away = false;
+  for (const auto& other : k->party)
+    l->party_ended[other] = at.index;
+  if (k->state != ticket_state::active) // their share of seats may be gone
+    for (const auto& other : k->party)
+      if (auto share = l->shares.find(other); share != l->shares.end() && share->second == f.ticket)
+        l->shares.erase(share);
+  k->state = f.state;
+  k->since = at.log;
+  l->visit_changed[k->user] = at.index;
+}
+
+void line_checker::at_the_end(const std::function<std::optional<log_time>(event_number)>& now_of) {
+  for (auto& [event, l] : lines_) {
+    auto clock = l.removed || !l.definition ? std::nullopt : now_of(event);
+    if (!clock)
+      continue;
+    if (l.cancelled_at && !l.cancellation_finished)
+      run_.fail("liveness", "the cancellation of event " + std::to_string(event.value) + " has not finished");
+    auto now = *clock;
+    if (!l.addressed.empty())
+      catch_up(event, l, l.addressed.rbegin()->first + 1);
+    for (std::size_t i = 0; i < l.tickets.size(); ++i) {
+      const auto& k = l.tickets[i];
+      if (domain::is_terminal(k.state) || is_suspended(l, k))
+        continue;
+      auto due = latest_expiry(l, k);
+      if (due + std::chrono::seconds{2} <= now)
+        run_.fail("liveness", "event " + std::to_string(event.value) + ": ticket " + std::to_string(i + 1) +
+                                  " should have expired " + std::to_string((now - due).count()) + " ms ago");
+    }
+  }
+}
+
+} // namespace sluice::simulation

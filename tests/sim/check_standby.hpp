@@ -1,0 +1,44 @@
+// `admitByStock` from queue_rules_level: stock is reserved for every person inside who has no seat yet, and for nobody else.
+// The feed gives a lower and an upper bound of that reservation. Nobody may enter below the first, or stand by above the second.
+#pragma once
+
+#include "check_limits.hpp"
+#include "check_line.hpp"
+#include "check_stock.hpp"
+#include "scene.hpp"
+
+#include "domain/facts.hpp"
+#include "domain/publications.hpp"
+
+#include <map>
+
+namespace sluice::simulation {
+
+class standby_checker {
+public:
+  standby_checker(scene& run, const line_checker& lines, const stock_checker& stock, const limit_checker& limits)
+      : run_{run}, lines_{lines}, stock_{stock}, limits_{limits} {}
+
+  /// Call before the queue's model has the record.
+  void on(const entry_stamp& at, event_number event, const domain::users_admitted& f);
+  void end_entry(event_number event);
+  void compare(const entry_stamp& at, const domain::board_update& board);
+
+  /// Whether more is free than the people inside can have reserved.
+  bool has_spare_stock(event_number event) const;
+
+private:
+  bool applies(const entry_stamp& at, event_number event) const;
+  /// The seats that the engine expects one person to buy, under a limit.
+  std::uint64_t seats_each_min(event_number event, std::uint32_t limit) const;
+  std::uint64_t seats_each_max(event_number event, std::uint32_t limit) const;
+  void fail(const entry_stamp& at, event_number event, const std::string& what);
+
+  scene& run_;
+  const line_checker& lines_;
+  const stock_checker& stock_;
+  const limit_checker& limits_;
+  std::map<event_number, std::uint64_t> available_; // as of the end of the last entry
+};
+
+} // namespace sluice::simulation
