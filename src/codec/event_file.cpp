@@ -23,6 +23,8 @@ namespace {
 using domain::event_definition;
 using kind = document::kind;
 
+constexpr std::size_t part_name_bytes_max = 200;
+constexpr std::size_t row_id_bytes_max = 64;
 constexpr std::int64_t u32_max = std::numeric_limits<std::uint32_t>::max();
 
 std::string list_of(std::span<const std::string_view> words) {
@@ -99,6 +101,8 @@ public:
     text(r, "venue", d_.venue);
     text(r, "identityKey", d_.identity_key);
     d_.identity_key = tidy_pem(d_.identity_key);
+    if (const auto* provider = r.take("identityProvider", kind::object))
+      read_identity_provider(*provider);
     text(r, "raffleValue", d_.raffle_value);
     if (const auto* organiser = r.take("organiser"))
       read_organiser(*organiser);
@@ -166,16 +170,26 @@ private:
                        "a time such as 2026-12-24T19:30:00+01:00, or 2026-12-24T19:30 in the event's time zone");
       return std::nullopt;
     }
-    warn_about_time(r.pointer_to(name), *at);
+    warn_about_time(r.pointer_to(name), text, *at);
     return at->at;
   }
 
-  void warn_about_time(std::string pointer, const written_time& t) {
+  void warn_about_time(std::string pointer, std::string_view text, const written_time& t) {
     if (t.is_skipped)
       doubt(std::move(pointer),
             "is a time that the clocks skip that night: " + local_text(t.at, d_.time_zone) + " is taken instead");
     else if (t.is_local && !has_zone_)
       doubt(std::move(pointer), "is taken as UTC, since the file has no timeZone");
+    else if (!t.is_local && has_stale_offset(text, t.at))
+      doubt(std::move(pointer), "has a UTC offset that " + d_.time_zone + " does not have on that day, so it is " +
+                                    local_text(t.at, d_.time_zone) + ": remove the offset if local time is meant");
+  }
+
+  /// What remains when a date is moved across a change of the clocks. Programs write UTC on purpose.
+  bool has_stale_offset(std::string_view text, wall_time at) const {
+    auto offset = text.substr(text.size() - std::min<std::size_t>(text.size(), 6));
+    return d_.time_zone != "UTC" && offset.find_first_of("+-") == 0 && offset.substr(1) != "00:00" &&
+           !zoned_text(at, d_.time_zone).ends_with(offset);
   }
 
   void read_cancel_policy(object_reader& r) {
@@ -186,7 +200,7 @@ private:
     if (auto policy = domain::relative_cancel_policy(value->text)) {
       d_.cancel_until = *policy;
     } else if (auto written = read_time(value->text, d_.time_zone)) {
-      warn_about_time(r.pointer_to(name), *written);
+      warn_about_time(r.pointer_to(name), value->text, *written);
       d_.cancel_until.at = written->at;
     } else {
       r.fail(name, "must be a time such as 2026-12-24T19:30, a duration before the start such as 48h (whole numbers "
@@ -280,6 +294,30 @@ private:
     }
   }
 
+  /// One text, or a list of them.
+  static std::vector<std::string> texts(object_reader& r, std::string_view name) {
+    std::vector<std::string> all;
+    const auto* value = r.take(name);
+    if (value == nullptr || value->is == kind::null)
+      return all;
+    for (const auto& item : value->is == kind::array ? value->items : std::vector{*value}) {
+      if (item.is != kind::string)
+        r.fail(name, "must be a text or a list of texts; put numbers in quotes");
+      all.push_back(item.text);
+    }
+    return all;
+  }
+
+  void read_identity_provider(const document& d) {
+    auto& p = d_.provider;
+    object_reader r{d, "/identityProvider", errors_};
+    r.read("issuer", p.issuer).read("jwksUrl", p.jwks_url).read("userClaim", p.user_claim);
+    p.audiences = texts(r, "audience");
+    for (const auto& key : texts(r, "keys"))
+      p.keys.push_back(tidy_pem(key));
+    r.finish();
+  }
+
   void read_organiser(const document& d) {
     auto& o = d_.organiser;
     if (d.is == kind::string) {
@@ -318,6 +356,13 @@ private:
     return written;
   }
 
+  /// Checks the length at once, since later checks repeat the name for every seat.
+  void read_ticket_name(object_reader& r, std::string& id, std::string& name) {
+    read_name(r, id, name);
+    if (name.size() > part_name_bytes_max)
+      r.fail("name", "must be at most " + std::to_string(part_name_bytes_max) + " bytes", errc::definition_invalid);
+  }
+
   /// Minor units as a whole number, or an amount of money: 8900, 89.00, "89,00 EUR".
   void read_price(object_reader& r, std::int64_t& price) {
     const auto* d = r.take("price");
@@ -335,7 +380,13 @@ private:
       whole_prices_.emplace_back(r.pointer_to("price"), *amount);
     else if (!is_whole)
       has_money_ = true;
-    if (!amount)
+    auto grouped = !amount && d->is == kind::real && domain::units_of(d_.currency) == 1
+                       ? domain::amount_from(d->text, d_.currency)
+                       : std::nullopt;
+    if (grouped)
+      r.fail("price", "is a decimal number, but " + d_.currency + " has no decimals: if " + std::to_string(*grouped) +
+                          " " + d_.currency + " is meant, write " + std::to_string(*grouped));
+    else if (!amount)
       r.fail("price", "must be an amount: write " + price_example());
     else if (*amount < 0)
       r.fail("price", "must not be below 0");
@@ -345,6 +396,8 @@ private:
 
   /// 8900 (minor units) or "89.00 EUR" for 89.00 EUR
   std::string price_example() const {
+    if (domain::units_of(d_.currency) == 1)
+      return "a whole number of " + d_.currency + " without separators, such as 30000";
     auto units = 89 * domain::units_of(d_.currency);
     auto money = domain::amount_text(units, d_.currency) + " " + d_.currency;
     return std::to_string(units) + " (minor units) or \"" + money + "\" for " + money;
@@ -381,7 +434,9 @@ private:
       object_reader item{list->items[i], "/categories/" + std::to_string(i), errors_};
       auto written = read_name(item, c.id, c.name);
       read_price(item, c.price);
-      stop_at_comma(item, list->items[i], "price", "\"89,00\", or write 8900 (minor units)");
+      stop_at_comma(item, list->items[i], "price",
+                    domain::units_of(d_.currency) == 1 ? "\"30,000\", or write 30000"
+                                                       : "\"89,00\", or write 8900 (minor units)");
       item.finish();
       category_of_.emplace(c.id, static_cast<std::uint32_t>(i));
       category_of_.emplace(written, static_cast<std::uint32_t>(i));
@@ -427,7 +482,7 @@ private:
         auto here = "/sections/" + std::to_string(i);
         domain::section_definition section;
         object_reader item{list->items[i], here, errors_};
-        read_name(item, section.id, section.name);
+        read_ticket_name(item, section.id, section.name);
         if (const auto* blocks = item.take("blocks", kind::array, true))
           for (std::size_t b = 0; b < blocks->items.size(); ++b)
             section.blocks.push_back(read_block(blocks->items[b], here + "/blocks/" + std::to_string(b)));
@@ -451,7 +506,7 @@ private:
     domain::block_definition block;
     object_reader r{d, here, errors_};
     misses_category_ = false;
-    read_name(r, block.id, block.name);
+    read_ticket_name(r, block.id, block.name);
     auto outer = inherited(r, {});
     std::uint32_t per_row = 0;
     r.read("seatsPerRow", per_row, 1, domain::block_seats_max);
@@ -468,7 +523,8 @@ private:
       else if (per_row != 0 && rows->integer * per_row > most)
         r.fail("rows", "times seatsPerRow must be at most " + std::to_string(most) + "; split the block");
       else
-        for (std::int64_t n = 1, category = category_index(r, outer); n <= rows->integer; ++n)
+        for (std::int64_t n = 1, category = category_index(r, outer);
+             n <= rows->integer && per_row != 0 && !is_too_large_; ++n)
           block.rows.push_back(
               numbered_row(block.id, std::to_string(n), 1, per_row, static_cast<std::uint32_t>(category)));
     } else if (rows->is == kind::array) {
@@ -539,6 +595,10 @@ private:
     object_reader r{d, here, errors_};
     domain::row_definition row;
     text(r, "id", row.id, true);
+    if (row.id.size() > row_id_bytes_max) { // every seat's id would be derived from it
+      r.fail("id", "must be at most " + std::to_string(row_id_bytes_max) + " bytes", errc::definition_invalid);
+      row.id.clear();
+    }
     auto inner = inherited(r, outer);
     const auto* seats = r.take("seats");
     auto add = [&](const std::vector<std::string>& numbers) {
@@ -551,13 +611,16 @@ private:
                                   "[{number: 1, category: …}, …]";
     if (seats == nullptr) {
       r.fail("seats", "is required", errc::missing_field);
+    } else if (is_too_large_) {
+      // The file is refused already: expand nothing more.
     } else if (seats->is == kind::array) {
-      for (std::size_t i = 0; i < seats->items.size(); ++i) {
+      for (std::size_t i = 0; i < seats->items.size() && !is_too_large_; ++i) {
         const auto& item = seats->items[i];
         auto pointer = r.pointer_to("seats") + "/" + std::to_string(i);
-        if (item.is == kind::object)
-          row.seats.push_back(read_seat(item, pointer, block, row.id, inner));
-        else if (auto numbers = numbers_in(item))
+        if (item.is == kind::object) {
+          if (has_room_for(1))
+            row.seats.push_back(read_seat(item, pointer, block, row.id, inner));
+        } else if (auto numbers = numbers_in(item))
           add(*numbers);
         else
           errors_.push_back({errc::bad_value, pointer, "must be a seat's number, a range, or {number: …}", item.line});

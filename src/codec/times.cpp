@@ -130,6 +130,14 @@ std::string zoned_text(wall_time t, const std::string& time_zone) {
   return absl::FormatTime(is_whole ? "%Y-%m-%dT%H:%M:%S%Ez" : "%Y-%m-%dT%H:%M:%E3S%Ez", absl_time(t), zone);
 }
 
+std::string editable_text(wall_time t, const std::string& time_zone) {
+  auto zoned = zoned_text(t, time_zone);
+  auto local = zoned.substr(0, zoned.find_last_of("+-"));
+  if (local.ends_with(":00"))
+    local.resize(local.size() - 3);
+  return time_from(local, time_zone) == t ? local : zoned;
+}
+
 std::string local_text(wall_time t, const std::string& time_zone) {
   absl::TimeZone zone;
   if (!absl::LoadTimeZone(time_zone, &zone))

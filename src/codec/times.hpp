@@ -33,6 +33,9 @@ std::string time_zone_named(const std::string& text);
 std::string local_date(wall_time t, const std::string& time_zone);
 /// RFC 3339 with that zone's offset: "2030-06-21T20:00:00+02:00".
 std::string zoned_text(wall_time t, const std::string& time_zone);
+/// For files that people edit: local time, "2030-06-21T20:00", so that another date keeps the hour. With the offset only
+/// in the hour that the clocks repeat.
+std::string editable_text(wall_time t, const std::string& time_zone);
 /// For people, "Fri 2030-06-21 20:00 Europe/Berlin".
 std::string local_text(wall_time t, const std::string& time_zone);
 /// The same without the English weekday, for texts in any language.

@@ -1,6 +1,9 @@
 #include "views/dry_run.hpp"
 
+#include "codec/times.hpp"
 #include "domain/placement.hpp"
+
+#include <algorithm>
 
 namespace sluice::http {
 
@@ -26,6 +29,35 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
   if (!made)
     return made.why();
   return tried_definition{made->blocks != placed.blocks, looks ? domain::describe_conflicts(*made) : std::string{}};
+}
+
+std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
+                                                        const domain::event_definition& next,
+                                                        std::uint32_t feature_level) {
+  std::vector<domain::definition_error> doubts;
+  const auto& current = plan.definition();
+  const auto& set_live = plan.placed().set_live;
+  // Below level 5 the log does not say where a setting came from.
+  bool may_be_set_live = feature_level < 5 && plan.placed().revision > 1;
+  for (const auto& row : domain::admission_table) {
+    auto live = row.text_in(current.admission);
+    bool was_set_live = std::find(set_live.begin(), set_live.end(), row.name) != set_live.end();
+    if (live == row.text_in(next.admission) || !(was_set_live || may_be_set_live))
+      continue;
+    std::string detail = "is ";
+    detail.append(row.text_in(next.admission)).append(" in this file, which replaces ").append(live);
+    detail.append(was_set_live ? ", set" : ", possibly set")
+        .append(" with `sluicectl event set`. To keep ")
+        .append(live);
+    doubts.push_back({"/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
+  }
+  auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
+  if (sold > 0 && next.starts_at != current.starts_at)
+    doubts.push_back({"/startsAt", "moves the event from " + codec::local_text(current.starts_at, current.time_zone) +
+                                       " to " + codec::local_text(next.starts_at, next.time_zone) + ", and with it " +
+                                       std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
+                                       ". Another performance needs an id of its own"});
+  return doubts;
 }
 
 } // namespace sluice::http

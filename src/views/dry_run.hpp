@@ -5,6 +5,7 @@
 #include "views/read_models.hpp"
 
 #include <string>
+#include <vector>
 
 namespace sluice::http {
 
@@ -16,5 +17,10 @@ struct tried_definition {
 /// The outcome, or why the event would refuse `next`.
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
                                         const domain::event_definition& next, bool force, std::uint32_t feature_level);
+
+/// Warnings about what `next` would do to the running sale: settings that it resets, and bookings whose date moves.
+std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
+                                                        const domain::event_definition& next,
+                                                        std::uint32_t feature_level);
 
 } // namespace sluice::http

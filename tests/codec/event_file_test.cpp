@@ -187,4 +187,40 @@ TEST_CASE("event_file: payment, checkoutUrl and checkoutSeconds", "[codec][event
   }
 }
 
+TEST_CASE("event_file: times for editing have no offset, and a stale offset is a warning", "[codec][event_file]") {
+  auto text = [](const char* utc) { return editable_text(*time_from(utc, "UTC"), "Europe/Berlin"); };
+  CHECK(text("2030-06-21T18:00") == "2030-06-21T20:00");
+  CHECK(text("2030-06-21T18:00:30") == "2030-06-21T20:00:30");
+  CHECK(text("2030-10-27T01:30") == "2030-10-27T02:30:00+01:00"); // the second 02:30 of that night
+  auto doubts_of = [](const std::string& offset) {
+    std::vector<document_error> errors;
+    std::vector<domain::definition_error> doubts;
+    read_event_file(*parse_json(replaced(small, "+09:00", offset)), errors, file_of::people, &doubts);
+    return doubts;
+  };
+  CHECK(doubts_of("+09:00").empty());
+  CHECK(doubts_of("Z").empty());
+  CHECK_THAT(doubts_of("+08:00").at(0).detail, Catch::Contains("2026-11-01 11:00 Asia/Seoul"));
+}
+
+TEST_CASE("event_file: a price in won with a point says what to write", "[codec][event_file]") {
+  std::vector<document_error> errors;
+  read(replaced(replaced(small, "1000}", "30.000}"), R"("name")", R"("currency": "KRW", "name")"), errors);
+  REQUIRE(errors.size() == 1);
+  CHECK_THAT(errors[0].detail, Catch::EndsWith("write 30000"));
+}
+
+TEST_CASE("event_file: nothing is expanded beyond the limit of seats", "[codec][event_file]") {
+  std::string blocks;
+  for (int i = 0; i < 10; ++i)
+    blocks += R"({"id": "big", "category": "a", "rows": 1, "seatsPerRow": 20000},)";
+  for (int i = 0; i < 100; ++i)
+    blocks += R"({"id": "tall", "category": "a", "rows": 20000, "seatsPerRow": 1},)";
+  std::vector<document_error> errors;
+  auto d = read(replaced(small, R"({"id": "A")", blocks + R"({"id": "A")"), errors);
+  REQUIRE(errors.size() == 1);
+  CHECK(errors[0].detail == "have more than 200000 seats");
+  CHECK(d.sections[0].blocks[50].rows.empty());
+}
+
 } // namespace event_file_test

@@ -233,6 +233,22 @@ class Plans(CtlCase):
         done = self.ctl_json("event", "import-seats", "Ann's seats.xlsx", "--id", "sheet", "-o", "sheet.yaml")[0]
         self.assertEqual((done["seats"], [(c["name"], c["price"]) for c in done["categories"]]), (2, [("R석", 8900)]))
 
+    def test_a_new_import_keeps_the_ids_of_sold_seats(self):
+        self.write("old.yaml", EVENT.replace("id: show", "id: again").replace("- id: s\n", "- id: zone-1\n    name: 나\n"))
+        self.ctl("event", "apply", "-f", "old.yaml")
+        Customer(self.node, "again").enter().buy("A-1-1")
+        self.write("again.csv", "구역|열|좌석 번호\n가|1|1-10\n나|1|1-11\n")
+        options = ("event", "import-seats", "again.csv", "--default-price", "19.50", "--starts-at", "2031-05-01T20:00",
+                   "--time-zone", "Europe/Berlin", "-o", "again.yaml")
+        self.ctl(*options, "--new-ids")
+        self.assertIn("--ids-from", self.ctl("event", "apply", "-f", "again.yaml", code=1).stderr)
+        self.assertEqual(self.ctl_json(*options, "--ids-from", "old.yaml", key=False)[0]["keptSeats"], 10)
+        self.assertEqual(self.ctl_json(*options, key=False)[0]["keptSeats"], 21)  # from the output file
+        done = self.ctl_json(*options)[0]  # from the node
+        self.assertEqual((done["id"], done["keptSeats"], done["categories"][0]["price"]), ("again", 10, 1950))
+        self.assertIn('startsAt: "2031-05-01T20:00"', (self.files / "again.yaml").read_text())
+        self.assertIn("21 places", self.ctl("event", "apply", "-f", "again.yaml").stdout)
+
     def test_twenty_thousand_seats_in_two_seconds(self):
         made = subprocess.run(["bash", str(REPOSITORY / "tests/tools/ctl/make_plan.sh"), "20000"], capture_output=True, check=True)
         (self.files / "large.json").write_bytes(made.stdout)

@@ -1,6 +1,7 @@
 // What sluicectl makes of files, names and figures before a node hears of it.
 #include "admin_api.hpp"
 #include "codec/event_file.hpp"
+#include "event_summary.hpp"
 #include "event_text.hpp"
 #include "http_client.hpp"
 #include "output.hpp"
@@ -369,6 +370,28 @@ TEST_CASE("ctl: figures for people", "[tools][ctl]") {
   table t{{"NAME", "COUNT"}};
   t.add({"a", "7"}).add({"longer", "1234"});
   CHECK(t.lines() == std::vector<std::string>{"NAME    COUNT", "a           7", "longer   1234"});
+}
+
+TEST_CASE("yaml: text that aliases repeat counts towards the limit", "[tools][yaml]") {
+  text_limits limits;
+  limits.text_bytes_max = 1'000;
+  const std::string text(300, 'x');
+  CHECK(yaml_mistake("a: &t " + text + "\nb: [*t, *t]\nc: *t\n", limits).line == 3);
+  CHECK_THAT(yaml_mistake("a: &t {" + text + ": 1}\nb: [*t, *t]\n", limits).detail, Catch::Contains("too much text"));
+}
+
+TEST_CASE("summary: names the payment account, and a sale that is stopped", "[tools]") {
+  domain::event_definition d;
+  d.id = "show";
+  d.categories.push_back({"seat", "Seat", 100});
+  d.areas.emplace_back().capacity = 1;
+  CHECK_THAT(summary_of(d), Catch::Contains("the default payment account"));
+  d.payment = "stripe-eu";
+  CHECK_THAT(summary_of(d), Catch::Contains("payment account stripe-eu"));
+  CHECK_THAT(sale_state(d, "OPEN", "ALL", {}), Catch::StartsWith("the sale is stopped"));
+  CHECK_THAT(sale_state(d, "OPEN", "PART", {}), Catch::StartsWith("on sale") && Catch::Contains("reconcile show"));
+  CHECK(phase_shown("OPEN", "ALL") == "STOPPED");
+  CHECK(phase_shown("CLOSED", "ALL") == "CLOSED");
 }
 
 } // namespace ctl_test

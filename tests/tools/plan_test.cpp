@@ -1,7 +1,8 @@
 // event import-plan: pretix seating plans, as the schema has them and as exporters write them.
 #include "codec/event_file.hpp"
 #include "event_text.hpp"
-#include "import_plan.hpp"
+#include "import/event_builder.hpp"
+#include "import/pretix_plan.hpp"
 #include "yaml.hpp"
 
 #include <catch2/catch.hpp>
@@ -22,6 +23,11 @@ codec::document json(const std::string& text) {
   INFO((why ? why->detail : std::string{}));
   REQUIRE(!why);
   return d;
+}
+
+imported_event import_plan(const codec::document& plan, const import_options& o,
+                           const domain::event_definition& earlier = {}) {
+  return build_event(read_pretix_plan(plan), o, earlier);
 }
 
 import_options options() {
@@ -87,9 +93,9 @@ TEST_CASE("plan: zones become sections, rows of one number one row, odd fields a
   CHECK(rows[0].id == "1");
   REQUIRE(rows[0].seats.size() == 3);
   CHECK(rows[0].seats[0].id == "m-1-1");
-  CHECK(rows[0].seats[1].id == "m-1-2"); // what an id may not hold is a dash
+  CHECK_THAT(rows[0].seats[1].id, Catch::StartsWith("m-1-2~"));
   CHECK(rows[0].seats[1].number == "2");
-  CHECK(rows[1].seats[0].id == "9f");
+  CHECK_THAT(rows[1].seats[0].id, Catch::StartsWith("9f~"));
   CHECK(made.renamed_seats == 2);
   CHECK(d.categories.size() == 2);
   CHECK(d.categories[1].name == "Rück & Co");
@@ -147,6 +153,20 @@ TEST_CASE("plan: seats whose guids would give one id keep apart, and keep their 
   CHECK(import_plan(json(text), options()).definition == made.definition);
 }
 
+TEST_CASE("plan: a copied row with the same guids is told apart, and the original keeps its ids", "[tools][plan]") {
+  auto row = [](const std::string& number) {
+    return R"({"row_number": ")" + number + R"(", "seats": [{"seat_guid": "g", "seat_number": "1"}]})";
+  };
+  auto plan = [](const std::string& rows) { return json(R"({"zones": [{"name": "Z", "rows": [)" + rows + "]}]}"); };
+  auto copied = plan(row("B") + "," + row("A"));
+  CHECK_THAT(read_pretix_plan(copied).notes.at(0), Catch::StartsWith("2 seats share their seat_guid"));
+  auto made = import_plan(copied, options(), import_plan(plan(row("A")), options()).definition);
+  REQUIRE(made.errors.empty());
+  const auto& blocks = made.definition.sections[0].blocks;
+  CHECK(blocks.front().rows.front().seats[0].id == "g-Z-B-1");
+  CHECK(blocks.back().rows.back().seats[0].id == "g");
+}
+
 TEST_CASE("plan: prices by category; without one a category cannot be applied", "[tools][plan]") {
   auto plan = json(replaced(R"("seat_number": "",)", R"("seat_number": "A",)"));
   auto o = options();
@@ -181,7 +201,7 @@ TEST_CASE("plan: mistakes are pointed at", "[tools][plan]") {
            {"\"categories\"", "\"kategorien\"", "/zones/0/rows/0/seats/0/category", 0},
            {R"("category": "Front", "position")", R"("category": "Nobody", "position")",
             "/zones/0/rows/0/seats/0/category", 0},
-           {R"("seat_guid": "m-1-3")", R"("seat_guid": "m-1-1")", "/zones/0/rows/2/seats/0/seat_guid", 0},
+           {R"("seat_number": "3")", R"("seat_number": "1")", "/zones/0/rows/2/seats/0/seat_number", 0},
            {R"("seat_guid": "m-1-3", )", "", "/zones/0/rows/2/seats/0/seat_guid", 0},
            {R"("seat_guid": "m-1-3")", R"("seat_guid": "")", "/zones/0/rows/2/seats/0/seat_guid", 0},
            {R"({"name": "Unused"})", R"({"name": "Front"})", "/categories/2/name", 0},

@@ -61,9 +61,8 @@ std::string force_hint(const std::string& why, bool force) {
   if (why.find('~') != std::string::npos)
     hint += ". If a block or area was only renamed, keep the id derived from its old name: add it to the file as `id:` "
             "(see `sluicectl event show`)";
-  if (why.find("moved to") != std::string::npos)
-    hint +=
-        ". If an imported plan was split into different blocks, import it again with the previous --block-seats value";
+  hint += ". If the file was imported, import it again with this node's --url and key, or with --ids-from and the "
+          "output of `sluicectl event show`: seats then keep their ids and blocks";
   return hint;
 }
 
@@ -165,6 +164,11 @@ std::vector<domain::definition_error> account_doubts(const settings& s, const ev
   return doubts;
 }
 
+std::string current_state(admin_api& api, const domain::event_definition& d) {
+  auto event = api.get("/api/v1/events/" + url_part(d.id)).body;
+  return sale_state(d, text_in(event, "phase"), text_in(event, "saleStopped"), now());
+}
+
 std::vector<event_file> read_all(const settings& s, const std::vector<std::string>& files) {
   progress shown{!s.json};
   shown.show("reading …");
@@ -257,8 +261,7 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
       put_line(printable(id) + ": " + outcome + ", revision " + figure_in(done.body, "revision") + ", " +
                seats_text(static_cast<std::int64_t>(file.definition.capacity())));
       if (outcome != std::string_view{"unchanged"})
-        put_line("  " +
-                 sale_state(file.definition, text_in(api.get("/api/v1/events/" + url_part(id)).body, "phase"), now()));
+        put_line("  " + current_state(api, file.definition));
       if (!asks)
         warn(file, done.body);
       if (auto conflicts = text_in(done.body, "conflicts"); !conflicts.empty())
@@ -276,13 +279,16 @@ void list_events(const settings& s) {
     return put_line(all.text);
   table t{{"ID", "PHASE", "STARTS", "PLACES", "NAME"}};
   for (const auto& e : list_in(all.body, "events"))
-    t.add({text_in(e, "id"), text_in(e, "phase"), local_time(text_in(e, "startsAt"), text_in(e, "timeZone")),
-           figure_in(e, "capacity"), text_in(e, "name")});
+    t.add({text_in(e, "id"), phase_shown(text_in(e, "phase"), text_in(e, "saleStopped")),
+           local_time(text_in(e, "startsAt"), text_in(e, "timeZone")), figure_in(e, "capacity"), text_in(e, "name")});
   for (const auto& id : list_in(all.body, "unavailable"))
     t.add({printable(id.text), "UNAVAILABLE", "-", "-", "-"});
   if (t.size() == 0)
     return put_line("no events; create one with: sluicectl event apply -f event.yaml");
   t.print();
+  for (const auto& e : list_in(all.body, "events"))
+    if (auto stopped = text_in(e, "saleStopped"); !stopped.empty())
+      say("sluicectl: " + text_in(e, "id") + ": " + stop_text(text_in(e, "id"), stopped));
 }
 
 void show_event(const settings& s, const std::string& event) {
@@ -296,7 +302,9 @@ void show_event(const settings& s, const std::string& event) {
   if (!errors.empty())
     return put(pretty(file.body) + "\n");
   auto status = api.get(path_of(event) + "/stats").body;
-  auto heading = "# " + sale_state(definition, text_in(status, "phase"), now()) + "\n";
+  auto shown = api.get_if_available("/api/v1/events/" + url_part(event));
+  auto stopped = shown ? text_in(shown->body, "saleStopped") : std::string{};
+  auto heading = "# " + sale_state(definition, text_in(status, "phase"), stopped, now()) + "\n";
   if (flag_in(status, "standsStill"))
     heading = "# unavailable: its partition has no leader; see `sluicectl cluster status`\n" + heading;
   if (auto rate = number_in(status, "usersPerMinute");

@@ -1,6 +1,7 @@
 #include "event_summary.hpp"
 
 #include "codec/times.hpp"
+#include "domain/restores.hpp"
 #include "output.hpp"
 
 #include <vector>
@@ -62,6 +63,10 @@ std::string summary_of(const domain::event_definition& d) {
        (d.sale_closes_at ? codec::local_text(*d.sale_closes_at, d.time_zone) : std::string{"it is closed"}));
   if (auto deadline = d.cancel_deadline(); d.sells())
     line(deadline ? "buyers can cancel until " + codec::local_text(*deadline, d.time_zone) : "buyers cannot cancel");
+  if (d.pays_externally())
+    line("buyers pay in your shop's checkout" + (d.checkout_url.empty() ? std::string{} : ", " + d.checkout_url));
+  else if (domain::takes_money(d))
+    line("buyers pay through the " + (d.payment.empty() ? "default payment account" : "payment account " + d.payment));
   for (const auto& what : line_of(d))
     line(what);
   std::vector<std::uint64_t> places(d.categories.size());
@@ -90,7 +95,9 @@ std::string summary_of(const domain::event_definition& d) {
   return text;
 }
 
-std::string sale_state(const domain::event_definition& d, std::string_view phase, wall_time now) {
+namespace {
+
+std::string phase_state(const domain::event_definition& d, std::string_view phase, wall_time now) {
   auto when = [&](const std::optional<wall_time>& t) { return codec::local_text(*t, d.time_zone); };
   bool opens_later = d.sale_opens_at && now < *d.sale_opens_at;
   bool closes_later = d.sale_closes_at && now < *d.sale_closes_at;
@@ -120,6 +127,25 @@ std::string sale_state(const domain::event_definition& d, std::string_view phase
   if (opens_later)
     text += ", opened manually before " + when(d.sale_opens_at);
   return text + (closes_later ? "; closes " + when(d.sale_closes_at) : "; no closing time");
+}
+
+} // namespace
+
+std::string sale_state(const domain::event_definition& d, std::string_view phase, std::string_view stopped,
+                       wall_time now) {
+  if (stopped.empty())
+    return phase_state(d, phase, now);
+  return (phase_shown(phase, stopped) == phase ? phase_state(d, phase, now) + "; " : "") + stop_text(d.id, stopped);
+}
+
+std::string phase_shown(std::string_view phase, std::string_view stopped) {
+  return std::string{stopped == "ALL" && (phase == "OPEN" || phase == "QUEUEING" || phase == "DRAINING") ? "STOPPED"
+                                                                                                         : phase};
+}
+
+std::string stop_text(const std::string& event, std::string_view stopped) {
+  return std::string{stopped == "ALL" ? "the sale is stopped" : "some blocks are stopped"} +
+         " after a restore or a mismatch: `sluicectl reconcile " + event + "` shows what to do";
 }
 
 } // namespace sluice::ctl

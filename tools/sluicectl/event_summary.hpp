@@ -11,7 +11,14 @@ namespace sluice::ctl {
 /// Some lines, each indented by two blanks.
 std::string summary_of(const domain::event_definition& definition);
 
-/// What the sale does now and next, and why. `phase` as the API has it.
-std::string sale_state(const domain::event_definition& definition, std::string_view phase, wall_time now);
+/// What the sale does now and next, and why. `phase` and `stopped` are the API's `phase` and `saleStopped`.
+std::string sale_state(const domain::event_definition& definition, std::string_view phase, std::string_view stopped,
+                       wall_time now);
+
+/// The phase for a table: STOPPED where it would suggest a sale although nothing can be bought.
+std::string phase_shown(std::string_view phase, std::string_view stopped);
+
+/// Why some or all of an event's blocks sell nothing, and what to do.
+std::string stop_text(const std::string& event, std::string_view stopped);
 
 } // namespace sluice::ctl

@@ -62,6 +62,18 @@ public:
       line(0, "venue: " + scalar(d_.venue));
     if (!d_.identity_key.empty())
       line(0, "identityKey: " + scalar(d_.identity_key));
+    if (const auto& p = d_.provider; p.is_set()) {
+      line(0, "identityProvider:");
+      for (auto [name, text] : {std::pair{"issuer", &p.issuer}, {"jwksUrl", &p.jwks_url}, {"userClaim", &p.user_claim}})
+        if (!text->empty())
+          line(1, std::string{name} + ": " + scalar(*text));
+      for (auto [name, texts] : {std::pair{"audience:", &p.audiences}, {"keys:", &p.keys}}) {
+        if (!texts->empty())
+          line(1, name);
+        for (const auto& text : *texts)
+          line(2, "- " + scalar(text));
+      }
+    }
     if (!d_.raffle_value.empty())
       line(0, "raffleValue: " + scalar(d_.raffle_value));
     if (const auto& o = d_.organiser; o != domain::organiser_look{}) {
@@ -125,7 +137,7 @@ private:
     out_ += '\n';
   }
 
-  std::string when(wall_time t) const { return scalar(codec::zoned_text(t, d_.time_zone)); }
+  std::string when(wall_time t) const { return scalar(codec::editable_text(t, d_.time_zone)); }
 
   static std::string name_beside(const std::string& id, const std::string& name) {
     return name == id ? std::string{} : ", name: " + scalar(name);

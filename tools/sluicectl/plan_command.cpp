@@ -1,12 +1,16 @@
-// event import-plan: turns a pretix seating plan into an event file.
+// event import-plan and import-seats: turn a seating plan or a seat list into an event file.
 #include "codec/times.hpp"
 #include "commands.hpp"
+#include "core/edited_text.hpp"
 #include "domain/money.hpp"
+#include "earlier_event.hpp"
 #include "event_text.hpp"
-#include "seat_list.hpp"
+#include "import/ids.hpp"
+#include "import/pretix_plan.hpp"
+#include "import/words.hpp"
+#include "seat_file.hpp"
 
 #include <cerrno>
-#include <charconv>
 #include <chrono>
 #include <cstdio>
 #include <cstring>
@@ -18,15 +22,16 @@ namespace sluice::ctl {
 
 namespace {
 
+/// As in an event file: a whole number is minor units, anything else is money.
+std::optional<std::int64_t> option_amount(const std::string& text, const std::string& currency) {
+  return is_digits(text) && text.size() < 16 ? std::stoll(text) : domain::amount_from(text, currency);
+}
+
 /// Splits NAME=AMOUNT at the last '=', since names may contain one.
 std::pair<std::string, std::int64_t> price_from(const std::string& text, const std::string& currency) {
   auto equals = text.rfind('=');
-  std::optional<std::int64_t> amount;
-  if (equals != std::string::npos && equals > 0) {
-    auto written = text.substr(equals + 1);
-    bool is_whole = !written.empty() && written.find_first_not_of("0123456789") == std::string::npos;
-    amount = is_whole && written.size() < 16 ? std::stoll(written) : domain::amount_from(written, currency);
-  }
+  auto amount =
+      equals != std::string::npos && equals > 0 ? option_amount(text.substr(equals + 1), currency) : std::nullopt;
   if (!amount)
     throw failure{exit_code::usage,
                   "--price must be NAME=AMOUNT, with the amount in minor units or with decimals: --price 'Stalls=4990' "
@@ -34,62 +39,42 @@ std::pair<std::string, std::int64_t> price_from(const std::string& text, const s
   return {text.substr(0, equals), *amount};
 }
 
-/// What a spreadsheet program would save as CSV.
-std::string csv_of(const std::string& path) {
-  std::string quoted = "'";
-  for (char c : path)
-    quoted += c == '\'' ? std::string{"'\\''"} : std::string{c};
-  auto* run = ::popen(("exec env PYTHONUTF8=1 xlsx2csv -- " + quoted + "' 2>/dev/null").c_str(), "r");
-  std::string text;
-  std::string chunk(64 * 1024, '\0');
-  for (std::size_t got = 0; run != nullptr && (got = std::fread(chunk.data(), 1, chunk.size(), run)) > 0;)
-    text.append(chunk, 0, got);
-  if (run == nullptr || ::pclose(run) != 0 || text.empty())
-    throw failure{exit_code::refused,
-                  "cannot read the spreadsheet " + path +
-                      ": save it as CSV (in Excel: File, Save As, CSV UTF-8), or install the package "
-                      "xlsx2csv"};
-  return text;
+column_choices columns_from(const std::vector<std::string>& options) {
+  column_choices choices;
+  for (const auto& text : options) {
+    auto equals = text.find('=');
+    auto role = equals == std::string::npos ? std::nullopt : column_role_named(trimmed(text.substr(0, equals)));
+    if (!role || !choices.emplace(*role, trimmed(text.substr(equals + 1))).second)
+      throw failure{exit_code::usage, "--column must be ROLE=HEADING, such as --column 'price=Adult price', once for "
+                                      "each of the roles section, block, row, seat, category and price"};
+  }
+  return choices;
 }
 
-/// A table of seats as a plan. Prices in it count where none was given on the command line.
-codec::document plan_of_list(const std::string& path, const std::string& encoding, import_options& o) {
-  auto bytes = read_bytes(path);
-  std::string assumed;
-  auto text = bytes.starts_with("PK\x03\x04") ? csv_of(path)
-              : encoding.empty()              ? as_utf8(bytes, &assumed)
-                                              : as_utf8_from(encoding, bytes);
-  if (text.empty() && !bytes.empty())
-    throw failure{exit_code::refused, path + " is not in the encoding " + encoding};
-  if (!assumed.empty())
-    say("sluicectl: " + printable(path) + " is not UTF-8 and was read as " + assumed +
-        "; if characters look wrong, set --encoding, such as windows-1250 for Central Europe");
-  if (bytes.find("xl/worksheets/sheet2.xml") != std::string::npos) // a ZIP file has its names in plain text
-    say("sluicectl: " + printable(path) + " has several sheets, and only the first was read: put all seats there");
-  auto list = read_seat_list(text);
-  std::string unused;
-  for (const auto& name : list.unused)
-    unused += (unused.empty() ? "" : ", ") + name;
-  if (!unused.empty())
-    say("sluicectl: " + printable(path) + ": these columns were not read: " + printable(unused) +
-        "; every line becomes a seat on sale, so delete the lines of seats that are not for sale");
-  for (const auto& [category, price] : list.prices) {
-    auto amount = domain::amount_from(price, o.currency);
-    if (!amount)
-      list.errors.push_back({errc::bad_value,
-                             {},
-                             "'" + price + "' is not a valid price in " + o.currency +
-                                 "; remove any thousands separator, or set --currency if the currency is different",
-                             0});
-    else
-      o.prices.try_emplace(category, *amount);
+void read_import_options(plan_command& c) {
+  auto& o = c.options;
+  o.currency = domain::currency_meant(o.currency);
+  if (o.currency.empty())
+    throw failure{exit_code::usage, "--currency must be an ISO 4217 code such as EUR or KRW"};
+  for (const auto& price : c.prices)
+    o.prices.insert(price_from(price, o.currency));
+  if (!c.default_price.empty()) {
+    o.default_price = option_amount(c.default_price, o.currency);
+    if (!o.default_price)
+      throw failure{exit_code::usage, "--default-price must be an amount in " + o.currency +
+                                          ", in minor units or with decimals: 1950 and 19.50 are the same in EUR"};
   }
-  if (list.errors.empty())
-    return std::move(list.plan);
-  std::vector<mistake> mistakes;
-  for (auto& e : list.errors)
-    mistakes.push_back({path, e.line, {}, std::move(e.detail)});
-  throw failure{exit_code::refused, "the seat list has errors; nothing was written", std::move(mistakes)};
+  o.time_zone = codec::time_zone_named(o.time_zone);
+  if (o.time_zone.empty())
+    throw failure{exit_code::usage, "--time-zone must be an IANA name such as Europe/Berlin"};
+  auto next_month =
+      std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()) + std::chrono::days{30};
+  auto at = codec::time_from(c.starts_at.empty() ? codec::local_date(next_month, o.time_zone) + "T19:00" : c.starts_at,
+                             o.time_zone);
+  if (!at)
+    throw failure{exit_code::usage, "--starts-at must be a time such as 2026-12-24T19:30 (in --time-zone) or "
+                                    "2026-12-24T19:30:00+01:00"};
+  o.starts_at = *at;
 }
 
 /// Writes to a temporary file and renames it, so that a full disk or Ctrl-C leaves no incomplete file.
@@ -131,72 +116,82 @@ codec::document plan_in(const std::string& path) {
   return parse_text(path, text);
 }
 
-} // namespace
+[[noreturn]] void refuse_import(const plan_command& c, const std::vector<codec::document_error>& errors) {
+  std::vector<mistake> mistakes;
+  mistakes.reserve(errors.size());
+  for (const auto& e : errors)
+    mistakes.push_back({c.plan, e.line, e.pointer, e.detail});
+  throw failure{exit_code::refused,
+                std::to_string(errors.size()) + (errors.size() == 1 ? " mistake in the " : " mistakes in the ") +
+                    (c.is_list ? "seat list" : "plan") + "; nothing was written",
+                std::move(mistakes)};
+}
 
-void import_plan_file(const settings& s, plan_command c) {
-  using namespace std::chrono_literals;
+/// Settles the event's name and id, and returns the version of the event that the import replaces.
+std::optional<earlier_event> identify_event(const settings& s, plan_command& c, const seating& seats) {
   auto& o = c.options;
-  for (const auto& price : c.prices)
-    o.prices.insert(price_from(price, o.currency));
-  o.time_zone = codec::time_zone_named(o.time_zone);
-  if (o.time_zone.empty())
-    throw failure{exit_code::usage, "--time-zone must be an IANA name such as Europe/Berlin"};
-  bool assumed_start = c.starts_at.empty();
-  if (assumed_start) {
-    auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-    o.starts_at = std::chrono::time_point_cast<milliseconds>(today + std::chrono::days{30} + 19h);
-  } else {
-    auto at = codec::time_from(c.starts_at, o.time_zone);
-    if (!at)
-      throw failure{exit_code::usage, "--starts-at must be a time such as 2026-12-24T19:30 (in --time-zone) or "
-                                      "2026-12-24T19:30:00+01:00"};
-    o.starts_at = *at;
+  if (!c.ids_from.empty()) {
+    auto earlier = read_earlier_event(c.ids_from);
+    if (o.id.empty())
+      o.id = earlier.definition.id;
+    if (o.name.empty() && seats.name.empty())
+      o.name = earlier.definition.name;
+    return earlier;
   }
-  progress shown{!s.json};
-  shown.show("reading " + c.plan + " …");
-  auto plan = c.is_list ? plan_of_list(c.plan, c.encoding, o) : plan_in(c.plan);
-  shown.show("importing …");
-  auto made = import_plan(plan, o);
-  if (!made.errors.empty()) {
-    std::vector<mistake> mistakes;
-    for (auto& e : made.errors)
-      mistakes.push_back({c.plan, e.line, std::move(e.pointer), std::move(e.detail)});
-    auto count = mistakes.size();
-    throw failure{exit_code::refused,
-                  std::to_string(count) + (count == 1 ? " mistake" : " mistakes") + " in the plan; nothing was written",
-                  std::move(mistakes)};
+  std::optional<earlier_event_finder> finder;
+  if (!c.new_ids)
+    finder.emplace(s, c.output);
+  auto find = [&](const std::string& id) { return finder ? finder->find(id) : std::nullopt; };
+  if (!o.id.empty())
+    return find(o.id);
+  auto given = o.name.empty() ? cut_to(seats.name, 200) : o.name;
+  if (given.empty() && c.plan == "-")
+    throw failure{exit_code::usage, "the event has no name from which to derive its id: give --id or --name"};
+  o.name = given.empty() ? cut_to(composed(std::filesystem::path{c.plan}.stem().string()), 200) : given;
+  o.id = event_id_for(o.name);
+  auto earlier = find(o.id);
+  auto former_id = former_event_id_for(given);
+  if (earlier || former_id == o.id)
+    return earlier;
+  auto former = find(former_id);
+  if (former && former->definition.name == given) {
+    o.id = former_id;
+    return former;
   }
-  const auto& d = made.definition;
-  std::string heading = (c.is_list ? std::string{"# Made from a list of seats by sluicectl event import-seats.\n"}
-                                   : std::string{"# Made from a seating plan by sluicectl event import-plan.\n"}) +
-                        "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
-  if (assumed_start)
-    heading += "# startsAt was not given and is assumed: change it.\n";
-  auto text = write_yaml(d, heading, made.unpriced);
-  shown.clear();
-  if (c.output == "-")
-    put(text);
-  else
-    write_file(c.output, text);
+  if (former && given.empty())
+    say("sluicectl: this import makes a new event, '" + o.id + "'. To update the event '" + former_id + "' from " +
+        printable(former->source) + " instead, import again with --id " + former_id);
+  return std::nullopt;
+}
 
+std::size_t block_count(const domain::event_definition& d) {
   std::size_t blocks = 0;
   for (const auto& section : d.sections)
     blocks += section.blocks.size();
-  if (s.json && c.output != "-") {
-    std::string summary;
-    codec::json_writer w{summary};
-    w.begin_object().field("id", d.id).field("file", c.output).field("seats", d.capacity());
-    w.field("sections", d.sections.size()).field("blocks", blocks).field("renamedSeats", made.renamed_seats);
-    w.key("categories").begin_array();
-    for (const auto& category : d.categories) {
-      w.begin_object().field("id", category.id).field("name", category.name);
-      if (!made.unpriced.contains(category.id))
-        w.field("price", category.price);
-      w.end_object();
-    }
-    w.end_array().end_object();
-    return put_line(summary);
+  return blocks;
+}
+
+void put_import_json(const plan_command& c, const imported_event& made) {
+  const auto& d = made.definition;
+  std::string summary;
+  codec::json_writer w{summary};
+  w.begin_object().field("id", d.id).field("file", c.output).field("seats", d.capacity());
+  w.field("sections", d.sections.size()).field("blocks", block_count(d)).field("renamedSeats", made.renamed_seats);
+  w.field("keptSeats", made.kept_seats).key("categories").begin_array();
+  for (const auto& category : d.categories) {
+    w.begin_object().field("id", category.id).field("name", category.name);
+    if (!made.unpriced.contains(category.id))
+      w.field("price", category.price);
+    w.end_object();
   }
+  w.end_array().end_object();
+  put_line(summary);
+}
+
+void put_import_summary(const plan_command& c, const imported_event& made,
+                        const std::optional<earlier_event>& earlier) {
+  const auto& d = made.definition;
+  auto blocks = block_count(d);
   std::string prices;
   for (const auto& category : d.categories)
     prices += (prices.empty() ? "" : ", ") + category.name + " " +
@@ -210,14 +205,55 @@ void import_plan_file(const settings& s, plan_command c) {
   if (!made.unpriced.empty())
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");
-  if (made.renamed_seats > 0)
+  if (earlier && earlier->definition.id == d.id)
+    tell("applying the file replaces the event '" + d.id + "' from " + earlier->source +
+         ", with its settings; for another event, give --id");
+  if (made.kept_seats > 0)
+    tell("ids and blocks kept from " + earlier->source + ": " + grouped(static_cast<std::int64_t>(made.kept_seats)) +
+         " of the seats (--new-ids derives them anew)");
+  else if (made.renamed_seats > 0)
     tell(grouped(static_cast<std::int64_t>(made.renamed_seats)) +
          (c.is_list ? " seats have ids made from their rows and numbers" : " seat ids differ from their seat_guid") +
-         ", because ids may only contain A-Z a-z 0-9 . _ ~ -");
+         ", because ids must be unique and may only contain A-Z a-z 0-9 . _ ~ -");
   if (!made.unused_categories.empty())
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
-  if (assumed_start)
-    tell("startsAt was not given; change it in the file, it is now " + codec::to_text(d.starts_at));
+  if (c.starts_at.empty())
+    tell("startsAt was not given; change it in the file, it is now " + codec::local_text(d.starts_at, d.time_zone));
+}
+
+} // namespace
+
+void import_plan_file(const settings& s, plan_command c) {
+  read_import_options(c);
+  progress shown{!s.json};
+  shown.show("reading " + c.plan + " …");
+  auto seats = c.is_list ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns_from(c.columns), c.verbatim})
+                         : read_pretix_plan(plan_in(c.plan));
+  shown.clear();
+  for (const auto& note : seats.notes)
+    say("sluicectl: " + printable(c.plan) + ": " + printable(note));
+  if (!seats.errors.empty())
+    refuse_import(c, seats.errors);
+  auto earlier = identify_event(s, c, seats);
+  shown.show("importing …");
+  auto made = earlier ? build_event(seats, c.options, earlier->definition) : build_event(seats, c.options);
+  if (!made.errors.empty())
+    refuse_import(c, made.errors);
+  std::string heading = (c.is_list ? std::string{"# Made from a list of seats by sluicectl event import-seats.\n"}
+                                   : std::string{"# Made from a seating plan by sluicectl event import-plan.\n"}) +
+                        "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
+  if (c.starts_at.empty())
+    heading += "# startsAt was not given and is assumed: change it.\n";
+  auto text = write_yaml(made.definition, heading, made.unpriced);
+  shown.clear();
+  if (c.output == "-")
+    put(text);
+  else
+    write_file(c.output, text);
+  if (s.json && c.output != "-")
+    put_import_json(c, made);
+  else
+    put_import_summary(c, made, earlier);
 }
 
 } // namespace sluice::ctl

@@ -139,7 +139,7 @@ public:
     auto known = anchored_.find(anchor);
     if (known == anchored_.end())
       stop(mark, "an alias refers to a value that contains it");
-    count(mark, known->second.values);
+    count(mark, known->second.size);
     place(mark) = known->second.value;
   }
 
@@ -175,27 +175,36 @@ public:
   void OnMapEnd() override { end(); }
 
 private:
+  struct tree_size {
+    std::size_t values = 0;
+    std::size_t text_bytes = 0;
+  };
+
   struct open_value {
     document* at;
     YAML::anchor_t anchor;
-    std::size_t values_before;
+    tree_size size_before;
     std::optional<std::string> key;
     std::unordered_set<std::string> keys;
   };
 
   struct anchored_value {
     document value;
-    std::size_t values;
+    tree_size size;
   };
 
   [[noreturn]] static void stop(const YAML::Mark& mark, std::string why) {
     throw stopped{{mark.is_null() ? 0 : mark.line + 1, std::move(why)}};
   }
 
-  void count(const YAML::Mark& mark, std::size_t more) {
-    values_ += more;
-    if (values_ > limits_.values_max)
+  /// Called before anything is copied.
+  void count(const YAML::Mark& mark, tree_size more) {
+    size_.values += more.values;
+    size_.text_bytes += more.text_bytes;
+    if (size_.values > limits_.values_max)
       stop(mark, "there are too many values");
+    if (size_.text_bytes > limits_.text_bytes_max)
+      stop(mark, "there is too much text, counting what aliases repeat: shorten it, or use fewer aliases");
   }
 
   bool wants_key() const { return !open_.empty() && open_.back().at->is == kind::object && !open_.back().key; }
@@ -205,6 +214,7 @@ private:
       stop(mark, "merge keys are not supported");
     if (!open_.back().keys.insert(text).second)
       stop(mark, "the key '" + text.substr(0, 64) + "' appears twice");
+    count(mark, {0, text.size()});
     open_.back().key = text;
     key_line_ = mark.line + 1;
   }
@@ -227,12 +237,13 @@ private:
   }
 
   void add(const YAML::Mark& mark, YAML::anchor_t anchor, document d) {
-    count(mark, 1);
+    tree_size size{1, d.text.size()};
+    count(mark, size);
     d.line = line_of(mark);
     auto& at = place(mark);
     at = std::move(d);
     if (anchor != YAML::NullAnchor)
-      anchored_[anchor] = {at, 1};
+      anchored_[anchor] = {at, size};
   }
 
   void begin(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, kind what) {
@@ -240,8 +251,8 @@ private:
       stop(mark, "tags are not supported");
     if (open_.size() >= limits_.depth_max)
       stop(mark, "this is nested too deeply");
-    auto before = values_;
-    count(mark, 1);
+    auto before = size_;
+    count(mark, {1, 0});
     auto line = line_of(mark);
     auto& at = place(mark);
     at.is = what;
@@ -254,7 +265,7 @@ private:
     open_.pop_back();
     if (done.anchor == YAML::NullAnchor)
       return;
-    auto size = values_ - done.values_before;
+    tree_size size{size_.values - done.size_before.values, size_.text_bytes - done.size_before.text_bytes};
     count({}, size); // counts the copy kept for aliases
     anchored_[done.anchor] = {*done.at, size};
   }
@@ -262,7 +273,7 @@ private:
   text_limits limits_;
   std::vector<open_value> open_;
   std::map<YAML::anchor_t, anchored_value> anchored_;
-  std::size_t values_ = 0;
+  tree_size size_;
   int key_line_ = 0;
 };
 

@@ -13,6 +13,7 @@ struct text_limits {
   std::size_t depth_max = 32;
   // Includes values repeated by aliases, so that a small file cannot become a huge document.
   std::size_t values_max = 4'000'000;
+  std::size_t text_bytes_max = 64 * 1024 * 1024; // of all keys and strings, likewise
 };
 
 /// Where parsing failed, and why.

@@ -1,5 +1,5 @@
 // Admin routes that define, control and delete events.
-#include "auth/user_token.hpp"
+#include "auth/verification_key.hpp"
 #include "codec/event_file.hpp"
 #include "codec/times.hpp"
 #include "core/letters.hpp"
@@ -55,9 +55,14 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
                         0});
   if (mistakes.empty() && definition.id != slug)
     mistakes.push_back({errc::definition_invalid, "/id", "must be the id in the path", 0});
-  if (mistakes.empty() && !definition.identity_key.empty())
-    if (auto wrong = complaint_about_key(definition.identity_key); !wrong.empty())
-      mistakes.push_back({errc::definition_invalid, "/identityKey", wrong, 0});
+  auto check_key = [&](const std::string& pem, std::string pointer) {
+    if (auto key = verification_key::from_pem(pem); !key && mistakes.empty())
+      mistakes.push_back({errc::definition_invalid, std::move(pointer), key.why().detail, 0});
+  };
+  if (!definition.identity_key.empty())
+    check_key(definition.identity_key, "/identityKey");
+  for (std::size_t i = 0; i < definition.provider.keys.size(); ++i)
+    check_key(definition.provider.keys[i], "/identityProvider/keys/" + std::to_string(i));
   if (!b.accept(c, mistakes))
     return std::nullopt;
   if (b.services().models.catalogue()->feature_level < 4 && domain::has_positions(definition)) {
@@ -81,7 +86,12 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
   if (!plan && b.services().models.exists(slug) && b.is_loading(c, true))
     return std::nullopt; // nothing could be said of what the file changes
   if (plan)
-    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, b.clock().wall()))
+    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, b.clock().wall(),
+                                                   b.services().models.catalogue()->feature_level))
+      doubts.push_back(std::move(doubt));
+  if (plan)
+    for (auto& doubt :
+         doubts_about_sale(*event, *plan, command.definition, b.services().models.catalogue()->feature_level))
       doubts.push_back(std::move(doubt));
   return declared_event{std::move(command.definition), std::move(doubts)};
 }

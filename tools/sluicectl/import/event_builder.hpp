@@ -1,0 +1,43 @@
+// Builds an event definition from a seating. Zones become sections, and their rows are grouped into blocks of limited
+// size, since a block is the unit of contention.
+#pragma once
+
+#include "domain/event_definition.hpp"
+#include "import/seating.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace sluice::ctl {
+
+struct import_options {
+  std::string id;
+  std::string name; // empty: the seating's, else the id
+  std::string venue;
+  wall_time starts_at{};
+  std::string time_zone = "UTC";
+  std::string currency = "EUR";
+  std::map<std::string, std::int64_t> prices; // by category name or id, in minor units; these override the seating's
+  std::optional<std::int64_t> default_price;
+  std::size_t block_seats = 500;
+};
+
+struct imported_event {
+  domain::event_definition definition;
+  std::vector<codec::document_error> errors; // if there are any, the definition must not be used
+  std::size_t renamed_seats = 0;             // seats whose id is not their key
+  std::size_t kept_seats = 0;                // seats that have their id from the earlier definition
+  std::vector<std::string> unused_categories;
+  std::set<std::string> unpriced; // ids of categories without a price; the 0 in the definition is a placeholder
+};
+
+/// Deterministic. Everything that `earlier` has too keeps its id, and seats stay in their blocks, so that a node accepts
+/// the result while seats are sold. Returns the seating's errors if it has any.
+imported_event build_event(const seating& seats, const import_options& options,
+                           const domain::event_definition& earlier = {});
+
+} // namespace sluice::ctl

@@ -1,0 +1,334 @@
+#include "import/seat_list.hpp"
+
+#include "domain/event_definition.hpp"
+#include "domain/money.hpp"
+#include "import/words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <tuple>
+
+namespace sluice::ctl {
+
+namespace {
+
+constexpr std::size_t list_errors_max = 100;
+constexpr std::size_t list_categories_max = 1'000;
+constexpr std::size_t list_name_bytes_max = 200;
+constexpr std::size_t list_number_bytes_max = 64;
+constexpr std::string_view verbatim_hint = "; if it is meant as written, add --verbatim";
+
+/// The cells of one line, by role.
+class list_line {
+public:
+  std::string& operator[](column_role role) { return cells_.at(static_cast<std::size_t>(role)); }
+
+  const std::string& operator[](column_role role) const { return cells_.at(static_cast<std::size_t>(role)); }
+
+private:
+  std::array<std::string, 6> cells_;
+};
+
+/// Seats and their value, as a line of totals would give them.
+struct running_total {
+  std::size_t seats = 0;
+  std::int64_t amount = 0;
+};
+
+/// Excel's number for a day from 2020 to 2039, which a cell shows after it became a date and was formatted as text.
+bool is_day_number(const std::string& text) {
+  return text.size() == 5 && is_digits(text) && text >= "43831" && text <= "51135";
+}
+
+class list_reader {
+public:
+  list_reader(std::string_view text, const seat_list_options& options, std::string_view values)
+      : text_{text}, values_{values}, options_{options}, header_{find_header(text, options.columns, options.currency)} {
+  }
+
+  seating run() {
+    for (const auto& why : header_.errors)
+      fail(header_.row.line, why);
+    if (!made_.errors.empty())
+      return std::move(made_);
+    made_.notes = header_.notes;
+    survey();
+    table_reader rows{text_, header_.separator};
+    table_reader values{values_, header_.separator};
+    while (auto row = rows.next()) {
+      auto unformatted = values.next();
+      bool is_header = row->cells == header_.row.cells && !row->has_open_quote; // printed lists repeat it on each page
+      if (row->line >= header_.row.line && !is_header)
+        read_row(*row, unformatted);
+      if (made_.errors.size() >= list_errors_max || seats_named_ > domain::seats_max ||
+          made_.categories.size() > list_categories_max)
+        break;
+    }
+    if (made_.zones.empty() && made_.errors.empty())
+      fail(header_.row.line, "has headings, but no seat below them");
+    return std::move(made_);
+  }
+
+private:
+  void fail(int line, std::string why) {
+    if (made_.errors.size() < list_errors_max)
+      made_.errors.push_back({errc::bad_value, {}, std::move(why), line});
+  }
+
+  /// Finds what the list as a whole makes plausible.
+  void survey() {
+    std::size_t lines = 0;
+    std::size_t long_numbers = 0;
+    table_reader rows{text_, header_.separator};
+    while (auto row = rows.next()) {
+      if (row->line <= header_.row.line)
+        continue;
+      auto seat = row->cell(header_.columns.at(column_role::seat));
+      ++lines;
+      long_numbers += seat.size() >= 5 && is_digits(seat) ? 1 : 0;
+      has_seat_w_ = has_seat_w_ || seat == "W" || seat == "w";
+      last_line_ = row->line;
+    }
+    has_long_numbers_ = 2 * long_numbers > lines;
+  }
+
+  void read_row(const table_row& row, const std::optional<table_row>& unformatted) {
+    list_line own;
+    for (const auto& [role, column] : header_.columns)
+      own[role] = role == column_role::price ? std::string{row.cell(column)} : plain_cell(row.cell(column));
+    if (auto price = header_.columns.find(column_role::price);
+        unformatted && price != header_.columns.end() && !is_date(own[column_role::price]))
+      own[column_role::price] = unformatted->cell(price->second);
+    if (auto why = objection_to(row, own); !why.empty())
+      return fail(row.line, std::move(why));
+    auto seats = read_seats(row.line, own[column_role::seat]);
+    if (seats.empty())
+      return;
+    if (!options_.verbatim && adds_up(row.line, own))
+      return fail(row.line, "looks like a total, since it gives the number of the seats above it: delete the line" +
+                                std::string{verbatim_hint});
+    inherit(own);
+    add_seats(row.line, seats);
+  }
+
+  /// Why the line cannot be a seat, whatever its seat number. Empty: it can.
+  std::string objection_to(const table_row& row, const list_line& own) const {
+    if (row.has_open_quote)
+      return "has an opening quote without a closing quote";
+    if (row.is_too_wide || row.cells.size() > header_.row.cells.size())
+      return "has more cells than the header: put numbers with a comma in quotes, or save with semicolons";
+    if (auto label = total_label_of(row, own); !label.empty())
+      return "is a total, not a seat ('" + label + "'): delete the line";
+    for (const auto& [role, column] : header_.columns)
+      if (auto why = objection_to(role, own[role]); !why.empty())
+        return why;
+    return {};
+  }
+
+  std::string objection_to(column_role role, const std::string& text) const {
+    auto most = role == column_role::row    ? list_number_bytes_max
+                : role == column_role::seat ? cell_bytes_max
+                                            : list_name_bytes_max;
+    std::string name{name_of(role)};
+    if (text.size() > most)
+      return "has more than " + std::to_string(most) + " bytes as its " + name + ": shorten it";
+    if (options_.verbatim || role == column_role::price || text == above_[role])
+      return {};
+    bool is_number = role == column_role::row || role == column_role::seat;
+    auto has = [&](const char* what, const char* fix) {
+      return "has " + std::string{what} + " '" + text + "' as its " + name + fix + std::string{verbatim_hint};
+    };
+    if (is_date(text) || (is_number && !has_long_numbers_ && is_day_number(text)))
+      return has("the date", ", probably converted by the spreadsheet: format the column as text and type it again");
+    if (is_placeholder(text) || (role == column_role::seat && !has_seat_w_ && is_listed(text, "x X")))
+      return has("the placeholder", ": fill it in, or delete the line");
+    if (role == column_role::row && is_several_rows(text))
+      return has("the range", ": give each row a line of its own");
+    return {};
+  }
+
+  /// The cell that calls the line a total. A name such as "Total Energies Stand" is none if the line has its own row.
+  std::string total_label_of(const table_row& row, const list_line& own) const {
+    auto first = std::find_if(row.cells.begin(), row.cells.end(), [](const auto& cell) { return !cell.empty(); });
+    bool is_placed = options_.verbatim || (!own[column_role::row].empty() && !own[column_role::seat].empty());
+    auto is_total = [](const std::string& text, bool may_be_name) {
+      return total_label_in(text) > (may_be_name ? total_label::partly : total_label::none);
+    };
+    if (first != row.cells.end() && first->size() <= list_name_bytes_max && is_total(*first, is_placed))
+      return *first;
+    for (const auto& [role, column] : header_.columns)
+      if (const auto& text = own[role]; text != above_[role] && text.size() <= list_name_bytes_max &&
+                                        is_total(text, role == column_role::row ? options_.verbatim : is_placed))
+        return text;
+    return {};
+  }
+
+  /// Recognises a total by its figures, whatever its label.
+  bool adds_up(int line, const list_line& own) const {
+    if (!own[column_role::row].empty())
+      return false;
+    auto price = price_of(own[column_role::price]);
+    auto is_new = [&](column_role role) { return !own[role].empty() && own[role] != above_[role]; };
+    bool stands_alone = line == last_line_ && header_.columns.contains(column_role::row) &&
+                        (is_new(column_role::section) || is_new(column_role::block));
+    auto matches = [&](const running_total& total) {
+      return total.seats > 1 && own[column_role::seat] == std::to_string(total.seats) &&
+             (price ? total.amount > 0 && price->amount == total.amount : stands_alone);
+    };
+    return matches(total_) || matches(zone_total_);
+  }
+
+  /// Empty after an error.
+  std::vector<std::string> read_seats(int line, const std::string& text) {
+    auto seats = options_.verbatim ? std::optional{std::vector{text}} : seats_in_cell(text);
+    auto is_long = [](const std::string& seat) { return seat.size() > list_number_bytes_max; };
+    if (text.empty())
+      fail(line, "has no seat number: fill it in, or delete the line");
+    else if (!seats)
+      fail(line, "has '" + text +
+                     "' as its seat, which is neither one seat (12, 12a, B) nor an ascending range of at most " +
+                     std::to_string(domain::block_seats_max) + " (1-10, A1-A10): correct or delete the line" +
+                     std::string{verbatim_hint});
+    else if (std::any_of(seats->begin(), seats->end(), is_long))
+      fail(line, "has a seat number of more than " + std::to_string(list_number_bytes_max) + " bytes: shorten it");
+    else if (seats_named_ += seats->size(); seats_named_ > domain::seats_max)
+      fail(line, "brings the list to more than " + std::to_string(domain::seats_max) +
+                     " seats, the most that an event can have: check the ranges, or split the list");
+    else
+      return std::move(*seats);
+    return {};
+  }
+
+  /// A merged cell is saved once, with empty cells below it. It ends with the block, and a price also with its category.
+  void inherit(const list_line& own) {
+    using enum column_role;
+    for (auto role : {section, block, row, category, price}) {
+      if (own[role].empty() || own[role] == above_[role])
+        continue;
+      above_[role] = own[role];
+      for (auto inner : {row, category, price})
+        if (inner > role && role != row)
+          above_[inner].clear();
+    }
+  }
+
+  std::optional<cell_price> price_of(const std::string& text) const {
+    return text.empty() ? std::nullopt : price_in_cell(text, header_.unit, options_.currency, !values_.empty());
+  }
+
+  std::optional<cell_price> read_price(int line) {
+    const auto& text = above_[column_role::price];
+    auto price = price_of(text);
+    if (!text.empty() && !price && reported_.emplace("", text).second)
+      fail(line,
+           "has '" + text + "' as its price, which is not a valid price in " + options_.currency +
+               (header_.unit.is_minor ? ": the heading asks for a whole number of minor units"
+                                      : ": write a number without a thousands separator, or set --currency if the "
+                                        "currency is different"));
+    if (price && price->is_rounded && !std::exchange(has_rounded_, true))
+      made_.notes.push_back("computed prices were rounded, such as " + text + " in line " + std::to_string(line) +
+                            " to " + domain::amount_text(price->amount, options_.currency));
+    return price;
+  }
+
+  /// The name of the line's category. Without one, seats of the same price form a category.
+  std::string read_category(int line, const std::optional<cell_price>& price) {
+    const auto& written = above_[column_role::price];
+    auto name = above_[column_role::category];
+    if (name.empty() && !price)
+      return {};
+    auto key = match_key(name);
+    if (name.empty()) {
+      bool is_plain = domain::amount_from(written, options_.currency) == price->amount;
+      name = is_plain ? written : domain::amount_text(price->amount, options_.currency);
+      key = "\n" + std::to_string(price->amount);
+    }
+    auto [known, is_new] = categories_.try_emplace(key, category_entry{name});
+    auto& category = known->second;
+    if (is_new && std::find(made_.categories.begin(), made_.categories.end(), name) == made_.categories.end())
+      made_.categories.push_back(name);
+    if (!price)
+      return category.name;
+    auto [first, is_first] = made_.prices.try_emplace(category.name, price->amount);
+    if (is_first)
+      category.priced_in = line;
+    else if (first->second != price->amount && reported_.emplace(category.name, written).second)
+      fail(line, "gives '" + category.name + "' another price than line " + std::to_string(category.priced_in) + ": " +
+                     written + " after " + domain::amount_text(first->second, options_.currency) +
+                     "; correct it, or give these seats a category of their own");
+    return category.name;
+  }
+
+  /// "parkett" is "Parkett" and "01" is "1": as two places, one seat would be sold twice.
+  std::string key_of(const std::string& name) const { return options_.verbatim ? name : match_key(name); }
+
+  void add_seats(int line, const std::vector<std::string>& seats) {
+    auto price = read_price(line);
+    auto category = read_category(line, price);
+    if (made_.categories.size() > list_categories_max)
+      return fail(line, "brings the list to more than " + std::to_string(list_categories_max) +
+                            " categories or prices: check the columns, or choose them with --column");
+    const auto& section = above_[column_role::section];
+    const auto& block = above_[column_role::block];
+    auto zone_name = section.empty() ? block : block.empty() ? section : section + " " + block;
+    if (zone_name.empty())
+      zone_name = "Seats";
+    auto zone_index = zone_of_.try_emplace(match_key(zone_name), made_.zones.size()).first->second;
+    if (zone_index == made_.zones.size())
+      made_.zones.push_back({zone_name, zone_name, {}});
+    auto& zone = made_.zones[zone_index];
+    auto row_name = above_[column_role::row].empty() ? std::string{"1"} : above_[column_role::row];
+    auto row_index = row_of_.try_emplace({zone_index, key_of(row_name)}, zone.rows.size()).first->second;
+    if (row_index == zone.rows.size())
+      zone.rows.push_back({row_name, {}});
+    auto& row = zone.rows[row_index];
+    for (const auto& seat : seats) {
+      if (auto [before, is_new] = line_of_.try_emplace({zone_index, row_index, key_of(seat)}, line); !is_new)
+        return fail(line, "repeats line " + std::to_string(before->second) + ": " + zone.name + ", row " + row.name +
+                              ", seat " + seat +
+                              "; delete one, or name the column that tells them apart with --column");
+      row.seats.push_back({zone.name + "-" + row.name + "-" + seat, seat, category});
+    }
+    if (zone_index != std::exchange(current_zone_, zone_index))
+      zone_total_ = {};
+    constexpr std::int64_t price_max = 1'000'000'000'000; // keeps the sum in range
+    for (auto* total : {&total_, &zone_total_}) {
+      total->seats += seats.size();
+      total->amount += price ? std::min(price->amount, price_max) * static_cast<std::int64_t>(seats.size()) : 0;
+    }
+  }
+
+  struct category_entry {
+    std::string name;
+    int priced_in = 0;
+  };
+
+  std::string_view text_;
+  std::string_view values_;
+  const seat_list_options& options_;
+  table_header header_;
+  seating made_;
+  bool has_long_numbers_ = false;
+  bool has_seat_w_ = false; // X is a seat, not a placeholder, where the letters run that far
+  int last_line_ = 0;
+  list_line above_;
+  std::size_t seats_named_ = 0;
+  running_total total_;
+  running_total zone_total_;
+  std::size_t current_zone_ = 0;
+  bool has_rounded_ = false;
+  std::map<std::string, category_entry> categories_;
+  std::set<std::pair<std::string, std::string>> reported_; // category and price
+  std::map<std::string, std::size_t> zone_of_;
+  std::map<std::pair<std::size_t, std::string>, std::size_t> row_of_;
+  std::map<std::tuple<std::size_t, std::size_t, std::string>, int> line_of_;
+};
+
+} // namespace
+
+seating read_seat_list(std::string_view text, const seat_list_options& options, std::string_view values) {
+  return list_reader{text, options, values}.run();
+}
+
+} // namespace sluice::ctl

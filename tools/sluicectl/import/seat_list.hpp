@@ -1,0 +1,22 @@
+// Reads a table with one seat, or one range of seats, in each row.
+#pragma once
+
+#include "import/headings.hpp"
+#include "import/seating.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace sluice::ctl {
+
+struct seat_list_options {
+  std::string currency = "EUR";
+  column_choices columns;
+  bool verbatim = false; // take names and seat numbers as they are written
+};
+
+/// Every line becomes the seats that it names, or an error with its line number. `text` is CSV in UTF-8. For a workbook,
+/// `values` is the same table without number formats, from which the prices are read.
+seating read_seat_list(std::string_view text, const seat_list_options& options = {}, std::string_view values = {});
+
+} // namespace sluice::ctl

@@ -1,0 +1,43 @@
+// The seats of a venue as a file describes them, before they have ids, blocks and prices.
+#pragma once
+
+#include "codec/document.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace sluice::ctl {
+
+struct seating_seat {
+  std::string key; // the seat's id is derived from it
+  std::string number;
+  std::string category; // empty: none
+  std::optional<std::pair<std::int32_t, std::int32_t>> at{};
+};
+
+struct seating_row {
+  std::string name;
+  std::vector<seating_seat> seats;
+};
+
+struct seating_zone {
+  std::string key; // the section's id is derived from it
+  std::string name;
+  std::vector<seating_row> rows;
+};
+
+struct seating {
+  std::string name;
+  std::vector<std::string> categories;
+  std::map<std::string, std::int64_t> prices; // by category, in minor units
+  std::vector<seating_zone> zones;            // no zone or row is empty
+  bool has_seat_ids = false;                  // the keys of seats come from the file, not from rows and numbers
+  std::vector<codec::document_error> errors;  // if there are any, the rest must not be used
+  std::vector<std::string> notes;             // decisions that the user should know of
+};
+
+} // namespace sluice::ctl

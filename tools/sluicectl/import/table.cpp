@@ -1,0 +1,70 @@
+#include "import/table.hpp"
+
+#include "core/edited_text.hpp"
+
+namespace sluice::ctl {
+
+std::optional<table_row> table_reader::next() {
+  while (!rest_.empty()) {
+    table_row row;
+    row.line = line_;
+    for (std::size_t column = 0;; ++column) {
+      if (auto cell = read_cell(row); !cell.empty() && column >= table_columns_max) {
+        row.is_too_wide = true;
+      } else if (!cell.empty()) {
+        row.cells.resize(column);
+        row.cells.push_back(std::move(cell));
+      }
+      if (rest_.empty() || skip_line_end())
+        break;
+      rest_.remove_prefix(1);
+    }
+    if (!row.cells.empty() || row.has_open_quote || row.is_too_wide)
+      return row;
+  }
+  return std::nullopt;
+}
+
+std::string table_reader::read_cell(table_row& row) {
+  std::string cell;
+  bool is_quoted = false;
+  bool is_full = false;
+  auto add = [&](char c) {
+    is_full = is_full || (cell.size() > cell_bytes_max && cell.back() != ' ' && (c & 0xC0) != 0x80);
+    bool is_padding = c == ' ' && (cell.empty() || (cell.size() > cell_bytes_max && cell.back() == ' '));
+    if (!is_full && !is_padding)
+      cell += c;
+  };
+  while (!rest_.empty()) {
+    char c = rest_.front();
+    if (!is_quoted && (c == separator_ || c == '\n' || c == '\r'))
+      break;
+    if (skip_line_end()) {
+      add(' ');
+    } else if (is_quoted && rest_.starts_with("\"\"")) {
+      add('"');
+      rest_.remove_prefix(2);
+    } else if (rest_.starts_with("\u00a0")) {
+      add(' ');
+      rest_.remove_prefix(2);
+    } else {
+      if (c == '"' && (is_quoted || cell.empty()))
+        is_quoted = !is_quoted;
+      else
+        add(c == '\t' ? ' ' : c);
+      rest_.remove_prefix(1);
+    }
+  }
+  row.has_open_quote = is_quoted;
+  return trimmed(cell);
+}
+
+bool table_reader::skip_line_end() {
+  if (rest_.front() != '\n' && rest_.front() != '\r')
+    return false;
+  rest_.remove_prefix(rest_.starts_with("\r\n") ? 2 : 1);
+  ++line_;
+  return true;
+}
+
+} // namespace sluice::ctl

@@ -1,0 +1,65 @@
+#include "seat_file.hpp"
+
+#include "event_text.hpp"
+#include "import/encoding.hpp"
+
+#include <cstdio>
+
+namespace sluice::ctl {
+
+namespace {
+
+/// The first sheet as CSV. Cells of the kinds in `unformatted` give their values instead of what they show.
+std::string first_sheet_of(const std::string& path, const std::string& unformatted) {
+  std::string quoted = "'";
+  for (char c : path)
+    quoted += c == '\'' ? std::string{"'\\''"} : std::string{c};
+  auto command = "exec env PYTHONUTF8=1 xlsx2csv --ignore-formats " + unformatted + " -- " + quoted + "' 2>/dev/null";
+  auto* run = ::popen(command.c_str(), "r");
+  std::string text;
+  std::string chunk(64 * 1024, '\0');
+  for (std::size_t got = 0;
+       run != nullptr && text.size() <= file_bytes_max && (got = std::fread(chunk.data(), 1, chunk.size(), run)) > 0;)
+    text.append(chunk, 0, got);
+  bool is_read = run != nullptr && ::pclose(run) == 0 && !text.empty();
+  if (text.size() > file_bytes_max)
+    throw failure{exit_code::refused, "cannot read the spreadsheet " + path + ": its first sheet is larger than " +
+                                          std::to_string(file_bytes_max / 1024 / 1024) +
+                                          " MiB as text; copy the seats to a new workbook"};
+  if (!is_read)
+    throw failure{exit_code::refused,
+                  "cannot read the spreadsheet " + path +
+                      ": save it as CSV (in Excel: File, Save As, CSV UTF-8), or install the package xlsx2csv"};
+  return text;
+}
+
+seating read_workbook(const std::string& path, std::string_view bytes, const seat_list_options& options) {
+  // xlsx2csv takes some currency formats for dates. Only the formatted text shows which cells are real dates.
+  auto seats =
+      read_seat_list(first_sheet_of(path, "float"), options, first_sheet_of(path, "float date time percentage"));
+  if (bytes.find("xl/worksheets/sheet2.xml") != std::string_view::npos) // a ZIP file has its names in plain text
+    seats.notes.emplace_back("it has several sheets, and only the first was read: put all seats there");
+  return seats;
+}
+
+} // namespace
+
+seating read_seat_file(const std::string& path, const std::string& encoding, const seat_list_options& options) {
+  auto bytes = read_bytes(path);
+  if (bytes.starts_with("PK\x03\x04"))
+    return read_workbook(path, bytes, options);
+  if (bytes.starts_with("\xD0\xCF\x11\xE0"))
+    throw failure{exit_code::refused, path + " is an old or password-protected Excel file: save it as .xlsx without a "
+                                             "password, or as CSV"};
+  std::string assumed;
+  auto text = encoding.empty() ? as_utf8(bytes, &assumed) : as_utf8_from(encoding, bytes);
+  if (text.empty() && !bytes.empty() && !encoding.empty())
+    throw failure{exit_code::refused, path + " is not in the encoding " + encoding};
+  auto seats = read_seat_list(text, options);
+  if (!assumed.empty())
+    seats.notes.push_back("it is not UTF-8 and was read as " + assumed +
+                          "; if characters look wrong, set --encoding, such as windows-1250 for Central Europe");
+  return seats;
+}
+
+} // namespace sluice::ctl
