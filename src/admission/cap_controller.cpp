@@ -1,5 +1,7 @@
 #include "admission/cap_controller.hpp"
 
+#include "domain/restores.hpp"
+
 #include <algorithm>
 
 namespace sluice::admission {
@@ -63,9 +65,8 @@ void cap_controller::step(clock::time_point now, const std::vector<std::shared_p
 }
 
 account_capacity cap_controller::capacity_for(const domain::event_definition& definition) const {
-  const auto& categories = definition.categories;
-  bool has_prices = std::any_of(categories.begin(), categories.end(), [](const auto& c) { return c.price > 0; });
-  auto account = has_prices && !definition.pays_externally() ? accounts_.find(definition.payment) : nullptr;
+  auto account =
+      domain::takes_money(definition) && !definition.pays_externally() ? accounts_.find(definition.payment) : nullptr;
   if (!account)
     return {};
   return {definition.payment, payments::purchases_per_minute(account->settings),

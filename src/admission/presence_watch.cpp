@@ -60,7 +60,7 @@ std::optional<presence_watch::span> presence_watch::due_soon(const http::event_v
   });
   // Before the sale: only once it is about to open, as places of people who are away do not last as long as others.
   auto first = due ? http::look_up(event, due->first) : std::nullopt;
-  bool is_early = first && first->phase == domain::event_phase::prequeue && first->wait.min_seconds > near.count();
+  bool is_early = first && first->phase == domain::event_phase::prequeue && first->wait.soonest_seconds > near.count();
   return is_early ? std::nullopt : due;
 }
 
@@ -98,7 +98,7 @@ void presence_watch::end(const round& r) {
     if (!v || v->is_away || v->state != domain::ticket_state::waiting)
       continue;
     // When they last polled, they were told when to come again: by how long the wait was then. Two polls may be missed.
-    v->wait.min_seconds += silence;
+    v->wait.soonest_seconds += silence;
     if (std::uint64_t{silence} * 1000 >= std::uint64_t{3} * http::poll_after_ms(*v))
       silent.tickets.push_back(t);
   }

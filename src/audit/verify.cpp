@@ -1,6 +1,7 @@
 #include "audit/verify.hpp"
 
 #include "audit/chair_index.hpp"
+#include "audit/limit_recount.hpp"
 #include "audit/line_recount.hpp"
 #include "audit/payment_entry.hpp"
 #include "audit/sealer.hpp"
@@ -268,6 +269,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
     });
   recount told{until};
   line_recount line;
+  limit_recount limits;
   chair_index chairs{plan.placed()};
   sealer sealed{std::move(older)};
   std::uint64_t unreadable = 0;
@@ -278,6 +280,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
         also(f);
       told.take(f.index, *f.what);
       line.take(f.at, *f.what);
+      limits.take(*f.what);
       if (const auto* named = std::get_if<domain::seats_named>(&*f.what))
         chairs.take(*named);
       else if (const auto* moved = std::get_if<domain::stock_moved>(&*f.what))
@@ -299,7 +302,9 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   std::uint64_t oversold = 0;
   auto clashes = chairs.clashes();
   std::uint64_t two_owners = clashes.size();
-  bool ok = clashes.empty() && line.overtaken == 0 && unreadable == 0 && sealed.holds().value_or(true);
+  auto over_limit = limits.seats_over_limit(plan.definition().limit_per_user);
+  bool ok =
+      clashes.empty() && over_limit == 0 && line.overtaken == 0 && unreadable == 0 && sealed.holds().value_or(true);
   for (const auto& block : plan.placed().blocks) {
     const auto& b = told.blocks()[block.number];
     const auto& counts = said[block.number].counts;
@@ -338,6 +343,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   w.field("joined", line.joined).field("admitted", line.admitted);
   http::write_counts(w, total);
   w.field("oversold", oversold).field("seatsWithTwoOwners", two_owners).field("admissionInversions", line.overtaken);
+  w.field("seatsOverLimit", over_limit);
   write_clashes(w, clashes);
   write_conflicts(w, event, plan.placed());
   w.key("blocks").raw(blocks).key("mismatches").raw(mismatches).end_object();

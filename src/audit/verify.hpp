@@ -1,5 +1,5 @@
-// Recounts a sale from the facts in the feed, independently of the machines, to prove that no seat was sold twice and
-// that every seat is accounted for.
+// Recounts a sale from the facts in the feed, independently of the machines, to prove that no seat was sold twice, that
+// every seat is accounted for, and that nobody has more than the limit.
 #pragma once
 
 #include "audit/event_feed.hpp"
@@ -20,8 +20,8 @@ struct verified {
 
 /// Reads the event's whole feed and compares it, block by block, with what the machines report. JSON: {ok, event,
 /// index, facts, unreadable, seal, joined, admitted, available, held, confirmed, blocked, capacity, oversold,
-/// seatsWithTwoOwners, admissionInversions, twoOwners:[…], kept:[…], keptSeats, withheld:[…], withheldSeats,
-/// blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
+/// seatsWithTwoOwners, admissionInversions, seatsOverLimit, twoOwners:[…], kept:[…], keptSeats, withheld:[…],
+/// withheldSeats, blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
 /// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
 /// `also` sees each readable fact.
 verified verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,

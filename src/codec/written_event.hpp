@@ -24,10 +24,12 @@ struct written_head {
     f(33, h.purchases)(34, h.purchased);
     domain::raffle_state::fields(h.raffle, f, 35);
     f(41, h.order_statement)(42, m.count.turns)(43, m.count.cap);
+    f(44, m.count.suspended.waiting)(45, m.count.suspended.visits)(46, m.count.restarted);
     f.zigzag(60, h.charges_resting)(61, h.payments_stuck)(62, h.opened)(63, h.sold_out);
     f.unless(domain::mismatches{}, 64, h.found).unless(domain::warmth{}, 65, h.warm);
     f(66, h.terms_told.payment)(67, h.terms_told.cancelled)(68, h.checkouts_open)(69, h.checkouts_total);
     f(70, h.refunds_failed)(71, h.money_owed)(72, h.cancellation)(73, h.restored);
+    f(74, h.counts_seekers)(75, h.raffle_was_closed)(76, h.announcement);
   }
 };
 

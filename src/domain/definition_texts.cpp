@@ -1,6 +1,7 @@
 // What is said of a definition when it is handed in, beyond what makes it impossible: letters in names, and settings one may regret.
 #include "core/letters.hpp"
 #include "domain/event_definition.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/json_pointer.hpp"
 #include "domain/money.hpp"
 
@@ -95,6 +96,11 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back({"/sale/opensAt", "is after the event begins"});
   if (d.admission.slowest_per_minute > d.admission.users_per_minute)
     doubts.push_back({"/admission/slowestPerMinute", "is above usersPerMinute: the rate never changes"});
+  if (d.sells() && d.hold_ttl_seconds > d.admission.active_ttl_seconds)
+    doubts.push_back({"/holdTtlSeconds", "is " + std::to_string(d.hold_ttl_seconds) +
+                                             ", but a hold ends with the buyer's visit, after at most " +
+                                             std::to_string(d.admission.active_ttl_seconds) +
+                                             " s: raise admission.activeTtlSeconds, or shorten the hold"});
   if (d.pre_queue_seconds > 0 && !d.sale_opens_at)
     doubts.push_back(
         {"/preQueueSeconds", "needs sale.opensAt: the sale is open at once, and nobody has to wait for it"});
@@ -123,7 +129,7 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
 }
 
 std::vector<definition_error> doubts_about_change(const event_definition& before, const event_definition& after,
-                                                  wall_time now) {
+                                                  wall_time now, std::uint32_t level) {
   std::vector<definition_error> doubts;
   if (before.name != after.name && before.starts_at != after.starts_at)
     doubts.push_back(
@@ -141,7 +147,8 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
     return doubts;
   // People may wait already.
   std::chrono::seconds lasts{after.admission.waiting_ttl_seconds};
-  if (after.sale_opens_at && before.sale_opens_at < after.sale_opens_at && now + lasts < *after.sale_opens_at)
+  if (level < queue_rules_level && after.sale_opens_at && before.sale_opens_at < after.sale_opens_at &&
+      now + lasts < *after.sale_opens_at)
     doubts.push_back(
         {"/sale/opensAt",
          "is later than queue entries last: users who wait now lose their place before the sale opens. Set admission.waitingTtlSeconds to " +

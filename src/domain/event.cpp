@@ -33,7 +33,8 @@ event::event(event_number number, event_head head, waiting_room room)
 void event::begin(const moment& at, effects& out) {
   if (!founded())
     return;
-  time_raffle(at);
+  time_raffle(at, out);
+  suspend_timeouts(at, out);
   // Lapse before the messages: whoever's time ended a millisecond ago must not keep a slot from the next one.
   if (!is_planted(planted::late_claim))
     lapse(at, out);
@@ -46,8 +47,9 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
         constexpr bool may_found =
             std::is_same_v<body_type, define_event> || std::is_same_v<body_type, put_off_definition>;
         constexpr bool has_asker =
-            !is_one_of<body_type, std::variant<pulse, stock_changed, stock_taken, holding_changed, visit_done,
-                                               sale_settled, charges_changed, count_received, owner_changed>>;
+            !is_one_of<body_type,
+                       std::variant<pulse, stock_changed, stock_taken, holding_changed, visit_done, sale_settled,
+                                    charges_changed, count_received, owner_changed, served_changed, person_served>>;
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
@@ -63,16 +65,19 @@ void event::finish(const moment& at, effects& out) {
     return;
   if (is_planted(planted::late_claim))
     lapse(at, out);
-  time_raffle(at); // what the entry did may have opened the sale
+  time_raffle(at, out); // what the entry did may have opened the sale
+  suspend_timeouts(at, out);
   tell_sale_window(at, out);
   look_through(at, out);
+  recount_seekers(at, out);
   // Who lost what became free is only known at the end of the entry: where stock counts, people enter with the next one.
   bool is_settled = !definition().admission.admit_by_stock || stock_moved_ != at.index;
   if (may_pass(at.now.wall) && is_settled) {
-    auto admitted = room_.promote(at.now.log, room_in_stock());
+    auto admitted = room_.promote(at.now.log, room_in_stock(at.now), at.now.level >= queue_rules_level);
     if (!admitted.empty())
       note_admitted(at, admitted, out);
   }
+  ask_admitted(out);
   if (head_.count_changed && head_.count_sequence == head_.count_received && !is_rehearsal(number_))
     send_count(out);
   bool is_all_paid = head_.sold > 0 && head_.sold == stock_.available + stock_.held + stock_.confirmed;
@@ -81,7 +86,7 @@ void event::finish(const moment& at, effects& out) {
     board_changed_ = true;
   }
   auto current = phase(at.now.wall);
-  auto able = servable();
+  auto able = servable(at.now);
   if (board_changed_ || current != published_phase_ || able != published_servable_) {
     auto update = board(at.now);
     update.gone = room_.take_gone();
@@ -92,6 +97,9 @@ void event::finish(const moment& at, effects& out) {
     update.in_lanes = std::move(lanes.tickets);
     update.lanes = std::move(lanes.lanes);
     update.waits_ms = room_.take_waits();
+    auto turnover = room_.take_turnover();
+    update.admitted = std::move(turnover.admitted);
+    update.vacated = std::move(turnover.vacated);
     update.entered = std::exchange(entered_, {});
     update.exited = std::exchange(exited_, {});
     out.push_back(publish{std::move(update)});
@@ -104,9 +112,11 @@ void event::finish(const moment& at, effects& out) {
 std::optional<log_time> event::next_deadline(const entry_time& now) const {
   if (!founded())
     return std::nullopt;
-  auto next = room_.next_deadline(now.log, may_pass(now.wall) && room_in_stock() > 0);
+  auto next = room_.next_deadline(now.log, may_pass(now.wall) && room_in_stock(now) > 0);
   if (auto due = cancellation_due())
     next = next ? std::min(*next, *due) : due;
+  if (const auto& walk = head_.announcement)
+    next = next ? std::min(*next, walk->due) : walk->due;
   // A wall-clock schedule is looked at again when log time has covered the distance; if the wall is late, once more.
   auto consider = [&](const std::optional<wall_time>& at) {
     if (!at || *at <= now.wall)
@@ -141,6 +151,7 @@ void event::publish_all(const entry_time& now, effects& out) {
   room_.take_lanes();
   room_.take_absences();
   room_.take_waits();
+  room_.take_turnover();
   entered_.clear();
   exited_.clear();
   for (const auto& [ticket, visit] : room_.visits())
@@ -151,6 +162,11 @@ void event::publish_all(const entry_time& now, effects& out) {
   board_changed_ = false;
   out.push_back(publish{std::move(update)});
   publish_draw(out);
+}
+
+void event::on(const moment& at, const pulse&, effects& out) {
+  continue_cancellation(at, out);
+  continue_announcement(at, out);
 }
 
 bool event::take_placed_changed() {
@@ -275,6 +291,7 @@ void event::remove(const control_event& c, effects& out) {
   told_draw_.reset();
   stock_ = {};
   room_ = waiting_room{};
+  unasked_.clear();
   board_changed_ = false;
   placed_changed_ = true;
 }
@@ -290,6 +307,10 @@ void event::on(const moment& at, const set_admission& c, effects& out) {
     auto before = definition().admission;
     auto changed = std::make_shared<placed_event>(*head_.placed);
     changed->definition.admission = settings;
+    for (const auto& row : admission_table)
+      if (auto& names = changed->set_live; at.now.level >= 5 && row.text_in(settings) != row.text_in(before) &&
+                                           std::find(names.begin(), names.end(), row.name) == names.end())
+        names.emplace_back(row.name);
     ++changed->revision;
     head_.placed = std::move(changed);
     configure_room(at, out);
@@ -314,10 +335,6 @@ void event::on(const moment& at, const stock_changed& t, effects&) {
   stock_ += known = t.counts; // the phase may follow; finish looks
 }
 
-void event::on(const moment&, const holding_changed& t, effects&) {
-  room_.note_holding(t.ticket, t.holds);
-}
-
 void event::on(const moment&, const visit_done& t, effects& out) {
   if (own(t.user, t.ticket) != t.ticket || is_terminal(room_.book().state_of(t.ticket)))
     return; // its time ended in this very entry
@@ -330,7 +347,7 @@ void event::on(const moment& at, const sale_settled& t, effects& out) {
   if (t.seats > 0) {
     head_.last_sale = at.now.wall;
     if (at.now.level >= schedule_counts) {
-      ++head_.purchases;
+      head_.purchases += t.people;
       head_.purchased += static_cast<std::uint64_t>(t.seats);
     }
   }
@@ -418,7 +435,7 @@ void event::send_count(effects& out) {
 
 ticket_reply event::reply_for(ticket_number t, const entry_time& now) const {
   ticket_reply reply{t, room_.book().state_of(t), false, now.wall};
-  if (auto deadline = room_.deadline_of(t))
+  if (auto deadline = room_.deadline_of(t, earliest_resumption(now)))
     reply.ends = now.wall + (*deadline - now.log);
   return reply;
 }
@@ -441,9 +458,10 @@ board_update event::board(const entry_time& now) const {
   update.admission = definition().admission;
   update.admission.users_per_minute = room_.rate();
   update.back.assign(room_.absent().back().begin(), room_.absent().back().end());
-  update.servable = servable();
+  update.servable = servable(now);
   update.text = head_.text;
   update.raffle = head_.raffle;
+  update.raffle_was_closed = head_.raffle_was_closed;
   update.order_statement = head_.order_statement;
   update.payments_stuck = head_.payments_stuck;
   update.opened = head_.opened;
@@ -458,6 +476,7 @@ board_update event::board(const entry_time& now) const {
   if (head_.cancellation)
     update.cancellation = head_.cancellation->progress;
   update.admission_cap = room_.rate_cap();
+  update.lane_turns = count.turns;
   return update;
 }
 

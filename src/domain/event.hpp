@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/effects.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/placement.hpp"
 #include "domain/request_memory.hpp"
 #include "domain/waiting_room.hpp"
@@ -29,6 +30,23 @@ struct cancellation_walk {
   }
 
   friend bool operator==(const cancellation_walk&, const cancellation_walk&) = default;
+};
+
+/// A change of the schedule, and how far the event has told its people: first those in the queue table, then the owners of
+/// restored reservations.
+struct announcement_walk {
+  schedule_change change;
+  bool tells_buyers = false;           // not only those with a live queue entry
+  ticket_number done;                  // the last row that was handled
+  ticket_number last;                  // of the queue table when the schedule changed
+  std::optional<reservation_id> after; // the last restored reservation that was handled
+  log_time due{};                      // of the next step
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.change)(2, m.tells_buyers)(3, m.done)(4, m.last)(5, m.after)(6, m.due);
+  }
+
+  friend bool operator==(const announcement_walk&, const announcement_walk&) = default;
 };
 
 struct restored_entry {
@@ -79,6 +97,9 @@ struct event_head {
   std::int64_t money_owed = 0;
   std::optional<cancellation_walk> cancellation;
   std::map<reservation_id, restored_entry> restored; // by the bytes of each one's id, and of its hold's
+  bool counts_seekers = false;                       // the sessions of all visits report who is served
+  bool raffle_was_closed = false;
+  std::optional<announcement_walk> announcement;
 };
 
 /// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
@@ -95,7 +116,9 @@ public:
   /// A cancellation tells no more sessions while so many calls to the provider are open.
   static constexpr std::int64_t refunds_in_flight_max = 100;
   static constexpr milliseconds cancellation_step{100};
-  static constexpr std::size_t restored_max = 200'000; // entries of `event_head::restored`
+  static constexpr milliseconds announcement_step{100};
+  static constexpr std::uint32_t announcement_rows = 1'000; // in each step
+  static constexpr std::size_t restored_max = 200'000;      // entries of `event_head::restored`
 
   explicit event(event_number number) : number_{number} {}
 
@@ -157,6 +180,8 @@ private:
   void on(const moment& at, const renew_visits& c, effects& out);
   void on(const moment& at, const stock_changed& t, effects& out);
   void on(const moment& at, const holding_changed& t, effects& out);
+  void on(const moment& at, const served_changed& t, effects& out);
+  void on(const moment& at, const person_served& t, effects& out);
   void on(const moment& at, const visit_done& t, effects& out);
   void on(const moment& at, const sale_settled& t, effects& out);
   void on(const moment& at, const charges_changed& t, effects& out);
@@ -172,6 +197,7 @@ private:
   void on(const moment& at, const check_assignment& t, effects& out);
 
   // cancellation (event_cancellation.cpp)
+  void continue_cancellation(const moment& at, effects& out);
   /// When its next step is due; empty: there is none, or it waits for the provider.
   std::optional<log_time> cancellation_due() const;
   /// Begins a pass at the last user admitted in order. It ends with the later entries, of which only lanes admit any.
@@ -181,6 +207,36 @@ private:
   /// The same for the owners of restored reservations. True: all were told.
   bool walk_restored(std::int64_t room, effects& out);
   void tell_cancelled(std::string user, bool refunds, effects& out) const;
+
+  // timeouts and changes of the schedule (event_schedule.cpp)
+  /// Suspends the timeouts of those who cannot enter now, and restarts them once they can.
+  void suspend_timeouts(const moment& at, effects& out);
+  void restart_visits(const moment& at, effects& out);
+  /// Suspended timeouts do not restart before this.
+  log_time earliest_resumption(const entry_time& now) const;
+  void note_rescheduled(const moment& at, const event_definition& before, const std::string& by, effects& out);
+  void continue_announcement(const moment& at, effects& out);
+  void announce_to(std::string user, ticket_number live, effects& out) const;
+
+  // admission by stock (event_stock.cpp)
+  bool admits_by_stock() const;
+  /// What one person takes, as far as the sale has shown.
+  std::uint32_t seats_per_buyer() const;
+  /// How many more people may enter, so that there are seats for everybody inside.
+  std::uint32_t room_in_stock(const entry_time& now) const;
+  std::uint32_t servable(const entry_time& now) const; // see board_update
+  void note_unasked(const moment& at, ticket_number t);
+  /// Asks about everybody inside when admission by stock begins.
+  void recount_seekers(const moment& at, effects& out);
+  /// Asks the sessions of those just admitted whether they already have seats.
+  void ask_admitted(effects& out);
+
+  // joining (event_line.cpp)
+  std::optional<refusal> why_not_join(const moment& at, const join& c, bool has_lane) const;
+  /// Refuses an access code or a party that the user's live ticket does not have.
+  std::optional<refusal> why_not_rejoin(ticket_number t, const join& c, std::optional<std::uint32_t> lane) const;
+  /// Frees the user from a party whose visit began below feature level 5 and has ended.
+  void dissolve_former_party(const std::string& user, effects& out);
 
   // owners (event_owners.cpp)
   reply owner_of(const reservation_id& id) const;
@@ -212,7 +268,8 @@ private:
   void set_mismatches(mismatches found, effects& out);
   std::uint64_t sale_key() const; // see board_update
   /// Ends the time in which people can enter the raffle, or begins it anew where the sale was put off.
-  void time_raffle(const moment& at);
+  void time_raffle(const moment& at, effects& out);
+  void note_undrawn(const moment& at, const char* what, effects& out);
   /// Says what is wrong with a public value for the draw; empty: it was taken.
   std::string take_draw_value(const std::string& value);
   void publish_draw(effects& out) const;
@@ -221,21 +278,18 @@ private:
   void configure_room(const moment& at, effects& out);
   /// The ticket's owner was heard of.
   void welcome_back(ticket_number t, effects& out);
-  /// What one buyer takes, as far as the sale has shown.
-  std::uint32_t seats_per_buyer() const;
-  /// How many more may enter, so that there are seats for everybody inside.
-  std::uint32_t room_in_stock() const;
-  std::uint32_t servable() const; // see board_update
   void remove(const control_event& c, effects& out);
   void conclude(ticket_number t, ticket_state state, effects& out);
   void note_end(const ended_ticket& ended, effects& out);
-  void open_session(ticket_number t, const visit& v, effects& out) const;
+  /// Begins the visit in its session, or gives that its new deadline.
+  void open_session(ticket_number t, const visit& v, std::vector<std::string> members, effects& out) const;
   void tell_sale_window(const moment& at, effects& out);
   void tell_sale_terms(const moment& at, effects& out);
   stock_at ref_of(const placed_block& block) const;
   void send_count(effects& out);
   /// Records who was let in after waiting.
   void note_admitted(const moment& at, const std::vector<ticket_number>& tickets, effects& out);
+  void call_user(const moment& at, ticket_number t, effects& out) const;
   ticket_reply reply_for(ticket_number t, const entry_time& now) const;
   board_update board(const entry_time& now) const;
   /// The ticket if it is the user's, or the one they got for it when lots were drawn; empty: it is somebody else's.
@@ -249,6 +303,7 @@ private:
   std::uint32_t published_servable_ = 0;
   log_index stock_moved_ = 0; // the entry that changed the stock last
   std::optional<asked_definition> asked_;
+  std::vector<ticket_number> unasked_;             // admitted in this superstep; empty after `finish`
   std::vector<ticket_number> entered_;             // what gates have yet to hear: visits that began,
   std::vector<ticket_number> exited_;              // and ended
   mutable std::optional<tickets_drawn> told_draw_; // there is one draw, and it takes long to compute for a million

@@ -36,7 +36,7 @@ std::optional<log_time> event::cancellation_due() const {
   return walk->due;
 }
 
-void event::on(const moment& at, const pulse&, effects& out) {
+void event::continue_cancellation(const moment& at, effects& out) {
   auto due = cancellation_due();
   if (!due || at.now.log < *due)
     return;

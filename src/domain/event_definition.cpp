@@ -336,6 +336,39 @@ void check_payment(const event_definition& d, checker& c) {
   c.text("/checkoutUrl", d.checkout_url, 2'000);
 }
 
+void check_identity(const event_definition& d, checker& c) {
+  constexpr std::size_t listed_max = 20;
+  const auto& p = d.provider;
+  if (d.identity == identity_mode::signed_ && d.identity_key.empty() && p.keys.empty() && p.jwks_url.empty())
+    c.fail("/identityKey", "is missing: with identity \"signed\" it says whose tokens name the user");
+  if (auto wrong = complaint_about_pem(d.identity_key); !wrong.empty())
+    c.fail("/identityKey", wrong);
+  if (!p.is_set())
+    return;
+  if (d.identity != identity_mode::signed_)
+    c.fail("/identityProvider", "is only used with `identity: signed`; add that, or anybody can join without a token");
+  if (p.keys.size() > listed_max || p.audiences.size() > listed_max)
+    c.fail("/identityProvider", "must have at most 20 keys and 20 audiences");
+  for (std::size_t i = 0; i < p.keys.size(); ++i)
+    if (auto wrong = p.keys[i].empty() ? "must not be empty" : complaint_about_pem(p.keys[i]); !wrong.empty())
+      c.fail(pointer_to("/identityProvider/keys", i), wrong);
+  for (const auto& audience : p.audiences)
+    c.text("/identityProvider/audience", audience, 500, false);
+  c.text("/identityProvider/issuer", p.issuer, 500);
+  c.text("/identityProvider/userClaim", p.user_claim, 200);
+  c.text("/identityProvider/jwksUrl", p.jwks_url, 2'000);
+  if (p.jwks_url.empty())
+    return;
+  auto address = web_address::from(p.jwks_url);
+  if (!address || (!address->is_secure && !is_loopback_host(address->at.host)))
+    c.fail("/identityProvider/jwksUrl",
+           "must be a URL such as https://login.example/keys; http:// is accepted only for localhost");
+  if (p.issuer.empty() || p.audiences.empty())
+    c.fail(
+        "/identityProvider",
+        "needs `issuer` and `audience` beside `jwksUrl`, because the same keys sign tokens for the provider's other customers and applications");
+}
+
 void check_organiser(const organiser_look& o, checker& c) {
   c.text("/organiser/name", o.name, 200);
   bool is_colour = o.colour.size() == 7 && o.colour[0] == '#' &&
@@ -365,10 +398,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed) {
   if (d.pre_queue_seconds > d.admission.waiting_ttl_seconds)
     c.fail("/preQueueSeconds",
            "must not be longer than admission.waitingTtlSeconds: the first places would end before the sale opens");
-  if (d.identity == identity_mode::signed_ && d.identity_key.empty())
-    c.fail("/identityKey", "is missing: with identity \"signed\" it says whose tokens name the user");
-  if (auto wrong = complaint_about_pem(d.identity_key); !wrong.empty())
-    c.fail("/identityKey", wrong);
+  check_identity(d, c);
   c.text("/raffleValue", d.raffle_value, 200);
   check_organiser(d.organiser, c);
   check_lanes(d.lanes, c);
@@ -416,6 +446,13 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
   put("/name", d.name);
   put("/venue", d.venue);
   put("/identityKey", d.identity_key);
+  put("/identityProvider/issuer", d.provider.issuer);
+  put("/identityProvider/jwksUrl", d.provider.jwks_url);
+  put("/identityProvider/userClaim", d.provider.user_claim);
+  for (std::size_t i = 0; i < d.provider.audiences.size(); ++i)
+    put(pointer_to("/identityProvider/audience", i), d.provider.audiences[i]);
+  for (std::size_t i = 0; i < d.provider.keys.size(); ++i)
+    put(pointer_to("/identityProvider/keys", i), d.provider.keys[i]);
   put("/raffleValue", d.raffle_value);
   for (const auto& lane : d.lanes) {
     auto here = "/lanes/" + lane.id;

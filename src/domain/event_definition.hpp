@@ -6,6 +6,7 @@
 #include "core/time.hpp"
 #include "domain/call_limit.hpp"
 #include "domain/cancel_policy.hpp"
+#include "domain/identity_provider.hpp"
 #include "domain/payment_types.hpp"
 #include "domain/settings.hpp"
 
@@ -333,8 +334,9 @@ struct event_definition {
   history_span history = history_span::off;
   std::uint32_t checkout_seconds = 600;
   // These are texts.
-  std::string identity_key; // PEM; whose signatures count under `signed`
-  std::string raffle_value; // names the public value that the draw waits for; empty: it needs none
+  std::string identity_key;   // PEM; whose signatures count under `signed`
+  identity_provider provider; // more keys, and the claims that tokens must have
+  std::string raffle_value;   // names the public value that the draw waits for; empty: it needs none
   organiser_look organiser;
   std::vector<lane_definition> lanes; // 1, 2, …
   std::vector<std::string> origins;   // "https://shop.example": whose pages may call the HTTP API for this event
@@ -449,6 +451,7 @@ void event_definition::fields(auto& m, auto& f) {
   f(66, m.origins)(67, m.limits);
   f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never);
   f(71, m.payment)(72, m.checkout_url);
+  f.unless(identity_provider{}, 73, m.provider);
 }
 
 /// By lane, that of everybody without a code first.
@@ -505,7 +508,7 @@ void forget_positions(event_definition& definition);
 
 /// What a change does to people who wait, and whether the file describes another event than the one that has its id.
 std::vector<definition_error> doubts_about_change(const event_definition& before, const event_definition& after,
-                                                  wall_time now);
+                                                  wall_time now, std::uint32_t level = 1);
 
 /// One line of a dry run: what would change, and how.
 struct definition_change {

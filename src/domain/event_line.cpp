@@ -7,6 +7,14 @@
 
 namespace sluice::domain {
 
+namespace {
+
+refusal unknown_access_code() {
+  return {errc::bad_value, "accessCode: there is no such code", {}};
+}
+
+} // namespace
+
 void event::lapse(const moment& at, effects& out) {
   for (const auto& ended : room_.expire(at.now.log))
     note_end(ended, out);
@@ -36,51 +44,98 @@ void event::on(const moment& at, const join& c, effects& out) {
   auto known = room_.book().find(c.user);
   bool live = known && !is_terminal(room_.book().state_of(known));
   auto lane = lane_for(definition(), c.access_code);
-  if (!live) {
-    auto refuse = [&](errc why, std::string detail) { out.push_back(answer{refusal{why, std::move(detail), {}}}); };
-    switch (phase(at.now.wall)) {
-    case event_phase::scheduled:
-      return refuse(errc::event_not_open, definition().pre_queue_seconds > 0
-                                              ? "nobody can join yet; the queue opens before the sale does"
-                                              : "the sale has not opened yet");
-    case event_phase::closed:
-      return refuse(errc::event_closed, "the sale is over");
-    case event_phase::sold_out:
-      return refuse(errc::sold_out, "every seat is sold");
-    default:
-      break;
-    }
-    if (head_.draining)
-      return refuse(errc::event_closed, "new joins are no longer accepted; users in the queue are still served");
-    if (definition().admission.mode == admission_mode::reject)
-      return refuse(errc::line_full, "new joins are rejected for now");
-    if (room_.is_full())
-      return refuse(errc::line_full, "the queue is full");
-    if (room_.together().has(c.user))
-      return refuse(errc::in_a_party, "they share the place of somebody who joined for them");
-    if (!c.party.empty() && c.party.size() >= definition().party_size)
-      return refuse(errc::bad_value,
-                    definition().party_size < 2
-                        ? "the event takes no parties"
-                        : "a party has at most " + std::to_string(definition().party_size) + " people");
-    if (!lane)
-      return refuse(errc::bad_value, "accessCode: there is no such code");
-    for (const auto& other : c.party)
-      if (other == c.user || room_.counts_already(other, c.user))
-        return refuse(errc::in_a_party, "somebody of the party has a place already");
+  if (auto why = !live                               ? why_not_join(at, c, lane.has_value())
+                 : at.now.level >= queue_rules_level ? why_not_rejoin(known, c, lane)
+                                                     : std::nullopt) {
+    out.push_back(answer{std::move(*why)});
+    return;
   }
-  if (live)
+  if (live) {
     welcome_back(known, out);
-  auto joined = room_.join(c.user, at.now.log, may_pass(at.now.wall) && room_in_stock() > 0, c.party, lane.value_or(0));
+  } else if (at.now.level >= queue_rules_level) {
+    dissolve_former_party(c.user, out);
+    for (const auto& member : c.party)
+      dissolve_former_party(member, out);
+  }
+  auto joined =
+      room_.join(c.user, at.now.log, may_pass(at.now.wall) && room_in_stock(at.now) > 0, c.party, lane.value_or(0));
   if (joined.created) {
     out.push_back(fact{user_joined{joined.ticket, c.user, c.party, lane.value_or(0)}});
-    if (joined.passed_at_once)
+    if (joined.passed_at_once) {
       out.push_back(fact{users_admitted{{joined.ticket}}});
+      note_unasked(at, joined.ticket);
+    }
     board_changed_ = true;
   }
   auto reply = reply_for(joined.ticket, at.now);
   reply.passed_at_once = reply.state != ticket_state::waiting;
   out.push_back(answer{reply});
+}
+
+std::optional<refusal> event::why_not_join(const moment& at, const join& c, bool has_lane) const {
+  const auto& d = definition();
+  switch (phase(at.now.wall)) {
+  case event_phase::scheduled:
+    return refusal{errc::event_not_open,
+                   d.pre_queue_seconds > 0 ? "nobody can join yet; the queue opens before the sale does"
+                                           : "the sale has not opened yet",
+                   {}};
+  case event_phase::closed:
+    return refusal{errc::event_closed, "the sale is over", {}};
+  case event_phase::sold_out:
+    return refusal{errc::sold_out, "every seat is sold", {}};
+  default:
+    break;
+  }
+  if (head_.draining)
+    return refusal{errc::event_closed, "new joins are no longer accepted; users in the queue are still served", {}};
+  if (d.admission.mode == admission_mode::reject)
+    return refusal{errc::line_full, "new joins are rejected for now", {}};
+  if (room_.is_full())
+    return refusal{errc::line_full, "the queue is full", {}};
+  // Before shares were recorded, keeping people apart was the only way to keep their limits.
+  bool has_shares = at.now.level >= queue_rules_level && !is_planted(planted::keeps_party_bound);
+  if (room_.together().has(c.user) && (!has_shares || room_.is_queued(c.user)))
+    return refusal{errc::in_a_party, "they share the place of somebody who joined for them", {}};
+  if (!c.party.empty() && c.party.size() >= d.party_size)
+    return refusal{errc::bad_value,
+                   d.party_size < 2 ? "the event takes no parties"
+                                    : "a party has at most " + std::to_string(d.party_size) + " people",
+                   {}};
+  if (!has_lane)
+    return unknown_access_code();
+  for (const auto& other : c.party)
+    if (other == c.user || (has_shares ? room_.is_queued(other) : room_.counts_already(other, c.user)))
+      return refusal{errc::in_a_party, "somebody of the party has a place already", {}};
+  return std::nullopt;
+}
+
+std::optional<refusal> event::why_not_rejoin(ticket_number t, const join& c, std::optional<std::uint32_t> lane) const {
+  if (is_planted(planted::ignores_rejoin))
+    return std::nullopt;
+  if (!lane)
+    return unknown_access_code();
+  // Once the ticket is admitted, a code has nothing left to do.
+  if (!c.access_code.empty() && room_.book().state_of(t) == ticket_state::waiting && room_.apart().lane_of(t) != *lane)
+    return refusal{errc::already_queued,
+                   "accessCode: this user already waits in another lane; leave the queue, and join again with the code",
+                   {}};
+  const auto& members = room_.together().members_of(t);
+  if (!c.party.empty() && !std::is_permutation(c.party.begin(), c.party.end(), members.begin(), members.end()))
+    return refusal{
+        errc::already_queued,
+        "party: this user is already in the queue alone or with others; leave the queue, and join again with the party",
+        {}};
+  return std::nullopt;
+}
+
+void event::dissolve_former_party(const std::string& user, effects& out) {
+  auto former = room_.together().ticket_of(user);
+  if (!former)
+    return;
+  out.push_back(tell{entity_ref::of_session(number_, std::string{room_.book().user_of(former)}),
+                     share_excess{room_.together().members_of(former), definition().limit_per_user}});
+  room_.dissolve_party(former);
 }
 
 void event::on(const moment& at, const leave& c, effects& out) {
@@ -112,9 +167,17 @@ void event::on(const moment& at, const claim_turn& c, effects& out) {
     return;
   }
   bool first = state == ticket_state::admitted;
+  if (room_.count().suspended.visits && (first || room_.visit_of(*ticket)->deadline <= at.now.log)) {
+    out.push_back(answer{
+        refusal{errc::event_not_open, "the sale was postponed; the turn is kept, claim it when the sale opens", {}}});
+    return;
+  }
   const auto& v = room_.claim(*ticket, at.now, c.id);
   if (first) {
-    open_session(*ticket, v, out);
+    auto members = v.frees_party ? room_.together().members_of(*ticket) : std::vector<std::string>{};
+    for (const auto& member : members)
+      out.push_back(tell{entity_ref::of_session(number_, member), count_member{*ticket, c.user}});
+    open_session(*ticket, v, std::move(members), out);
     out.push_back(fact{turn_claimed{*ticket}});
     entered_.push_back(*ticket);
     board_changed_ = board_changed_ || definition().gate != gate_mode::off;
@@ -122,14 +185,15 @@ void event::on(const moment& at, const claim_turn& c, effects& out) {
   out.push_back(answer{visit_reply{*ticket, v.id, v.claimed_at, v.expires_at}});
 }
 
-void event::open_session(ticket_number t, const visit& v, effects& out) const {
+void event::open_session(ticket_number t, const visit& v, std::vector<std::string> members, effects& out) const {
   const auto& d = definition();
   out.push_back(
       tell{entity_ref::of_session(number_, std::string{room_.book().user_of(t)}),
            open_visit{t, v.id, v.deadline,
                       visit_terms{d.limit_per_user, std::chrono::seconds{d.hold_ttl_seconds}, d.hold_extensions_max,
                                   std::chrono::seconds{d.payment_window_seconds}, d.keep_active_after_booking,
-                                  d.currency, d.admission.admit_by_stock, room_.together().others_with(t)}}});
+                                  d.currency, d.admission.admit_by_stock, room_.together().others_with(t)},
+                      std::move(members)}});
 }
 
 void event::on(const moment& at, const renew_visits& c, effects& out) {
@@ -139,7 +203,7 @@ void event::on(const moment& at, const renew_visits& c, effects& out) {
       continue;
     renewed.tickets.push_back(t);
     if (definition().sells())
-      open_session(t, *room_.visit_of(t), out);
+      open_session(t, *room_.visit_of(t), {}, out);
   }
   if (!renewed.tickets.empty())
     out.push_back(fact{std::move(renewed)});
@@ -225,34 +289,6 @@ void event::welcome_back(ticket_number t, effects& out) {
   board_changed_ = true;
 }
 
-// ---- how many the stock can serve -----------------------------------------------------------------------------------
-
-std::uint32_t event::seats_per_buyer() const {
-  constexpr std::uint64_t at_first = 2;
-  constexpr std::uint64_t enough = 5; // purchases, before their average counts
-  auto average = head_.purchases < enough ? at_first : (head_.purchased + head_.purchases / 2) / head_.purchases;
-  return static_cast<std::uint32_t>(std::clamp<std::uint64_t>(average, 1, definition().limit_per_user));
-}
-
-std::uint32_t event::room_in_stock() const {
-  const auto& a = definition().admission;
-  if (!a.admit_by_stock || a.mode == admission_mode::off || !definition().sells())
-    return waiting_room::everybody;
-  if (head_.stock.size() != head_.placed->blocks.size())
-    return 0; // new blocks report within this entry
-  std::uint64_t each = seats_per_buyer();
-  // Whoever is inside and holds nothing yet will want some.
-  auto reserved = is_planted(planted::oversees_stock) ? 0 : (room_.active() - room_.holders()) * each;
-  if (stock_.available <= reserved)
-    return 0;
-  return static_cast<std::uint32_t>((stock_.available - reserved + each - 1) / each);
-}
-
-std::uint32_t event::servable() const {
-  auto room = room_in_stock();
-  return room == waiting_room::everybody ? 0 : room + 1;
-}
-
 // ---- derived --------------------------------------------------------------------------------------------------------
 
 std::optional<ticket_number> event::own(const std::string& user, ticket_number t) const {
@@ -268,9 +304,15 @@ std::optional<ticket_number> event::own(const std::string& user, ticket_number t
 void event::note_admitted(const moment& at, const std::vector<ticket_number>& tickets, effects& out) {
   out.push_back(fact{users_admitted{tickets}});
   board_changed_ = true;
+  for (auto t : tickets) {
+    call_user(at, t, out);
+    note_unasked(at, t);
+  }
+}
+
+void event::call_user(const moment& at, ticket_number t, effects& out) const {
   if (definition().notices != notice_languages::off)
-    for (auto t : tickets)
-      out.push_back(fact{user_called{t, std::string{room_.book().user_of(t)}, reply_for(t, at.now).ends}});
+    out.push_back(fact{user_called{t, std::string{room_.book().user_of(t)}, reply_for(t, at.now).ends}});
 }
 
 } // namespace sluice::domain

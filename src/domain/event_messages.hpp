@@ -42,6 +42,7 @@ struct define_event {
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
     return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
+                     definition.provider.is_set() ? identity_provider_level : 1u,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
   }
@@ -286,17 +287,30 @@ struct visit_done {
   ticket_number ticket;
 };
 
-/// Tell of a session: its visitor holds seats or pays for some, or does so no longer. Only where `visit_terms` ask for it.
+/// Tell of a session: its visitor holds seats or pays for some, or does so no longer. Only where `visit_terms` ask for it,
+/// and below feature level 5.
 struct holding_changed {
   ticket_number ticket;
   bool holds = false;
+};
+
+/// Tell of a session: so many people of its visit need no stock reserved. It replaces `holding_changed` from feature level 5.
+struct served_changed {
+  ticket_number ticket;
+  std::uint32_t served = 0;
+};
+
+/// Tell of a session, in reply to `check_served`: one more person of the ticket already has seats.
+struct person_served {
+  ticket_number ticket;
 };
 
 /// Tell of a session: seats were paid for, or given back (`seats` and `amount` negative).
 struct sale_settled {
   std::int64_t seats = 0;
   std::int64_t amount = 0;
-  std::string user = {}; // of a purchase
+  std::string user = {};    // of a purchase
+  std::uint32_t people = 1; // who made it together
 };
 
 /// Tell of a session: the number of answers that the payment provider owes changed. While it owes any, the event cannot
@@ -341,7 +355,7 @@ using event_message =
                  claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
                  count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
                  note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
-                 check_restore, owner_changed, check_assignment>;
+                 check_restore, owner_changed, check_assignment, served_changed, person_served>;
 
 /// The user's own ticket.
 struct ask_ticket {

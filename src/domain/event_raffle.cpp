@@ -1,12 +1,13 @@
 // The event's part that gives places in the line by lot: whoever joined before the sale opened has the same chance. People then get
 // new tickets behind all that there were, so that the line itself stays first come, first served.
+#include "core/planted.hpp"
 #include "domain/event.hpp"
 
 #include <utility>
 
 namespace sluice::domain {
 
-void event::time_raffle(const moment& at) {
+void event::time_raffle(const moment& at, effects& out) {
   constexpr std::uint32_t raffles = 4; // the feature level that knows them
   using enum raffle_state::stage;
   if (at.now.level < raffles)
@@ -15,12 +16,16 @@ void event::time_raffle(const moment& at) {
   if (!has_opened(at.now.wall)) {
     bool was_put_off = r.at == closed || (r.at == over && !r.replaced);
     if (was_put_off) { // by the event's file, or because wall time fell
+      if (r.at == closed)
+        note_undrawn(at, "raffle_reopened", out);
       r = {};
       board_changed_ = true;
     }
     return;
   }
   if (r.at == closed && !definition().raffle) { // given up before lots were drawn
+    if (!is_planted(planted::hides_raffle_removal))
+      note_undrawn(at, "raffle_removed", out);
     r.at = over;
     board_changed_ = true;
   }
@@ -30,6 +35,15 @@ void event::time_raffle(const moment& at) {
   r.at = has_entrants ? closed : over;
   r.entrants = has_entrants ? room_.book().last() : ticket_number{};
   board_changed_ = board_changed_ || definition().raffle;
+}
+
+/// The public value may be known by now, so an operator could be avoiding its outcome: the public order log must show it.
+void event::note_undrawn(const moment& at, const char* what, effects& out) {
+  if (at.now.level < queue_rules_level)
+    return;
+  head_.raffle_was_closed = true;
+  const auto& a = definition().admission;
+  out.push_back(fact{event_changed{what, a.users_per_minute, a.max_active_users, {}, "after entry had closed"}});
 }
 
 std::string event::take_draw_value(const std::string& value) {

@@ -188,8 +188,10 @@ void event::apply_definition(const moment& at, const define_event& c, const take
       note{entity_ref::of_catalogue(), event_summary{number_, d.id, d.name, d.venue, d.starts_at, d.time_zone, false}});
   if (before && before->definition.local_date != d.local_date && head_.sold > 0)
     head_.count_changed = true;
-  out.push_back(fact{
-      event_changed{"defined", d.admission.users_per_minute, d.admission.max_active_users, c.by, std::move(noted)}});
+  out.push_back(fact{event_changed{"defined", d.admission.users_per_minute, d.admission.max_active_users, c.by,
+                                   std::move(noted), at.now.level >= queue_rules_level ? d.limit_per_user : 0}});
+  if (before)
+    note_rescheduled(at, before->definition, c.by, out);
   out.push_back(publish{event_placed{head_.placed}});
   out.push_back(answer{event_reply{number_, head_.placed->revision, true, std::move(conflicts)}});
   stop_after_restore(at, c, before.get(), out);

@@ -4,6 +4,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/replies.hpp"
+#include "domain/schedule_change.hpp"
 #include "domain/states.hpp"
 
 #include <cstdint>
@@ -17,13 +18,14 @@ struct event_changed {
   std::string what; // "defined", "open", "pause", …
   std::uint32_t users_per_minute = 0;
   std::uint32_t max_active_users = 0;
-  std::string by;          // name of the admin key
-  std::string detail = {}; // of "defined": which seats stay with their owners against the definition
+  std::string by;                   // name of the admin key
+  std::string detail = {};          // of "defined": which seats stay with their owners against the definition
+  std::uint32_t limit_per_user = 0; // of "defined", since feature level 5
 
   static constexpr std::uint32_t wire_number = 1;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.what)(2, m.users_per_minute)(3, m.max_active_users)(4, m.by)(5, m.detail);
+    f(1, m.what)(2, m.users_per_minute)(3, m.max_active_users)(4, m.by)(5, m.detail)(6, m.limit_per_user);
   }
 };
 
@@ -273,9 +275,22 @@ struct payment_noted {
   }
 };
 
-using fact =
-    std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined, stock_moved,
-                 reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
-                 visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted>;
+/// The event's start or its sale's opening has moved, and this person waits or has a booking. One record for each person, and only
+/// where the event sends notices. Feature level 5.
+struct user_rescheduled {
+  std::string user;
+  schedule_change change;
+  ticket_number ticket = {};                                // their live queue entry; 0: none
+  std::optional<reservation_id> reservation = std::nullopt; // one of their confirmed bookings, if the start moved
+
+  static constexpr std::uint32_t wire_number = 20;
+
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation); }
+};
+
+using fact = std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined,
+                          stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn,
+                          order_stated, visits_renewed, payment_stepped, user_called, sale_checked, refund_moved,
+                          payment_noted, user_rescheduled>;
 
 } // namespace sluice::domain

@@ -14,10 +14,14 @@ namespace sluice::domain {
 ///      behind `at.now.level >= 4`, so that older entries, and older nodes beside this one, come to the same state
 ///   5  a buyer can cancel a reservation only until the event's `cancelUntil` (cancel_policy.hpp); a log's wall time
 ///      can fall (core/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
-///      (payment_types.hpp)
+///      (payment_types.hpp); the queue's rules of `queue_rules_level`
 /// Logs hold such commands only once the level is active in the cluster (`activate_feature`), which needs every member to
 /// know it. Alone in its file, so that a test can link a program of another level.
 std::uint32_t feature_level();
+
+/// From this level on, limits count per person across parties, admission by stock counts people, timeouts are suspended while
+/// nobody can enter, and a changed schedule is announced.
+constexpr std::uint32_t queue_rules_level = 5;
 
 /// The level that a program needs to execute this command.
 template <class Command>

@@ -45,6 +45,11 @@ public:
 
   bool has(ticket_number t) const { return all_.contains(t); }
 
+  std::uint32_t lane_of(ticket_number t) const {
+    auto found = all_.find(t);
+    return found == all_.end() ? 0 : found->second.lane;
+  }
+
   const std::map<ticket_number, place>& all() const { return all_; }
 
   /// Those who wait there and are not away.
@@ -119,8 +124,7 @@ public:
   bool is_used() const { return weights_.size() > 1 || !all_.empty(); }
 
   void count_turn(ticket_number t, std::vector<std::uint64_t>& turns) const {
-    auto found = all_.find(t);
-    auto lane = found == all_.end() ? 0 : found->second.lane;
+    auto lane = lane_of(t);
     if (turns.size() <= lane)
       turns.resize(lane + std::size_t{1});
     ++turns[lane];
@@ -135,9 +139,8 @@ public:
   news take_news() {
     news told;
     for (auto t : std::exchange(changed_, {})) {
-      auto found = all_.find(t);
       told.tickets.push_back(t);
-      told.lanes.push_back(found == all_.end() ? 0 : found->second.lane);
+      told.lanes.push_back(lane_of(t));
     }
     return told;
   }

@@ -1,5 +1,7 @@
 #include "domain/money.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 #include <array>
 #include <vector>
@@ -27,14 +29,6 @@ constexpr spelling spellings[] = {{"€", "EUR"},   {"EURO", "EUR"}, {"EUROS", "
                                   {"WON", "KRW"}, {"원", "KRW"},   {"YEN", "JPY"},   {"円", "JPY"},  {"RMB", "CNY"},
                                   {"元", "CNY"},  {"CHFR", "CHF"}, {"ZŁ", "PLN"},    {"KČ", "CZK"},  {"₹", "INR"},
                                   {"₺", "TRY"},   {"US$", "USD"},  {"UKP", "GBP"},   {"STG", "GBP"}, {"NTD", "TWD"}};
-
-std::string upper_case(std::string_view text) {
-  std::string upper{text};
-  for (auto& c : upper)
-    if (c >= 'a' && c <= 'z')
-      c = static_cast<char>(c - 'a' + 'A');
-  return upper;
-}
 
 bool is_digit(char c) {
   return c >= '0' && c <= '9';
@@ -95,7 +89,7 @@ std::int64_t units_of(std::string_view currency) {
 }
 
 std::string_view currency_meant(std::string_view text) {
-  auto upper = upper_case(text);
+  auto upper = ascii_upper_case(text);
   for (const auto& known : spellings)
     if (known.text == upper || known.text == text)
       return known.currency;

@@ -13,8 +13,8 @@
 
 namespace sluice::domain {
 
-/// Whoever joined for a party is in the ticket book; the others are here. They stay bound to the ticket once its visit has begun,
-/// since their share of seats may have gone with it: from then on they come with the same person, or not at all.
+/// Whoever joined for a party is in the ticket book; the others are here until the ticket ends. The members of a visit that began
+/// below feature level 5 stay longer, because their share of its seats is not recorded yet; see `share_excess`.
 /// Owned by a waiting room. Deterministic.
 class parties {
 public:
@@ -80,11 +80,14 @@ public:
     ticket_of_.erase(found);
   }
 
-  /// How many there are beside the one who joined.
-  std::uint32_t others_with(ticket_number t) const {
+  const std::vector<std::string>& members_of(ticket_number t) const {
+    static const std::vector<std::string> nobody;
     auto found = all_.find(t);
-    return found == all_.end() ? 0 : static_cast<std::uint32_t>(found->second.others.size());
+    return found == all_.end() ? nobody : found->second.others;
   }
+
+  /// How many there are beside the one who joined.
+  std::uint32_t others_with(ticket_number t) const { return static_cast<std::uint32_t>(members_of(t).size()); }
 
   const std::map<ticket_number, party>& all() const { return all_; }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/ids.hpp"
+#include "core/letters.hpp"
 #include "core/time.hpp"
 #include "domain/parts.hpp"
 
@@ -253,6 +254,12 @@ constexpr std::size_t refunds_max = 100; // partial refunds of one reservation
 constexpr std::size_t refund_key_max = 255;
 constexpr std::size_t reason_max = 500;
 constexpr std::size_t order_id_max = 200;
+constexpr const char* order_id_rule = "must be 1 to 200 bytes without control characters";
+
+inline bool is_valid_order_id(std::string_view id) {
+  return !id.empty() && id.size() <= order_id_max && !control_in(id);
+}
+
 constexpr std::size_t url_max = 4'096;
 
 /// At most `most` bytes of a UTF-8 text, cut between two characters.

@@ -67,9 +67,10 @@ struct placed_event {
   std::vector<placed_block> blocks;    // blocks[i].number == i + 1
   std::vector<std::string> categories; // ids of all there ever were, by number
   wall_time names_from{};              // tokens given before were for a name alone, and are good no more
+  std::vector<std::string> set_live{}; // admission settings changed since the last event file; from feature level 5
 
   static void fields(auto& m, auto& f) {
-    f(1, m.number)(2, m.revision)(3, m.definition)(4, m.blocks)(5, m.categories)(6, m.names_from);
+    f(1, m.number)(2, m.revision)(3, m.definition)(4, m.blocks)(5, m.categories)(6, m.names_from)(7, m.set_live);
   }
 
   friend bool operator==(const placed_event&, const placed_event&) = default;
@@ -122,7 +123,7 @@ struct board_update {
   std::vector<ticket_number> away;     // who wait, and are silent since; full: all of them
   std::vector<ticket_number> not_away; // who are so no longer
   std::vector<ticket_number> back;     // all who came back after the line went past, and are let in first
-  std::uint32_t servable = 0;          // people in line the stock can serve, plus one; 0: that does not count
+  std::uint32_t servable = 0;          // queue entries that the stock can serve, plus one; 0: that does not count
   raffle_state raffle;
   std::string order_statement;         // the node's last signed word on the order of the line
   std::vector<ticket_number> in_lanes; // who began or ceased to wait in a lane; full: all who do
@@ -142,6 +143,11 @@ struct board_update {
   std::int64_t money_owed = 0;       // their sum
   std::optional<cancellation_progress> cancellation = std::nullopt;
   std::uint32_t admission_cap = 0; // see cap_admission; `admission.users_per_minute` already respects it
+  bool raffle_was_closed = false;  // its entry had closed, and then it was removed or reopened
+  // For wait estimates. These need no feature level: a leader of an older version leaves them empty.
+  std::vector<ticket_number> admitted = {};   // who took a slot with this change
+  std::vector<ticket_number> vacated = {};    // who freed one, claimed or not
+  std::vector<std::uint64_t> lane_turns = {}; // by lane; see lanes
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -155,7 +161,8 @@ struct board_update {
     f.steps(30, m.entered).steps(31, m.exited)(32, m.payments_stuck)(33, m.opened)(34, m.sold_out);
     f.unless(mismatches{}, 35, m.found).unless(warmth{}, 36, m.warm).fixed(37, m.sale_key);
     f(38, m.checkouts_open)(39, m.checkouts_total)(40, m.refunds_failed)(41, m.money_owed);
-    f(42, m.cancellation)(43, m.admission_cap);
+    f(42, m.cancellation)(43, m.admission_cap)(44, m.raffle_was_closed);
+    f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

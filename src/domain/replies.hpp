@@ -117,10 +117,11 @@ struct reservation_reply {
 
 struct reservations_reply {
   std::vector<reservation_reply> reservations; // newest first
+  std::vector<hold_reply> holds = {};          // that are not being paid for; a leader of an older version sends none
 
   static constexpr std::uint32_t wire_number = 7;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservations); }
+  static void fields(auto& m, auto& f) { f(1, m.reservations)(2, m.holds); }
 
   friend bool operator==(const reservations_reply&, const reservations_reply&) = default;
 };

@@ -46,15 +46,9 @@ void session::begin(const moment& at, effects& out) {
   }
 }
 
-void session::finish(const moment&, effects& out) {
-  if (!state_.admission || !state_.admission->terms.tells_holds || mid_entry())
-    return;
-  auto& visit = *state_.admission;
-  bool holds =
-      !state_.holds.empty() || std::any_of(state_.reservations.begin(), state_.reservations.end(),
-                                           [](const auto& r) { return r.second.state == reservation_state::paying; });
-  if (std::exchange(visit.told_holding, holds) != holds)
-    out.push_back(tell{entity_ref::of_event(event_), holding_changed{visit.ticket, holds}});
+void session::finish(const moment& at, effects& out) {
+  tell_shares(out);
+  tell_demand(at, out);
 }
 
 void session::apply(const moment& at, const session_message& m, effects& out) {
@@ -81,6 +75,8 @@ reply session::ask(const entry_time& now, const session_query& query) const {
                             all.reservations.push_back(describe(id, r));
                           std::stable_sort(all.reservations.begin(), all.reservations.end(),
                                            [](const auto& a, const auto& b) { return a.created > b.created; });
+                          for (const auto& [id, h] : state_.holds)
+                            all.holds.push_back(describe(id, h, now));
                           return all;
                         },
                         [&](const ask_repeat& q) -> reply { return answer_repeat(q); },
@@ -96,12 +92,24 @@ std::optional<log_time> session::next_deadline(const entry_time&) const {
   return next;
 }
 
-void session::on(const moment&, const open_visit& t, effects&) {
+void session::on(const moment& at, const open_visit& t, effects&) {
   if (state_.admission && state_.admission->id == t.id) { // it goes on
     state_.admission->expires = t.expires;
+    if (at.now.level >= queue_rules_level && t.terms.tells_holds)
+      state_.admission->terms.tells_holds = true;
     return;
   }
   state_.admission = open_admission{t.ticket, t.id, t.expires, t.terms, false, false};
+  expect_members(t.members);
+}
+
+void session::on(const moment&, const event_rescheduled& t, effects& out) {
+  user_rescheduled told{user_, t.change, t.ticket};
+  for (const auto& [id, r] : state_.reservations)
+    if (r.state == reservation_state::confirmed && !told.reservation)
+      told.reservation = id;
+  if (told.ticket || told.reservation)
+    out.push_back(fact{std::move(told)});
 }
 
 void session::on(const moment&, const close_visit& t, effects& out) {

@@ -2,13 +2,17 @@
 #pragma once
 
 #include "domain/effects.hpp"
+#include "domain/feature_level.hpp"
+#include "domain/party_shares.hpp"
 #include "domain/reservation.hpp"
 
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sluice::domain {
@@ -20,9 +24,12 @@ struct open_admission {
   visit_terms terms;
   bool booked = false;       // something was paid for: the visit ends as soon as nothing else is held or being paid for
   bool told_holding = false; // what the event knows
+  // The rest since feature level 5.
+  std::optional<std::uint32_t> told_served = std::nullopt; // likewise
+  std::vector<user_seats> members = {}; // of the party, with what was charged to each elsewhere when the visit began
 
   static void fields(auto& m, auto& f) {
-    f(1, m.ticket)(2, m.id)(3, m.expires)(4, m.terms)(5, m.booked)(6, m.told_holding);
+    f(1, m.ticket)(2, m.id)(3, m.expires)(4, m.terms)(5, m.booked)(6, m.told_holding)(7, m.told_served)(8, m.members);
   }
 
   friend bool operator==(const open_admission&, const open_admission&) = default;
@@ -69,13 +76,14 @@ struct session_state {
   std::map<std::string, remembered> keys;
   std::deque<hold_id> lapsed;   // the last few, so that their owner hears "lapsed", not "unknown"
   std::deque<hold_id> released; // by their owner, the last few, so that a repeated release is answered alike
+  party_shares shares = {};     // since feature level 5
 
-  bool empty() const { return !admission && holds.empty() && reservations.empty() && keys.empty(); }
+  bool empty() const { return !admission && holds.empty() && reservations.empty() && keys.empty() && shares.empty(); }
 
   static void fields(auto& m, auto& f) {
     f(1, m.admission)(2, m.holds)(3, m.reservations);
     f.values(4, m.keys, [](const remembered& r) -> const std::string& { return r.once.key; });
-    f(5, m.lapsed)(6, m.released);
+    f(5, m.lapsed)(6, m.released).unless(party_shares{}, 7, m.shares);
   }
 
   friend bool operator==(const session_state&, const session_state&) = default;
@@ -188,6 +196,12 @@ private:
   void on(const moment& at, const report_reservation& t, effects& out);
   void on(const moment& at, const assign_reservation& c, effects& out);
   void on(const moment& at, const adopt_reservation& t, effects& out);
+  void on(const moment& at, const count_member& t, effects& out);
+  void on(const moment& at, const member_counted& t, effects& out);
+  void on(const moment& at, const share_changed& t, effects& out);
+  void on(const moment& at, const share_excess& t, effects& out);
+  void on(const moment& at, const check_served& t, effects& out);
+  void on(const moment& at, const event_rescheduled& t, effects& out);
 
   // holds (session_hold.cpp)
   std::optional<refusal> why_not_hold(const moment& at, const request_hold& c) const;
@@ -198,7 +212,26 @@ private:
   void remember_released(const hold_id& id);
   hold_reply describe(const hold_id& id, const session_hold& h, const entry_time& now) const;
   refusal unknown_hold(const hold_id& id) const;
+
+  // limits (session_limit.cpp)
+  /// Calls `take(hold, seats)` for everything that is asked for, held, being paid for or booked.
+  template <class Visitor>
+  void each_taken(Visitor&& take) const;
   std::uint64_t seats_taken() const;
+  std::uint64_t seats_taken_with(const request_hold& c) const;
+  std::map<hold_id, std::uint64_t> seats_by_hold() const;
+  /// What counts against this user's limit, without one leader's part. Needs `settle_shares` first, as does the next one.
+  std::uint64_t seats_charged(std::string_view except_by = {}) const;
+  /// The same for everybody in the visit, the leader first.
+  std::vector<std::uint64_t> seats_of_party() const;
+  /// Shares out a hold that is about to be asked for. Returns what the blocks compare with the limit.
+  user_total charge_hold(const request_hold& c);
+  void add_share(const hold_id& hold, const std::string& user, std::uint64_t seats);
+  /// Lowers the shares of holds that were refused, released or returned.
+  void settle_shares();
+  void expect_members(const std::vector<std::string>& members);
+  void tell_shares(effects& out);
+  void tell_demand(const moment& at, effects& out);
 
   // payment (session_payment.cpp)
   /// True: another command is pinning the hold, and this one runs when that is done.
@@ -319,6 +352,7 @@ private:
   std::map<hold_id, asked_hold> asking_;
   std::map<hold_id, asked_pin> pinning_;
   std::optional<asked_restore> restoring_;
+  std::set<std::string> shares_changed_; // whose sessions have yet to hear; empty after `finish`
   // Bounds, not state: they spare a look at every hold and key before every message.
   log_time no_lapse_before_ = log_time::min();
   log_time no_key_ends_before_ = log_time::min();

@@ -1,7 +1,6 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. No provider is called.
 #include "domain/session.hpp"
 
-#include "core/letters.hpp"
 #include "core/planted.hpp"
 
 #include <utility>
@@ -84,10 +83,8 @@ void session::execute(const moment&, const begin_external_checkout& c, effects& 
 
 void session::execute(const moment& at, const book_external& c, effects& out) {
   auto say = [&](reply body) { out.push_back(answer{std::move(body)}); };
-  if (c.order_id.empty() || c.order_id.size() > order_id_max || control_in(c.order_id))
-    return say(refusal{errc::bad_value,
-                       "orderId must be 1 to " + std::to_string(order_id_max) + " bytes without control characters",
-                       {}});
+  if (!is_valid_order_id(c.order_id))
+    return say(refusal{errc::bad_value, std::string{"orderId "} + order_id_rule, {}});
   const auto* id = reservation_of(c.hold);
   if (id == nullptr) {
     auto why = why_not_pin_for_shop(c.hold, c.reservation);

@@ -10,13 +10,6 @@ namespace sluice::domain {
 
 namespace {
 
-std::uint64_t seats_in(const request_hold& c) {
-  std::uint64_t count = 0;
-  for (const auto& part : c.parts)
-    count += part.area ? part.quantity : part.seats.size();
-  return count;
-}
-
 refusal over_limit(std::uint32_t limit) {
   return {errc::limit_per_user, "at most " + std::to_string(limit) + " per user", {}};
 }
@@ -44,7 +37,7 @@ void session::on(const moment& at, const request_hold& c, effects& out) {
   // Blocks know the limit of the moment; the visit's own may be of an earlier definition.
   std::optional<user_total> total;
   if (at.now.level >= 4)
-    total = user_total{seats_taken() + seats_in(c), admission.terms.limit_per_user, 1 + admission.terms.others};
+    total = charge_hold(c);
   for (const auto& part : c.parts) {
     if (part.area)
       out.push_back(tell{entity_ref::of_area(event_, part.block),
@@ -64,7 +57,7 @@ std::optional<refusal> session::why_not_hold(const moment& at, const request_hol
   if (!are_well_formed(c.parts))
     return refusal{errc::bad_value, "a hold names a seat or block twice, or nothing", {}};
   auto limit = state_.admission->terms.limit_per_user;
-  if (at.now.level < 4 && seats_taken() + seats_in(c) > limit)
+  if (at.now.level < 4 && seats_taken_with(c) > limit)
     return over_limit(limit);
   if (state_.holds.size() + asking_.size() >= holds_max)
     return refusal{errc::limit_per_user, "at most " + std::to_string(holds_max) + " holds at once", {}};
@@ -261,20 +254,6 @@ refusal session::unknown_hold(const hold_id& id) const {
   if (failed >= declines_max)
     return {errc::cards_declined, "too many cards were declined; the seats went back on sale", {}};
   return {errc::hold_unknown, {}, {}};
-}
-
-std::uint64_t session::seats_taken() const {
-  std::uint64_t taken = 0;
-  for (const auto& [id, h] : state_.holds)
-    taken += h.count();
-  for (const auto& [id, asked] : asking_)
-    taken += seats_in(asked.request);
-  for (const auto& [id, r] : state_.reservations) {
-    bool paid = r.state == reservation_state::confirmed && !is_planted(planted::limit_forgets_paid);
-    if (paid || r.state == reservation_state::paying || r.state == reservation_state::stuck)
-      taken += r.count();
-  }
-  return taken;
 }
 
 } // namespace sluice::domain

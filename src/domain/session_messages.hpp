@@ -9,6 +9,7 @@
 #include "domain/payment_types.hpp"
 #include "domain/pulse.hpp"
 #include "domain/refund_messages.hpp"
+#include "domain/schedule_change.hpp"
 
 #include <array>
 #include <cstdint>
@@ -48,10 +49,43 @@ struct open_visit {
   admission_id id;
   log_time expires{};
   visit_terms terms;
+  std::vector<std::string> members = {}; // of the party, when the visit begins; feature level 5
 };
 
 /// Tell of the event: the visit ended. No new holds; those not being paid for are released.
 struct close_visit {
+  ticket_number ticket;
+};
+
+// ---- limits, from feature level 5; see party_shares.hpp -------------------------------------------------------------------
+
+/// Tell of the event: this user's party has begun its visit. The session replies to the leader's with `member_counted`.
+struct count_member {
+  ticket_number ticket;
+  std::string leader;
+};
+
+struct member_counted {
+  ticket_number ticket;
+  std::string user;
+  std::uint64_t seats = 0; // charged to the member, except by this leader
+};
+
+/// Tell of a leader's session: so many of its seats are charged to this user from now on.
+struct share_changed {
+  std::string leader;
+  std::uint64_t seats = 0;
+};
+
+/// Tell of the event: this user led a party whose purchases were not shared, below feature level 5. What the user has beyond
+/// the limit is charged to its members.
+struct share_excess {
+  std::vector<std::string> members;
+  std::uint32_t limit = 0;
+};
+
+/// Tell of the event: this user was admitted, alone or in a party. The session replies with `person_served` if they have seats.
+struct check_served {
   ticket_number ticket;
 };
 
@@ -230,6 +264,12 @@ struct event_cancelled {
   std::string by = {};
 };
 
+/// Tell of the event: the session writes `user_rescheduled` if the user has a booking or a live queue entry.
+struct event_rescheduled {
+  schedule_change change;
+  ticket_number ticket; // 0: none
+};
+
 /// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.
 struct restore_checked {
   restore_payment wish; // with its currency
@@ -255,7 +295,8 @@ using session_message =
                  cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout, book_external,
                  release_external, refund_reservation, resolve_refund, note_provider_change, restore_payment,
                  assign_reservation, put_off_payment, event_cancelled, restore_checked, report_reservation,
-                 adopt_reservation>;
+                 adopt_reservation, count_member, member_counted, share_changed, share_excess, check_served,
+                 event_rescheduled>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -482,7 +482,8 @@ void session::retry_later(const moment& at, const reservation_id& id, reservatio
 void session::confirm(const moment& at, const reservation_id& id, reservation& r, effects& out) {
   r.pay.card.clear();
   move_to(at, id, r, reservation_state::confirmed, out);
-  out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount, user_}});
+  auto people = state_.admission && at.now.level >= queue_rules_level ? 1 + state_.admission->terms.others : 1;
+  out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount, user_, people}});
   if (state_.admission)
     state_.admission->booked = true;
   end_visit_if_done(out);

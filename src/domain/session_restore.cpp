@@ -25,9 +25,8 @@ bool is_complete(const restore_payment& c) {
   auto is_short = [](const std::string& text) { return text.size() <= reason_max; };
   return c.amount >= 0 && c.amount <= amount_max && are_well_formed(c.parts) && (has_provider || !c.parts.empty()) &&
          (c.method != payment_method::free || c.amount == 0) &&
-         (c.method == payment_method::external) != c.order_id.empty() && c.order_id.size() <= order_id_max &&
-         !control_in(c.order_id) && is_short(c.currency) && is_short(c.account.name) && is_short(c.ref.checkout) &&
-         is_short(c.ref.payment);
+         (c.method == payment_method::external ? is_valid_order_id(c.order_id) : c.order_id.empty()) &&
+         is_short(c.currency) && is_short(c.account.name) && is_short(c.ref.checkout) && is_short(c.ref.payment);
 }
 
 } // namespace

@@ -88,9 +88,9 @@ struct definition_decided {};
 
 /// What a user takes with a hold, for checking the limit.
 struct user_total {
-  std::uint64_t seats = 0;   // of this hold and everything else they have
+  std::uint64_t seats = 0;   // of this hold and everything else they have; in a party, of whoever ends up with most
   std::uint32_t granted = 0; // the limit of their visit; counts until the event told `sale_terms`
-  std::uint32_t people = 1;  // who came as one, each with that limit
+  std::uint32_t people = 1;  // who share `seats`, each with that limit; only in visits from feature level 4
 };
 
 /// The limit, if `total` exceeds it.

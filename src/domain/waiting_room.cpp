@@ -3,6 +3,7 @@
 #include "core/assert.hpp"
 #include "core/planted.hpp"
 #include "core/sha256.hpp"
+#include "domain/feature_level.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,7 +17,11 @@ waiting_room::waiting_room(ticket_book book, std::map<ticket_number, visit> visi
   for (const auto& [ticket, v] : visits_) {
     deadlines_.emplace(v.deadline, ticket);
     holders_ += v.holds ? 1 : 0;
+    seekers_ += seekers_of(ticket, v);
   }
+  for (const auto& [ticket, party] : parties_.all())
+    if (book_.contains(ticket) && book_.state_of(ticket) == ticket_state::waiting)
+      members_waiting_ += parties_.others_with(ticket);
   if (is_planted(planted::refills_bucket))
     flow_.refill();
 }
@@ -78,6 +83,7 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
       changed_visits_.insert(ticket_book::chunk_of(old));
     }
   parties_.add(ticket, party);
+  members_waiting_ += parties_.others_with(ticket);
   if (lane > 0) {
     lanes_.join(ticket, lane, count_.turns, others() > 1); // one of them is the newcomer
     gone_.push_back(ticket);                               // for those who wait in no lane
@@ -87,6 +93,8 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
   traffic{count_.rush}.joined(now, settings_.queue_above_per_minute);
   // Whoever waits goes first: only an empty line lets a newcomer through at once.
   bool passes = may_pass && present() == 1 && room(now) > 0 && ripe(ticket) <= now;
+  if (is_planted(planted::newcomer_passes) && is_free_for_all() && count_.suspended.waiting)
+    passes = true;
   if (passes)
     admit(ticket, now);
   return {ticket, true, passes};
@@ -100,49 +108,83 @@ bool waiting_room::counts_already(std::string_view user, std::string_view with) 
   return is_with_others || !is_terminal(state) || state == ticket_state::completed;
 }
 
+bool waiting_room::is_queued(std::string_view user) const {
+  auto is_live = [&](ticket_number t) { return t && !is_terminal(book_.state_of(t)); };
+  return is_live(book_.find(user)) || is_live(parties_.ticket_of(user));
+}
+
+void waiting_room::dissolve_party(ticket_number t) {
+  parties_.end(t);
+  changed_visits_.insert(ticket_book::chunk_of(t));
+}
+
 std::vector<ended_ticket> waiting_room::expire(log_time now) {
   std::vector<ended_ticket> ended;
-  while (!deadlines_.empty() && deadlines_.begin()->first <= now)
+  while (!count_.suspended.visits && !deadlines_.empty() && deadlines_.begin()->first <= now)
     ended.push_back(end(deadlines_.begin()->second, ticket_state::expired));
-  expire_waiting(now, ended);
+  if (!count_.suspended.waiting)
+    expire_waiting(now, ended);
   return ended;
 }
 
 void waiting_room::expire_waiting(log_time now, std::vector<ended_ticket>& ended) {
   std::size_t lapsed = 0;
   auto next = [&]() -> std::optional<ticket_number> {
-    if (auto away = absent_.next_lapse(); away && away->first <= now)
+    if (auto away = absent_.next_lapse(); away && away_deadline(away->first) <= now)
       return away->second;
     // Tickets joined in number order, so the first is the oldest.
-    auto ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
-    if (!absent_.back().empty() && book_.joined(*absent_.back().begin()) + ttl <= now)
+    if (!absent_.back().empty() && waiting_deadline(*absent_.back().begin()) <= now)
       return *absent_.back().begin();
-    if (auto first = lanes_.oldest(); first && book_.joined(*first) + ttl <= now)
+    if (auto first = lanes_.oldest(); first && waiting_deadline(*first) <= now)
       return first;
     move_head();
-    return count_.head <= book_.last() && book_.joined(count_.head) + ttl <= now ? std::optional{count_.head}
-                                                                                 : std::nullopt;
+    return count_.head <= book_.last() && waiting_deadline(count_.head) <= now ? std::optional{count_.head}
+                                                                               : std::nullopt;
   };
   for (auto due = next(); due && lapsed < lapses_max; due = next(), ++lapsed)
     ended.push_back(end(*due, ticket_state::expired));
 }
 
-std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most) {
+std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most, bool counts_members) {
   std::vector<ticket_number> admitted;
   if (present() == 0)
     return admitted;
   traffic{count_.rush}.look(now, settings_.queue_above_per_minute);
-  for (auto left = std::min(room(now), most); left > 0 && present() > 0; --left) {
+  for (auto left = room(now); left > 0 && most > 0 && present() > 0; --left) {
     move_head();
     auto next = next_in_line();
     if (!next || ripe(*next) > now)
       break;
+    most -= std::min(most, counts_members ? people_of(*next) : 1);
     admitted.push_back(*next);
     admit(*next, now);
   }
   if (!admitted.empty())
     last_batch_ = now;
   return admitted;
+}
+
+std::uint32_t waiting_room::tickets_for(std::uint32_t people) const {
+  if (members_waiting_ == 0 || people == 0)
+    return people;
+  if (people >= count_.waiting + members_waiting_)
+    return people - members_waiting_;
+  constexpr std::uint32_t rows_max = 1'024; // this runs for every entry
+  std::uint32_t tickets = 0;
+  if (!lanes_.is_used() && absent_.back().empty()) {
+    auto party = parties_.all().lower_bound(count_.head);
+    for (auto t = count_.head; people > 0 && t <= book_.last() && t.value - count_.head.value < rows_max; ++t.value) {
+      std::uint32_t size = 1;
+      if (party != parties_.all().end() && party->first == t)
+        size += static_cast<std::uint32_t>((party++)->second.others.size());
+      if (book_.state_of(t) != ticket_state::waiting || absent_.is_away(t))
+        continue;
+      ++tickets;
+      people -= std::min(people, size);
+    }
+  }
+  std::uint64_t all = count_.waiting + members_waiting_;
+  return tickets + static_cast<std::uint32_t>((std::uint64_t{people} * count_.waiting + all - 1) / all);
 }
 
 std::vector<ticket_number> waiting_room::lots(std::string_view seed, ticket_number entrants, ticket_state state) const {
@@ -204,12 +246,10 @@ std::vector<ticket_number> waiting_room::mark_away(const std::vector<ticket_numb
   std::vector<ticket_number> away;
   if (settings_.away_after_seconds == 0)
     return away;
-  constexpr std::uint32_t usual_ttl = 1'800;
-  std::chrono::seconds ttl{settings_.away_ttl_seconds == 0 ? usual_ttl : settings_.away_ttl_seconds};
   for (auto t : tickets) {
     if (!book_.contains(t) || book_.state_of(t) != ticket_state::waiting || absent_.is_away(t))
       continue;
-    absent_.leave(t, std::min(now + ttl, book_.joined(t) + std::chrono::seconds{settings_.waiting_ttl_seconds}));
+    absent_.leave(t, std::min(now + away_ttl(), waiting_deadline(t)));
     lanes_.leave(t);
     changed_visits_.insert(ticket_book::chunk_of(t));
     away.push_back(t);
@@ -240,7 +280,8 @@ const visit& waiting_room::claim(ticket_number t, entry_time now, const admissio
     return v;
   auto ttl = std::chrono::seconds{settings_.active_ttl_seconds};
   deadlines_.erase({v.deadline, t});
-  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false};
+  bool frees_party = now.level >= queue_rules_level && parties_.others_with(t) > 0;
+  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party};
   deadlines_.emplace(v.deadline, t);
   book_.set_state(t, ticket_state::active);
   changed_visits_.insert(ticket_book::chunk_of(t));
@@ -249,13 +290,25 @@ const visit& waiting_room::claim(ticket_number t, entry_time now, const admissio
 
 bool waiting_room::renew(ticket_number t, entry_time now) {
   auto found = visits_.find(t);
-  auto ttl = std::chrono::seconds{settings_.active_ttl_seconds};
-  if (found == visits_.end() || !found->second.claimed || found->second.deadline >= now.log + ttl)
+  return found != visits_.end() && found->second.claimed && restart(t, found->second, now);
+}
+
+std::vector<ticket_number> waiting_room::restart_visits(entry_time now) {
+  std::vector<ticket_number> moved;
+  for (auto& [ticket, v] : visits_)
+    if (restart(ticket, v, now))
+      moved.push_back(ticket);
+  return moved;
+}
+
+bool waiting_room::restart(ticket_number t, visit& v, entry_time now) {
+  auto ttl = full_time_of(v);
+  if (v.deadline >= now.log + ttl)
     return false;
-  auto& v = found->second;
   deadlines_.erase({v.deadline, t});
   v.deadline = now.log + ttl;
-  v.expires_at = now.wall + ttl;
+  if (v.claimed)
+    v.expires_at = now.wall + ttl;
   deadlines_.emplace(v.deadline, t);
   changed_visits_.insert(ticket_book::chunk_of(t));
   return true;
@@ -264,8 +317,11 @@ bool waiting_room::renew(ticket_number t, entry_time now) {
 ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
   auto before = book_.state_of(t);
   SLUICE_ASSERT(!is_terminal(before) && is_terminal(state), "a ticket ends once");
+  bool frees_party =
+      before != ticket_state::active || (visits_.at(t).frees_party && !is_planted(planted::keeps_party_bound));
   if (before == ticket_state::waiting) {
     --count_.waiting;
+    members_waiting_ -= parties_.others_with(t);
     gone_.push_back(t);
     if (absent_.all().contains(t) || lanes_.has(t))
       changed_visits_.insert(ticket_book::chunk_of(t));
@@ -275,10 +331,8 @@ ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
     drop_visit(t);
   }
   count_.completed_total += state == ticket_state::completed ? 1 : 0;
-  if (before != ticket_state::active && parties_.others_with(t) > 0) {
-    parties_.end(t);
-    changed_visits_.insert(ticket_book::chunk_of(t));
-  }
+  if (frees_party && parties_.others_with(t) > 0)
+    dissolve_party(t);
   book_.set_state(t, state);
   return {t, state, before == ticket_state::active};
 }
@@ -289,6 +343,16 @@ void waiting_room::note_holding(ticket_number t, bool holds) {
     return;
   found->second.holds = holds;
   holders_ += holds ? 1 : ~0u;
+  changed_visits_.insert(ticket_book::chunk_of(t));
+}
+
+void waiting_room::note_served(ticket_number t, std::uint32_t served) {
+  auto found = visits_.find(t);
+  if (found == visits_.end() || found->second.served == served)
+    return;
+  seekers_ -= seekers_of(t, found->second);
+  found->second.served = served;
+  seekers_ += seekers_of(t, found->second);
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
 
@@ -304,17 +368,18 @@ bool waiting_room::is_full() const {
 std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass) const {
   std::optional<log_time> next;
   auto consider = [&](log_time at) { next = next ? std::min(*next, at) : at; };
-  if (!deadlines_.empty())
+  if (!deadlines_.empty() && !count_.suspended.visits)
     consider(deadlines_.begin()->first);
-  if (auto away = absent_.next_lapse())
-    consider(away->first);
-  auto ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
-  if (!absent_.back().empty())
-    consider(book_.joined(*absent_.back().begin()) + ttl);
-  if (auto first = lanes_.oldest())
-    consider(book_.joined(*first) + ttl);
-  if (auto first = first_present())
-    consider(book_.joined(*first) + ttl);
+  if (!count_.suspended.waiting) {
+    if (auto away = absent_.next_lapse())
+      consider(away_deadline(away->first));
+    if (!absent_.back().empty())
+      consider(waiting_deadline(*absent_.back().begin()));
+    if (auto first = lanes_.oldest())
+      consider(waiting_deadline(*first));
+    if (auto first = first_present())
+      consider(waiting_deadline(*first));
+  }
   auto passes = next_in_line();
   if (may_pass && passes && (active() < cap() || is_free_for_all())) {
     // One pulse a batch, however fast the credit trickles in.
@@ -324,14 +389,49 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass)
   return next;
 }
 
-std::optional<log_time> waiting_room::deadline_of(ticket_number t) const {
+std::optional<log_time> waiting_room::deadline_of(ticket_number t, log_time resumption) const {
   if (const auto* v = visit_of(t))
-    return v->deadline;
-  if (absent_.is_away(t))
-    return absent_.all().at(t).until;
-  if (book_.state_of(t) == ticket_state::waiting)
-    return book_.joined(t) + std::chrono::seconds{settings_.waiting_ttl_seconds};
-  return std::nullopt;
+    return count_.suspended.visits ? std::max(v->deadline, resumption + full_time_of(*v)) : v->deadline;
+  if (book_.state_of(t) != ticket_state::waiting)
+    return std::nullopt;
+  milliseconds ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
+  bool is_away = absent_.is_away(t);
+  auto deadline = is_away ? away_deadline(absent_.all().at(t).until) : waiting_deadline(t);
+  if (!count_.suspended.waiting)
+    return deadline;
+  return std::max(deadline, resumption + (is_away ? std::min(away_ttl(), ttl) : ttl));
+}
+
+milliseconds waiting_room::away_ttl() const {
+  constexpr std::uint32_t usual_ttl = 1'800;
+  return std::chrono::seconds{settings_.away_ttl_seconds == 0 ? usual_ttl : settings_.away_ttl_seconds};
+}
+
+// Both keep the order of the deadlines, so a restart touches no ticket.
+
+log_time waiting_room::waiting_deadline(ticket_number t) const {
+  auto since = book_.joined(t);
+  return std::max(since, count_.restarted.value_or(since)) + std::chrono::seconds{settings_.waiting_ttl_seconds};
+}
+
+log_time waiting_room::away_deadline(log_time until) const {
+  if (!count_.restarted)
+    return until;
+  milliseconds waiting_ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
+  return std::max(until, *count_.restarted + std::min(away_ttl(), waiting_ttl));
+}
+
+milliseconds waiting_room::full_time_of(const visit& v) const {
+  return std::chrono::seconds{v.claimed ? settings_.active_ttl_seconds : settings_.claim_window_seconds};
+}
+
+std::uint32_t waiting_room::people_of(ticket_number t) const {
+  return is_planted(planted::party_counts_as_one) ? 1 : 1 + parties_.others_with(t);
+}
+
+std::uint32_t waiting_room::seekers_of(ticket_number t, const visit& v) const {
+  auto people = people_of(t);
+  return people - std::min(people, v.served);
 }
 
 std::vector<ticket_number> waiting_room::take_gone() {
@@ -355,6 +455,10 @@ std::vector<ticket_number> waiting_room::all_gone() const {
 
 std::vector<std::uint32_t> waiting_room::take_waits() {
   return std::exchange(waits_, {});
+}
+
+waiting_room::turnover waiting_room::take_turnover() {
+  return std::exchange(turnover_, {});
 }
 
 std::set<std::uint32_t> waiting_room::take_changed_visits() {
@@ -411,7 +515,10 @@ void waiting_room::admit(ticket_number t, log_time now) {
     count_.flow = flow_.saved();
   }
   --count_.waiting;
+  members_waiting_ -= parties_.others_with(t);
+  seekers_ += people_of(t);
   ++count_.admitted_total;
+  turnover_.admitted.push_back(t);
   if (lanes_.is_used())
     lanes_.count_turn(t, count_.turns);
   if (lanes_.has(t)) {
@@ -434,7 +541,9 @@ void waiting_room::drop_visit(ticket_number t) {
   SLUICE_ASSERT(found != visits_.end(), "a ticket inside has no visit");
   deadlines_.erase({found->second.deadline, t});
   holders_ -= found->second.holds ? 1 : 0;
+  seekers_ -= seekers_of(t, found->second);
   visits_.erase(found);
+  turnover_.vacated.push_back(t);
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
 

@@ -19,6 +19,7 @@
 #include <optional>
 #include <set>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace sluice::domain {
@@ -31,9 +32,13 @@ struct visit {
   wall_time claimed_at{};
   wall_time expires_at{};
   bool holds = false; // seats, or is paying for them; known where the event admits by stock
+  // The rest since feature level 5.
+  std::uint32_t served = 0; // its people for whom no stock is reserved; replaces `holds`
+  bool frees_party = false; // its seats are charged to the party's members, so they are free when it ends
 
   static void fields(auto& m, auto& f) {
     f(2, m.claimed)(3, m.deadline).unless(admission_id{}, 4, m.id)(5, m.claimed_at)(6, m.expires_at)(7, m.holds);
+    f(8, m.served)(9, m.frees_party);
   }
 
   friend bool operator==(const visit&, const visit&) = default;
@@ -52,6 +57,14 @@ struct ended_ticket {
 /// Owned by one event machine. Deterministic.
 class waiting_room {
 public:
+  /// Whose timeouts do not run.
+  struct suspension {
+    bool waiting = false;
+    bool visits = false; // ADMITTED and ACTIVE tickets
+
+    friend bool operator==(const suspension&, const suspension&) = default;
+  };
+
   /// What the checkpoint's head piece carries; tickets and visits are in pieces of their own.
   struct counters {
     std::uint32_t waiting = 0;
@@ -61,9 +74,11 @@ public:
     ticket_number head{1}; // no ticket before it is waiting, but for those in `absent`
     outflow::state flow;
     traffic::state rush;
-    std::uint32_t steered = 0;        // people a minute, as the nodes wished last; 0: they never did
-    std::uint32_t cap = 0;            // people a minute that the payment account can serve; 0: no cap
-    std::vector<std::uint64_t> turns; // by lane, once the event has lanes
+    std::uint32_t steered = 0;                        // people a minute, as the nodes wished last; 0: they never did
+    std::uint32_t cap = 0;                            // people a minute that the payment account can serve; 0: no cap
+    std::vector<std::uint64_t> turns;                 // by lane, once the event has lanes
+    suspension suspended = {};                        // these two since feature level 5
+    std::optional<log_time> restarted = std::nullopt; // when the timeouts of waiting tickets last began afresh
 
     static void fields(auto& m, auto& f) {
       f(20, m.waiting)(21, m.admitted_total)(22, m.completed_total)(23, m.now_serving)(24, m.head);
@@ -113,11 +128,28 @@ public:
   /// Has a place, in a party or alone, or had one that was served; not with this friend, whose visit is over.
   bool counts_already(std::string_view user, std::string_view with) const;
 
+  /// Has a live ticket, their own or a party's.
+  bool is_queued(std::string_view user) const;
+  /// Forgets the party of a ticket that has ended.
+  void dissolve_party(ticket_number t);
+
+  /// Returns what was suspended before.
+  suspension suspend(suspension wanted) { return std::exchange(count_.suspended, wanted); }
+
+  /// The timeouts of all waiting tickets begin afresh.
+  void restart_waiting(log_time now) { count_.restarted = now; }
+
+  /// So do those of all ADMITTED and ACTIVE tickets. Returns those whose deadline moved.
+  std::vector<ticket_number> restart_visits(entry_time now);
+
   /// Lets tickets lapse whose time is over: every due visit, and up to `lapses_max` of those waiting, so that a million
   /// giving up at once do not hold up one entry; the next deadline is then due at once.
   std::vector<ended_ticket> expire(log_time now);
   /// Lets through whom rate and cap allow, in order, and no more than `most`. Call only while the event lets people through.
-  std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody);
+  /// With `counts_members`, `most` is in people, and the last party may exceed it.
+  std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody, bool counts_members = false);
+  /// How many tickets `promote` would admit for so many people. An estimate with lanes, and far from the front.
+  std::uint32_t tickets_for(std::uint32_t people) const;
 
   /// The tickets up to `entrants` in the order that the seed gives them, and behind them later ones as they came: of those who
   /// wait, or once lots were drawn, of those who waited then. Anybody can compute it: ascending by the SHA-256 of "SEED:TICKET".
@@ -136,6 +168,7 @@ public:
   /// A visit that began lasts as long as one that begins now. False: there is none, or it does already.
   bool renew(ticket_number t, entry_time now);
   void note_holding(ticket_number t, bool holds);
+  void note_served(ticket_number t, std::uint32_t served);
   /// A live ticket ends.
   ended_ticket end(ticket_number t, ticket_state state);
 
@@ -174,13 +207,17 @@ public:
   /// Those inside who hold seats or pay for some.
   std::uint32_t holders() const { return holders_; }
 
+  /// The people inside, party members included, who are not served yet.
+  std::uint32_t seekers() const { return seekers_; }
+
   bool is_full() const;
 
   /// When something is due: a lapse, or (while people may pass) the next batch.
   std::optional<log_time> next_deadline(log_time now, bool may_pass) const;
 
   /// When the ticket's present state ends by itself; empty once it ended.
-  std::optional<log_time> deadline_of(ticket_number t) const;
+  /// A suspended timeout counts as if it began afresh at `resumption`.
+  std::optional<log_time> deadline_of(ticket_number t, log_time resumption = {}) const;
 
   /// Tickets beyond now-serving that ended since the last call, for the serving board.
   std::vector<ticket_number> take_gone();
@@ -193,6 +230,14 @@ public:
 
   /// How long each user let through since the last call had waited, in milliseconds.
   std::vector<std::uint32_t> take_waits();
+
+  struct turnover {
+    std::vector<ticket_number> admitted;
+    std::vector<ticket_number> vacated;
+  };
+
+  /// Who took a slot and who freed one since the last call.
+  turnover take_turnover();
   /// Chunk numbers whose visits changed since the last call.
   std::set<std::uint32_t> take_changed_visits();
 
@@ -213,6 +258,15 @@ private:
   /// From when on the ticket may pass: where everybody queues, not before the next batch.
   log_time ripe(ticket_number t) const;
   std::uint32_t room(log_time now) const;
+  std::uint32_t people_of(ticket_number t) const;
+  std::uint32_t seekers_of(ticket_number t, const visit& v) const;
+  milliseconds away_ttl() const;
+  /// When a waiting ticket expires if its owner is present, or is away until `until`.
+  log_time waiting_deadline(ticket_number t) const;
+  log_time away_deadline(log_time until) const;
+  milliseconds full_time_of(const visit& v) const;
+  /// Gives the visit its full time from now. False: it has that already.
+  bool restart(ticket_number t, visit& v, entry_time now);
   void admit(ticket_number t, log_time now);
   void expire_waiting(log_time now, std::vector<ended_ticket>& ended);
   void drop_visit(ticket_number t);
@@ -221,6 +275,8 @@ private:
   std::map<ticket_number, visit> visits_;
   std::set<std::pair<log_time, ticket_number>> deadlines_; // of visits_
   std::uint32_t holders_ = 0;                              // among them
+  std::uint32_t seekers_ = 0;
+  std::uint32_t members_waiting_ = 0; // of parties, without their leaders
   counters count_;
   outflow flow_;
   absences absent_;
@@ -230,6 +286,7 @@ private:
   std::optional<log_time> last_batch_; // not replicated: only spaces out pulses
   std::vector<ticket_number> gone_;    // not replicated: what the board has yet to hear
   std::vector<std::uint32_t> waits_;   // likewise
+  turnover turnover_;                  // likewise
   std::set<std::uint32_t> changed_visits_;
 };
 

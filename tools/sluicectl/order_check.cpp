@@ -4,6 +4,7 @@
 #include "fields.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -62,6 +63,17 @@ void order_check::take(const codec::document& line) {
     take_drawn(line);
   if (auto statement = text_in(line, "statement"); !statement.empty())
     take_statement(statement);
+  take_change(text_in(line, "changed"), at);
+}
+
+void order_check::take_change(const std::string& what, const std::string& at) {
+  if (what == "raffle_reopened") {
+    ++reopened_;
+    last_undrawn_ = last_;
+  } else if (what == "raffle_removed") {
+    is_raffle_removed_ = true;
+    say("the raffle was removed at " + at + ", after entry had closed and before the draw");
+  }
 }
 
 std::set<std::uint32_t>& order_check::present_with(std::uint32_t ticket) {
@@ -88,6 +100,9 @@ void order_check::take_let_in(const codec::document& tickets, const std::string&
       say("ticket " + std::to_string(ticket) + " was admitted before " + std::to_string(*lane.begin()) +
           ", who had joined earlier and was present");
     }
+    if (ticket <= last_undrawn_ && !std::exchange(is_raffle_removed_, true))
+      say("the raffle was removed after entry had closed: ticket " + std::to_string(ticket) +
+          " was admitted without a draw");
     lane.erase(ticket);
     let_in_at_[ticket] = at;
     ++let_in_;
@@ -160,6 +175,8 @@ std::string order_check::look_for(const std::string& receipt) {
 }
 
 void order_check::check_raffle(const codec::document& raffle) {
+  if (text_in(raffle, "state") == "REMOVED" && !is_raffle_removed_) // below feature level 5, the log does not say so
+    say("the raffle was removed after entry had closed and before the draw");
   if (seed_.empty())
     return;
   auto secret = text_in(raffle, "secret");

@@ -40,6 +40,9 @@ public:
 
   std::size_t drawn() const { return drawn_; }
 
+  /// How often entry to the raffle was opened again after it had closed.
+  std::size_t reopened() const { return reopened_; }
+
   /// When the owner of a ticket was let in; empty: never.
   std::string let_in_at(std::uint32_t ticket) const;
 
@@ -49,6 +52,7 @@ private:
   void take_joined(std::uint32_t ticket, const std::string& mark);
   void take_let_in(const codec::document& tickets, const std::string& at);
   void take_drawn(const codec::document& line);
+  void take_change(const std::string& what, const std::string& at);
   void take_statement(const std::string& statement);
 
   std::string event_;
@@ -66,6 +70,9 @@ private:
   std::uint64_t overtaken_ = 0;
   std::size_t statements_ = 0;
   std::size_t drawn_ = 0;
+  std::size_t reopened_ = 0;
+  std::uint32_t last_undrawn_ = 0; // tickets up to this one were owed a draw when entry reopened
+  bool is_raffle_removed_ = false;
   std::string seed_;
   std::string root_;
   std::string value_;

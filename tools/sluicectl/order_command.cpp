@@ -41,7 +41,7 @@ void verify_order(const settings& s, const std::string& event, const std::string
     codec::json_writer w{text};
     w.begin_object().field("event", event).field("ok", wrong.empty()).field("joined", check.joined());
     w.field("letIn", check.let_in()).field("overtaken", check.overtaken()).field("drawn", check.drawn());
-    w.field("statements", check.statements());
+    w.field("statements", check.statements()).field("raffleReopened", check.reopened());
     if (!let_in_at.empty())
       w.field("yourTurn", let_in_at);
     w.key("wrong").begin_array();
@@ -57,6 +57,8 @@ void verify_order(const settings& s, const std::string& event, const std::string
                   : grouped(static_cast<std::int64_t>(check.overtaken())) + " were admitted out of order"));
     if (check.drawn() > 0)
       put_line("  places were drawn for " + grouped(static_cast<std::int64_t>(check.drawn())) + " people");
+    if (check.reopened() > 0)
+      put_line("  entry to the raffle was reopened after it had closed, because the sale was postponed");
     put_line("  " + std::to_string(check.statements()) + " signed statements, made during the sale");
     if (!receipt.empty() && own.empty())
       put_line("  your receipt is number " + std::to_string(ticket) +

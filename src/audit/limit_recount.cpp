@@ -1,0 +1,163 @@
+#include "audit/limit_recount.hpp"
+
+#include "core/overloaded.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace sluice::node {
+
+namespace {
+
+constexpr std::uint64_t no_limit = std::numeric_limits<std::uint32_t>::max();
+
+/// A maximum flow from bookings to people, by augmenting paths.
+class seat_division {
+public:
+  using person = std::uint32_t;
+
+  explicit seat_division(std::vector<std::uint64_t> room) : room_{std::move(room)} {}
+
+  /// Divides a booking's seats among its people, and moves earlier seats where that makes room. Returns how many are left.
+  std::uint64_t add(const std::vector<person>& people, std::uint64_t seats) {
+    auto booking = people_of_.size();
+    people_of_.push_back(&people);
+    while (seats > 0) {
+      auto placed = augment(booking, seats);
+      if (placed == 0)
+        break;
+      seats -= placed;
+    }
+    return seats;
+  }
+
+private:
+  /// A person takes seats of this booking, from somebody else unless it is the new one.
+  struct handover {
+    std::size_t booking = 0;
+    person from = 0;
+  };
+
+  std::uint64_t augment(std::size_t booking, std::uint64_t seats) {
+    std::map<person, handover> reached;
+    std::vector<person> open;
+    auto reach = [&](handover by) {
+      for (auto p : *people_of_[by.booking])
+        if (reached.emplace(p, by).second)
+          open.push_back(p);
+    };
+    reach({booking, 0});
+    for (std::size_t next = 0; next < open.size(); ++next) {
+      auto p = open[next];
+      if (room_[p] > 0)
+        return shift(reached, p, booking, std::min(seats, room_[p]));
+      for (const auto& [other, share] : shares_[p])
+        if (share > 0)
+          reach({other, p});
+    }
+    return 0;
+  }
+
+  std::uint64_t shift(const std::map<person, handover>& reached, person last, std::size_t booking,
+                      std::uint64_t seats) {
+    for (auto by = reached.at(last); by.booking != booking; by = reached.at(by.from))
+      seats = std::min(seats, shares_[by.from][by.booking]);
+    room_[last] -= seats;
+    for (auto p = last;;) {
+      auto by = reached.at(p);
+      shares_[p][by.booking] += seats;
+      if (by.booking == booking)
+        return seats;
+      shares_[by.from][by.booking] -= seats;
+      p = by.from;
+    }
+  }
+
+  std::vector<std::uint64_t> room_;                               // by person
+  std::vector<const std::vector<person>*> people_of_;             // by booking
+  std::map<person, std::map<std::size_t, std::uint64_t>> shares_; // by booking
+};
+
+} // namespace
+
+limit_recount::person limit_recount::person_named(const std::string& user) {
+  return people_.try_emplace(user, static_cast<person>(people_.size())).first->second;
+}
+
+void limit_recount::take(const domain::fact& f) {
+  constexpr auto unknown = std::numeric_limits<person>::max(); // the ticket's records have expired
+  auto leader_of = [&](ticket_number t) { return t && t.value <= leaders_.size() ? leaders_[t.value - 1] : unknown; };
+  std::visit(overloaded{
+                 [&](const domain::event_changed& m) {
+                   if (m.what == "defined")
+                     limits_.push_back(m.limit_per_user);
+                 },
+                 [&](const domain::user_joined& m) {
+                   auto leader = person_named(m.user);
+                   leaders_.resize(m.ticket.value - 1, unknown);
+                   leaders_.push_back(leader);
+                   parties_.erase(leader);
+                   for (const auto& member : m.party)
+                     parties_[leader].push_back(person_named(member));
+                 },
+                 [&](const domain::places_drawn& m) {
+                   for (auto t : m.tickets)
+                     leaders_.push_back(leader_of(t));
+                 },
+                 [&](const domain::turn_claimed& m) {
+                   auto leader = leader_of(m.ticket);
+                   if (leader == unknown || limits_.empty())
+                     return;
+                   auto& v = visits_[leader] = {{leader}, limits_.size() - 1};
+                   if (auto party = parties_.find(leader); party != parties_.end())
+                     v.people.insert(v.people.end(), party->second.begin(), party->second.end());
+                 },
+                 [&](const domain::reservation_moved& m) { take_reservation(m); },
+                 [&](const domain::refund_moved& m) {
+                   auto hold = holds_.find(m.reservation);
+                   if (!m.is_new || hold == holds_.end() || bookings_.at(hold->second).reservation != m.reservation)
+                     return;
+                   auto& seats = bookings_.at(hold->second).seats;
+                   for (const auto& part : m.refund.parts)
+                     seats -= std::min<std::uint64_t>(seats, part.count());
+                 },
+                 [](const auto&) {},
+             },
+             f);
+}
+
+void limit_recount::take_reservation(const domain::reservation_moved& m) {
+  auto buyer = people_.find(m.user);
+  auto made_in = buyer == people_.end() ? visits_.end() : visits_.find(buyer->second);
+  if (m.restored || m.reason == "RESTORED" || made_in == visits_.end())
+    return;
+  auto& b = bookings_.try_emplace(m.hold, booking{made_in->second, limits_.size() - 1, {}, 0}).first->second;
+  if (holds_.emplace(m.reservation, m.hold).second)
+    b.reservation = m.reservation;
+  if (b.reservation != m.reservation)
+    return;
+  using enum domain::reservation_state;
+  b.seats = m.state == paying || m.state == stuck || m.state == confirmed ? m.seats : 0;
+}
+
+std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const {
+  std::vector<std::uint64_t> limits(limits_.begin(), limits_.end());
+  if (!limits.empty() && limits.back() == 0)
+    limits.back() = present_limit;
+  std::replace(limits.begin(), limits.end(), std::uint64_t{0}, no_limit);
+  std::vector<std::uint64_t> room(people_.size());
+  for (const auto& [hold, b] : bookings_) {
+    if (b.seats == 0)
+      continue;
+    auto limit = *std::max_element(limits.data() + b.made_in.first_limit, limits.data() + b.last_limit + 1);
+    for (auto p : b.made_in.people)
+      room[p] = std::max(room[p], limit);
+  }
+  seat_division division{std::move(room)};
+  std::uint64_t over = 0;
+  for (const auto& [hold, b] : bookings_)
+    over += division.add(b.made_in.people, b.seats);
+  return over;
+}
+
+} // namespace sluice::node

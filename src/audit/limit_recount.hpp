@@ -1,0 +1,52 @@
+// Checks the limit per user from the feed alone. The feed does not say which member of a party a seat was charged to, so this
+// searches for any division of the bookings that keeps everybody within the limit. It shares no code with the machines.
+#pragma once
+
+#include "domain/facts.hpp"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace sluice::node {
+
+/// Pass it every feed record of the event, in order.
+class limit_recount {
+public:
+  void take(const domain::fact& f);
+
+  /// How many of the seats that are booked or being paid for fit into nobody's limit. A booking is measured against the
+  /// highest limit since its visit began. Below feature level 5 the feed has no limits: `present_limit` stands for the last
+  /// definition's, and bookings under earlier ones are not limited. Restored bookings are left out.
+  std::uint64_t seats_over_limit(std::uint32_t present_limit) const;
+
+private:
+  using person = std::uint32_t;
+
+  struct visit {
+    std::vector<person> people;
+    std::size_t first_limit = 0; // index into `limits_`
+  };
+
+  struct booking {
+    visit made_in;
+    std::size_t last_limit = 0;
+    reservation_id reservation; // the hold's latest
+    std::uint64_t seats = 0;
+  };
+
+  person person_named(const std::string& user);
+  void take_reservation(const domain::reservation_moved& m);
+
+  std::unordered_map<std::string, person> people_;
+  std::vector<person> leaders_;                   // by ticket, from 1
+  std::map<person, std::vector<person>> parties_; // the members of each leader's latest ticket
+  std::map<person, visit> visits_;                // each leader's latest
+  std::vector<std::uint32_t> limits_;             // of each definition; 0: not recorded
+  std::map<hold_id, booking> bookings_;           // a hold keeps its visit when its payment is tried again
+  std::map<reservation_id, hold_id> holds_;
+};
+
+} // namespace sluice::node

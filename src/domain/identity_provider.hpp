@@ -1,0 +1,28 @@
+// Whose tokens name the users of an event with `identity: signed`, beyond the single `identityKey`.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+constexpr std::uint32_t identity_provider_level = 5;
+
+struct identity_provider {
+  std::string issuer = {};                 // what `iss` must be; empty: anything
+  std::vector<std::string> audiences = {}; // `aud` must name one; none: it names the event, or is absent
+  std::string jwks_url = {};               // where the provider publishes its keys
+  std::vector<std::string> keys = {};      // PEM
+  std::string user_claim = {};             // the claim with the user id; empty: `sub`
+
+  std::string claim_of_user() const { return user_claim.empty() ? "sub" : user_claim; }
+
+  bool is_set() const { return *this != identity_provider{}; }
+
+  static void fields(auto& m, auto& f) { f(1, m.issuer)(2, m.audiences)(3, m.jwks_url)(4, m.keys)(5, m.user_claim); }
+
+  friend bool operator==(const identity_provider&, const identity_provider&) = default;
+};
+
+} // namespace sluice::domain
