@@ -1,19 +1,33 @@
-// The web page's files, embedded in the program.
+// The web pages' files, embedded in the program.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string_view>
 
 namespace sluice::http {
 
+/// How a link to the pages without JavaScript begins. The node completes such links for each request.
+inline constexpr std::string_view plain_link = "href=\"plain";
+
 struct embedded_file {
   std::string_view name; // "index.html"
   std::string_view bytes;
   std::string_view content_type;
-  std::string_view etag; // quoted
+  std::string_view digest; // of `bytes`, for the ETag
+  // Content-Security-Policy sources for the inline scripts and styles, each after a space.
+  std::string_view script_hashes;
+  std::string_view style_hashes;
+  // The bytes before the first `plain_link` are the same in every response, and are compressed at build time. Both
+  // streams are open: content_coding.hpp appends the rest and ends them.
+  std::size_t fixed_size = 0;
+  std::uint32_t fixed_crc = 0;
+  std::string_view fixed_gzip;
+  std::string_view fixed_brotli;
 };
 
-/// Every file of src/http/pages. tools/cmake/embed.cmake generates the definition.
+/// What src/web serves. tools/embed-pages generates the definition.
 std::span<const embedded_file> embedded_files();
 
 } // namespace sluice::http

@@ -12,3 +12,17 @@ set_tests_properties(openapi_live_tests PROPERTIES LABELS e2e TIMEOUT 120 ENVIRO
 add_test(NAME browser_payment_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/payments_test.py")
 set_tests_properties(browser_payment_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 600 PROCESSORS 2
                      ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+# The connection layer, without a browser.
+find_program(NODE_JS node)
+file(GLOB connection_tests CONFIGURE_DEPENDS ../web/*_test.mjs)
+if(NODE_JS)
+  add_test(NAME web_tests COMMAND "${NODE_JS}" --test ${connection_tests})
+  set_tests_properties(web_tests PROPERTIES LABELS browser TIMEOUT 120)
+endif()
+if(SLUICE_ALL_TESTS)
+  foreach(name engines two_releases)
+    add_test(NAME browser_${name}_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
+    set_tests_properties(browser_${name}_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2
+                         ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+  endforeach()
+endif()

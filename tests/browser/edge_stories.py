@@ -19,11 +19,9 @@ WIDGET = """window.turnstile = { render(place, { sitekey, callback }) {
 } };"""
 
 
-SOLVE = """return import('/pages/work.js').then(async ({ solve }) => {
-  const began = performance.now();
-  await solve({ task: arguments[0], parts: 16, bits: 13 });
-  return (performance.now() - began) / 1000;
-});"""
+WORK = (pathlib.Path(__file__).parents[2] / "src/web/buyer/work.js").read_text().replace("export ", "")
+SOLVE = WORK + """const began = performance.now();
+  return solve({ task: arguments[0], parts: 16, bits: 13 }).then(() => (performance.now() - began) / 1000);"""
 
 
 class Work(PageTest):
@@ -79,14 +77,29 @@ class Widget(PageTest):
         self.stack = self.own
         self.browser.open(self.stack.url)
 
+    def test_a_blocked_widget_does_not_stop_the_buyer(self):
+        blocker = """const append = Element.prototype.append;
+            Element.prototype.append = function (...nodes) {
+              if (nodes[0]?.src?.includes('/turnstile/')) setTimeout(() => nodes[0].dispatchEvent(new Event('error')));
+              else append.apply(this, nodes);
+            };"""
+        handle = self.browser.before_each_page(blocker)
+        try:
+            self.sell(SMALL, challenge="at-join")
+            self.join()
+            self.at_step("seats")
+            self.no_complaints(["403"])
+        finally:
+            self.browser.no_longer_before(handle)
+
     def test_a_widget_asks_and_the_provider_judges(self):
         handle = self.browser.before_each_page(WIDGET)
         try:
             self.sell(SMALL, challenge="at-join")
             self.join()
-            self.browser.find("dialog.robot-check button")
+            self.browser.find(".robot-check button")
             self.browser.screenshot(self.output("55-widget"))
-            self.browser.press("dialog.robot-check button", "I am a person (0x4AAA)")
+            self.browser.press(".robot-check button", "I am a person (0x4AAA)")
             self.at_step("seats")
             self.no_complaints(["403"])
         finally:

@@ -289,9 +289,9 @@ class Journey(PageTest):
         self.wait_seat_map("seats")
         self.browser.run("""
             const real = window.fetch;
-            const failures = [500, 502];
+            const failures = [['{"type":"urn:sluice:problem:INTERNAL","code":"INTERNAL"}', { status: 500 }], ['', { status: 502 }]];
             window.fetch = async (path, o) =>
-              path.endsWith('/L') && failures.length ? new Response('', { status: failures.shift() }) : real(path, o);""")
+              path.endsWith('/L') && failures.length ? new Response(...failures.shift()) : real(path, o);""")
         self.browser.press("button.tile", "Balcony left")
         self.browser.wait_text("Something went wrong", ".block-panel")
         self.assertEqual(self.browser.all(".seat-map"), [])

@@ -1,4 +1,7 @@
 """The line: places that move, turns that come, and a network that goes."""
+import base64
+import hashlib
+import re
 import time
 import urllib.request
 
@@ -304,7 +307,7 @@ class Line(PageTest):
             window.isStale = true;
             window.fetch = (path, o) =>
               window.isStale && path.endsWith('/status')
-                ? Promise.resolve(new Response('{"code":"NODE_NOT_READY"}', { status: 503, headers: { 'Retry-After': '1' } }))
+                ? Promise.resolve(new Response('{"type":"urn:sluice:problem:NODE_NOT_READY","code":"NODE_NOT_READY"}', { status: 503 }))
                 : real(path, o);""")
         try:
             self.browser.reload()
@@ -326,7 +329,7 @@ class Line(PageTest):
               window.asked.push(performance.now());
               if (window.asked.length > 2) return real(path, o);
               const headers = { 'Retry-After': '3' };
-              return Promise.resolve(new Response('{"code":"OVERLOADED"}', { status: 503, headers }));
+              return Promise.resolve(new Response('{"type":"urn:sluice:problem:OVERLOADED","code":"OVERLOADED"}', { status: 503, headers }));
             };""")
         try:
             self.browser.reload()
@@ -347,5 +350,8 @@ class Line(PageTest):
         self.assertIn("default-src 'none'", policy)
         self.assertIn("script-src 'self'", policy)
         self.assertNotIn("unsafe", policy)
-        self.assertNotRegex(text, r"<script(?![^>]* src=)|<style| style=| on\w+=|//")
+        inline = r"(?s)<(script|style)[^>]*>(.*?)</\1>"
+        hashes = [base64.b64encode(hashlib.sha256(code.encode()).digest()).decode() for _, code in re.findall(inline, text)]
+        self.assertCountEqual(re.findall(r"'sha256-([^']+)'", policy), hashes)
+        self.assertNotRegex(re.sub(inline, "", text), r"<script|<style|stylesheet| style=| on\w+=|//")
         self.assertRegex(text, r'<html lang="\w+')

@@ -19,9 +19,12 @@ from gate_stories import Embedded, Gate, OwnGate  # noqa: E402,F401
 from identity_stories import Identity  # noqa: E402,F401
 from journey_stories import Journey  # noqa: E402,F401
 from line_stories import Line  # noqa: E402,F401
+from network_stories import Loading, Network  # noqa: E402,F401
 from order_stories import Order  # noqa: E402,F401
 from page_case import OUTPUT, World  # noqa: E402
 from payment_stories import Redirect, Refunds, Shop  # noqa: E402,F401
+from phone_stories import Phone  # noqa: E402,F401
+from state_stories import ServerState  # noqa: E402,F401
 
 if __name__ == "__main__":
     reason = webdriver.missing()

@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "diagnosis/finding_json.hpp"
+#include "http/content_coding.hpp"
 #include "http/pages.hpp"
 #include "http/routes.hpp"
 #include "net/way_back.hpp"
@@ -12,44 +13,61 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// Without JavaScript the page cannot read its own address, so its links to the plain pages get the event and the way back here.
-void complete_plain_links(std::string& html, std::string_view query) {
-  constexpr std::string_view link = "href=\"plain";
+/// What follows the file's fixed part. Without JavaScript the page cannot read its own address, so its links to the plain
+/// pages get the event and the way back here.
+std::string with_plain_links(const embedded_file& file, std::string_view query) {
+  std::string html{file.bytes.substr(file.fixed_size)};
   auto event = own_parameter(query, "event");
   auto rest = (is_valid_name(event) ? '/' + std::string{event} : std::string{}) + link_query(query);
-  for (auto at = html.find(link); at != std::string::npos; at = html.find(link, at + link.size()))
-    html.insert(at + link.size(), rest);
+  for (auto at = html.find(plain_link); at != std::string::npos; at = html.find(plain_link, at + plain_link.size()))
+    html.insert(at + plain_link.size(), rest);
+  return html;
+}
+
+/// Inline scripts and styles are allowed only by the hashes of those that the file was built with.
+std::string security_policy(bridge& b, const embedded_file& file) {
+  const auto& provider = b.services().abuse.provider;
+  std::string others{provider ? challenge_provider::sources(provider->how().name) : ""};
+  std::string policy =
+      "default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  policy.append("; script-src 'self'").append(others).append(file.script_hashes);
+  policy.append("; style-src 'self'").append(others).append(file.style_hashes);
+  policy.append("; connect-src 'self'").append(others);
+  if (!others.empty())
+    policy.append("; frame-src").append(others);
+  return policy;
 }
 
 void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
-  for (const auto& file : embedded_files()) {
-    if (file.name != name)
-      continue;
-    response r;
-    r.content_type = file.content_type;
-    r.cacheable = true;
-    r.field("Cache-Control", "no-cache").field("ETag", file.etag);
-    r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
-    if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
-      r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
-    std::string others{
-        b.services().abuse.provider ? challenge_provider::sources(b.services().abuse.provider->how().name) : ""};
-    std::string allowed =
-        "default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-    for (const auto* what : {"script-src", "style-src", "connect-src"})
-      allowed.append("; ").append(what).append(" 'self'").append(others);
-    if (!others.empty())
-      allowed.append("; frame-src").append(others);
-    r.field("Content-Security-Policy", allowed);
-    if (names_tag(c->req.if_none_match, file.etag))
-      r.status = 304;
-    else
-      r.body = file.bytes;
-    if (name == "index.html")
-      complete_plain_links(r.body, c->req.query);
-    return b.answer(c, std::move(r));
+  auto files = embedded_files();
+  auto file = std::find_if(files.begin(), files.end(), [name](const auto& f) { return f.name == name; });
+  if (file == files.end())
+    return b.fail(c, errc::not_found, "there is nothing at this path");
+  // A gate's waiting page stands in for a page of the site: neither a search engine nor a cache may keep it.
+  bool is_waiting_page =
+      name == "index.html" && (!own_parameter(c->req.query, "event").empty() || !way_back(c->req.query).empty());
+  auto coding = best_coding(c->req.accept_encoding);
+  auto etag = std::string{"\""}.append(file->digest).append(coding_name(coding)).append("\"");
+  response r;
+  r.content_type = file->content_type;
+  r.cacheable = !is_waiting_page;
+  if (is_waiting_page)
+    r.field("X-Robots-Tag", "noindex");
+  else
+    r.field("Cache-Control", "no-cache");
+  r.field("ETag", etag).field("Vary", "Accept-Encoding");
+  r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
+  if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
+    r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
+  r.field("Content-Security-Policy", security_policy(b, *file));
+  if (names_tag(c->req.if_none_match, etag)) {
+    r.status = 304;
+  } else {
+    r.body = encoded_body(*file, with_plain_links(*file, c->req.query), coding);
+    if (coding != content_coding::identity)
+      r.field("Content-Encoding", coding_name(coding));
   }
-  b.fail(c, errc::not_found, "there is nothing at this path");
+  b.answer(c, std::move(r));
 }
 
 void healthz(bridge& b, const call_ptr& c) {

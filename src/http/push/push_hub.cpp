@@ -96,10 +96,11 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
     return;
   }
   asio::post(context_,
-             [this, protocol, handle, address, make = std::move(make),
+             [this, protocol, handle, address, make = std::move(make), pings = c->req.parameter("ping") == "true",
               fields = "X-Request-ID: " + c->request_id + "\r\n" + b.fields_for_origin(c), accept = std::move(accept)] {
                auto stream = make(client_socket::moved_to(context_, protocol, handle.first, handle.second));
                stream->address = address;
+               stream->sends_pings = pings;
                streams_.push_back(stream);
                if (const auto* who = stream->listener()) {
                  by_user_.emplace(key_of(who->event, who->user), stream.get());

@@ -10,7 +10,8 @@ namespace sluice::http {
 
 namespace {
 
-constexpr std::chrono::seconds silence_max{15};            // then a keep-alive comment is sent
+constexpr std::chrono::seconds silence_max{15}; // then a keep-alive comment is sent
+constexpr std::chrono::seconds ping_after{10};  // the pages' watchdog (src/web/connection/follower.js) relies on it
 constexpr std::size_t behind_max = std::size_t{64} * 1024; // bytes kept for a slow client
 constexpr std::chrono::seconds position_every{1}; // the board changes up to ten times a second; people read slower
 
@@ -46,10 +47,10 @@ bool push_stream::is_busy(std::chrono::steady_clock::time_point now, std::chrono
 }
 
 void push_stream::keep_alive(std::chrono::steady_clock::time_point now) {
-  if (!over_ && !writing_ && now - spoken_ >= silence_max) {
-    spoken_ = now;
-    write(framing_->still_here());
-  }
+  if (over_ || writing_ || now - spoken_ < (sends_pings ? ping_after : silence_max))
+    return;
+  spoken_ = now;
+  write(sends_pings ? framing_->event("ping", {}, "{}", false) : framing_->still_here());
 }
 
 bool push_stream::end_if_stale() {
@@ -212,8 +213,9 @@ void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_po
     codec::json_writer{notice}.begin_object().field("message", v.text).end_object();
     send("notice", id, notice);
   }
-  bool news = v.state != state_;
+  bool news = v.state != state_ || v.opens_at != opens_at_; // a postponement also concerns those admitted
   state_ = v.state;
+  opens_at_ = v.opens_at;
   switch (v.state) {
   case domain::ticket_state::admitted:
   case domain::ticket_state::active:

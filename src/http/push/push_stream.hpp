@@ -35,7 +35,8 @@ public:
   /// Whether a write is pending. Closes the stream if the client has read nothing for `patience`; it can reconnect.
   bool is_busy(std::chrono::steady_clock::time_point now, std::chrono::milliseconds patience);
 
-  std::string address; // counts towards the connections per address; empty: exempt
+  std::string address;      // counts towards the connections per address; empty: exempt
+  bool sends_pings = false; // keeps alive with `ping` events, since scripts see neither comments nor control frames
 
   void keep_alive(std::chrono::steady_clock::time_point now);
   /// Ends the stream if its event is stale on this node, so that the client reconnects to another one. True: it did.
@@ -116,6 +117,7 @@ private:
   claims who_;
   std::string known_;
   std::string text_;
+  std::optional<wall_time> opens_at_;
   domain::ticket_state state_{};
   std::uint64_t seen_ = 0;
   std::chrono::steady_clock::time_point said_{};

@@ -1,158 +1,86 @@
-// Calls to the node. Addresses are relative: a proxy may have put the page into a folder of another site. Everything sent here may be sent twice: it is a read, repeats alike by contract, or has a key.
-import { sleep } from './dom.js';
+// Calls to the node. Addresses are relative: a proxy may have put the page into a folder of another site.
+import { NodeClock } from '../connection/node_clock.js';
+import { browser } from '../connection/platform.js';
+import { request, send } from '../connection/request.js';
+import { answerTo, deviceCode } from './robot_check.js';
 
-export class Problem extends Error {
-  constructor(status, body) {
-    super(body.detail || body.title || 'The request failed');
-    this.status = status;
-    this.code = body.code ?? (status ? 'INTERNAL' : 'OFFLINE');
-    this.detail = body.detail ?? '';
-    this.seats = body.seats ?? [];
-    this.challenge = body.challenge;
-    this.retryAfterMs = body.retryAfterMs;
-  }
+export { Problem } from '../connection/request.js';
 
-  /// Nothing was decided: the same request may succeed later.
-  get passing() {
-    return [0, 408, 429, 502, 503, 504].includes(this.status); // 502 and 504 come from a proxy in front
-  }
-}
-
-// Loaded only for events that look for robots.
-const robotCheck = () => import('./robot_check.js');
-// A code for this device, which such events are told.
+// A code for this device, which events that look for robots are told.
 let device = null;
 
 // Trouble is shown in one place for the whole page.
-let tellTrouble = () => {};
-export const onTrouble = (call) => (tellTrouble = call);
+const troubleListeners = [];
+export const onTrouble = (listener) => troubleListeners.push(listener);
 
-// The node's clock decides; this one may be wrong.
-let clockOffset = 0;
-export const now = () => Date.now() + clockOffset;
+// Hears of each event that a view reads.
+let eventListener = (_event) => {};
+export const onEvent = (listener) => (eventListener = listener);
 
-function learnClock(answer) {
-  const theirs = Date.parse(answer.headers.get('Date') ?? '');
-  if (!Number.isFinite(theirs)) return;
-  const offset = theirs + 500 - Date.now();
-  if (Math.abs(offset - clockOffset) > 1500) clockOffset = Math.abs(offset) > 1500 ? offset : 0;
-}
+// The node's clock decides; the device's may be wrong, and may be set at any time.
+const clock = new NodeClock(browser.now, Date.now());
+export const now = () => clock.now();
 
-function retryAfter(answer, body) {
-  const seconds = Number(answer.headers.get('Retry-After'));
-  return seconds > 0 ? seconds * 1000 : body.retryAfterMs;
-}
+/// Without the user name and password that the page's own address may have: browsers refuse requests with them.
+export const absolute = (path) => new URL(path, location.origin + location.pathname).href;
 
-async function once(method, path, options) {
-  const headers = { Accept: 'application/json' };
-  if (options.token) headers.Authorization = `Bearer ${options.token}`;
-  if (options.key) headers['Idempotency-Key'] = options.key;
-  if (options.prefer) headers.Prefer = options.prefer;
-  if (device) headers['X-Device'] = device;
-  if (options.answer) headers['X-Challenge'] = options.answer;
-  if (options.etag) headers['If-None-Match'] = options.etag;
-  if (options.body) headers['Content-Type'] = 'application/json';
-  const timeout = AbortSignal.timeout(options.timeout ?? 12_000);
-  const signal =
-    options.signal && AbortSignal.any ? AbortSignal.any([options.signal, timeout]) : (options.signal ?? timeout);
-  let answer;
-  let text;
-  try {
-    answer = await fetch(path, {
-      method,
-      headers,
-      signal,
-      cache: 'no-cache',
-      credentials: options.credentials ?? 'omit',
-      body: options.body ? JSON.stringify(options.body) : undefined,
-    });
-    text = await answer.text();
-  } catch (error) {
-    if (options.signal?.aborted) throw error;
-    throw new Problem(0, { detail: 'The server cannot be reached.' });
-  }
-  learnClock(answer);
-  let body = {};
-  try {
-    body = text ? JSON.parse(text) : {};
-  } catch {
-    if (answer.ok) throw new Problem(0, { detail: 'The answer was cut off.' });
-  }
-  if (!answer.ok && answer.status !== 304) {
-    throw new Problem(answer.status, { ...body, retryAfterMs: retryAfter(answer, body) });
-  }
-  return { status: answer.status, body, etag: answer.headers.get('ETag') };
-}
-
-/// Repeats what passes by (no connection, 503, 429), as often as told to and no sooner than asked to.
+/// See connection/request.js for the options, and for what is retried.
 export async function call(method, path, options = {}) {
-  const tries = options.tries ?? 6;
-  for (let attempt = 1; ; ++attempt) {
-    try {
-      const answer = await once(method, path, options);
-      tellTrouble(null);
-      return answer;
-    } catch (problem) {
-      if (problem.challenge && attempt < tries) {
-        tellTrouble(problem);
-        options = { ...options, answer: await (await robotCheck()).answerTo(problem.challenge, options.signal) };
-        continue;
-      }
-      const running = problem.code === 'IDEMPOTENCY_KEY_IN_USE';
-      if (!(problem instanceof Problem) || !(problem.passing || running)) {
-        if (problem instanceof Problem) tellTrouble(null);
-        throw problem;
-      }
-      const isLong = problem.retryAfterMs > 30_000; // somebody who waits wants to know
-      if (!running) tellTrouble(isLong ? null : problem);
-      if (attempt >= tries || isLong || options.signal?.aborted) throw problem;
-      const backoff = Math.min(500 * 2 ** attempt, 8_000) * (0.75 + Math.random() / 2);
-      await sleep(Math.max(problem.retryAfterMs ?? 0, backoff), options.signal);
-    }
-  }
+  const answer = await request(browser, method, absolute(path), {
+    ...options,
+    headers: { 'X-Device': device, Prefer: options.prefer },
+    onTrouble: (problem) => troubleListeners.forEach((listener) => listener(problem)),
+    solve: (challenge) => answerTo(challenge, options.signal),
+  });
+  clock.learn(answer.headers);
+  return answer;
 }
+
+/// The body of an answer that has the member `expect`.
+const bodyOf = (method, path, expect, options) => call(method, path, { ...options, expect }).then((a) => a.body);
 
 const at = (event) => `api/v1/events/${encodeURIComponent(event)}`;
 
-export const events = (o) => call('GET', 'api/v1/events', o).then((a) => a.body.events);
+export const events = (o) => bodyOf('GET', 'api/v1/events', 'events', o).then((body) => body.events);
 export const event = (id, o) =>
-  call('GET', at(id), o).then(async (a) => {
-    if (a.body.looksForRobots) device ??= (await robotCheck()).deviceCode();
-    return a.body;
+  bodyOf('GET', at(id), 'id', { hedge: true, ...o }).then((body) => {
+    if (body.looksForRobots) device ??= deviceCode();
+    eventListener(body);
+    return body;
   });
-export const availability = (id, o) => call('GET', `${at(id)}/availability`, o).then((a) => a.body);
-export const block = (id, block, o) =>
-  call('GET', `${at(id)}/blocks/${encodeURIComponent(block)}`, o).then((a) => a.body);
-export const status = (id, o) => call('GET', `${at(id)}/status`, o).then((a) => a.body);
+export const availability = (id, o) => bodyOf('GET', `${at(id)}/availability`, 'categories', o);
+export const block = (id, block, o) => bodyOf('GET', `${at(id)}/blocks/${encodeURIComponent(block)}`, 'seats', o);
+export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 
-export const join = (id, body, o) => call('POST', `${at(id)}/queue`, { ...o, body }).then((a) => a.body);
-export const claim = (id, token, o) => call('POST', `${at(id)}/queue/admission`, { ...o, token });
+export const join = (id, body, o) => bodyOf('POST', `${at(id)}/queue`, 'token', { ...o, body });
+export const claim = (id, token, o) => call('POST', `${at(id)}/queue/admission`, { ...o, token, expect: 'state', hedge: true });
 export const complete = (id, token, o) => call('POST', `${at(id)}/queue/complete`, { ...o, token });
 export const leave = (id, token, o) => call('DELETE', `${at(id)}/queue`, { ...o, token });
 export const ticketPath = (id) => `${at(id)}/queue`;
 export const seatsPath = (id) => `${at(id)}/seats/stream`;
 
 export const hold = (id, token, key, body, o) =>
-  call('POST', `${at(id)}/holds`, { ...o, token, key, body }).then((a) => a.body);
+  bodyOf('POST', `${at(id)}/holds`, 'holdId', { ...o, token, key, body });
+export const holds = (id, token, o) => bodyOf('GET', `${at(id)}/holds`, 'holds', { ...o, token }).then((body) => body.holds);
 export const ownHold = (id, hold, token, o) =>
-  call('GET', `${at(id)}/holds/${hold}`, { ...o, token }).then((a) => a.body);
+  bodyOf('GET', `${at(id)}/holds/${hold}`, 'holdId', { ...o, token });
 export const extend = (id, hold, token, key, o) =>
-  call('POST', `${at(id)}/holds/${hold}/extend`, { ...o, token, key }).then((a) => a.body);
+  bodyOf('POST', `${at(id)}/holds/${hold}/extend`, 'holdId', { ...o, token, key });
 export const release = (id, hold, token, o) => call('DELETE', `${at(id)}/holds/${hold}`, { ...o, token });
 export const pay = (id, hold, token, key, body, o) =>
-  call('POST', `${at(id)}/holds/${hold}/payment`, { ...o, token, key, body, prefer: 'wait=2' }).then((a) => a.body);
+  bodyOf('POST', `${at(id)}/holds/${hold}/payment`, 'reservationId', { ...o, token, key, body, prefer: 'wait=2' });
 
 export const reservations = (token, o) =>
-  call('GET', 'api/v1/reservations', { ...o, token }).then((a) => a.body.reservations);
-export const reservation = (id, token, o) =>
-  call('GET', `api/v1/reservations/${id}`, { ...o, token }).then((a) => a.body);
-export const cancel = (id, token, o) =>
-  call('DELETE', `api/v1/reservations/${id}`, { ...o, token }).then((a) => a.body);
-export const abandon = (id, token, o) =>
-  call('DELETE', `api/v1/reservations/${id}/payment`, { ...o, token }).then((a) => a.body);
+  bodyOf('GET', 'api/v1/reservations', 'reservations', { ...o, token }).then((body) => body.reservations);
+export const reservation = (id, token, o) => bodyOf('GET', `api/v1/reservations/${id}`, 'reservationId', { ...o, token });
+export const cancel = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${id}`, 'reservationId', { ...o, token });
+export const abandon = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${id}/payment`, 'reservationId', { ...o, token });
+/// What /readyz says; null if it does not answer.
+export const readiness = (o) =>
+  send(browser, 'GET', absolute('readyz'), { ...o, expect: 'ready', timeout: 5_000 }).then(
+    (answer) => (clock.learn(answer.headers), answer.body),
+    () => null,
+  );
 /// When the payment provider stopped answering; null: it answers, as far as this node knows.
-export const providerAwaySince = (o) =>
-  once('GET', 'readyz', o ?? {})
-    .then((a) => a.body.paymentProviderAwaySince ?? null)
-    .catch(() => null);
+export const providerAwaySince = (o) => readiness(o).then((node) => node?.paymentProviderAwaySince ?? null);
 export const reservationPath = (id) => `api/v1/reservations/${id}`;

@@ -1,10 +1,11 @@
 // Which view is on: told by the address (#/, #/event/<id>/<step>, #/booking/<id>, #/return/<id>) and by what is stored about that event.
-import { event as askEvent, onTrouble } from './api.js';
+import { onEvent, onTrouble, Problem } from './api.js';
 import { wear } from './appearance.js';
 import { el, say, setText } from './dom.js';
-import { chooseLanguage, language, t } from './format.js';
+import { language, t } from './format.js';
 import { takeOver } from './hand_over.js';
 import { watchHealth } from './health.js';
+import { offerOtherLanguage, restoreTyped } from './language_switch.js';
 import { takeReturn } from './pay_elsewhere.js';
 import { explain } from './problems.js';
 import * as store from './store.js';
@@ -19,7 +20,7 @@ import * as viewOrder from './view_order.js';
 import * as viewReceipt from './view_receipt.js';
 import * as viewReturned from './view_returned.js';
 import * as viewSeats from './view_seats.js';
-import { noteWayBack } from './way_back.js';
+import { arriveFromGate, noteWayBack } from './way_back.js';
 
 const journeyViews = { join: viewJoin, line: viewLine, inside: viewInside, seats: viewSeats, checkout: viewCheckout, receipt: viewReceipt };
 const steps = [
@@ -31,11 +32,20 @@ const steps = [
 
 const main = document.getElementById('main');
 const stepList = document.getElementById('steps');
+const fallback = document.getElementById('fallback'); // offers the line without JavaScript
+let dressedAs = null; // the event whose organiser the page looks like
 let shown = '';
 let shownFor = ''; // whose data the view shows
 let leaving = new AbortController();
 
-const place = () => location.hash.split('/').map(decodeURIComponent);
+function place() {
+  try {
+    return location.hash.split('/').map(decodeURIComponent);
+  } catch {
+    return []; // a damaged link
+  }
+}
+
 const addressOf = (id, step) => `#/event/${encodeURIComponent(id)}${step === 'join' ? '' : `/${step}`}`;
 
 function wanted() {
@@ -94,15 +104,6 @@ function placeInList(signal) {
   };
 }
 
-/// An event's pages look like its organiser's.
-function dress(event, signal) {
-  if (!event) return wear(null);
-  askEvent(event, { signal, tries: 2 }).then(
-    ({ organiser }) => signal.aborted || wear(organiser),
-    () => {},
-  );
-}
-
 /// Shows what the address and the store ask for.
 function show() {
   const handed = takeOver(place());
@@ -122,10 +123,11 @@ function show() {
   shown = next.name;
   leaving.abort();
   leaving = new AbortController();
-  const root = el('div', { class: `view view-${next.name.split(':')[0]}` });
+  const root = el('div', { class: `view view-${next.name.split(':')[0]}`, 'data-loading': t`Loading…` });
   main.replaceChildren(root);
   showSteps(next.step);
-  dress(next.step || next.view === viewOrder ? next.id : null, leaving.signal);
+  dressedAs = next.step || next.view === viewOrder ? next.id : null;
+  if (!dressedAs) wear(null);
   const context = {
     id: next.id,
     signal: leaving.signal,
@@ -138,7 +140,7 @@ function show() {
     scrollTo(0, 0);
     main.focus({ preventScroll: true });
   }
-  next.view.mount(root, context).catch((problem) => {
+  next.view.mount(root, context).then(restoreTyped, (problem) => {
     if (context.signal.aborted) return;
     const { text, next: todo } = explain(problem);
     root.replaceChildren(
@@ -150,12 +152,15 @@ function show() {
         el('p', {}, el('a', { class: 'button', href: '#/', text: t`All events` })),
       ),
     );
-    if (!problem.passing) return;
+    if (!problem.code) root.append(fallback); // a script has failed in this browser
+    if (!(problem instanceof Problem) || problem.final) return;
     // Somebody who reloads during an outage must not miss their turn on a page that has given up.
     const again = setTimeout(() => ((shown = ''), show()), Math.max(problem.retryAfterMs ?? 0, 5_000));
     context.signal.addEventListener('abort', () => clearTimeout(again));
   });
 }
+
+onEvent((event) => event.id === dressedAs && wear(event.organiser));
 
 // One line for everything that passes by itself.
 const banner = document.getElementById('banner');
@@ -199,11 +204,10 @@ document.querySelector('.skip').addEventListener('click', (e) => {
   main.focus();
 });
 document.documentElement.lang = language;
-const other = document.getElementById('language');
-other.lang = language === 'ko' ? 'en' : 'ko';
-other.textContent = language === 'ko' ? 'English' : '한국어';
-other.addEventListener('click', () => (chooseLanguage(other.lang), location.reload()));
+offerOtherLanguage(document.getElementById('language'));
 for (const node of document.querySelectorAll('[data-t]')) node.textContent = t([node.textContent]);
 stepList.setAttribute('aria-label', t`Steps to your booking`);
-watchHealth(document.getElementById('health'), document.getElementById('health-text'));
+document.getElementById('health').hidden = false;
+watchHealth();
+arriveFromGate();
 show();

@@ -1,4 +1,6 @@
 // Elements in one line each. Text only ever goes in as text.
+import { browser } from '../connection/platform.js';
+import { pause } from '../connection/request.js';
 
 const svgSpace = 'http://www.w3.org/2000/svg';
 
@@ -40,12 +42,7 @@ export function every(ms, call, signal) {
   signal.addEventListener('abort', () => clearInterval(timer));
 }
 
-export function sleep(ms, signal) {
-  return new Promise((done) => {
-    const timer = setTimeout(done, ms);
-    signal?.addEventListener('abort', () => (clearTimeout(timer), done()));
-  });
-}
+export const sleep = (ms, signal) => pause(browser, ms, signal);
 
 let spoken = 0;
 

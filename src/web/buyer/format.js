@@ -1,36 +1,31 @@
 // Words, money, times and numbers as people read them.
 //
 // English stands where it is said, as t`${n} left`. Other languages say the same sentence by sentence, found by the English
-// one with its gaps numbered: '{0} left'. They are loaded only by whoever reads them.
-const place = 'sluice.language';
+// one with its gaps numbered: '{0} left'.
+import { korean } from './korean.js';
+import * as store from './store.js';
 
-/// The language that somebody chose; nothing: the browser's.
-function chosen() {
+/// Some browsers report tags such as "en_US" or "C", which Intl refuses.
+function validTags(tag) {
   try {
-    return JSON.parse(localStorage.getItem(place));
+    return [new Intl.Locale(tag.replace(/_/g, '-')).toString()];
   } catch {
-    return null;
+    return [];
   }
 }
 
-export function chooseLanguage(code) {
-  try {
-    localStorage.setItem(place, JSON.stringify(code));
-  } catch {
-    // Where nothing can be stored, the browser's language stays.
-  }
-}
-
-const wished = navigator.languages ?? [navigator.language || 'en'];
+const wished = [...(navigator.languages ?? []), navigator.language].flatMap(validTags);
 const inWords = (l) => l.split('-')[0];
+const isSpoken = (l) => l === 'en' || l === 'ko';
+const chosen = [store.language()].find(isSpoken);
 
 /// Of the page's words.
-export const language = chosen() ?? wished.map(inWords).find((l) => l === 'en' || l === 'ko') ?? 'en';
+export const language = chosen ?? wished.map(inWords).find(isSpoken) ?? 'en';
 
 // Numbers, money and dates follow the browser, unless somebody chose another language than it has.
-const locale = chosen() ? (wished.find((l) => inWords(l) === language) ?? language) : wished[0];
+const locale = (chosen ? wished.find((l) => inWords(l) === language) : wished[0]) ?? language;
 
-const said = language === 'ko' ? (await import('./korean.js')).korean : {};
+const said = language === 'ko' ? korean : {};
 
 export function t(parts, ...values) {
   const english = parts.reduce((text, part, i) => `${text}{${i - 1}}${part}`);

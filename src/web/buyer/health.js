@@ -1,31 +1,52 @@
 // The line at the foot of the page: does this page reach the sale? What is wrong with a node, its operator reads in /readyz.
+import { browser } from '../connection/platform.js';
+import { onTrouble, readiness } from './api.js';
 import { setText } from './dom.js';
 import { t, timeOfDay } from './format.js';
 
 const every = 15_000;
 
-async function look(line, text) {
-  let state = 'bad';
-  let words = t`Not connected`;
-  try {
-    const answer = await fetch('readyz', { cache: 'no-store', signal: AbortSignal.timeout(5_000) });
-    const body = await answer.json();
-    const away = body.paymentProviderAwaySince;
-    state = body.ready && !away ? 'good' : 'poor';
-    if (!body.ready) words = t`The server is busy. This page keeps trying.`;
-    else words = away ? t`The payment provider has not answered since ${timeOfDay(away)}.` : t`Connected`;
-  } catch {
-    // Said as it is.
-  }
-  line.dataset.state = state;
-  setText(text, words);
+/** @type {boolean | undefined} */
+let isReached; // by the latest request
+let hasUpdates = true; // false while the view follows something without a connection
+/** @type {{ready: boolean, paymentProviderAwaySince?: string}} */
+let node = { ready: true };
+
+function draw() {
+  if (isReached === undefined && hasUpdates) return;
+  const away = node.paymentProviderAwaySince;
+  const [state, words] =
+    isReached && !node.ready
+      ? ['poor', t`The server is busy. This page keeps trying.`]
+      : !isReached || !hasUpdates
+        ? ['bad', t`Not connected`]
+        : away
+          ? ['poor', t`The payment provider has not answered since ${timeOfDay(away)}.`]
+          : ['good', t`Connected`];
+  document.getElementById('health').dataset.state = state;
+  setText(document.getElementById('health-text'), words);
 }
 
-export function watchHealth(line, text) {
-  const again = () => document.visibilityState === 'visible' && look(line, text);
-  again();
-  setInterval(again, every);
-  document.addEventListener('visibilitychange', again);
-  addEventListener('online', again);
-  addEventListener('offline', () => ((line.dataset.state = 'bad'), setText(text, t`Not connected`)));
+/** @param {boolean} arrive */
+export function noteUpdates(arrive) {
+  hasUpdates = arrive;
+  draw();
+}
+
+async function look() {
+  if (document.visibilityState !== 'visible') return;
+  const answer = await readiness();
+  isReached = Boolean(answer);
+  node = answer ?? { ready: true };
+  draw();
+}
+
+/** The views' own requests give the first word, so that nothing else is loaded before the position shows. */
+export function watchHealth() {
+  onTrouble((/** @type {{status: number} | null} */ problem) => {
+    isReached = problem?.status !== 0;
+    draw();
+  });
+  setInterval(look, every);
+  browser.onWake(look);
 }

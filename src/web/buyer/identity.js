@@ -25,6 +25,15 @@ function currentUser(event) {
 }
 
 /**
+ * @param {string} event
+ * @returns {{token: string, user?: string} | undefined} who made the latest booking that this browser shows for the event
+ */
+export function bookedAs(event) {
+  const token = store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token;
+  return token && { token, user: claimsOf(token).sub };
+}
+
+/**
  * Sets the current user's data aside, and brings back that of `user`.
  * @param {string} event
  * @param {string | undefined} user undefined: somebody whose link is unreadable

@@ -72,7 +72,7 @@ export function takeReturn(event) {
  */
 export function hasJustPaid({ event, reservationId }) {
   const back = store.returned(event);
-  return back?.reservation === reservationId && back.paid && Date.now() - back.at < 20_000;
+  return back?.reservation === reservationId && back.paid && Math.abs(Date.now() - back.at) < 20_000;
 }
 
 /**

@@ -24,6 +24,7 @@ const known = {
   EVENT_NOT_OPEN: [t`The sale has not begun yet.`, t`Come back when it opens.`],
   EVENT_CLOSED: [t`The sale is closed.`, t`Look at the other events.`],
   SOLD_OUT: [t`Everything is sold.`, t`Somebody may still cancel: look again later.`],
+  ALREADY_QUEUED: [t`You already have a place in this line, and an access code cannot be added to it.`, t`Join without the code to return to your place. To use the code, leave the line first.`],
   IN_A_PARTY: [t`You share the place of somebody who joined for you.`, t`They can book for all of you.`],
   QUEUE_CAPACITY_EXCEEDED: [t`The line is full for now.`, t`Try again in half a minute.`],
   TOO_MANY_REQUESTS: [t`Too many requests come from your network at once.`, t`Try again in a minute.`],

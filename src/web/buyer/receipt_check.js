@@ -39,31 +39,38 @@ async function rootFrom(mark, { entry, entries, path }) {
   return hex(digest);
 }
 
-/// Null: this browser cannot check it.
-async function isSigned(statement) {
+/// Null: this browser has no Ed25519, as Safari before 17 and Chromium before 137.
+async function isSigned(statement, signal) {
   const [head, body, signature] = statement.split('.');
   const { kid } = JSON.parse(new TextDecoder().decode(bytesOf(head)));
-  const { keys, retiredKeys = [] } = (await call('GET', '.well-known/jwks.json', { tries: 2 })).body;
+  const { keys, retiredKeys = [] } = (await call('GET', '.well-known/jwks.json', { signal, expect: 'keys' })).body;
+  const jwk = [...keys, ...retiredKeys].find((k) => k.kid === kid);
+  if (!jwk) return false;
+  let key;
   try {
-    const jwk = [...keys, ...retiredKeys].find((k) => k.kid === kid);
-    const key = await crypto.subtle.importKey('jwk', { kty: jwk.kty, crv: jwk.crv, x: jwk.x }, { name: 'Ed25519' }, false, ['verify']);
-    return await crypto.subtle.verify({ name: 'Ed25519' }, key, bytesOf(signature), text.encode(`${head}.${body}`));
+    key = await crypto.subtle.importKey('jwk', { kty: jwk.kty, crv: jwk.crv, x: jwk.x }, { name: 'Ed25519' }, false, ['verify']);
   } catch {
     return null;
+  }
+  try {
+    return await crypto.subtle.verify({ name: 'Ed25519' }, key, bytesOf(signature), text.encode(`${head}.${body}`));
+  } catch {
+    return false; // not a signature at all
   }
 }
 
 /// "17.NONCE.USER"
 export const isReceipt = (receipt) => /^\d+\.[\w-]+\.[\w-]+$/.test(receipt);
 
-/// {holds, entry, tickets}: whether the receipt is in the last statement, as which one, and how many that covers.
-export async function checkReceipt(event, receipt) {
+/// {isListed, isSigned, entry, tickets}: whether the receipt is in the last statement, whether that is signed (null: not checked),
+/// as which entry, and how many it covers.
+export async function checkReceipt(event, receipt, signal) {
   const parts = receipt.split('.');
-  const { body } = await call('GET', `api/v1/events/${encodeURIComponent(event)}/order/proof?ticket=${parts[0]}`, { tries: 2 });
+  const { body } = await call('GET', `api/v1/events/${encodeURIComponent(event)}/order/proof?ticket=${parts[0]}`, { signal, expect: 'statement' });
   const said = JSON.parse(new TextDecoder().decode(bytesOf(body.statement.split('.')[1])));
   const root = await rootFrom(await markOf(event, parts), body);
-  const signed = await isSigned(body.statement);
-  return { holds: root === said.root && said.event === event && signed !== false, entry: body.entry + 1, tickets: said.tickets };
+  const isListed = root === said.root && said.event === event;
+  return { isListed, isSigned: await isSigned(body.statement, signal), entry: body.entry + 1, tickets: said.tickets };
 }
 
 export const canCheck = () => Boolean(globalThis.crypto?.subtle);

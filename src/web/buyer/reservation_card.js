@@ -1,6 +1,6 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from './api.js';
-import { button, el, every, say, setText, sleep } from './dom.js';
+import { button, el, every, say, setText } from './dom.js';
 import { canCancel, cancelTerms, t } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
 import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
@@ -8,7 +8,7 @@ import { refundList } from './refund_list.js';
 import { headings, stageOf, words } from './reservation_words.js';
 import { seatPictures } from './seat_legend.js';
 import * as store from './store.js';
-import { follow, longPoll } from './stream.js';
+import { follow } from './stream.js';
 
 const settled = ['CONFIRMED', 'FAILED', 'CANCELLED', 'REFUNDED', 'REFUND_FAILED'];
 const waiting = ['OPENING', 'ABANDONING', 'PAYING', 'REFUND_PENDING'];
@@ -67,8 +67,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
   const order = el('section', { class: 'card' });
   root.append(eventHead(event), el('div', { class: 'columns' }, state, order));
 
-  const since = Date.now();
-  const isSlow = () => r.state === 'PAYING' && Date.now() - since > slowAfter;
+  const since = performance.now();
+  const isSlow = () => r.state === 'PAYING' && performance.now() - since > slowAfter;
   const isDisputed = () => ['OPEN', 'LOST'].includes(r.dispute);
   let shown = '';
   let ordered = '';
@@ -187,20 +187,22 @@ export async function showReservation(root, { id, token, signal, title, actions,
       show(next);
       if (settled.includes(next.state)) over.abort();
     };
-    follow({
-      path: `${api.reservationPath(id)}/stream`,
-      token,
-      events: ['booking'],
-      signal: over.signal,
-      on: (_, next) => hear(next),
-      poll: async (pollSignal) => {
-        const until = r.method === 'redirect' && !r.redirectUrl ? 'redirect' : '';
-        const answer = await longPoll(api.reservationPath(id), { token, until, signal: pollSignal });
-        hear(answer.body);
-        await sleep(1_000, pollSignal);
-        return over.signal.aborted;
+    const ask = ({ waitMs, ...how }) => {
+      const until = r.method === 'redirect' && !r.redirectUrl ? '&until=redirect' : '';
+      return api.call('GET', api.reservationPath(id) + (waitMs ? `?waitMs=${waitMs}${until}` : ''), { ...how, token, expect: 'reservationId' });
+    };
+    follow(
+      {
+        stream: `${api.reservationPath(id)}/stream?token=${encodeURIComponent(token)}`,
+        events: ['booking'],
+        pollEvery: 1_000,
+        ask,
+        onAnswer: (answer) => hear(answer.body),
+        onEvent: (_, next) => hear(next),
+        onEnd: box.show,
       },
-    });
+      over.signal,
+    );
   }
 
   /// A settled reservation has no stream, but the organiser or the shop can still change it.

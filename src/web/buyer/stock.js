@@ -1,6 +1,5 @@
 // What is free, kept up to date: by the event's seat stream, or by looking again every few seconds.
 import * as api from './api.js';
-import { sleep } from './dom.js';
 import { follow } from './stream.js';
 
 const lookEvery = 3_000;
@@ -20,18 +19,25 @@ export class Stock {
 
   async start() {
     this.take(await api.availability(this.event.id, { signal: this.signal }));
-    follow({
-      path: api.seatsPath(this.event.id),
-      events: ['seats'],
-      signal: this.signal,
-      on: (_, data, fresh) => this.hear(data, fresh),
-      poll: async (signal) => {
-        this.live = false;
-        this.take(await api.availability(this.event.id, { signal, tries: 1 }));
-        if (this.block) await this.open(this.block);
-        await sleep(lookEvery, signal);
+    follow(
+      {
+        stream: api.seatsPath(this.event.id),
+        events: ['seats'],
+        pollEvery: lookEvery,
+        ask: async (how) => {
+          const block = this.block && (await api.block(this.event.id, this.block, how));
+          return { block, availability: await api.availability(this.event.id, how) };
+        },
+        onAnswer: ({ block, availability }) => {
+          this.live = false;
+          for (const seat of block?.seats ?? []) this.statuses.set(seat.id, seat.status);
+          this.take(availability);
+          if (block) this.onSeats();
+        },
+        onEvent: (_, data, isFirst) => this.hear(data, isFirst),
       },
-    });
+      this.signal,
+    );
   }
 
   /// The seats of a block, as they are now.

@@ -2,25 +2,67 @@
 // a reload is the same request to the node.
 
 const prefix = 'sluice.';
-const memory = new Map(); // where storage is refused, the page still works until it is closed
+// Storage may be blocked, full or cleared at any time. The page therefore keeps the text of every entry that it has seen, and works
+// until it is closed.
+const memory = new Map(history.state?.unsaved);
+const unsaved = new Set(memory.keys()); // entries that are newer in memory than in storage
+if (unsaved.size) history.replaceState({ ...history.state, unsaved: undefined }, '');
+
+function stored(name, from = () => localStorage) {
+  try {
+    return from().getItem(prefix + name);
+  } catch {
+    return null;
+  }
+}
 
 function read(name, from = () => localStorage) {
+  const text = unsaved.has(name) ? null : stored(name, from);
+  if (text !== null) memory.set(name, text);
   try {
-    return JSON.parse(from().getItem(prefix + name));
+    return JSON.parse(memory.get(name) ?? 'null');
   } catch {
-    return memory.get(name) ?? null;
+    return null;
   }
 }
 
 function write(name, value, to = () => localStorage) {
-  memory.set(name, value);
+  memory.set(name, JSON.stringify(value));
   try {
     if (value === null) to().removeItem(prefix + name);
-    else to().setItem(prefix + name, JSON.stringify(value));
+    else to().setItem(prefix + name, memory.get(name));
+    unsaved.delete(name);
   } catch {
-    // Full or refused: memory has it.
+    unsaved.add(name);
   }
 }
+
+// What another tab has changed or removed counts. A page that was kept for the Back button has missed such events.
+addEventListener('storage', ({ key }) => {
+  if (key?.startsWith(prefix)) for (const entries of [memory, unsaved]) entries.delete(key.slice(prefix.length));
+});
+addEventListener('pageshow', (e) => {
+  if (e.persisted) for (const name of memory.keys()) if (!unsaved.has(name)) memory.delete(name);
+});
+
+/// Lets the next reload find what storage does not have, except card numbers.
+export function carryOverReload() {
+  const isStored = (name, text) => [stored(name), stored(name, () => sessionStorage)].includes(text);
+  const missing = [...memory].filter(([name, text]) => !name.startsWith('card.') && (text === 'null' ? unsaved.has(name) : !isStored(name, text)));
+  history.replaceState({ ...history.state, unsaved: missing }, '');
+}
+
+/// Whether the place in that event's line would survive a reload.
+export const isPlaceStored = (event) => Boolean(stored(`journey.${event}`)?.includes(journey(event).token));
+
+/// The language that somebody chose; null: the browser's.
+export const language = () => read('language');
+export const setLanguage = (code) => write('language', code);
+
+/// The values of the page's fields by id, while the language changes.
+/** @returns {Record<string, string> | null} */
+export const typed = () => read('typed', () => sessionStorage);
+export const setTyped = (values) => write('typed', values, () => sessionStorage);
 
 export const journey = (event) => read(`journey.${event}`) ?? {};
 

@@ -1,6 +1,6 @@
 // Held places: pay for them, keep them a little longer, or give them back.
 import * as api from './api.js';
-import { busy, button, el, every, isBusy, say } from './dom.js';
+import { busy, button, el, every, isBusy, say, sleep } from './dom.js';
 import { cancelTerms, money, t, timeOfDay } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
 import { leaveFor, payByRedirect, reservationOf, shopUrl } from './pay_elsewhere.js';
@@ -186,13 +186,16 @@ export async function mount(root, context) {
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
     if (endsVisit(problem)) return lapsed(problem, true);
     box.show(problem);
-    const again = () => store.journey(id).paying && !isBusy(pay) && send(store.journey(id).paying);
-    if (problem.code === 'OFFLINE') addEventListener('online', again, { once: true, signal });
   }
 
   /// The answer to a payment was lost: the list of one's reservations knows.
   async function findReservation(problem) {
-    const all = await api.reservations(own.token, { signal });
+    let all;
+    try {
+      all = await api.reservations(own.token, { signal });
+    } catch (failure) {
+      return signal.aborted || unpaid(failure);
+    }
     const found = reservationOf(all, held.holdId);
     if (found) return taken(found);
     store.update(id, { paying: undefined });
@@ -254,7 +257,7 @@ export async function mount(root, context) {
       problem,
       visitOver
         ? button(t`Join again`, () => (store.restart(id), go()))
-        : button(t`Choose again`, () => (store.update(id, { hold: undefined, paying: undefined }), go())),
+        : button(t`Choose again`, () => (store.update(id, { hold: undefined, givenUp: held.holdId, paying: undefined }), go())),
     );
   }
 
@@ -270,14 +273,24 @@ export async function mount(root, context) {
     } catch (problem) {
       if (signal.aborted) return;
       if (problem.code === 'PAYMENT_RUNNING' || problem.code === 'HOLD_UNKNOWN') return findReservation(problem);
+      if (problem.passing) return void sleep(5_000, signal).then(() => signal.aborted || look()); // the hold may well last
       // The visit may have ended while the buyer was paying elsewhere. Reservations can still be read then.
-      const found = problem.passing ? null : reservationOf(await api.reservations(own.token, { signal }).catch(() => []), held.holdId);
+      const found = reservationOf(await api.reservations(own.token, { signal }).catch(() => []), held.holdId);
       if (signal.aborted) return;
       if (found && found.state !== 'FAILED') return taken(found);
       lapsed(problem, endsVisit(problem));
     }
   }
 
+  /// Another device may have paid for the hold.
+  async function catchUp() {
+    if (document.hidden || store.journey(id).paying) return;
+    const found = reservationOf(await api.reservations(own.token, { signal, tries: 1 }).catch(() => []), held.holdId);
+    if (found && found.state !== 'FAILED' && !signal.aborted && !store.journey(id).paying) taken(found);
+  }
+
+  every(15_000, catchUp, signal);
+  if (method !== 'external') document.addEventListener('visibilitychange', catchUp, { signal });
   if (method === 'external') document.addEventListener('visibilitychange', () => document.hidden || look(), { signal });
   if (own.expected !== undefined && own.expected !== held.amount)
     box.show({

@@ -154,7 +154,7 @@ export async function mount(root, { signal, title, placeInList }) {
     };
     root.append(el('p', {}, button(t`Return to the earlier visit in this browser: ${name}`, back, { class: 'quiet' })));
   }
-  const now = new Date().toISOString();
+  const now = new Date(api.now()).toISOString();
   const isOver = (e) => e.startsAt < now;
   events.sort(
     (a, b) =>

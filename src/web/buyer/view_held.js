@@ -15,7 +15,7 @@ export async function mount(root, { id, signal, go, title }) {
   const release = button(t`Release them and choose others`, giveBack, { class: 'quiet' });
 
   function chooseAgain(lapsed) {
-    store.update(id, { hold: undefined, lapsed });
+    store.update(id, { hold: undefined, givenUp: own.hold.holdId, lapsed });
     go();
   }
 

@@ -22,21 +22,23 @@ export async function mount(root, { id, signal, go, title, step }) {
   );
   try {
     // Claimed again, the turn gives the cookie again that opens the site.
-    const { status } = await api.claim(id, store.journey(id).token, { signal, credentials: 'same-origin' });
+    const { status } = await api.claim(id, store.journey(id).token, { signal });
     if (status !== 200) return store.update(id, { admission: undefined }), go();
   } catch (problem) {
     if (signal.aborted) return;
+    if (problem.code === 'EVENT_NOT_OPEN') return store.update(id, { admission: undefined }), go(); // postponed
+    if (problem.passing) throw problem; // the view is opened again
     if (!endsVisit(problem)) return box.show(problem);
     store.restart(id);
     return go();
   }
   const sent = store.sent(id);
-  if (sent && Date.now() - sent < tooSoon)
+  if (sent && Math.abs(api.now() - sent) < tooSoon)
     return box.show({
       text: t`The site sent you back here.`,
       next: t`Your browser may not keep its cookies: allow them for this site, then go on.`,
     });
-  store.setSent(id, Date.now());
+  store.setSent(id, api.now());
   say(t`You are let in. The site opens by itself.`, true);
   location.replace(wayBack(id));
 }

@@ -2,9 +2,11 @@
 import * as api from './api.js';
 import { busy, el, every, isBusy, setText } from './dom.js';
 import { count, lineOpening, money, opening, places, t } from './format.js';
+import { bookedAs } from './identity.js';
 import { eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
 import { phase } from './problems.js';
 import * as store from './store.js';
+import { keepsCookies } from './way_back.js';
 
 function categories(event) {
   const left = new Map();
@@ -48,9 +50,10 @@ function categories(event) {
 function joiner(event) {
   if (event.identity === 'keyed' || event.identity === 'signed') return null;
   const secret = store.visitorKey(event.id);
+  const buyer = bookedAs(event.id); // perhaps on another device: their limit counts here too
   return event.identity === 'anonymous'
-    ? { body: {}, key: secret }
-    : { body: { userId: `guest-${secret}` }, key: undefined };
+    ? { body: {}, key: secret, token: buyer?.token }
+    : { body: { userId: buyer?.user ?? `guest-${secret}` } };
 }
 
 export async function mount(root, { id, signal, go, title, step }) {
@@ -108,20 +111,24 @@ export async function mount(root, { id, signal, go, title, step }) {
   form.addEventListener('submit', async (e) => {
     e.preventDefault();
     if (isBusy(submit)) return;
+    if (event.gate && !keepsCookies())
+      return box.show({
+        text: t`This site needs cookies.`,
+        next: t`Your browser blocks cookies, so the site cannot recognise you when it is your turn. Allow cookies for this site, then reload this page.`,
+      });
     const user = name.value.trim();
     box.clear();
     busy(submit, true);
     store.setUser(user);
     try {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
-      const ticket = await api.join(id, body, { signal, key: who.key });
+      const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
       store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, user });
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       go();
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');
-      if (problem.code === 'OFFLINE') addEventListener('online', () => isBusy(submit) || form.requestSubmit(), { once: true, signal });
       if (!signal.aborted) box.show(isCode ? { text: t`This access code is not known.`, next: t`Check it, or join without one.` } : problem);
     }
   });
@@ -151,6 +158,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       api.status(id, { signal, tries: 2 }),
       api.availability(id, { signal, tries: 2 }),
     ]);
+    if (s.opensAt && s.opensAt !== event.saleWindow?.opensAt) event.saleWindow = (await api.event(id, { signal, tries: 2 })).saleWindow;
     const p = phase(s.phase);
     const waiting = s.waitingUsers
       ? s.waitingUsers === 1
@@ -180,7 +188,7 @@ export async function mount(root, { id, signal, go, title, step }) {
     form.hidden = elsewhere.hidden = shut || isMost;
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes;
-    if (comesToWait && !form.hidden && wasHidden) form.requestSubmit();
+    if (comesToWait && !form.hidden && wasHidden) submit.click();
     wasHidden = form.hidden;
     table.show(a);
     note.show(s.message);

@@ -1,13 +1,15 @@
 // The place in line, until it is one's turn.
+import { ticketSubject } from '../connection/ticket.js';
 import * as api from './api.js';
-import { busy, button, el, every, say, setText, sleep } from './dom.js';
+import { busy, button, el, every, say, setText } from './dom.js';
 import { caller } from './calling.js';
 import { count, money, t, timeOfDay, wait } from './format.js';
 import { handOver } from './hand_over.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
 import { endsVisit, explain, phase } from './problems.js';
+import { adoptOrders } from './server_state.js';
 import * as store from './store.js';
-import { follow, longPoll } from './stream.js';
+import { follow } from './stream.js';
 
 const speakEvery = 15_000;
 const stockEvery = 10_000;
@@ -45,10 +47,14 @@ function leftNow(event, signal) {
   return el('dl', { class: 'facts left', 'aria-label': t`Left now` }, rows);
 }
 
-/// Until lots are drawn there are no places, only people.
-const drawsLots = (event, v) => event.raffle && v.phase === 'PREQUEUE';
+/// Until lots are drawn there are no places, only people. Version 0.2 sends no `inDraw`.
+const drawsLots = (event, v) => v.inDraw ?? Boolean(event.raffle && v.phase === 'PREQUEUE');
+
+const isBeforeSale = (v) => ['SCHEDULED', 'PREQUEUE'].includes(v.phase);
 
 const special = {
+  DRAW: t`You joined after entry to the draw had closed. Your place is behind everybody in the draw.`,
+  MAY_SELL_OUT: t`The event may sell out before your turn comes.`,
   AWAY: t`You were away for a while. Your place in line was kept.`,
   STANDBY: t`You are on stand-by: the places may be gone when your turn comes. Whatever is given back goes to this line.`,
 };
@@ -68,6 +74,7 @@ export async function mount(root, context) {
   const estimate = el('dd', { text: '…' });
   const behind = el('dd', { text: '…' });
   const why = el('p', { class: 'why', hidden: true });
+  const advice = el('p', { class: 'muted small' });
   const opens = timer(t`The sale opens in`, signal);
   const calls = caller(event, signal);
   const fact = (name, value) => el('div', {}, el('dt', { text: name }), value);
@@ -93,10 +100,7 @@ export async function mount(root, context) {
     opens.node,
     event.categories.length ? leftNow(event, signal) : null,
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
-    el('p', {
-      class: 'muted small',
-      text: t`Keep this page open. You may reload it: ticket ${own.ticket} stays yours.`,
-    }),
+    advice,
     event.receipts
       ? el('p', { class: 'small' }, el('a', { href: `#/order/${encodeURIComponent(id)}`, target: '_blank', rel: 'noopener', text: t`Check the order of this line` }))
       : null,
@@ -105,9 +109,12 @@ export async function mount(root, context) {
 
   const enter = button(t`Enter now`, () => claim(), { class: 'main' });
   const left = timer(t`Time left to enter`, signal, () => claim());
+  const reopens = timer(t`The sale opens in`, signal);
+  const postponed = el('div', { hidden: true }, el('p', { text: t`Your turn is kept until the sale opens.` }), reopens.node);
   const turn = el(
     'section',
     { class: 'card turn', hidden: true },
+    postponed,
     left.node,
     enter,
     el('p', { class: 'muted small', text: t`You are let in automatically while you look at this page.` }),
@@ -148,6 +155,7 @@ export async function mount(root, context) {
       ),
     );
     say(what, true);
+    if (!unknown) adoptOrders(event, { signal, state }).then((moved) => moved && go());
   }
 
   function show(v) {
@@ -156,6 +164,7 @@ export async function mount(root, context) {
     isStale = false;
     note.show(v.message);
     if (ends[v.state]) return end(v.state, v.phase);
+    if (v.opensAt) event.saleWindow = { ...event.saleWindow, opensAt: v.opensAt };
     const called = v.state === 'ADMITTED' || v.state === 'ACTIVE';
     waiting.hidden = called;
     turn.hidden = !called;
@@ -169,23 +178,28 @@ export async function mount(root, context) {
     setText(label, lots ? t`taking part in the draw` : t`your place in line`);
     setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
-    const stopped = ['PAUSED', 'SOLD_OUT', 'SCHEDULED'].includes(v.phase);
+    const stopped = ['PAUSED', 'SOLD_OUT'].includes(v.phase);
+    const { unknown } = v.estimatedWaitSeconds;
+    const isLatecomer = unknown === 'DRAW' && !lots;
     const isLate = opensLate(event, v.phase);
-    const waitsForSale = !isLate && v.phase === 'PREQUEUE' && event.saleWindow?.opensAt;
+    const waitsForSale = !isLate && !isLatecomer && isBeforeSale(v) && event.saleWindow?.opensAt;
+    const isStandby = v.state === 'STANDBY' && !lots;
     opens.node.hidden = !waitsForSale;
     if (waitsForSale) opens.until(event.saleWindow.opensAt);
-    setText(estimate, stopped || isLate || lots ? t`unknown for now` : turnAt(v.estimatedWaitSeconds));
+    // Version 0.2 sends no `unknown`, and ignores the opening while the sale is SCHEDULED.
+    const isUnknown = unknown || stopped || isLate || lots || isStandby || (v.phase === 'SCHEDULED' && !v.opensAt);
+    setText(estimate, isUnknown ? t`unknown for now` : turnAt(v.estimatedWaitSeconds));
     bar.hidden = lots;
     bar.value = most ? (most - v.usersAhead) / most : 1;
-    if (v.state === 'AWAY') welcomed = Date.now();
-    const isBack = Date.now() - welcomed < welcomeFor;
-    const personal = [isBack && special.AWAY, v.state === 'STANDBY' && special.STANDBY].filter(Boolean).join(' ');
-    const reason = isLate ? t`The opening is delayed. You stay in line.` : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
+    if (v.state === 'AWAY') welcomed = api.now();
+    const isBack = api.now() - welcomed < welcomeFor;
+    const personal = [isBack && special.AWAY, isStandby ? special.STANDBY : !lots && special[unknown]].filter(Boolean).join(' ');
+    const reason = isLate && !isLatecomer ? t`The opening is delayed. You stay in line.` : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
     why.hidden = !reason;
     setText(why, reason);
     title(lots ? t`In line` : t`${count(v.position)} in line`);
-    if (Date.now() - spoke > speakEvery) {
-      spoke = Date.now();
+    if (api.now() - spoke > speakEvery) {
+      spoke = api.now();
       if (lots) say(t`You take part in the draw of places.`);
       else say(reason || t`You are number ${v.position} in line. Estimated wait: ${estimate.textContent}.`);
     }
@@ -204,6 +218,16 @@ export async function mount(root, context) {
   }
 
   function callIn(v) {
+    // The turn is kept while the sale is postponed. Claims go on, and succeed when it opens.
+    const isPostponed = isBeforeSale(v) && Boolean(v.opensAt);
+    postponed.hidden = !isPostponed;
+    enter.hidden = isPostponed;
+    if (isPostponed) {
+      reopens.until(v.opensAt);
+      left.node.hidden = true;
+      setText(heading, t`The sale is postponed`);
+      return title(t`The sale is postponed`);
+    }
     if (v.claimBefore) left.until(v.claimBefore);
     left.node.hidden = !v.claimBefore;
     title(t`It is your turn`);
@@ -216,21 +240,32 @@ export async function mount(root, context) {
     claiming = true;
     busy(enter, true);
     try {
-      const { status, body } = await api.claim(id, own.token, { signal, credentials: event.gate ? 'same-origin' : 'omit' });
+      const { status, body } = await api.claim(id, own.token, { signal });
       if (status === 200) {
         store.update(id, { admission: { token: body.admissionToken, expiresAt: body.expiresAt }, gate: event.gate });
-        if (!event.gate) say(t`It is your turn. Choose your places.`, true);
+        if (body.intentRefused) store.update(id, { refused: body.intentRefused });
+        const isHeld = body.hold && !event.gate && (await adoptOrders(event, { signal, intentHold: body.hold }));
+        if (signal.aborted) return;
+        if (!event.gate) say(isHeld ? t`Your places are held.` : t`It is your turn. Choose your places.`, true);
         return go();
       }
       show(body);
     } catch (problem) {
       if (signal.aborted) return;
       if (endsVisit(problem)) return end('EXPIRED', seen.phase);
+      if (problem.code === 'EVENT_NOT_OPEN') return; // postponed, as the next update shows
       box.show(problem);
     } finally {
       claiming = false;
       busy(enter, false);
     }
+  }
+
+  function adviseOnReload() {
+    const text = store.isPlaceStored(id)
+      ? t`Keep this page open. You may reload it: ticket ${own.ticket} stays yours.`
+      : t`Keep this page open and do not reload it: this browser cannot store ticket ${own.ticket}.`;
+    setText(advice, text);
   }
 
   async function leaveLine() {
@@ -254,46 +289,19 @@ export async function mount(root, context) {
     { signal },
   );
 
-  let etag;
-  const poll = async (pollSignal) => {
-    // Without an ETag a long poll would wait for the next change, and miss one that happened while the page was not connected.
-    const options = { token: own.token, etag, waitMs: etag ? undefined : 0, signal: pollSignal };
-    const answer = await longPoll(api.ticketPath(id), options).catch((problem) => {
-      if (pollSignal.aborted) throw problem;
-      if (endsVisit(problem)) end('EXPIRED');
-      else if (problem.passing && problem.status !== 429) {
-        etag = undefined;
-        showStale();
-      }
-      throw problem;
-    });
-    etag = answer.etag ?? etag;
-    if (answer.status === 200) show(answer.body);
-    await sleep(250, pollSignal);
-    return following.signal.aborted;
-  };
-  try {
-    const answer = await api.call('GET', api.ticketPath(id), { token: own.token, signal });
-    show(answer.body);
-  } catch (problem) {
-    if (signal.aborted) return;
-    if (!endsVisit(problem)) throw problem;
-    return end('EXPIRED', null, problem);
-  }
   // A lost claim is tried again while the turn waits.
   every(5_000, () => !turn.hidden && document.visibilityState === 'visible' && claim(), signal);
   // The stream says nothing of an opening that does not come.
   every(1_000, () => !opens.node.hidden && !isStale && opensLate(event, seen.phase) && show(seen), signal);
-  follow({
-    path: `${api.ticketPath(id)}/stream`,
-    token: own.token,
-    events: ['position', 'admitted', 'expired', 'notice'],
-    poll,
-    signal: following.signal,
-    on: (name, data) => {
-      etag = undefined;
-      if (name === 'notice') note.show(data.message);
-      else show(data);
+  every(1_000, adviseOnReload, signal);
+  adviseOnReload();
+  const get = (url, options) => api.call('GET', url, options);
+  follow(
+    {
+      ...ticketSubject(api.ticketPath(id), own.token, get, { onTicket: show, onNotice: note.show }),
+      onConnection: (isConnected) => isConnected || showStale(),
+      onEnd: (problem) => (endsVisit(problem) ? end('EXPIRED', null, problem) : box.show(problem)),
     },
-  });
+    following.signal,
+  );
 }

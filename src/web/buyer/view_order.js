@@ -22,8 +22,17 @@ function reportOf({ report, tickets, at }) {
   return el('dl', { class: 'facts' }, facts);
 }
 
+function verdict({ isListed, isSigned, entry, tickets }, drawn) {
+  if (isSigned === false) return t`It does not hold: the signature of the order is wrong. Ask the organiser.`;
+  if (!isListed) return t`It does not hold: the signed order has somebody else at this place. Ask the organiser.`;
+  if (!isSigned) return t`Your receipt is in the order, but the signature was not checked: this browser cannot do that. Check it in a newer browser.`;
+  return drawn
+    ? t`It holds: you are one of ${count(tickets)} who joined, and nobody can change that any more. Places are drawn among them.`
+    : t`It holds: you were number ${count(entry)} of ${count(tickets)} to join, and nobody can change that any more.`;
+}
+
 /// "Check my receipt": with what this browser kept, or with one that somebody pastes.
-function receiptForm(id, drawn) {
+function receiptForm(id, drawn, signal) {
   const box = problemBox();
   const told = el('p', { class: 'notice', role: 'status', hidden: true });
   const field = el('input', { id: 'receipt', 'aria-labelledby': 'receipt-title', type: 'text', autocomplete: 'off', spellcheck: 'false', value: store.receipt(id) ?? '' });
@@ -39,12 +48,7 @@ function receiptForm(id, drawn) {
           busy(check, false);
           return box.show({ text: t`This is no receipt.`, next: t`It stands on the device on which you joined, and begins with a number.` });
         }
-        const { holds, entry, tickets } = await checkReceipt(id, field.value.trim());
-        told.textContent = holds
-          ? drawn
-            ? t`It holds: you are one of ${count(tickets)} who joined, and nobody can change that any more. Places are drawn among them.`
-            : t`It holds: you were number ${count(entry)} of ${count(tickets)} to join, and nobody can change that any more.`
-          : t`It does not hold: the signed order has somebody else at this place. Ask the organiser.`;
+        told.textContent = verdict(await checkReceipt(id, field.value.trim(), signal), drawn);
         told.hidden = false;
         say(told.textContent);
       } catch (problem) {
@@ -80,7 +84,7 @@ export async function mount(root, { id, signal, title }) {
       { class: 'card' },
       el('h2', { id: 'receipt-title', text: t`Your receipt` }),
       canCheck()
-        ? receiptForm(id, Boolean(body.raffle))
+        ? receiptForm(id, Boolean(body.raffle), signal)
         : el('p', { text: t`This browser checks receipts only on pages that come by https.` }),
     ),
   );

@@ -4,17 +4,8 @@ import { button, el } from './dom.js';
 import { t } from './format.js';
 import { reservationOf } from './pay_elsewhere.js';
 import { showReservation } from './reservation_card.js';
+import { keepOrder } from './server_state.js';
 import * as store from './store.js';
-
-/// Of the event, what its booking is shown with.
-function inShort({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas }, order) {
-  const own = new Set([order.area, ...order.seats.flatMap((s) => [s.block, s.category])]);
-  const used = (all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.name }));
-  return {
-    ...{ id, name, venue, startsAt, timeZone, currency },
-    ...{ categories: used(categories), blocks: used(blocks), areas: used(areas) },
-  };
-}
 
 export async function mount(root, { id, signal, go, title, step }) {
   const own = store.journey(id);
@@ -49,17 +40,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       store.noteBooking(r);
       if (r.state === 'CONFIRMED') store.update(id, { choice: undefined });
       if (r.state === 'FAILED') return store.forgetBooking(r.reservationId);
-      store.keepBooking({
-        id: r.reservationId,
-        order: r,
-        event: inShort(event, r),
-        name: event.name,
-        token: own.token,
-        amount: r.amount,
-        currency: r.currency,
-        at: r.createdAt,
-        state: r.state,
-      });
+      keepOrder(event, r, own.token);
     },
     findHold,
     actions: (r, kept, eventCancelled) => {

@@ -10,6 +10,7 @@ import { endsVisit } from './problems.js';
 import { legend } from './seat_legend.js';
 import { rowsOf, SeatMap } from './seat_map.js';
 import { lookOf, looks } from './seat_shape.js';
+import { adoptOrders } from './server_state.js';
 import { Stock, together } from './stock.js';
 import * as store from './store.js';
 
@@ -165,13 +166,13 @@ export async function mount(root, context) {
       .filter((s) => stock.live && stock.status({ ...s, status: 'AVAILABLE' }) !== 'AVAILABLE');
     if (!taken.length) return;
     taken.forEach((s) => choice.remove(s.id));
-    dropped = Date.now();
+    dropped = api.now();
     box.show({ text: t`${taken.map(seatName).join(', ')}: somebody else was faster.`, next: t`Choose another seat.` });
   }
 
   async function holdPlaces() {
     if (sending || !choice.body()) return;
-    if (Date.now() - dropped < 1_500) return; // the finger was on its way: what it was for has just changed
+    if (api.now() - dropped < 1_500) return; // the finger was on its way: what it was for has just changed
     box.clear();
     sending = true;
     busy(hold, true);
@@ -243,18 +244,15 @@ export async function mount(root, context) {
     ),
   );
   visit.until(admission.expiresAt);
-  const { lapsed } = store.journey(id);
-  if (lapsed) box.show({ code: 'HOLD_LAPSED' });
-  store.update(id, { lapsed: undefined });
+  const { lapsed, refused } = store.journey(id);
+  if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });
+  store.update(id, { lapsed: undefined, refused: undefined });
   areas.sync(choice);
 
-  const reservations = api
-    .reservations(admission.token, { signal, tries: 2 })
-    .then((all) => {
-      for (const r of all) if (['CONFIRMED', 'PAYING'].includes(r.state)) r.seats.forEach((s) => own.add(s.id));
-    })
-    .catch((problem) => !signal.aborted && endsVisit(problem) && gone(problem));
-  await Promise.all([stock.start(), reservations]);
+  const [, moved] = await Promise.all([stock.start(), adoptOrders(event, { signal })]);
+  if (moved) return go();
+  for (const booking of store.bookings())
+    if (booking.token === token && ['CONFIRMED', 'PAYING'].includes(booking.state)) booking.order?.seats.forEach((s) => own.add(s.id));
   const first =
     event.blocks.find((b) => b.id === store.journey(id).block) ??
     event.blocks.find((b) => stock.places.get(b.id)?.available) ??
@@ -266,16 +264,16 @@ export async function mount(root, context) {
     choice.restore(store.journey(id).holding.body);
     holdPlaces();
   }
-  // The visit may have ended on another device.
-  every(
-    15_000,
-    async () => {
-      if (document.visibilityState !== 'visible' || sending) return;
-      const answer = await api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).catch(() => null);
-      if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(answer?.body?.state) && !sending) gone({ code: 'NOT_ADMITTED' });
-    },
-    signal,
-  );
+  // Another device may have held places, paid for them, or ended the visit.
+  const catchUp = async () => {
+    if (document.visibilityState !== 'visible' || sending) return;
+    const answer = await api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).catch(() => null);
+    const state = answer?.body?.state;
+    if (state && (await adoptOrders(event, { signal, state }))) return go();
+    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
+  };
+  every(15_000, catchUp, signal);
+  document.addEventListener('visibilitychange', catchUp, { signal });
   every(
     8_000,
     () =>

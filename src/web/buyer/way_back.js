@@ -3,16 +3,38 @@ import * as store from './store.js';
 
 /// Takes `?to=` out of the address, and keeps it with the event. The server that sent people here may not have encoded it, so it
 /// is all that follows.
-export function noteWayBack(event) {
+export function noteWayBack(event, fragment = '') {
   const given = location.search.match(/[?&]to=(.*)$/)?.[1];
   if (!given) return;
   history.replaceState(history.state, '', location.pathname + location.hash);
   try {
     const to = new URL(given.startsWith('/') ? given : decodeURIComponent(given), location.origin);
     // "/.//other.example" has our origin, but its path "//other.example" names another host once it stands alone.
-    if (event && to.origin === location.origin && /^\/(?!\/)/.test(to.pathname)) store.setWayBack(event, to.pathname + to.search);
+    if (event && to.origin === location.origin && /^\/(?!\/)/.test(to.pathname)) store.setWayBack(event, to.pathname + to.search + fragment);
   } catch {
     // No address: they go to the front page.
+  }
+}
+
+/// A gate names the event in the query, and the browser keeps the fragment of the address that the visitor asked for. Older gates
+/// and proxies put the event's own address there.
+export function arriveFromGate() {
+  const event = location.search.match(/^(.*?)[?&]to=/)?.[1].match(/[?&]event=([\w.~-]+)(&|$)/)?.[1];
+  if (!event) return;
+  const address = `#/event/${event}`;
+  noteWayBack(event, location.hash === address ? '' : location.hash);
+  history.replaceState(history.state, '', location.pathname + address);
+}
+
+/// A gate recognises an admitted visitor by a cookie. `navigator.cookieEnabled` can be true although they are blocked.
+export function keepsCookies() {
+  try {
+    document.cookie = 'sluice-test=1; SameSite=Lax';
+    const isKept = document.cookie.includes('sluice-test=1');
+    document.cookie = 'sluice-test=; SameSite=Lax; Max-Age=0';
+    return isKept;
+  } catch {
+    return false;
   }
 }
 

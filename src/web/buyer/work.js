@@ -94,7 +94,7 @@ export async function solve({ task, parts, bits }, signal) {
       }
       if (n % 512 === 0 && performance.now() - rest > 25) {
         await new Promise((done) => setTimeout(done));
-        if (signal?.aborted) throw signal.reason;
+        if (signal?.aborted) throw new DOMException('The work was cancelled', 'AbortError');
         rest = performance.now();
       }
     }

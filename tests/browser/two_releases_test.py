@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""In Chromium: whole purchases during a rolling upgrade, with a node of the last release and one of this behind one address.
+Exits with 77 without Chromium or the last release."""
+import itertools
+import pathlib
+import signal
+import sys
+
+sys.dont_write_bytecode = True
+sys.path += [str(pathlib.Path(__file__).parent), str(pathlib.Path(__file__).parents[1] / "e2e")]
+import relay  # noqa: E402
+import webdriver  # noqa: E402
+from harness import Customer, definition, free_port, main  # noqa: E402
+from page_case import OUTPUT, PageSteps  # noqa: E402
+from programs import PROGRAMS  # noqa: E402
+from release_upgrade_test import ReleasedCluster  # noqa: E402
+from released import why_no_release  # noqa: E402
+
+
+class TwoReleases(ReleasedCluster, PageSteps):
+    TLS = False
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.restart_as(1, PROGRAMS)
+        cls.new, cls.old = ((cls.cluster[n].host, cls.cluster[n].port) for n in (1, 2))
+        OUTPUT.mkdir(parents=True, exist_ok=True)
+        cls.browser = webdriver.Browser(free_port(), cls.folder / "profile", cls.folder / "chromedriver.log")
+        cls.addClassCleanup(cls.browser.close)
+
+    def buy(self, event, page_from, rest_from):
+        """Every request but the page's goes to the next node of `rest_from`."""
+        self.event = event
+        self.cluster.put_event(definition(event, admission={"usersPerMinute": 6000, "maxActiveUsers": 1}))
+        inside = Customer(self.cluster[1], event).enter()
+        nodes = itertools.cycle(rest_from)
+        balancer = relay.Relay(self.new)
+        self.addCleanup(balancer.close)
+        balancer.node_for = lambda exchange: page_from if exchange.path == "/" else next(nodes)
+        self.browser.open(f"{balancer.url}/#/event/{event}")
+        self.join()
+        self.at_step("line")
+        self.browser.reload()
+        self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
+        if page_from == self.new:
+            balancer.silence_all()  # an old node sends no pings
+        inside.http.post(inside.base + "/queue/complete", {}, inside.token)
+        self.browser.find(".view-seats", 60)
+        balancer.break_all()
+        self.choose("A-1-1")
+        page_from = self.old if page_from == self.new else self.new
+        self.reload_at("checkout")  # the other release's page goes on with what this one has stored
+        self.wait_seat_map("checkout")
+        self.pay()
+        self.browser.wait_text("Your booking is confirmed", seconds=60)
+        self.assertEqual([e.target for e in balancer.exchanges if e.status == 404], [])
+
+    def test_the_new_page_with_an_old_node(self):
+        self.buy("new-page", self.new, [self.old])
+
+    def test_the_old_page_with_a_new_node(self):
+        self.buy("old-page", self.old, [self.new])
+
+    def test_the_old_page_with_scripts_from_both(self):
+        self.buy("both", self.old, [self.new, self.old])
+
+
+if __name__ == "__main__":
+    reason = webdriver.missing() or why_no_release()
+    if reason:
+        print(f"SKIPPED: {reason}")
+        sys.exit(77)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
+    main()
