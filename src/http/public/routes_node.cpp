@@ -54,7 +54,7 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   if (is_waiting_page)
     r.field("X-Robots-Tag", "noindex");
   else
-    r.field("Cache-Control", "no-cache");
+    r.field("Cache-Control", name == "icon.svg" ? "max-age=3600" : "no-cache"); // every page asks for the icon twice
   r.field("ETag", etag).field("Vary", "Accept-Encoding");
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
   if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load

@@ -77,7 +77,7 @@ export const cancel = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${
 export const abandon = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${id}/payment`, 'reservationId', { ...o, token });
 /// What /readyz says; null if it does not answer.
 export const readiness = (o) =>
-  send(browser, 'GET', absolute('readyz'), { ...o, expect: 'ready', timeout: 5_000 }).then(
+  send(browser, 'GET', absolute('readyz'), { ...o, expect: 'ready', hedge: true }).then(
     (answer) => (clock.learn(answer.headers), answer.body),
     () => null,
   );

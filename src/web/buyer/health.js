@@ -35,7 +35,7 @@ export function noteUpdates(arrive) {
 
 async function look() {
   if (document.visibilityState !== 'visible') return;
-  const answer = await readiness();
+  const answer = await readiness({ onSlow: () => ((isReached = false), draw()) });
   isReached = Boolean(answer);
   node = answer ?? { ready: true };
   draw();

@@ -17,10 +17,10 @@ export class Stock {
     this.block = null;
   }
 
-  async start() {
-    this.take(await api.availability(this.event.id, { signal: this.signal }));
-    follow(
-      {
+  /// Resolves once the counts are known.
+  start() {
+    return new Promise((resolve, reject) => {
+      const subject = {
         stream: api.seatsPath(this.event.id),
         events: ['seats'],
         pollEvery: lookEvery,
@@ -33,11 +33,13 @@ export class Stock {
           for (const seat of block?.seats ?? []) this.statuses.set(seat.id, seat.status);
           this.take(availability);
           if (block) this.onSeats();
+          resolve();
         },
         onEvent: (_, data, isFirst) => this.hear(data, isFirst),
-      },
-      this.signal,
-    );
+        onEnd: reject,
+      };
+      follow(subject, this.signal);
+    });
   }
 
   /// The seats of a block, as they are now.
