@@ -15,19 +15,21 @@ gate_seal::gate_seal(const key_ring& keys, std::uint32_t epoch) : epoch_{epoch} 
 
 std::string gate_seal::input_for(const gate_pass& p) const {
   return std::to_string(epoch_) + '/' + std::to_string(p.event.value) + '/' + std::to_string(p.ticket.value) + '/' +
-         std::to_string(to_ms(p.given) / 1000);
+         std::to_string(to_ms(p.given) / 1000) + (p.device.empty() ? "" : '/' + p.device);
 }
 
-/// "TICKET.SECONDS.MAC"
+/// "TICKET.SECONDS.MAC" or "TICKET.SECONDS.DEVICE.MAC"
 std::string gate_seal::sign(const gate_pass& p) {
   auto tag = macs_.front().sign(input_for(p));
   auto text = std::to_string(p.ticket.value) + '.' + std::to_string(to_ms(p.given) / 1000) + '.';
+  if (!p.device.empty())
+    (text += p.device) += '.';
   append_base64url(text, {tag.data(), tag.size()});
   return text;
 }
 
 std::string gate_seal::cookie(std::string_view event, const gate_pass& p) {
-  return gate_cookie(event) + '=' + sign(p) + "; Path=/; Secure; HttpOnly; SameSite=Lax";
+  return gate_cookie(event) + '=' + sign(p) + "; Path=/; Secure; HttpOnly; SameSite=None";
 }
 
 std::optional<gate_pass> gate_seal::verify(std::string_view text, event_number event) {
@@ -43,7 +45,12 @@ std::optional<gate_pass> gate_seal::verify(std::string_view text, event_number e
   if (given.ec != std::errc{} || given.ptr == end || *given.ptr != '.' || seconds < 0 || seconds > latest)
     return std::nullopt;
   p.given = wall_time_from_ms(seconds * 1000);
-  auto signature = from_base64url({given.ptr + 1, static_cast<std::size_t>(end - given.ptr - 1)});
+  std::string_view rest{given.ptr + 1, end};
+  if (auto dot = rest.find('.'); dot != std::string_view::npos && dot > 0) {
+    p.device = rest.substr(0, dot);
+    rest.remove_prefix(dot + 1);
+  }
+  auto signature = from_base64url(rest);
   auto input = input_for(p);
   for (auto& mac : macs_)
     if (auto tag = mac.sign(input); signature && equal_secrets({tag.data(), tag.size()}, *signature))

@@ -13,7 +13,8 @@ namespace sluice::http {
 struct gate_pass {
   event_number event;
   ticket_number ticket;
-  wall_time given{}; // when the turn was claimed
+  wall_time given{};    // when the turn was claimed
+  std::string device{}; // that claimed it, as the block list names it; must be empty below feature level 5
 };
 
 /// The name of an event's cookie. Browsers keep names with this prefix to one host, and to TLS.
@@ -25,7 +26,8 @@ public:
   gate_seal(const key_ring& keys, std::uint32_t epoch);
 
   std::string sign(const gate_pass& p);
-  /// What goes into Set-Cookie. Browsers forget it when they close.
+  /// What goes into Set-Cookie. Browsers forget it when they close. They also send it with a form from another site, such
+  /// as a bank's: the pass opens only the gate, so a forged request gains nothing by it.
   std::string cookie(std::string_view event, const gate_pass& p);
   /// Empty unless one of the keys signed it, for this event and in this epoch.
   std::optional<gate_pass> verify(std::string_view text, event_number event);

@@ -63,7 +63,20 @@ constexpr words all_words[] = {
      "backslashes, doubled slashes and unnecessary escapes.",
      "서버마다 다르게 해석할 수 있는 주소입니다. 경로에서 \".\", \"..\", 역슬래시, 연속된 슬래시, 불필요한 이스케이프를 빼고 다시 시도해 주세요.",
      false},
+    {web::status::request_header_fields_too_large, "HEADER_TOO_LARGE",
+     "The request's header is too large. Delete this site's cookies, or shorten the address, and try again.",
+     "요청 헤더가 너무 큽니다. 이 사이트의 쿠키를 삭제하거나 주소를 줄인 뒤 다시 시도해 주세요.", false},
+    {web::status::forbidden, "CLIENT_BLOCKED",
+     "The organiser has blocked this device or network for a while. Contact the organiser to have the block lifted.",
+     "주최자가 이 기기 또는 네트워크의 이용을 잠시 제한했습니다. 제한을 풀려면 주최자에게 문의해 주세요.", false},
+    {web::status::forbidden, "FORBIDDEN",
+     "Your visit is in use on too many devices at once. Try again in two minutes, or delete this site's cookies to get a "
+     "visit of your own.",
+     "같은 입장 권한이 너무 많은 기기에서 동시에 사용되고 있습니다. 2분 뒤에 다시 시도하거나, 이 사이트의 쿠키를 삭제하고 새로 입장해 주세요.",
+     false},
 };
+
+static_assert(std::size(all_words) == static_cast<std::size_t>(trouble::overshared) + 1);
 
 constexpr unsigned retry_seconds = 5;
 
@@ -120,12 +133,17 @@ web::response<web::string_body> answer_for(trouble t, const web::request_header<
 
 web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t retry_ms) {
   web::response<web::string_body> r{web::status::too_many_requests, 11};
-  write_problem(r, "NOT_ADMITTED", "The turn has not come yet: send the same request again after Retry-After.",
-                retry_ms, position);
+  r.set(web::field::cache_control, "no-store");
+  write_problem(
+      r, "NOT_ADMITTED",
+      "The turn has not come yet, so the request was not forwarded: send it again after Retry-After, with the "
+      "X-Queue-Token of this response.",
+      retry_ms, position > 0 ? std::optional{position} : std::nullopt);
   return r;
 }
 
-web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event) {
+web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
+                                                bool keeps_fragment) {
   constexpr std::string_view plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~";
   constexpr std::string_view digits = "0123456789ABCDEF";
   std::string to;
@@ -138,9 +156,21 @@ web::response<web::string_body> to_waiting_page(const web::request_header<web::f
       ((to += '%') += digits[byte / 16]) += digits[byte % 16];
   }
   web::response<web::string_body> r{web::status::found, 11};
-  r.set(web::field::location,
-        std::string{line_path} + "?event=" + std::string{event} + "&to=" + to + "#/event/" + std::string{event});
+  auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
+  r.set(web::field::location, std::string{line_path} + "?event=" + std::string{event} + "&to=" + to + fragment);
   r.set(web::field::cache_control, "no-store");
+  r.set("X-Robots-Tag", "noindex");
+  return r;
+}
+
+web::response<web::string_body> not_ready(std::string_view reason) {
+  web::response<web::string_body> r{web::status::service_unavailable, 11};
+  r.set(web::field::content_type, "application/json");
+  r.set(web::field::cache_control, "no-store");
+  r.set(web::field::retry_after, "1");
+  codec::json_writer out{r.body()};
+  out.begin_object().field("ready", false).key("reasons").begin_array().string(reason).end_array();
+  out.key("warnings").begin_array().end_array().key("findings").begin_array().end_array().end_object();
   return r;
 }
 

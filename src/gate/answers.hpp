@@ -23,14 +23,22 @@ enum class trouble : std::uint8_t {
   not_here, // for operators alone
   no_line,  // its event is missing
   ambiguous_path,
+  head_too_large,
+  blocked,
+  overshared, // too many clients use one visit
 };
 
 web::response<web::string_body> answer_for(trouble t, const web::request_header<web::fields>& h);
 
-/// For a program whose turn has not come.
+/// For a program whose turn has not come. `position` 0: it is not known.
 web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t retry_ms);
 
-/// To the waiting page, which leads back to where the request wanted to go.
-web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event);
+/// To the waiting page, which leads back to where the request wanted to go. `keeps_fragment`: the page finds its event
+/// in the query, so the redirect needs no fragment, and the browser keeps the visitor's own (RFC 9110, 10.2.2).
+web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
+                                                bool keeps_fragment);
+
+/// For /line/readyz, in the shape of a node's response.
+web::response<web::string_body> not_ready(std::string_view reason);
 
 } // namespace sluice::gate

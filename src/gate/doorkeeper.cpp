@@ -1,224 +1,301 @@
 #include "gate/doorkeeper.hpp"
 
-#include "codec/document.hpp"
 #include "codec/times.hpp"
-#include "core/sha256.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
-#include "gate/answers.hpp"
+#include "gate/node_replies.hpp"
+#include "gate/visitor.hpp"
 
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <array>
-#include <cstring>
+#include <charconv>
 #include <utility>
 
 namespace sluice::gate {
 
 namespace {
 
-using std::chrono::seconds;
+constexpr std::chrono::seconds node_call_timeout{6};
 
-std::string text_in(const node_client::answer& a, std::string_view name) {
-  auto parsed = codec::parse_json(a.body());
-  const auto* found = parsed ? parsed->find(name) : nullptr;
-  return found != nullptr && found->is == codec::document::kind::string ? found->text : std::string{};
+/// A user id, or a token that stands for no place yet.
+std::string random_gate_name() {
+  return "gate-" + sluice::hex(http::random_bytes<20>());
 }
 
-std::uint64_t number_in(const node_client::answer& a, std::string_view name) {
-  auto parsed = codec::parse_json(a.body());
-  const auto* found = parsed ? parsed->find(name) : nullptr;
-  return found != nullptr && found->is == codec::document::kind::integer ? static_cast<std::uint64_t>(found->integer)
-                                                                         : 0;
+/// A field that a node would refuse as too large is cut short: it must not keep a visitor from the site.
+void set_for_node(node_client::question& q, beast::string_view name, beast::string_view value) {
+  constexpr std::size_t bytes_max = 8'000;
+  if (!value.empty())
+    q.set(name, value.substr(0, bytes_max));
 }
 
-/// Nobody there knows who is inside; not merely too busy to say.
-bool is_away(const std::optional<node_client::answer>& a) {
-  if (!a || a->result_int() != 503)
-    return !a;
-  auto code = text_in(*a, "code");
-  return code == "NODE_NOT_READY" || code == "SHUTTING_DOWN";
-}
-
-std::string new_name() {
-  std::array<std::uint8_t, 20> bytes{};
-  http::fill_random(bytes.data(), bytes.size());
-  return "gate-" + sluice::hex(bytes);
-}
-
-} // namespace
-
-// ---- what the threads share ------------------------------------------------------------------------------------------
-
-gate_memory::gate_memory() : secret_(32, '\0') {
-  http::fill_random(secret_.data(), secret_.size());
-}
-
-std::string gate_memory::name_of(std::string_view event, const head& h) const {
-  constexpr std::size_t shortest_secret = 16; // as nodes want it
-  auto own = text_of(h["X-User-Token"]);
-  if (own.empty())
-    own = text_of(h["Idempotency-Key"]);
-  if (own.size() < shortest_secret)
-    return {};
-  return "gate-" + hex_of(sha256(secret_ + std::string{event} + '\n' + own)).substr(0, 40);
-}
-
-std::string gate_memory::token_of(const std::string& name) const {
-  std::lock_guard lock{lock_};
-  auto known = tokens_.find(name);
-  return known == tokens_.end() ? std::string{} : known->second;
-}
-
-void gate_memory::note_token(const std::string& name, std::string token) {
-  constexpr std::size_t tokens_max = 100'000;
-  std::lock_guard lock{lock_};
-  if (name.empty())
-    return; // whoever shows nothing has to show the token
-  if (tokens_.size() >= tokens_max)
-    tokens_.clear(); // the same name gets the same place again
-  tokens_[name] = std::move(token);
-}
-
-bool gate_memory::note_when_down(const std::string& event, bool lets_pass) {
-  std::lock_guard lock{lock_};
-  return std::exchange(lets_pass_[event], lets_pass) != lets_pass;
-}
-
-bool gate_memory::passes_when_down(const std::string& event) const {
-  std::lock_guard lock{lock_};
-  auto known = lets_pass_.find(event);
-  return known != lets_pass_.end() && known->second;
-}
-
-http::unchecked_passes& gate_memory::unasked(const std::string& event) {
-  std::lock_guard lock{lock_};
-  return unasked_[event];
-}
-
-bool gate_memory::changes(const std::string& subject, const std::string& state) {
-  std::lock_guard lock{lock_};
-  return std::exchange(states_[subject], state) != state;
-}
-
-std::uint64_t gate_memory::hash_for(const std::string& key) const {
-  std::uint64_t hash = 0;
-  std::memcpy(&hash, sha256(secret_ + key).data(), sizeof(hash));
-  return hash;
-}
-
-bool gate_memory::begin(const std::string& key) {
-  auto hash = hash_for(key);
-  std::lock_guard lock{lock_};
-  return begun_.add(hash, clock::now());
-}
-
-void gate_memory::forget(const std::string& key) {
-  auto hash = hash_for(key);
-  std::lock_guard lock{lock_};
-  begun_.remove(hash);
-}
-
-// ---- one request -----------------------------------------------------------------------------------------------------
-
-struct doorkeeper::caller {
-  const line_rule& rule;
-  const head& h;
-  std::string address;
-  std::string forwarded_for;
-};
-
-node_client::question doorkeeper::question(web::verb method, const caller& c, std::string_view path) const {
-  node_client::question q{method, "/api/v1/events/" + c.rule.event + std::string{path}, 11};
-  for (auto name : {web::field::user_agent, web::field::accept_language})
-    if (auto value = c.h[name]; !value.empty())
-      q.set(name, value);
-  for (const auto* name : {"X-Device", "X-User-Token", "X-Challenge"})
-    if (auto value = c.h[name]; !value.empty())
-      q.set(name, value);
-  q.set("X-Forwarded-For", c.forwarded_for);
-  q.set(web::field::accept, "application/json");
+node_client::question question_for(const access_request& request, web::verb method, std::string_view path) {
+  node_client::question q{method, "/api/v1/events/" + request.rule.event + std::string{path}, 11};
+  for (const auto* name : {"User-Agent", "Accept-Language", "X-Device"})
+    set_for_node(q, name, request.h[name].substr(0, 1'000));
+  // A node reads this list from its end; the client wrote its beginning.
+  const auto& chain = request.forwarded_for;
+  set_for_node(q, "X-Forwarded-For", chain.substr(chain.size() - std::min<std::size_t>(chain.size(), 1'000)));
+  q.set(web::field::accept, is_browser(request.h) ? "text/html" : "application/json");
   if (method == web::verb::post) {
+    for (const auto* name : {"X-User-Token", "X-Challenge"})
+      set_for_node(q, name, request.h[name]);
     q.set(web::field::content_type, "application/json");
     q.body() = "{}";
   }
   return q;
 }
 
-/// 204: yes. 403: not yet. 401: it shows no place of this line.
-asio::awaitable<std::optional<node_client::answer>> doorkeeper::may_pass(const caller& c, const std::string& token) {
-  auto q = question(web::verb::get, c, "/gate");
-  if (auto cookie = joined(c.h, "Cookie", "; "); !cookie.empty())
-    q.set(web::field::cookie, cookie);
-  if (!token.empty())
-    q.set("X-Queue-Token", token);
-  co_return co_await nodes_.ask(std::move(q));
+/// The node gets none of the site's cookies.
+node_client::question check_for(const access_request& request, const std::string& token, bool may_enter) {
+  auto q = question_for(request, web::verb::get, may_enter ? "/gate?enter=1" : "/gate");
+  set_for_node(q, "Cookie", pass_cookie_in(request.h, request.rule.event));
+  set_for_node(q, "X-Queue-Token", token);
+  return q;
 }
 
-verdict doorkeeper::without_nodes(const caller& c) {
-  if (!memory_.passes_when_down(c.rule.event))
-    return verdict{answer_for(trouble::nodes_away, c.h)};
-  memory_.unasked(c.rule.event)
-      .note(c.address, std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
-  return {};
+std::chrono::milliseconds renewal_interval_in(const said& response) {
+  std::uint32_t ms = 10'000; // older nodes name none
+  auto text = response["X-Gate-Renew-Ms"];
+  std::from_chars(text.data(), text.data() + text.size(), ms);
+  return std::chrono::milliseconds{ms};
 }
 
-/// Claims the turn of a program's place. `joined`: what it was told when it got that place just now.
-asio::awaitable<verdict> doorkeeper::enter(const caller& c, std::string token, const patience& p,
-                                           std::optional<node_client::answer> joined) {
-  constexpr seconds longest_wait{5}; // of one call to a node: nobody's turn is claimed for long after they went
-  auto until = std::chrono::steady_clock::now() + p.wait.value_or(seconds{0});
-  for (;;) {
-    auto left = std::chrono::ceil<seconds>(until - std::chrono::steady_clock::now());
-    auto q = question(web::verb::post, c, "/queue/admission");
-    q.set(web::field::authorization, "Bearer " + token);
-    auto now = std::clamp(left, seconds{0}, longest_wait);
-    if (now > seconds{0})
-      q.set("Prefer", "wait=" + std::to_string(now.count()));
-    auto a = co_await nodes_.ask(std::move(q), now + seconds{6});
-    if (!a)
-      co_return without_nodes(c);
-    if (a->result_int() == 200)
-      co_return verdict{std::to_string(number_in(*a, "ticketNumber")), text_of((*a)[web::field::set_cookie]), token};
-    if (a->result_int() == 202 && left > seconds{0} && !p.has_gone())
-      continue;
-    if (a->result_int() != 202) {
-      a->set("X-Queue-Token", token); // the place stays, whatever keeps the turn from being claimed
-      co_return verdict{std::move(*a)};
-    }
-    // Not yet. Whoever has just got the place is told its token; whoever had it comes too early.
-    auto told = joined ? std::move(*joined) : std::move(*a);
-    auto poll = std::max<std::uint64_t>(number_in(told, "pollAfterMs"), 1'000);
-    auto position = number_in(told, "position");
-    if (joined)
-      told.result(web::status::accepted);
-    else
-      told = too_early(position, poll);
-    told.set(web::field::retry_after, std::to_string((poll + 999) / 1'000));
-    told.set("X-Queue-Position", std::to_string(position));
-    told.set("X-Queue-Token", token);
-    co_return verdict{std::move(told)};
+} // namespace
+
+/// One request's way through the access check.
+class doorkeeper::passage {
+public:
+  passage(doorkeeper& door, const access_request& request)
+      : door_{door}, memory_{door.memory_}, request_{request}, kind_{kind_of_client(request.h)},
+        shown_{token_in(request.h)}, until_{clock::now() + request.wait} {
+    if (kind_ != client_kind::program)
+      return;
+    name_ = memory_.name_of(request.rule.event, request.h);
+    place_ = name_.empty() ? std::string{} : memory_.token_of(name_);
+    if (place_.empty() && shown_.is_place)
+      place_ = shown_.text;
+    if (!place_.empty())
+      memory_.note_returned(client(), place_);
   }
+
+  asio::awaitable<verdict> run() {
+    fails_open_ = memory_.fails_open(request_.rule.event);
+    request_facts facts;
+    facts.kind = kind_;
+    facts.is_safe = is_safe(request_.h.method());
+    facts.has_place = !place_.empty();
+    facts.cannot_be_held = request_.hold_obstacle.has_value();
+    facts.fails_open = fails_open_;
+    facts.accepts_unsafe = request_.accepts_unsafe;
+    access_check access{facts};
+    while (!access.is_decided()) {
+      node_reply reply{};
+      if (access.step() == access_step::check)
+        reply = co_await check();
+      else if (access.step() == access_step::join)
+        reply = co_await join();
+      else
+        reply = co_await claim();
+      access.on(reply, reply == node_reply::waiting && clock::now() < until_ && !request_.must_end());
+    }
+    co_return verdict_for(access.step());
+  }
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  std::string client() const { return request_.rule.event + ' ' + request_.address.network(32, 64).text(); }
+
+  asio::awaitable<node_reply> ask(access_step call, node_client::question q, std::chrono::seconds wait) {
+    auto choice = fails_open_ ? when_silent::give_up : when_silent::wait;
+    response_ = co_await door_.nodes_.ask(std::move(q), wait + node_call_timeout, choice);
+    co_return reply_to(call, response_);
+  }
+
+  asio::awaitable<node_reply> check() {
+    auto q = check_for(request_, place_.empty() ? shown_.text : place_, place_.empty());
+    auto reply = co_await ask(access_step::check, std::move(q), std::chrono::seconds{0});
+    door_.learn_from(request_.rule, reply, response_);
+    // With room to spare, only the admission rate delays a new place, and only for a moment.
+    if (response_ && response_->count("X-Gate-Room") > 0)
+      until_ = std::max(until_, clock::now() + std::chrono::seconds{1});
+    co_return reply;
+  }
+
+  asio::awaitable<node_reply> join() {
+    // A client that has returned a token, waits on its connection or is a known user will use its place.
+    bool may_abandon = place_.empty() && request_.wait.count() == 0 && request_.h.count("X-User-Token") == 0;
+    if (may_abandon && !memory_.reserve_place(client()))
+      co_return node_reply::withheld;
+    auto q = question_for(request_, web::verb::post, "/queue");
+    auto user = name_.empty() ? random_gate_name() : name_;
+    q.set("Idempotency-Key", user);
+    q.body() = "{\"userId\":\"" + user + "\"}";
+    auto reply = co_await ask(access_step::join, std::move(q), std::chrono::seconds{0});
+    place_ = reply == node_reply::waiting ? text_in(*response_, "token") : std::string{};
+    if (may_abandon)
+      memory_.settle_place(client(), place_);
+    if (!place_.empty()) {
+      memory_.note_token(name_, place_);
+      joined_ = response_;
+    }
+    co_return reply;
+  }
+
+  asio::awaitable<node_reply> claim() {
+    using std::chrono::seconds;
+    constexpr seconds wait_max{5}; // for one call, so that no turn is claimed long after its client has gone
+    auto wait = std::clamp(std::chrono::ceil<seconds>(until_ - clock::now()), seconds{0}, wait_max);
+    auto q = question_for(request_, web::verb::post, "/queue/admission");
+    set_for_node(q, "Authorization", "Bearer " + place_);
+    if (wait > seconds{0})
+      q.set("Prefer", "wait=" + std::to_string(wait.count()));
+    has_claimed_ = true;
+    co_return co_await ask(access_step::claim, std::move(q), wait);
+  }
+
+  verdict verdict_for(access_step outcome) {
+    const auto& h = request_.h;
+    switch (outcome) {
+    case access_step::forward:
+      return admission();
+    case access_step::forward_unchecked:
+      memory_.unasked(request_.rule.event)
+          .note(request_.address.text(), std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
+      return {};
+    case access_step::to_waiting_page:
+      return verdict{to_waiting_page(h, request_.rule.event, (*response_)["X-Gate-Fragment"] == "keep")};
+    case access_step::accepted:
+    case access_step::too_early:
+      return verdict{place_in_queue(outcome == access_step::accepted)};
+    case access_step::deferred:
+      return verdict{deferral()};
+    case access_step::relay:
+      if (has_claimed_ && !place_.empty())
+        response_->set("X-Queue-Token", place_); // the place stays, whatever keeps the turn from being claimed
+      return verdict{std::move(*response_)};
+    case access_step::refuse_form:
+      return verdict{answer_for(trouble::visit_over, h)};
+    case access_step::refuse_hold:
+      return verdict{answer_for(*request_.hold_obstacle, h)};
+    case access_step::refuse_blocked:
+      return verdict{answer_for(trouble::blocked, h)};
+    case access_step::refuse_overshared:
+      return verdict{answer_for(trouble::overshared, h)};
+    case access_step::refuse_no_event:
+      return verdict{answer_for(trouble::no_line, h)};
+    default:
+      return verdict{answer_for(trouble::nodes_away, h)};
+    }
+  }
+
+  verdict admission() {
+    const auto& response = *response_;
+    verdict pass;
+    pass.ticket =
+        has_claimed_ ? std::to_string(number_in(response, "ticketNumber")) : text_of(response["X-Queue-Ticket"]);
+    pass.cookie = text_of(response[web::field::set_cookie]);
+    pass.visit_token = place_.empty() ? shown_.text : place_;
+    pass.renewal = renewal_interval_in(response);
+    if (has_claimed_) {
+      pass.token = place_;
+    } else if (kind_ == client_kind::program &&
+               !pass.cookie.empty()) { // the check began its visit, or lets it share one
+      pass.token = text_of(response["X-Queue-Token"]);
+      if (pass.token.empty())
+        pass.token = random_gate_name();
+      else
+        memory_.note_token(name_, pass.token);
+    }
+    return pass;
+  }
+
+  said place_in_queue(bool is_accepted) {
+    auto poll_ms = std::max<std::uint64_t>(number_in(*response_, "pollAfterMs"), 1'000);
+    auto position = number_in(is_accepted ? *joined_ : *response_, "position");
+    auto answer = is_accepted ? std::move(*joined_) : too_early(position, poll_ms);
+    if (is_accepted) {
+      answer.result(web::status::accepted);
+      answer.reason({});
+    }
+    answer.set(web::field::retry_after, std::to_string((poll_ms + 999) / 1'000));
+    if (position > 0)
+      answer.set("X-Queue-Position", std::to_string(position));
+    answer.set("X-Queue-Token", place_);
+    return answer;
+  }
+
+  said deferral() {
+    auto token = random_gate_name();
+    memory_.note_token(name_, token); // repeating its Idempotency-Key is as good as returning the token
+    auto answer = too_early(0, 1'000);
+    answer.set(web::field::retry_after, "1");
+    answer.set("X-Queue-Token", token);
+    return answer;
+  }
+
+  doorkeeper& door_;
+  gate_memory& memory_;
+  const access_request& request_;
+  client_kind kind_;
+  shown_token shown_;
+  clock::time_point until_; // the end of its wait
+  std::string name_;        // see gate_memory::name_of
+  std::string place_;       // a program's queue token
+  bool fails_open_ = false;
+  bool has_claimed_ = false;
+  std::optional<said> response_; // to the last call
+  std::optional<said> joined_;   // to the join
+};
+
+asio::awaitable<verdict> doorkeeper::judge(const access_request& request) {
+  passage one{*this, request};
+  co_return co_await one.run();
 }
 
-asio::awaitable<verdict> doorkeeper::join(const caller& c, const patience& p) {
-  auto name = memory_.name_of(c.rule.event, c.h);
-  auto q = question(web::verb::post, c, "/queue");
-  auto user = name.empty() ? new_name() : name;
-  q.set("Idempotency-Key", user);
-  q.body() = "{\"userId\":\"" + user + "\"}";
-  auto a = co_await nodes_.ask(std::move(q));
-  if (!a)
-    co_return without_nodes(c);
-  auto token = text_in(*a, "token");
-  if (token.empty())
-    co_return verdict{std::move(*a)}; // closed, sold out, or servers join for people there
-  memory_.note_token(name, token);
-  co_return co_await enter(c, std::move(token), p, std::move(a));
+asio::awaitable<void> doorkeeper::look_at(const line_rule& rule) {
+  head nobody;
+  access_request request{rule, nobody};
+  auto q = check_for(request, {}, false);
+  auto response = co_await nodes_.ask(std::move(q));
+  learn_from(rule, reply_to(access_step::check, response), response);
 }
 
-void doorkeeper::tell_of_unasked(const std::string& event) {
+asio::awaitable<std::string> doorkeeper::fault_of(const line_rule& rule) {
+  std::string fault;
+  if (!rule.event.empty() && !memory_.knows(rule.event)) {
+    co_await look_at(rule);
+    if (auto why = memory_.state_of(rule.event); !why.empty())
+      fault = "the gate's rule " + rule.path + '=' + rule.event + " cannot work: " + why;
+  }
+  co_return fault;
+}
+
+std::function<void()> doorkeeper::renewal_for(const access_request& request, const verdict& pass,
+                                              const asio::any_io_executor& executor) {
+  if (pass.ticket.empty())
+    return {};
+  return [this, &request, &pass, executor, last = std::chrono::steady_clock::now()]() mutable {
+    auto now = std::chrono::steady_clock::now();
+    if (now < last + pass.renewal)
+      return;
+    last = now;
+    auto check = check_for(request, pass.visit_token, false);
+    if (!pass.cookie.empty())
+      check.set(web::field::cookie, pass.cookie.substr(0, pass.cookie.find(';')));
+    asio::co_spawn(executor, renew(std::move(check)), asio::detached);
+  };
+}
+
+asio::awaitable<void> doorkeeper::renew(node_client::question check) {
+  co_await nodes_.ask(std::move(check), node_call_timeout, when_silent::give_up);
+}
+
+void doorkeeper::log_unchecked(const std::string& event) {
   auto passed = memory_.unasked(event).take();
   if (!passed)
     return;
@@ -230,63 +307,22 @@ void doorkeeper::tell_of_unasked(const std::string& event) {
       event, passed->requests, clients, codec::to_text(passed->since));
 }
 
-void doorkeeper::learn_from(const line_rule& rule, const std::optional<node_client::answer>& a) {
-  bool no_node = is_away(a);
-  if (memory_.changes("", no_node ? "away" : ""))
-    no_node ? spdlog::warn("gate.nodes-away: no node of --nodes responds, so admissions cannot be checked")
-            : spdlog::info("gate.nodes-back");
-  if (no_node)
+void doorkeeper::learn_from(const line_rule& rule, node_reply reply, const std::optional<said>& response) {
+  bool is_unreachable = reply == node_reply::unreachable;
+  if (memory_.changes("", is_unreachable ? "away" : ""))
+    is_unreachable ? spdlog::warn("gate.nodes-away: no node of --nodes responds, so admissions cannot be checked")
+                   : spdlog::info("gate.nodes-back");
+  if (is_unreachable)
     return;
-  tell_of_unasked(rule.event);
-  if (auto status = a->result_int(); status == 204 || status == 401 || status == 403) {
-    bool is_open = (*a)["X-Gate-When-Down"] == "open";
-    if (memory_.note_when_down(rule.event, is_open))
+  log_unchecked(rule.event);
+  if (auto status = response->result_int(); status == 204 || status == 401 || status == 403) {
+    bool is_open = (*response)["X-Gate-When-Down"] == "open";
+    if (memory_.note_event(rule.event, is_open))
       spdlog::info("gate.when-down event={} gate={}", rule.event, is_open ? "open" : "closed");
   }
-  auto why = a->result_int() == 404 ? text_in(*a, "detail") : std::string{};
+  auto why = reply == node_reply::no_event ? text_in(*response, "detail") : std::string{};
   if (memory_.changes(rule.event, why) && !why.empty())
     spdlog::warn("gate.no-line event={} path={} why=\"{}\": all requests are rejected", rule.event, rule.path, why);
-}
-
-asio::awaitable<void> doorkeeper::look_at(const line_rule& rule) {
-  head nobody;
-  std::string none;
-  caller c{rule, nobody, none, none};
-  learn_from(rule, co_await may_pass(c, none));
-}
-
-asio::awaitable<verdict> doorkeeper::judge(const line_rule& rule, const head& h, std::string address,
-                                           std::string forwarded_for, const patience& p) {
-  caller c{rule, h, std::move(address), std::move(forwarded_for)};
-  bool is_program = !is_browser(h) && h["Sec-Fetch-Mode"].empty();
-  auto shown = token_in(h);
-  auto place = shown.is_place ? shown.text
-               : is_program   ? memory_.token_of(memory_.name_of(rule.event, h))
-                              : std::string{};
-  auto a = co_await may_pass(c, place.empty() ? shown.text : place);
-  learn_from(rule, a);
-  if (is_away(a))
-    co_return without_nodes(c);
-  if (a->result_int() == 204)
-    co_return verdict{text_of((*a)["X-Queue-Ticket"])};
-  if (a->result_int() == 503)
-    co_return verdict{answer_for(trouble::nodes_away, h)};
-  if (a->result_int() == 404 && is_browser(h))
-    co_return verdict{answer_for(trouble::no_line, h)};
-  if (a->result_int() != 401 && a->result_int() != 403)
-    co_return verdict{std::move(*a)};
-  if (is_browser(h))
-    co_return verdict{is_safe(h.method()) ? to_waiting_page(h, rule.event) : answer_for(trouble::visit_over, h)};
-  if (!is_program) // what a page calls has the page's cookie, or nothing
-    co_return verdict{std::move(*a)};
-  if (place.empty())
-    co_return co_await join(c, p);
-  auto entered = co_await enter(c, std::move(place), p, std::nullopt);
-  bool is_over = entered.answer && (entered.answer->result_int() == 410 || entered.answer->result_int() == 401 ||
-                                    entered.answer->result_int() == 404);
-  if (is_over) // its visit or its place has ended: a new one
-    co_return co_await join(c, p);
-  co_return entered;
 }
 
 } // namespace sluice::gate

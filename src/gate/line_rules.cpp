@@ -3,6 +3,7 @@
 #include "core/ascii.hpp"
 #include "core/text_id.hpp"
 #include "gate/request_path.hpp"
+#include "gate/rule_path.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -12,8 +13,52 @@ namespace sluice::gate {
 namespace {
 
 std::string_view trimmed(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  return text.substr(0, text.find_last_not_of(' ') + 1);
+  constexpr std::string_view blanks = " \t\r\n";
+  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+  return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
+std::vector<std::string_view> entries_of(std::string_view text, char separator) {
+  std::vector<std::string_view> entries;
+  while (!text.empty()) {
+    auto end = std::min(text.find(separator), text.size());
+    entries.push_back(trimmed(text.substr(0, end)));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return entries;
+}
+
+/// Returns what is wrong with the rule.
+std::string add_rule(rule_set& all, std::string_view text, const web_address& usual_site) {
+  auto equals = text.find('=');
+  if (equals == std::string_view::npos)
+    return "'" + std::string{text} + "' must be a path and an event, such as /tickets=concert";
+  std::string why;
+  auto path = read_rule_path(trimmed(text.substr(0, equals)), why);
+  if (!path)
+    return why;
+  auto at = std::min(text.find('@', equals), text.size());
+  std::string event{trimmed(text.substr(equals + 1, at - equals - 1))};
+  if (!event.empty() && !is_valid_name(event))
+    return "'" + event + "' is not a valid event id";
+  auto site = at < text.size() ? web_address::from(trimmed(text.substr(at + 1))) : std::optional{usual_site};
+  if (!site || site->path != "/")
+    return "'" + std::string{text} + "' must name a site such as http://127.0.0.1:3000";
+  for (const auto& known : all.rules) {
+    if (known.path == *path)
+      return "'" + *path + "' is listed twice";
+    if (known.event != event && ascii_lower_case(known.path) == ascii_lower_case(*path))
+      return "'" + known.path + "' and '" + *path + "' are the same path on some servers: give them the same event";
+  }
+  all.rules.push_back({std::move(*path), std::move(event), std::move(*site)});
+  return {};
+}
+
+std::string add_exemption(rule_set& all, std::string_view text) {
+  std::string why;
+  if (auto read = read_exemption(text, why))
+    all.exemptions.push_back(std::move(*read));
+  return why;
 }
 
 /// The rule with the longest path that covers `path`; null: none does.
@@ -22,13 +67,9 @@ const line_rule* longest_match(const std::vector<line_rule>& rules, std::string_
     return ignores_case ? ascii_lower_case(text) : std::string{text};
   };
   auto wanted = spelled(path);
-  for (const auto& rule : rules) {
-    auto prefix = spelled(rule.path);
-    if (prefix.ends_with('/'))
-      prefix.pop_back();
-    if (wanted.starts_with(prefix) && (wanted.size() == prefix.size() || wanted[prefix.size()] == '/'))
+  for (const auto& rule : rules)
+    if (is_within(spelled(rule.path), wanted))
       return &rule;
-  }
   return nullptr;
 }
 
@@ -39,41 +80,38 @@ std::pair<bool, std::size_t> rank_of(const line_rule& rule) {
 
 } // namespace
 
-std::optional<std::vector<line_rule>> read_rules(std::string_view text, const web_address& site, std::string& why) {
-  std::vector<line_rule> rules;
-  while (!text.empty()) {
-    auto comma = std::min(text.find(','), text.size());
-    auto one = text.substr(0, comma);
-    text.remove_prefix(std::min(comma + 1, text.size()));
-    auto at = std::min(one.find('@'), one.size());
-    auto equals = std::min(one.find('='), at);
-    line_rule rule{std::string{trimmed(one.substr(0, equals))}, {}, site};
-    if (equals < at)
-      rule.event = trimmed(one.substr(equals + 1, at - equals - 1));
-    if (rule.path.size() > 1 && rule.path.ends_with('/'))
-      rule.path.pop_back();
-    auto other = at < one.size() ? web_address::from(trimmed(one.substr(at + 1))) : std::optional{site};
-    auto is_same = [&](const auto& known) { return known.path == rule.path; };
-    if (equals == at || !rule.path.starts_with('/'))
-      why = "'" + std::string{trimmed(one)} + "' must be a path and an event, such as /tickets=concert";
-    else if (rule.path.find('*') != std::string::npos)
-      why = "'" + rule.path + "' already covers all paths below it: remove the *";
-    else if (std::any_of(rules.begin(), rules.end(), is_same))
-      why = "'" + rule.path + "' is listed twice";
-    else if (!rule.event.empty() && !is_valid_name(rule.event))
-      why = "'" + rule.event + "' is not a valid event id";
-    else if (!other || other->is_secure || other->path != "/")
-      why = "'" + std::string{trimmed(one)} + "' must name a site such as http://127.0.0.1:3000";
-    if (!why.empty())
-      return std::nullopt;
-    rule.site = *other;
-    rules.push_back(std::move(rule));
+std::optional<rule_set> read_rules(const rule_sources& sources, const web_address& site, std::string& why) {
+  rule_set all;
+  why.clear();
+  auto report = [&why](const std::string& where, const std::string& fault) {
+    if (why.empty() && !fault.empty())
+      why = where + ": " + fault;
+  };
+  for (auto text : entries_of(sources.lines, ','))
+    report("--lines", add_rule(all, text, site));
+  for (auto text : entries_of(sources.exemptions, ','))
+    report("--exempt", add_exemption(all, text));
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+  std::size_t line = 0;
+  for (auto text : entries_of(sources.file.substr(sources.file.starts_with(byte_order_mark) ? 3 : 0), '\n')) {
+    auto where = std::string{sources.file_name} + ':' + std::to_string(++line);
+    if (auto word = text.substr(0, text.find_first_of(" \t")); word == "exempt")
+      report(where, add_exemption(all, text.substr(word.size())));
+    else if (!text.empty() && !text.starts_with('#'))
+      report(where, add_rule(all, text, site));
   }
-  for (auto& rule : rules)
-    rule.path = comparable_path(rule.path);
-  std::stable_sort(rules.begin(), rules.end(),
+  // "/tickets=" alone has lost its event. "/=" and a rule for another site mean something without one.
+  auto has_effect = [&site](const line_rule& rule) {
+    return !rule.event.empty() || rule.path == "/" || rule.site.text() != site.text();
+  };
+  if (std::none_of(all.rules.begin(), all.rules.end(), has_effect))
+    report(sources.file_name.empty() ? "--lines" : std::string{sources.file_name},
+           "a rule with an event is required for a gate: map paths to events, such as /=shop");
+  if (!why.empty())
+    return std::nullopt;
+  std::stable_sort(all.rules.begin(), all.rules.end(),
                    [](const auto& a, const auto& b) { return a.path.size() > b.path.size(); });
-  return rules;
+  return all;
 }
 
 rule_match rule_for(const std::vector<line_rule>& rules, std::string_view origin_form) {

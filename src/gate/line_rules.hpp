@@ -1,7 +1,8 @@
-// Which line stands in front of which part of a site.
+// Which queue protects which part of a site, and which requests are exempt. Pure functions.
 #pragma once
 
 #include "core/web_address.hpp"
+#include "gate/exemption.hpp"
 
 #include <optional>
 #include <string>
@@ -17,9 +18,21 @@ struct line_rule {
   web_address site;
 };
 
-/// Reads "/=shop, /courses=course@http://127.0.0.1:4000, /static=": what follows the @ is another site than the usual one.
-/// Empty: `why` says what is wrong.
-std::optional<std::vector<line_rule>> read_rules(std::string_view text, const web_address& site, std::string& why);
+/// Everything that a reload replaces. Immutable once it is in use.
+struct rule_set {
+  std::vector<line_rule> rules; // the longest path first
+  std::vector<exemption> exemptions;
+};
+
+struct rule_sources {
+  std::string_view lines{};      // "/=shop, /static=, /courses=course@http://127.0.0.1:4000": after the @, another site
+  std::string_view exemptions{}; // "path=/hooks method=POST, address=10.0.0.0/8"
+  std::string_view file{};       // on each line a rule, "exempt" and an exemption, or a comment after "#"
+  std::string_view file_name{};
+};
+
+/// Empty: `why` says where the first mistake is, and how to correct it.
+std::optional<rule_set> read_rules(const rule_sources& sources, const web_address& site, std::string& why);
 
 struct rule_match {
   const line_rule* rule = nullptr; // null: no rule covers the path

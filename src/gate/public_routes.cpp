@@ -1,6 +1,7 @@
 #include "gate/public_routes.hpp"
 
 #include "gate/request_path.hpp"
+#include "gate/rule_path.hpp"
 
 #include <algorithm>
 #include <array>
@@ -17,9 +18,7 @@ constexpr auto public_folders = std::to_array<std::string_view>(
     {"/pages", "/plain", "/api/v1/events", "/api/v1/reservations", "/api/v1/payments", "/api/v1/concerts"});
 
 bool is_public_path(std::string_view path) {
-  auto contains_path = [path](std::string_view folder) {
-    return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
-  };
+  auto contains_path = [path](std::string_view folder) { return is_within(folder, path); };
   return std::find(public_files.begin(), public_files.end(), path) != public_files.end() ||
          std::any_of(public_folders.begin(), public_folders.end(), contains_path);
 }

@@ -4,6 +4,7 @@
 #include "gate/forwarder.hpp"
 #include "gate/head_rules.hpp"
 #include "gate/public_routes.hpp"
+#include "gate/visitor.hpp"
 #include "net/client_address.hpp"
 
 #include <spdlog/spdlog.h>
@@ -20,17 +21,24 @@ constexpr std::chrono::seconds node_timeout{60}; // the page's long polls take h
 std::string visitor_of(const web::fields& h, const std::string& event, const std::string& otherwise) {
   if (auto token = token_in(h).text; !token.empty())
     return token;
-  auto cookies = joined(h, "Cookie", "; ");
-  auto name = "__Host-sluice-" + event + '=';
-  if (auto at = cookies.find(name); at != std::string::npos)
-    return "ticket " + cookies.substr(at + name.size(), cookies.find('.', at) - at - name.size());
-  return otherwise;
+  auto cookie = pass_cookie_in(h, event);
+  if (cookie.empty())
+    return otherwise;
+  auto pass = cookie.substr(cookie.find('=') + 1);
+  return "ticket " + pass.substr(0, pass.find('.'));
+}
+
+bool has_exemption(const rule_set& rules, const head& h, const http::client_address& client) {
+  return std::any_of(rules.exemptions.begin(), rules.exemptions.end(), [&](const exemption& e) {
+    return is_exempt(e, text_of(h.method_string()), text_of(h.target()), client,
+                     [&h](const std::string& name) { return joined(h, name); });
+  });
 }
 
 class session {
 public:
   session(gate_thread& thread, stream& client, bool is_spare)
-      : thread_{thread}, how_{thread.shared.how}, client_{thread.shared, client, is_spare} {}
+      : thread_{thread}, how_{thread.shared.how}, client_{thread, client, is_spare} {}
 
   asio::awaitable<void> run() {
     error_code failed;
@@ -58,46 +66,96 @@ private:
     auto target = text_of(h.target());
     auto forwarded = joined(h, "X-Forwarded-For");
     auto client = http::real_client(peer_, forwarded, how_.trusted_proxies);
+    auto rules = thread_.shared.rules();
     upstream_request e;
+    e.client = client.text();
     e.forwarded_for = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     e.is_from_trusted_proxy = is_trusted_;
-    if (target.starts_with(line_path)) {
-      if (!is_public_route(target.substr(line_path.size() - 1)))
-        co_return co_await write(answer_for(trouble::not_here, h), in);
-      h.target(target.substr(line_path.size() - 1));
-      e.timeout = node_timeout;
-      co_return co_await forward(in, e);
-    }
-    auto match = rule_for(how_.rules, target);
+    if (target.starts_with(line_path))
+      co_return co_await to_node(in, e, *rules);
+    auto match = rule_for(rules->rules, target);
     if (match.is_ambiguous)
       co_return co_await write(answer_for(trouble::ambiguous_path, h), in);
     const auto* rule = match.rule;
-    e.to = rule == nullptr ? &how_.site.at : &rule->site.at;
-    e.site = &thread_.shared.sites.at(e.to->text());
+    e.site = rule == nullptr ? &how_.site : &rule->site;
     e.timeout = how_.site_patience;
-    if (rule == nullptr || rule->event.empty())
+    if (rule == nullptr || rule->event.empty() || has_exemption(*rules, h, client))
       co_return co_await forward(in, e);
+    // Anybody can send a preflight, and many sites answer it with the page itself.
+    e.drops_response_body = is_preflight(h);
+    if (e.drops_response_body)
+      co_return co_await forward(in, e);
+    co_return co_await through_queue(in, e, *rule, client);
+  }
+
+  asio::awaitable<bool> to_node(request_parser& in, upstream_request& e, const rule_set& rules) {
+    auto& h = in.get();
+    auto target = text_of(h.target()).substr(line_path.size() - 1);
+    if (!is_public_route(target))
+      co_return co_await write(answer_for(trouble::not_here, h), in);
+    if (target.substr(0, target.find('?')) == "/readyz")
+      for (const auto& rule : rules.rules) {
+        auto fault = co_await thread_.door.fault_of(rule);
+        if (!fault.empty())
+          co_return co_await write(not_ready(fault), in);
+      }
+    h.target(target);
+    e.timeout = node_timeout;
+    e.pass.is_sluice_page = true;
+    co_return co_await forward(in, e);
+  }
+
+  asio::awaitable<bool> through_queue(request_parser& in, upstream_request& e, const line_rule& rule,
+                                      http::client_address client) {
+    auto& h = in.get();
+    access_request request{rule, h};
+    request.address = client;
+    request.forwarded_for = e.forwarded_for;
+    request.must_end = [this] { return client_.has_gone() || thread_.shared.is_draining; };
+    request.accepts_unsafe = how_.accepts_unsafe;
     auto wait = wished_wait(h);
+    request.wait = wait.value_or(std::chrono::seconds{0});
     if (wait && !is_safe(h.method())) {
-      e.key = text_of(h["Idempotency-Key"]);
-      if (e.key.empty())
-        co_return co_await write(answer_for(trouble::key_missing, h), in);
-      e.body = co_await client_.read_body(in);
-      if (!e.body)
-        co_return co_await write(answer_for(trouble::too_large, h), in);
-      e.key = rule->event + '\n' + e.key;
-      auto name = thread_.shared.memory.name_of(rule->event, h);
-      if (!take_key(e, visitor_of(h, rule->event, name.empty() ? client.text() : name)))
-        co_return co_await write(answer_for(trouble::key_used, h), in);
+      auto refusal = co_await prepare_hold(in, e, request);
+      if (refusal)
+        co_return co_await write(answer_for(*refusal, h), in);
     }
-    patience p{wait, [this] { return client_.has_gone(); }};
-    e.pass = co_await thread_.door.judge(*rule, h, client.text(), e.forwarded_for, p);
+    e.pass = co_await thread_.door.judge(request);
     if (e.pass.passes() && !take_key_of_visit(e))
       e.pass.answer = answer_for(trouble::key_used, h);
-    if (e.pass.passes() && (!wait || !client_.has_gone()))
+    if (e.pass.passes() && (!wait || !client_.has_gone())) {
+      e.on_activity = thread_.door.renewal_for(request, e.pass, client_.io().socket().get_executor());
       co_return co_await forward(in, e);
+    }
     e.release_keys(thread_.shared.memory);
-    co_return e.pass.passes() ? false : co_await write(std::move(*e.pass.answer), in);
+    if (e.pass.passes())
+      co_return false;
+    co_return co_await write(std::move(*e.pass.answer), in);
+  }
+
+  /// For an unsafe request that asks to be held: reads its body and takes its Idempotency-Key. One that cannot be held may
+  /// still pass at once. Returns why the request is refused, if it is.
+  asio::awaitable<std::optional<trouble>> prepare_hold(request_parser& in, upstream_request& e,
+                                                       access_request& request) {
+    const auto& h = in.get();
+    const auto& event = request.rule.event;
+    auto key = text_of(h["Idempotency-Key"]);
+    if (key.empty()) {
+      request.hold_obstacle = trouble::key_missing;
+      co_return std::nullopt;
+    }
+    if (in.content_length().value_or(0) > held_body_bytes_max) {
+      request.hold_obstacle = trouble::too_large;
+    } else {
+      e.body = co_await client_.read_body(in);
+      if (!e.body)
+        co_return trouble::too_large;
+    }
+    e.key = event + '\n' + key;
+    auto name = thread_.shared.memory.name_of(event, h);
+    if (!take_key(e, visitor_of(h, event, name.empty() ? e.client : name)))
+      co_return trouble::key_used;
+    co_return std::nullopt;
   }
 
   /// False: this visitor has used the key for another request. Other visitors may have the same key.

@@ -16,13 +16,23 @@ struct settings {
   std::string certificate; // PEM; empty: plain HTTP
   std::string key;
   std::vector<host_port> nodes; // of Sluice, for HTTP
-  std::vector<line_rule> rules;
-  web_address site; // of what no rule covers
+  std::string lines;            // --lines
+  std::string exemptions;       // --exempt
+  std::string rules_file;       // empty: none
+  rule_set rules;               // from those three, at the start
+  bool accepts_unsafe = false;  // an unsafe request that gets a place, and is not forwarded, is answered 202
+  web_address site;             // of what no rule covers
   std::vector<http::address_range> trusted_proxies;
   std::chrono::seconds site_patience{60}; // until a site begins to answer
+  std::string site_ca_file;               // PEM; empty: HTTPS sites are verified with the system's CAs
+  std::string site_tls_name;              // in the certificate of `site`; empty: its host
+  std::chrono::seconds drain_timeout{30}; // how long a stopping gate waits for requests in flight
   std::size_t connections_max = 10'000;
   unsigned threads = 1;
 };
+
+/// Reads the rules of the command line and of `rules_file`. Empty: `why` says what is wrong.
+std::optional<rule_set> load_rules(const settings& s, std::string& why);
 
 /// Where people find the waiting page, and pages the node's files and its API.
 inline constexpr std::string_view line_path = "/line/";

@@ -38,7 +38,18 @@ TEST_CASE("gate: a pass is good for one event, one epoch and one cluster, as it 
     CHECK_FALSE(here.verify(other, {7}));
     CHECK_FALSE(here.verify(text.substr(0, i), {7}));
   }
-  CHECK(here.cookie("shop", pass) == "__Host-sluice-shop=" + text + "; Path=/; Secure; HttpOnly; SameSite=Lax");
+  CHECK(here.cookie("shop", pass) == "__Host-sluice-shop=" + text + "; Path=/; Secure; HttpOnly; SameSite=None");
+}
+
+TEST_CASE("gate: the device in a pass can be neither changed nor removed", "[http]") {
+  gate_seal here{new_ring(), 1};
+  auto named = pass;
+  named.device = "d-00c0ffee00c0ffee";
+  auto text = here.sign(named);
+  CHECK(here.verify(text, {7}).value().device == named.device);
+  auto at = text.find(named.device);
+  for (const auto* other : {"", ".", "d-00c0ffee00c0ffef."})
+    CHECK_FALSE(here.verify(std::string{text}.replace(at, named.device.size() + 1, other), {7}));
 }
 
 TEST_CASE("gate: the way back is on the same site, however it was written", "[http]") {

@@ -134,7 +134,7 @@ class OwnGate(PageTest):
         for to in (f"/.//{other}/", f"%2Fa%2F..%2F%2F{other}"):
             self.browser.open(f"{self.url}/line/?to={to}#/event/shop")
             self.browser.wait_text("Join the line")
-            self.assertEqual(self.browser.run("return import('./pages/way_back.js').then((m) => m.wayBack('shop'))"), "/")
+            self.assertEqual(self.browser.run("return sessionStorage.getItem('sluice.back.shop')"), None)
         self.wait_phase()
         self.browser.press("button", "Join the line")
         self.browser.wait_text("Lamps", "h1")
@@ -147,17 +147,40 @@ class OwnGate(PageTest):
         self.stack.act("shop", "open")
         self.browser.wait_text("Lamps", "h1")
 
+    def test_a_browser_without_cookies_is_told_why_and_takes_no_place(self):
+        self.stack.enter("shop", None)
+        self.browser.cdp("Emulation.setDocumentCookieDisabled", disabled=True)
+        self.addCleanup(self.browser.cdp, "Emulation.setDocumentCookieDisabled", disabled=False)
+        self.browser.open(self.url + "/lamps")
+        self.browser.wait_text("This site needs cookies")
+        self.assertEqual(self.browser.run("return fetch('api/v1/events/shop/status').then((r) => r.json())")["waitingUsers"], 0)
+
+    def test_a_turn_won_in_an_embedded_queue_opens_the_gate(self):
+        """From a page of the site's other origin."""
+        other = f"http://127.0.0.1:{self.site.server_port}"
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="renewed", origins=[other],
+                             admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 60})
+        self.browser.open(other)
+        self.browser.run("""addEventListener('turn', () => location.assign(`${arguments[0]}/lamps`));
+            document.body.innerHTML = '<sluice-line event="shop"></sluice-line>';
+            document.head.append(Object.assign(document.createElement('script'), { src: `${arguments[0]}/line/embed.js` }));""", self.url)
+        button = "document.querySelector('sluice-line').shadowRoot?.querySelector('button')"
+        self.browser.wait(lambda: self.browser.run(f"return Boolean({button})"), "the way in")
+        self.browser.run(f"{button}.click()")
+        self.browser.wait_text("Lamps", "h1")
+        self.assertEqual(self.browser.run("return location.href"), self.url + "/lamps")
+
     def test_a_page_and_a_form(self):
         inside, _ = self.stack.enter("shop", None)
         self.browser.size(360, 740, mobile=True)
-        self.browser.open(self.url + "/lamps?colour=green")
+        self.browser.open(self.url + "/lamps?colour=green#sizes")
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
         self.look("56-own-gate-line")
         self.browser.click(".brand")
         self.assertEqual(self.browser.text(".place"), "1")  # it leads nowhere else
         self.stack.complete("shop", inside)
         self.browser.wait_text("Lamps", "h1")
-        self.assertIn("/lamps?colour=green", self.browser.run("return location.href"))
+        self.assertEqual(self.browser.run("return location.href"), self.url + "/lamps?colour=green#sizes")
         self.browser.type("input", "two & a half")
         self.browser.press("button", "Order")
         self.browser.wait_text("Ordered: lamps=two+%26+a+half", "body")
@@ -233,7 +256,8 @@ class Embedded(PageTest):
         self.stack.complete(self.event, self.browser.run(own))  # the seat goes back with the visit
         self.browser.reload()
         self.browser.wait(lambda: "has ended" in line(), "the end of the visit")
-        self.assertFalse(self.browser.run("return 'source' in document.querySelector('sluice-line')"), "no stream for an ended ticket")
+        loaded = self.browser.run("return performance.getEntriesByType('resource').map((entry) => entry.name)")
+        self.assertEqual([name for name in loaded if "/stream" in name], [], "no stream for an ended ticket")
         self.no_complaints(["favicon"])
         self.stack.put_event(**{**SMALL, "id": self.event, "identity": "anonymous"})
         self.browser.run("localStorage.clear()")

@@ -203,15 +203,15 @@ class Gate(Case):
     def assert_sent_to_line(self, answer, back):
         self.assertEqual(answer.status, 302, answer)
         address = urllib.parse.urlsplit(answer.headers["Location"])
-        self.assertEqual((address.path, address.fragment), ("/line/", "/event/shop"))
+        self.assertEqual((address.path, address.fragment), ("/line/", ""))  # the browser keeps its own fragment
         name, _, to = address.query.partition("&to=")
         self.assertEqual((name, to if to.startswith("/") else urllib.parse.unquote(to)), ("event=shop", back))
 
     def test_one_enters_and_the_next_waits(self):
         for first in self.each():
-            self.assert_sent_to_line(first.open("/basket?item=7&size=XL%20wide"), "/basket?item=7&size=XL%20wide")
             first.join()
             first.claim()
+            self.assert_sent_to_line(Visitor(first.node).open("/basket?item=7&size=XL%20wide"), "/basket?item=7&size=XL%20wide")
             self.assertIn(b"the shop: GET /basket?item=7&size=XL%20wide", first.open("/basket?item=7&size=XL%20wide").body)
             self.assertIn(b"the shop: POST /order two of them", first.open("/order", "POST", b"two of them").body)
             second = Visitor(first.node)
@@ -224,9 +224,28 @@ class Gate(Case):
             wait_for(lambda: not first.is_inside(), 10, "whoever has left is outside")
             self.assertEqual(second.http.post(second.base + "/queue/complete", {}, second.token).status, 204)
 
+    def test_with_room_to_spare_nobody_sees_the_queue(self):
+        self.put(maxActiveUsers=20)
+        tickets = set()
+        for visitor in self.each():
+            told = visitor.open("/order", "POST", b"a hat")
+            self.assertEqual(told.body, b"the shop: POST /order a hat")
+            self.assertIn("private", told.headers["Cache-Control"])
+            visitor.keep(told)
+            tickets.add(visitor.cookies["__Host-sluice-shop"].partition(".")[0])
+            told = visitor.open("/thanks")
+            self.assertEqual((told.status, told.headers["Set-Cookie"], told.headers["Cache-Control"]), (200, None, None))
+        self.assertEqual(len(tickets), len(self.running))
+
+    def test_a_form_that_is_not_forwarded_does_not_look_delivered(self):
+        self.node.act("shop", "pause")
+        for visitor in self.each():
+            for accept in ("text/html", "*/*"):
+                self.assertIn(visitor.open("/order", "POST", b"a hat", Accept=accept).status, (401, 403, 429))
+
     def test_a_visit_lasts_as_long_as_the_site_is_used(self):
         """Through all proxies at once: only time shows it."""
-        self.put(maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS)
+        self.put(maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS, mode="always")
         users, idlers = [], []
         for front in self.running:
             users.append(Visitor(front))
@@ -241,7 +260,7 @@ class Gate(Case):
             time.sleep(0.2)
         for visitor in idlers:
             self.assertFalse(visitor.is_inside(), visitor.node.program)
-        self.put("fixed", maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS)
+        self.put("fixed", maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS, mode="always")
         for visitor in users:
             wait_for(lambda v=visitor: not v.is_inside(), 3 * ACTIVE_SECONDS, "a fixed time ends in the middle of it", 0.2)
 
@@ -314,7 +333,7 @@ class Gate(Case):
             wait_for(visitor.is_inside, 5, "nobody has to queue")
 
     def test_links_without_javascript_keep_event_language_and_way_back(self):
-        self.put(maxActiveUsers=20)
+        self.put(maxActiveUsers=20, mode="always")
         wanted = "/basket?item=7&lang=ko&event=other"
         for visitor in self.each():
             here = "/line/?" + urllib.parse.urlsplit(visitor.open(wanted).headers["Location"]).query
@@ -370,8 +389,8 @@ class Gate(Case):
         told = self.node.ctl("--json", "cluster", "renew-keys")
         self.assertEqual(told.returncode, 0, told)
         self.assertIn("new keys", json.loads(told.stdout)["result"])
-        after = wait_for(lambda: len(k := self.node.client().get("/.well-known/jwks.json").json["keys"]) == 2 and k, 10, "a new key")
-        self.assertEqual(after[1], before[0])
+        after = wait_for(lambda: len(k := self.node.client().get("/.well-known/jwks.json").json["keys"]) == 3 and k, 10, "a new key")
+        self.assertEqual(after[:2], before[::-1], "the announced key signs now")
         self.assertEqual(status(customer.admission), 200, "what was signed before stays good")
         late = Customer(self.node, "elsewhere").enter()
         self.assertNotEqual(late.admission.split(".")[0], head)

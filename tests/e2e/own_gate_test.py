@@ -72,7 +72,7 @@ class Shop(http.server.BaseHTTPRequestHandler):
             return None
         return self.send(b"the shop", ETag='"1"')
 
-    do_HEAD = do_GET
+    do_HEAD = do_OPTIONS = do_GET
 
     def do_POST(self):
         if self.path == "/refuse":  # without reading it
@@ -244,9 +244,7 @@ class Secure(OwnGateCase):
         gate = SecureGate(self.make_folder("secure"), self.site.server_address[1], self.node)
         self.programs.append(gate)
         visitor = Visitor(gate.start())
-        self.assertEqual(visitor.open("/").status, 302)
-        visitor.join()
-        visitor.claim()
+        visitor.keep(visitor.open("/"))
         self.assertEqual(visitor.open("/file").body, self.site.file)
         sent = os.urandom(1_000_000)
         self.assertEqual(visitor.open("/upload", "POST", sent).body.decode(), hashlib.sha256(sent).hexdigest())
@@ -311,6 +309,7 @@ class Waiting(OwnGateCase):
             self.assertEqual(order(X_Queue_Token=self.inside().token).status, 201, "another visitor may have the same key")
 
     def test_an_address_too_long_to_come_back_to(self):
+        self.put(admission={"mode": "always"})
         visitor = Visitor(self.gate)
         for length in (1_900, 21_850, 30_000):
             told = visitor.open("/?a=" + "+" * length)
@@ -327,8 +326,9 @@ class Waiting(OwnGateCase):
         self.program("first")()
         for _ in range(5):
             told = self.program(secrets.token_hex(4))("POST", "/upload", os.urandom(900_000))
-            self.assertEqual(told.status, 202)
-            self.assertTrue(told.headers["X-Queue-Token"])
+            self.assertEqual((told.status, told.json["code"]), (429, "NOT_ADMITTED"))
+            again = self.program("any")(X_Queue_Token=told.headers["X-Queue-Token"])
+            self.assertEqual(again.json["position"], told.json["position"])
 
     def test_a_place_shown_as_authorization_is_kept(self):
         self.program("first")()
@@ -338,6 +338,64 @@ class Waiting(OwnGateCase):
         self.assertEqual((told.status, told.headers["X-Queue-Token"]), (429, waiting.token))
         told = self.program("mine")(Authorization="Bearer of-the-shop")  # which the line does not know
         self.assertEqual((told.status, told.headers["X-Queue-Position"]), (202, "2"))
+
+
+class Deciding(OwnGateCase):
+    def gate_with(self, *options):
+        gate = OwnGate(self.make_folder(self._testMethodName), self.site.server_address[1], self.node.port, *options)
+        self.programs.append(gate)
+        return gate.start()
+
+    def test_a_program_that_ignores_its_tokens_takes_few_places(self):
+        self.node.act("shop", "pause")
+        client = self.gate_with("--queued-status", "202").client()
+        answers = [client.request("POST", "/hook", headers={"Idempotency-Key": secrets.token_hex(16)}, raw=b"a") for _ in range(10)]
+        self.assertEqual([told.status for told in answers], [202] * 4 + [429] * 6)
+        token = answers[-1].headers["X-Queue-Token"]
+        for _ in range(3):  # a client that returns its token gets one place, even if it never takes the newer token
+            self.assertEqual(client.get("/", X_Queue_Token=token).headers["X-Queue-Position"], "5")
+
+    def test_a_request_that_cannot_be_held_passes_while_there_is_room(self):
+        self.put(admission={"maxActiveUsers": 10})
+        self.assertEqual(self.program("any", Prefer="wait=20")("POST", "/order", b"a").status, 201)
+        self.assertEqual(self.program("any", Prefer="wait=20")("POST", "/order", b"a" * 70_000, Idempotency_Key="large").status, 201)
+
+    def test_a_preflight_gets_the_sites_head_but_not_its_page(self):
+        self.node.act("shop", "pause")
+        told = self.program("any")("OPTIONS", Origin="https://www.shop.example", Access_Control_Request_Method="PUT")
+        self.assertEqual((told.status, told.headers["ETag"], told.body), (200, '"1"', b""))
+
+    def test_exemptions_and_a_mistyped_event(self):
+        self.node.act("shop", "pause")
+        rules = self.folder / "gate.rules"
+        rules.write_text("/sale=sael\nexempt path=/hooks method=POST\n")
+        gate = self.gate_with("--rules", str(rules), "--exempt", "header=X-Staff:secret, address=192.0.2.0/24", "--trusted-proxy", "127.0.0.1")
+        visitor = Visitor(gate)
+        self.assertEqual([visitor.open("/hooks", "POST", b"a").status, visitor.open("/hooks").status], [201, 302])
+        for name, right, wrong in (("X-Staff", "secret", "guess"), ("X-Forwarded-For", "192.0.2.9", "192.0.2.9, 203.0.113.1")):
+            self.assertEqual([visitor.open("/", **{name: value}).status for value in (right, wrong)], [200, 302])
+        self.assertEqual(visitor.open("/line/?event=shop&to=%2F").headers["X-Robots-Tag"], "noindex")
+        told = gate.client().get("/line/readyz")
+        self.assertEqual(told.status, 503)
+        self.assertIn("/sale=sael", told.json["reasons"][0])
+        rules.write_text("/sale=shop\n")
+        wait_for(lambda: gate.client().get("/line/readyz").status == 200, 10, "the corrected file is read")
+        self.assertEqual(visitor.open("/hooks", "POST", b"a").status, 403)
+
+    def test_a_web_socket_renews_the_visit(self):
+        self.put(admission={"activeTtlSeconds": 5, "maxActiveUsers": 2})
+        idler = self.inside()
+        with socket.create_connection(("127.0.0.1", self.gate.port), 10) as s:
+            s.sendall(b"GET /ws HTTP/1.1\r\nHost: shop\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-Fetch-Site: same-origin\r\n"
+                      b"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n")
+            self.assertIn(b"Set-Cookie: __Host-sluice-shop=", s.recv(1000))
+            until = time.monotonic() + 10  # twice the visit's length
+            while time.monotonic() < until:
+                s.sendall(b"ping")
+                self.assertEqual(s.recv(1000), b"ping")
+                time.sleep(0.3)
+            self.assertEqual(idler.http.get(idler.base + "/queue", idler.token).json["state"], "EXPIRED")
+            self.assertEqual(self.node.stats("shop")["activeUsers"], 1)
 
 
 class Away(OwnGateCase):
@@ -371,7 +429,7 @@ class Away(OwnGateCase):
         self.assertEqual((told.status, told.headers["Content-Type"], told.json["code"]), (503, "application/problem+json", code))
 
     def test_without_a_node_the_file_decides(self):
-        self.put(gateWhenDown="open")
+        self.put(gateWhenDown="open", admission={"mode": "always"})
         self.assertEqual(self.program("any", **BROWSER)().status, 302)
         unused = OwnGate(self.make_folder("unused"), self.site.server_address[1], self.node.port).start()
         self.programs.append(unused)
@@ -382,7 +440,7 @@ class Away(OwnGateCase):
         self.node.start()
         wait_for(lambda: "gate.passed-unasked event=shop requests=1" in (self.program("any", **BROWSER)(), self.gate.log_text())[1], 5, "it tells")
         self.assertIn("requests=1 clients=127.0.0.1 ", self.gate.log_text())
-        self.put(gateWhenDown="closed")
+        self.put(gateWhenDown="closed", admission={"mode": "always"})
         self.assertEqual(self.program("any", **BROWSER)().status, 302)
         self.node.kill()
         self.assert_problem_here(self.program("any")(), "NODE_NOT_READY")

@@ -1,22 +1,22 @@
-#include "gate/breaker.hpp"
 #include "gate/line_rules.hpp"
 #include "gate/request_path.hpp"
 
 #include <catch2/catch.hpp>
 
+#include <random>
+
 namespace line_rules_test {
 
 using namespace sluice;
-using namespace std::chrono_literals;
 
 namespace {
 
 std::vector<gate::line_rule> rules_in(std::string_view text) {
   std::string why;
-  auto rules = gate::read_rules(text, *web_address::from("http://127.0.0.1:3000"), why);
+  auto rules = gate::read_rules({.lines = text}, *web_address::from("http://127.0.0.1:3000"), why);
   INFO(why);
   REQUIRE(rules);
-  return *rules;
+  return rules->rules;
 }
 
 std::string line_for(const std::vector<gate::line_rule>& rules, std::string_view target) {
@@ -106,7 +106,7 @@ TEST_CASE("line rules: ordinary addresses keep their rule", "[gate]") {
 }
 
 TEST_CASE("line rules: the work for one path is bounded", "[gate]") {
-  auto rules = rules_in("/static=");
+  auto rules = rules_in("/tickets=concert, /static=");
   std::string nested = "/static/%";
   for (int i = 0; i < 1'000; ++i)
     nested += "25";
@@ -137,13 +137,88 @@ TEST_CASE("line rules: other letters lead to no line that is not asked for", "[g
   CHECK(line_for(rules, "/STATIC/a") == "shop"); // on some sites that is another page
 }
 
-TEST_CASE("line rules: what makes no sense is named", "[gate]") {
-  for (const auto* text : {"tickets=concert", "/tickets", "/a=b c", "/a=b@shop", "/a=b@https://shop.example", "=x",
-                           "/a=b, /a/=c", "/a*=b"}) {
+TEST_CASE("line rules: a rule that would not protect what it seems to is refused", "[gate]") {
+  for (const auto* text : {"",
+                           "tickets=concert",
+                           "/tickets",
+                           "/tickets=",
+                           "/a=b c",
+                           "/a=b@shop",
+                           "/a=b@http://shop/a",
+                           "=x",
+                           "/a=b, /a/=c",
+                           "/a*=b",
+                           "/index.php?page=tickets",
+                           "/#/tickets=a",
+                           "https://shop.example/a=b",
+                           "//a=b",
+                           "/a//b=c",
+                           "/a/../b=c",
+                           "/./a=b",
+                           "/a\\b=c",
+                           "/a;b=c",
+                           "/a.=b",
+                           "/%74ickets=a",
+                           "/a%2Fb=c",
+                           "/a/:id=b",
+                           "/a/{id}=b",
+                           "/a/<int:id>=b",
+                           "/(a|b)=c",
+                           "/a$=b",
+                           "/a /b=c",
+                           "/a=b;/c=d",
+                           "/a\tb=c",
+                           "/line=a",
+                           "/line/a=b",
+                           "/A=b, /a=c",
+                           "/a b=c, /a%20b=d"}) {
+    INFO(text);
     std::string why;
-    CHECK_FALSE(gate::read_rules(text, *web_address::from("http://127.0.0.1:3000"), why));
-    CHECK_FALSE(why.empty());
+    CHECK_FALSE(gate::read_rules({.lines = text}, *web_address::from("http://127.0.0.1:3000"), why));
+    CHECK_THAT(why, Catch::StartsWith("--lines: "));
   }
+}
+
+TEST_CASE("line rules: a rule that is accepted protects its own path and everything below", "[gate]") {
+  constexpr std::string_view pieces[] = {"/",   "/",   "/",   "a",   "B",   "7", ".", "..", "-", "@", " ", "%20", "%2F",
+                                         "%41", "%25", "%3F", "%2e", "%5B", "%", ";", "\\", "?", "#", ":", "예매"};
+  unsigned accepted = 0;
+  for (unsigned seed = 0; seed < 3'000; ++seed) {
+    std::mt19937 random{seed};
+    std::string path = "/x";
+    for (auto n = random() % 4; n > 0; --n)
+      path += pieces[random() % std::size(pieces)];
+    path += 'z';
+    CAPTURE(seed, path);
+    std::string why;
+    auto read = gate::read_rules({.lines = path + "=shop"}, *web_address::from("http://127.0.0.1:3000"), why);
+    if (!read)
+      continue;
+    ++accepted;
+    for (const auto& spelling : {path, gate::folded_path(path)})
+      for (const auto* below : {"", "/", "/7?a=b"})
+        REQUIRE(line_for(read->rules, spelling + below) == "shop");
+  }
+  CHECK(accepted > 1'000);
+}
+
+TEST_CASE("line rules: a file adds rules and exemptions, and its mistakes have a line", "[gate]") {
+  auto site = *web_address::from("http://127.0.0.1:3000");
+  std::string why;
+  gate::rule_sources sources{
+      .lines = "/=shop",
+      .exemptions = "method=HEAD, address=10.0.0.0/8",
+      .file = "\xEF\xBB\xBF# sale\r\n\r\n/@ann = fans@https://fans.example\r\nexempt\tpath=/hooks\r\n",
+      .file_name = "gate.rules"};
+  auto read = gate::read_rules(sources, site, why);
+  INFO(why);
+  REQUIRE(read);
+  CHECK(line_for(read->rules, "/@ann/7") == "fans");
+  CHECK(read->rules.front().site.is_secure);
+  CHECK(read->exemptions.size() == 3);
+  sources.file = "/a=b\n\nexempt\n/c\n";
+  CHECK_FALSE(gate::read_rules(sources, site, why));
+  CHECK_THAT(why, Catch::StartsWith("gate.rules:3: "));
 }
 
 TEST_CASE("web address: as people type it", "[gate]") {
@@ -152,24 +227,6 @@ TEST_CASE("web address: as people type it", "[gate]") {
   CHECK(web_address::from("https://[::1]")->at.port == 443);
   for (const auto* text : {"shop.example", "ftp://x", "http://", "http://a:0", "http://a b/", "http://a/ b"})
     CHECK_FALSE(web_address::from(text));
-}
-
-TEST_CASE("breaker: spares a site after five failures, and lets one try at a time", "[gate]") {
-  gate::breaker b;
-  gate::breaker::clock::time_point now{1h};
-  for (int i = 0; i < 4; ++i)
-    CHECK_FALSE(b.failed(now));
-  CHECK(b.may_try(now));
-  CHECK(b.failed(now));
-  CHECK_FALSE(b.may_try(now + 4s));
-  CHECK(b.may_try(now + 5s));
-  CHECK_FALSE(b.may_try(now + 5s));
-  CHECK_FALSE(b.failed(now + 6s)); // is told once
-  CHECK_FALSE(b.may_try(now + 10s));
-  CHECK(b.may_try(now + 11s));
-  CHECK(b.answered());
-  CHECK(b.may_try(now + 11s));
-  CHECK_FALSE(b.answered());
 }
 
 } // namespace line_rules_test

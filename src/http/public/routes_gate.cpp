@@ -1,53 +1,145 @@
-// The gate for a site that stays as it is: its proxy asks here, for every request, whether whoever sends it is inside.
+// The gate check: a site's proxy asks here, for every request, whether its sender may pass.
 #include "auth/gate_pass.hpp"
+#include "core/hash.hpp"
+#include "http/gate_cookie.hpp"
+#include "http/instant_entry.hpp"
 #include "http/presence.hpp"
 #include "http/routes.hpp"
 #include "http/ticket_calls.hpp"
 #include "net/way_back.hpp"
+#include "views/site_access.hpp"
 
 namespace sluice::http::routes {
 
 namespace {
 
-/// Whose visit the request belongs to, as its cookie or token says, and when that was given; no ticket: nobody's.
-gate_pass pass_of(bridge& b, const call_ptr& c) {
-  auto event = c->event->number();
+/// What a request shows of its place in this event.
+struct gate_credentials {
+  std::optional<gate_pass> pass;
+  std::optional<claims> token;
+  ticket_number visit; // that one of them names, and that is running
+
+  ticket_number ticket() const { return token ? token->ticket : pass ? pass->ticket : ticket_number{}; }
+};
+
+gate_credentials credentials_of(bridge& b, const call_ptr& c) {
+  gate_credentials shown;
+  auto note_visit = [&](ticket_number& ticket, wall_time given) {
+    ticket = c->event->current(ticket);
+    if (is_fresh_pass(given, b.clock().wall()) ||
+        c->event->with_board([&](const auto& board) { return board.is_inside(ticket); }))
+      shown.visit = ticket;
+  };
   if (auto cookie = c->req.cookie_named(gate_cookie(c->plan->definition().id)); !cookie.empty())
-    if (auto pass = b.auth().gate().verify(cookie, event))
-      return {event, c->event->current(pass->ticket), pass->given};
-  if (auto who = b.auth().recognise(*c))
-    return {event, c->event->current(who->ticket), who->is == claims::kind::admission ? who->issued : wall_time{}};
-  return {event, {}, {}};
+    shown.pass = b.auth().gate().verify(cookie, c->event->number());
+  if (shown.pass)
+    note_visit(shown.pass->ticket, shown.pass->given);
+  if (shown.visit)
+    return shown;
+  shown.token = b.auth().recognise(*c);
+  if (!shown.token && !c->req.authorization.empty() && !c->req.queue_token.empty()) {
+    c->req.authorization.clear(); // it is meant for the site
+    shown.token = b.auth().recognise(*c);
+  }
+  if (shown.token)
+    note_visit(shown.token->ticket, shown.token->is == claims::kind::admission ? shown.token->issued : wall_time{});
+  return shown;
 }
 
-/// A browser goes to the waiting page and comes back from there; whatever else asks gets the status.
-void turn_away(bridge& b, const call_ptr& c, errc why, std::string_view detail, const ticket_view* place) {
+/// The proxy passes the check's Set-Cookie on to the visitor. Without that, every request would begin a visit.
+bool may_begin_visit(const call& c) {
+  return c.req.parameter("enter") == "1";
+}
+
+bool is_blocked_at_gate(bridge& b, const call_ptr& c, const caller& who, const gate_credentials& shown) {
+  if (b.filter().check_block_list(*c, who))
+    return true;
+  return shown.pass && !shown.pass->device.empty() &&
+         b.filter().check_block_list(*c, {who.event, {}, shown.pass->device, who.address});
+}
+
+/// A page view goes to the waiting page, and comes back from there. Any other request gets the status: a redirected form
+/// would end in a 200, and look delivered.
+response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_view detail) {
   auto page = c->req.parameter("page").value_or("");
-  bool goes_to_page = is_own_path(page) && c->req.accept.find("text/html") != std::string::npos;
+  const auto& verb = c->req.forwarded_method;
+  bool is_page_view =
+      c->req.accept.find("text/html") != std::string::npos && (verb.empty() || verb == "GET" || verb == "HEAD");
+  if (!is_own_path(page) || !is_page_view)
+    return problem(why, detail, c->request_id, c->req.path);
+  const auto& from = c->req.forwarded_uri;
+  const auto& id = c->plan->definition().id;
+  auto location = page + "?event=" + id;
+  if (is_own_path(from))
+    location += "&to=" + percent_encoded(from);
+  // A Location without a fragment lets the browser keep the visitor's own.
+  if (!is_own_path(from) || !may_begin_visit(*c) || !has_current_gate(b))
+    location += "#/event/" + id;
   response r;
-  if (goes_to_page) {
-    r.status = 302;
-    const auto& from = c->req.forwarded_uri;
-    const auto& id = c->plan->definition().id;
-    r.field("Location", page + "?event=" + id + (is_own_path(from) ? "&to=" + percent_encoded(from) : std::string{}) +
-                            "#/event/" + id);
-  } else {
-    r = problem(why, detail, c->request_id, c->req.path);
-  }
-  if (place != nullptr) {
-    if (!c->event->is_stale())
-      r.field("X-Queue-Position", std::to_string(place->users_ahead + 1));
-    r.field("Retry-After", std::to_string((poll_after_ms(*place) + 999) / 1000));
-  }
+  r.status = 302;
+  r.field("Location", location).field("X-Robots-Tag", "noindex");
+  return r;
+}
+
+void send_to_queue(bridge& b, const call_ptr& c, bool has_room) {
+  auto r = gate_refusal(b, c, errc::unauthenticated, "join the queue and claim your turn first");
+  if (has_room)
+    r.field("X-Gate-Room", "true");
+  if (has_current_gate(b))
+    r.field("X-Gate-Fragment", "keep");
   b.answer(c, std::move(r));
 }
 
-void let_pass(bridge& b, const call_ptr& c, ticket_number t) {
+void keep_waiting(bridge& b, const call_ptr& c, const ticket_view& place) {
+  auto r = gate_refusal(b, c, errc::not_admitted, "the turn has not come yet");
+  if (!c->event->is_stale())
+    r.field("X-Queue-Position", std::to_string(place.users_ahead + 1));
+  r.field("Retry-After", std::to_string((poll_after_ms(place) + 999) / 1000));
+  b.answer(c, std::move(r));
+}
+
+response gate_approval(ticket_number ticket) {
   response r;
   r.status = 204;
-  if (t)
-    r.field("X-Queue-Ticket", std::to_string(t.value));
-  b.answer(c, std::move(r));
+  if (ticket)
+    r.field("X-Queue-Ticket", std::to_string(ticket.value));
+  return r;
+}
+
+/// Counts the request as a use of the visit, and tells the proxy how often a lasting connection must ask again.
+response use_visit(const call_ptr& c, ticket_number visit) {
+  const auto& d = c->plan->definition();
+  auto r = gate_approval(visit);
+  if (d.gate == domain::gate_mode::renewed) {
+    c->event->visits_used().used(visit);
+    r.field("X-Gate-Renew-Ms", std::to_string(std::uint64_t{d.admission.active_ttl_seconds} * 1'000 / 4));
+  }
+  return r;
+}
+
+void admit_visitor(bridge& b, const call_ptr& c, const caller& who, ticket_number visit) {
+  auto client = gate_client(who, c->req);
+  if (!c->event->visit_clients().admit(visit, hash_of(client.network.text(), client.agent), b.clock().steady())) {
+    // Not a redirect: the waiting page would claim the same visit, and send the visitor back here.
+    auto r = problem(errc::forbidden, "too many clients use this visit at once; each must join the queue by itself",
+                     c->request_id, c->req.path);
+    return b.answer(c, std::move(r));
+  }
+  c->event->new_visitors().confirm(visit);
+  b.answer(c, use_visit(c, visit));
+}
+
+void admit_newcomer(bridge& b, const call_ptr& c, const caller& who) {
+  enter_at_once(b, c, who, [&b, c](const instant_visit& visit) {
+    if (!visit.ticket)
+      return send_to_queue(b, c, true);
+    auto r = use_visit(c, visit.ticket);
+    give_gate_pass(b, c, visit.ticket, r);
+    r.field("X-Gate-Cache-Control", "private, no-cache");
+    if (!visit.token.empty())
+      r.field("X-Queue-Token", visit.token);
+    b.answer(c, std::move(r));
+  });
 }
 
 void gate(bridge& b, const call_ptr& c) {
@@ -62,36 +154,33 @@ void gate(bridge& b, const call_ptr& c) {
   // tells the built-in gate to look for a better node.
   bool fails_open =
       d.gate_when_down == domain::gate_failure::open && b.services().node.health->is_leaderless(c->event->number());
-  if (fails_open || c->event->is_stale())
+  bool is_stale = c->event->is_stale();
+  if (fails_open || is_stale)
     c->limit_fields += "X-Stale: true\r\n";
-  if (!b.services().models.bans()->empty())
-    if (auto blocked = b.filter().check_block_list(*c, b.filter().caller_of(*c, {})))
-      return turn_away(b, c, errc::client_blocked, "blocked for a while", nullptr);
-  if (d.admission.mode == domain::admission_mode::off)
-    return let_pass(b, c, {}); // nobody has to queue
-  auto pass = pass_of(b, c);
-  bool is_inside = pass.ticket && c->event->with_board([&](const auto& board) { return board.is_inside(pass.ticket); });
-  if (is_inside || (pass.ticket && is_fresh_pass(pass.given, b.clock().wall()))) {
-    if (d.gate == domain::gate_mode::renewed)
-      c->event->visits_used().used(pass.ticket);
-    return let_pass(b, c, pass.ticket);
-  }
+  auto who = b.filter().caller_of(*c, {});
+  auto shown = credentials_of(b, c);
+  if (is_blocked_at_gate(b, c, who, shown))
+    return b.answer(c, gate_refusal(b, c, errc::client_blocked, "blocked for a while"));
+  if (d.admission.mode == domain::admission_mode::off && c->event->with_board(is_open_to_all))
+    return b.answer(c, gate_approval({}));
+  if (shown.visit)
+    return admit_visitor(b, c, who, shown.visit);
+  auto ticket = shown.ticket();
   if (fails_open) {
-    auto who = b.filter().caller_of(*c, {});
-    auto client =
-        pass.ticket ? "ticket " + std::to_string(pass.ticket.value) : who.named_by(domain::limit_scope::address);
+    auto client = ticket ? "ticket " + std::to_string(ticket.value) : who.named_by(domain::limit_scope::address);
     c->event->passed_unchecked().note(client, b.clock().wall());
-    return let_pass(b, c, pass.ticket);
+    return b.answer(c, gate_approval(ticket));
   }
-  auto place = pass.ticket ? look_up(*c->event, pass.ticket) : std::nullopt;
+  auto place = ticket ? look_up(*c->event, ticket) : std::nullopt;
   if (place && place->state == domain::ticket_state::waiting) {
-    if (auto who = b.auth().recognise(*c)) {
-      who->ticket = c->event->current(who->ticket);
-      note_presence(b.partitions(), *c->event, *who);
-    }
-    return turn_away(b, c, errc::not_admitted, "the turn has not come yet", &*place);
+    if (shown.token)
+      note_presence(b.partitions(), *c->event, *shown.token);
+    return keep_waiting(b, c, *place);
   }
-  turn_away(b, c, errc::unauthenticated, "join the queue and claim your turn first", nullptr);
+  bool has_room = !is_stale && c->event->with_board(has_room_now);
+  if (has_room && may_begin_visit(*c))
+    return admit_newcomer(b, c, who);
+  send_to_queue(b, c, has_room);
 }
 
 } // namespace

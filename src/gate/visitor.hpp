@@ -1,0 +1,20 @@
+// What a request's head says about its sender. Pure functions.
+#pragma once
+
+#include "gate/access_check.hpp"
+#include "gate/head_rules.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace sluice::gate {
+
+client_kind kind_of_client(const head& h);
+
+/// A CORS preflight as browsers send it: without credentials, so it cannot show a pass, and without a body.
+bool is_preflight(const head& h);
+
+/// The event's pass as "NAME=VALUE"; empty if the request has none.
+std::string pass_cookie_in(const web::fields& h, std::string_view event);
+
+} // namespace sluice::gate

@@ -1,0 +1,22 @@
+// Gives a visitor the cookie that opens the gate.
+#pragma once
+
+#include "http/bridge.hpp"
+
+namespace sluice::http {
+
+/// Whether every node reads passes that name a device, and serves a waiting page that keeps the visitor's URL fragment.
+inline bool has_current_gate(bridge& b) {
+  return b.services().models.catalogue()->feature_level >= 5;
+}
+
+/// Adds the pass for this visit of c->event to the response. The pass names the device that claimed the turn, because
+/// page views do not carry X-Device.
+inline void give_gate_pass(bridge& b, const call_ptr& c, ticket_number visit, response& r) {
+  gate_pass pass{c->event->number(), visit, b.clock().wall()};
+  if (has_current_gate(b))
+    pass.device = b.filter().caller_of(*c, {}).device;
+  r.field("Set-Cookie", b.auth().gate().cookie(c->plan->definition().id, pass));
+}
+
+} // namespace sluice::http

@@ -1,0 +1,23 @@
+// Begins a visit for a request that comes to the gate without one, while there is room and nobody waits.
+#pragma once
+
+#include "http/bridge.hpp"
+
+#include <functional>
+#include <string>
+
+namespace sluice::http {
+
+struct instant_visit {
+  ticket_number ticket{}; // none: the client must queue
+  std::string token{};    // the queue token; empty if the visit was begun for an earlier request
+};
+
+/// The client as `newcomers` and `pass_users` tell it from others.
+newcomers::client gate_client(const caller& who, const request& r);
+
+/// Calls `done`, unless the call is answered with an error or its client disconnects. Leaves no entry in the queue: a
+/// client that must wait joins by itself. Call it only if `has_room_now`.
+void enter_at_once(bridge& b, const call_ptr& c, const caller& who, std::function<void(const instant_visit&)> done);
+
+} // namespace sluice::http

@@ -1,0 +1,39 @@
+// When a request without a visit may reach the site behind a gate. Pure functions of the serving board.
+#pragma once
+
+#include "views/serving_board.hpp"
+
+#include <chrono>
+#include <cstdint>
+
+namespace sluice::http {
+
+/// How long a newcomer's request waits for the admission rate before it is sent to the queue.
+inline constexpr std::chrono::seconds instant_entry_wait{1};
+
+/// With `mode: off`, everybody passes without a visit, unless that would undo a pause or overtake people who wait.
+inline bool is_open_to_all(const serving_board& board) {
+  using enum domain::event_phase;
+  const auto& f = board.figures();
+  bool is_over = f.phase == closed || f.phase == sold_out; // whoever still waits will not be admitted
+  return is_over || (f.phase != paused && f.waiting <= board.away());
+}
+
+/// Whether the admission rate allows so many admissions within `instant_entry_wait`.
+inline bool is_within_rate(const serving_board& board, std::uint64_t admissions) {
+  return admissions * 60 <= std::uint64_t{board.figures().admission.users_per_minute} * instant_entry_wait.count();
+}
+
+/// Whether a newcomer can expect to be admitted at once: there is room, and nobody waits, except for other newcomers of
+/// the same moment. The event itself decides, and keeps the order.
+inline bool has_room_now(const serving_board& board) {
+  using enum domain::event_phase;
+  const auto& f = board.figures();
+  std::uint32_t ahead = f.waiting > board.away() ? f.waiting - board.away() : 0;
+  bool is_stock_short = f.servable > 0 && ahead + 1 >= f.servable;
+  return f.admission.mode == domain::admission_mode::automatic && (f.phase == open || f.phase == queueing) &&
+         std::uint64_t{f.active} + ahead < f.admission.max_active_users && !is_stock_short &&
+         (ahead == 0 || is_within_rate(board, ahead + 1));
+}
+
+} // namespace sluice::http

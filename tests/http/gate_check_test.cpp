@@ -1,0 +1,168 @@
+// The gate check, as a proxy calls it.
+#include "support/test_node.hpp"
+#include "views/newcomers.hpp"
+#include "views/pass_users.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace gate_check_test {
+
+using namespace sluice;
+using namespace sluice::test;
+using namespace std::chrono_literals;
+using Catch::Contains;
+
+namespace {
+
+struct gated_site {
+  test_node node;
+  std::string base = "/api/v1/events/shop";
+
+  /// An event that sells nothing. The arguments are JSON members.
+  void put(const std::string& admission, const std::string& more = R"("identity":"anonymous")") {
+    node.admin("PUT", "/events/shop",
+               R"({"id":"shop","name":"Shop","startsAt":"2031-05-01T20:00","gate":"renewed","admission":{)" +
+                   admission + "}," + more + "}");
+    node.pass(1s);
+  }
+
+  static header_fields from(unsigned host, header_fields more = {}) {
+    more.emplace_back("X-Forwarded-For", "203.0.113." + std::to_string(host));
+    return more;
+  }
+
+  /// Lets time pass until the check is answered, and until the board shows its effect.
+  http_response check(const header_fields& fields, const std::string& query = "?enter=1") {
+    auto pending = node.begin("GET", base + "/gate" + query, {}, {}, fields);
+    REQUIRE(node.within(2s, [&] { return pending->response().has_value(); }));
+    node.pass(200ms);
+    return *pending->response();
+  }
+
+  static header_fields pass_in(const http_response& r) {
+    auto cookie = r.field("Set-Cookie");
+    return {{"Cookie", cookie.substr(0, cookie.find(';'))}};
+  }
+
+  std::int64_t users(const char* kind) { return node.get(base + "/status").number(kind); }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(gated_site, "gate check: newcomers pass at once until the room is full", "[http][gate]") {
+  put(R"("maxActiveUsers":3)");
+  CHECK(check(from(1), "").status == 401); // this proxy would drop the cookie
+  for (int visitor = 1; visitor <= 3; ++visitor) {
+    auto first = check(from(1));
+    REQUIRE(first.status == 204);
+    CHECK(first.field("X-Queue-Ticket") == std::to_string(visitor));
+    CHECK_THAT(first.field("Set-Cookie"), Contains("SameSite=None"));
+    auto next = check(from(1, pass_in(first)));
+    CHECK(next.field("X-Queue-Ticket") == std::to_string(visitor));
+    CHECK(next.field("Set-Cookie").empty());
+  }
+  CHECK(check(from(1)).status == 401);
+  CHECK(users("/activeUsers") == 3);
+  CHECK(users("/waitingUsers") == 0);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a burst of newcomers waits for the rate, or leaves nothing behind",
+                 "[http][gate]") {
+  auto is_slow = GENERATE(false, true);
+  put(is_slow ? R"("usersPerMinute":2)" : R"("usersPerMinute":600)");
+  std::vector<std::unique_ptr<pending_request>> burst;
+  for (unsigned host = 1; host <= 5; ++host)
+    burst.push_back(node.begin("GET", base + "/gate?enter=1", {}, {}, from(host)));
+  node.pass(1500ms);
+  std::int64_t passed = 0;
+  for (const auto& pending : burst)
+    passed += pending->response().value().status == 204 ? 1 : 0;
+  CHECK(passed == (is_slow ? 1 : 5));
+  CHECK(users("/activeUsers") == passed);
+  CHECK(users("/waitingUsers") == 0);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a client without cookies neither fills the room nor skips the queue",
+                 "[http][gate]") {
+  put(R"("maxActiveUsers":10)");
+  CHECK_FALSE(check(from(1)).field("X-Queue-Token").empty());
+  for (int i = 0; i < 12; ++i) {
+    auto again = check(from(1));
+    CHECK(again.status == 204);
+    CHECK(again.field("X-Queue-Token").empty());
+  }
+  CHECK(users("/activeUsers") == 1);
+  for (int i = 0; i < 12; ++i)
+    CHECK(check(from(1, {{"User-Agent", "crawler " + std::to_string(i)}})).status == 204);
+  CHECK(users("/activeUsers") == http::newcomers::visits_per_network_max);
+  put(R"("maxActiveUsers":4)");
+  CHECK(check(from(1)).status == 401);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the event's rules", "[http][gate]") {
+  SECTION("everybody queues") {
+    put(R"("mode":"always")");
+  }
+  SECTION("a challenge") {
+    put({}, R"("identity":"anonymous","challenge":"at-join")");
+  }
+  SECTION("only servers join") {
+    put({}, R"("identity":"keyed")");
+  }
+  SECTION("a limit on joins") {
+    put({}, R"("identity":"anonymous","limits":[{"call":"join","per":"address","most":1,"seconds":600}])");
+    REQUIRE(check(from(1, pass_in(check(from(1))))).status == 204);
+  }
+  SECTION("a pause, even without a queue") {
+    put(GENERATE(R"("mode":"auto")", R"("mode":"off")"));
+    node.admin("POST", "/events/shop/actions/pause", "{}");
+    node.pass(1s);
+  }
+  SECTION("a buyer's browser needs its tokens") {
+    node.put_event("shop", {}, R"("gate":"fixed")");
+    node.pass(1s);
+  }
+  auto before = users("/activeUsers");
+  CHECK(check(from(1, {{"Accept", "text/html"}})).status == 401);
+  CHECK(users("/activeUsers") + users("/waitingUsers") == before);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a published pass admits only a few clients", "[http][gate]") {
+  put(R"("maxActiveUsers":1)");
+  auto first = check(from(1));
+  for (unsigned host = 1; host <= http::pass_users::clients_max; ++host)
+    CHECK(check(from(host, pass_in(first))).status == 204);
+  CHECK(check(from(99, pass_in(first))).problem() == "403 FORBIDDEN");
+  CHECK(check(from(99, {{"X-Queue-Token", first.field("X-Queue-Token")}})).problem() == "403 FORBIDDEN");
+  CHECK(check(from(1, pass_in(first))).status == 204);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: the site's own Authorization does not hide a token", "[http][gate]") {
+  put(R"("maxActiveUsers":1)");
+  auto token = check(from(1)).field("X-Queue-Token");
+  for (const auto* own : {"Basic YW5uOnNlY3JldA==", "Bearer of-the-site"})
+    CHECK(check(from(1, {{"Authorization", own}, {"X-Queue-Token", token}})).status == 204);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a blocked device's page views do not pass", "[http][gate]") {
+  put({});
+  auto first = check(from(1, {{"X-Device", "abc123def456"}}));
+  auto cookie = first.field("Set-Cookie");
+  auto device = cookie.substr(cookie.find(".d-") + 1, 18);
+  node.admin("POST", "/blocklist", R"({"client":"device:)" + device + "\"}");
+  node.pass(1s);
+  CHECK(check(from(2, pass_in(first))).problem() == "403 CLIENT_BLOCKED");
+  CHECK(check(from(1)).status == 204); // a neighbour
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: only a page view is redirected, and keeps its fragment", "[http][gate]") {
+  put(R"("mode":"always")");
+  auto with = [&](const char* verb, const char* query) {
+    return check({{"Accept", "text/html"}, {"X-Forwarded-Method", verb}, {"X-Forwarded-Uri", "/faq"}}, query);
+  };
+  CHECK(with("GET", "?page=/line/&enter=1").field("Location") == "/line/?event=shop&to=%2Ffaq");
+  CHECK(with("GET", "?page=/line/").field("Location") == "/line/?event=shop&to=%2Ffaq#/event/shop");
+  CHECK(with("POST", "?page=/line/&enter=1").status == 401);
+}
+
+} // namespace gate_check_test
