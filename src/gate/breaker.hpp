@@ -1,45 +1,60 @@
-// Spares a site that does not answer, and people the wait for it.
+// The circuit breaker: spares a site that is down further requests, and visitors the wait for it.
 #pragma once
 
-#include <atomic>
 #include <chrono>
-#include <cstdint>
+#include <cstddef>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 
 namespace sluice::gate {
 
-/// After a few failures in a row nobody is sent there for a while; then one request at a time tries. Thread-safe.
+/// Opens only on evidence about the whole site: connections that fail, or requests from different clients to different
+/// paths that all go unanswered. Pure: time comes in with the calls.
 class breaker {
 public:
-  using clock = std::chrono::steady_clock;
+  using time_point = std::chrono::steady_clock::time_point;
 
-  static constexpr unsigned failures_max = 5;
+  static constexpr std::size_t failures_max = 5;
   static constexpr std::chrono::seconds pause{5};
 
-  /// Whether a request may go there now.
-  bool may_try(clock::time_point now) {
-    if (failures_ < failures_max)
-      return true;
-    auto until = closed_until_.load();
-    if (now.time_since_epoch() < clock::duration{until})
-      return false;
-    auto next = (now + pause).time_since_epoch().count();
-    return closed_until_.compare_exchange_strong(until, next); // whoever is first tries
-  }
+  /// While the breaker is open, one request per pause may try.
+  bool may_try(time_point now);
+  /// Closes the breaker. What becomes of the request depends on its page, so that must not keep the breaker open.
+  void on_connected();
+  /// True: an outage has ended.
+  bool on_answered();
 
-  /// True: from now on it is spared.
-  bool failed(clock::time_point now) {
-    if (++failures_ < failures_max)
-      return false;
-    closed_until_ = (now + pause).time_since_epoch().count();
-    return failures_ == failures_max;
-  }
-
-  /// True: it was spared before.
-  bool answered() { return failures_.exchange(0) >= failures_max; }
+  // True: an outage has begun.
+  bool on_connect_failed(time_point now);
+  bool on_unanswered(time_point now, const std::string& client, std::string_view target);
 
 private:
-  std::atomic<unsigned> failures_{0};
-  std::atomic<clock::rep> closed_until_{0};
+  bool open(time_point now);
+
+  std::optional<time_point> next_try_; // set while open
+  bool is_outage_ = false;             // from the opening to the next response
+  std::size_t connect_failures_ = 0;
+  std::set<std::string> clients_; // of the unanswered requests that count
+  std::set<std::string> paths_;
+};
+
+/// A breaker for each site. Thread-safe.
+class site_breakers {
+public:
+  /// Calls `f` with the site's breaker.
+  template <class F>
+  auto with(const std::string& site, F f) {
+    std::lock_guard lock{lock_};
+    return f(all_[site]);
+  }
+
+private:
+  std::mutex lock_;
+  std::map<std::string, breaker> all_;
 };
 
 } // namespace sluice::gate

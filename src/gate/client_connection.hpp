@@ -9,11 +9,14 @@
 
 namespace sluice::gate {
 
+/// The most that a request may send if it waits for its turn at the gate.
+inline constexpr std::size_t held_body_bytes_max = std::size_t{64} * 1024;
+
 /// For one thread. The coroutines throw boost::system::system_error when the client disconnects.
 class client_connection {
 public:
-  client_connection(const shared_gate& shared, stream& client, bool is_spare)
-      : shared_{shared}, stream_{client}, is_spare_{is_spare} {}
+  client_connection(gate_thread& thread, stream& client, bool is_spare)
+      : thread_{thread}, stream_{client}, is_spare_{is_spare} {}
 
   stream& io() { return stream_; }
 
@@ -22,8 +25,6 @@ public:
   /// Reads the head of the next request. Returns false if the connection must end; a malformed request, or one over the
   /// connection limit, has then been answered.
   asio::awaitable<bool> read_head(request_parser& in);
-  /// Sends "100 Continue" if the client is waiting for it.
-  asio::awaitable<void> ask_for_body();
   /// Empty: the body is too large to keep in memory.
   asio::awaitable<std::optional<std::string>> read_body(request_parser& in);
   /// Returns false if the connection must end.
@@ -36,12 +37,11 @@ public:
   bool has_gone();
 
 private:
-  const shared_gate& shared_;
+  gate_thread& thread_;
   stream& stream_;
   beast::flat_buffer buffer_;
   bool is_spare_;
   bool is_unread_ = false; // the last request was not read to its end
-  bool expects_continue_ = false;
 };
 
 } // namespace sluice::gate

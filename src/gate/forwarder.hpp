@@ -4,6 +4,7 @@
 #include "gate/client_connection.hpp"
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,16 +13,19 @@ namespace sluice::gate {
 
 /// Where one request goes, and how far it has got.
 struct upstream_request {
-  const host_port* to = nullptr;
-  breaker* site = nullptr;        // null: it goes to a node
-  std::chrono::seconds timeout{}; // until the response begins
+  const web_address* site = nullptr; // null: it goes to a node
+  std::string client;                // the visitor's address
+  std::chrono::seconds timeout{};    // until the response begins
   std::string forwarded_for;
   bool is_from_trusted_proxy = false;
+  bool drops_response_body = false; // the client gets only the response's head
   verdict pass;
   std::optional<std::string> body; // if it has been read already
   std::string key;                 // event and Idempotency-Key, if it must not be forwarded twice
   std::vector<std::string> taken;  // that key under each name of its sender
   bool was_sent = false;           // at least in part
+  /// Called at most once a second while bytes pass in a WebSocket or a long body. May be empty.
+  std::function<void()> on_activity;
 
   /// A request that was never sent may be retried. Call this before answering the client.
   void release_keys(gate_memory& memory);

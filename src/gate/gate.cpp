@@ -1,11 +1,12 @@
 #include "gate/gate.hpp"
 
-#include "gate/answers.hpp"
 #include "gate/session.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -13,19 +14,20 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <latch>
 #include <stdexcept>
 #include <thread>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include <pthread.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
+#include <sys/stat.h>
 
 namespace sluice::gate {
 
 namespace {
-
-using port_share = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
 
 constexpr std::size_t spare_max = 200;
 
@@ -41,7 +43,7 @@ std::size_t most_connections(std::size_t wished) {
   return std::min(wished, possible);
 }
 
-std::shared_ptr<asio::ssl::context> load(const settings& s) {
+std::shared_ptr<asio::ssl::context> load_certificate(const settings& s) {
   auto tls = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
   try {
     tls->use_certificate_chain_file(s.certificate);
@@ -53,93 +55,188 @@ std::shared_ptr<asio::ssl::context> load(const settings& s) {
   return tls;
 }
 
+/// Inode, size and the time of the last change; zeros if the file is missing.
+using file_stamp = std::tuple<std::uint64_t, std::int64_t, std::int64_t, std::int64_t>;
+
+file_stamp stamp_of(const std::string& path) {
+  struct stat s {};
+
+  return ::stat(path.c_str(), &s) == 0 ? file_stamp{s.st_ino, s.st_size, s.st_ctim.tv_sec, s.st_ctim.tv_nsec}
+                                       : file_stamp{};
+}
+
+struct gate_worker {
+  explicit gate_worker(shared_gate& shared) : state{context, shared} {}
+
+  asio::io_context context{1};
+  gate_thread state;
+  std::thread thread;
+};
+
 } // namespace
 
 struct gate::machinery {
   explicit machinery(settings s) : shared{std::move(s)} {
-    shared.how.connections_max = most_connections(shared.how.connections_max);
+    for (unsigned i = 0; i < shared.how.threads; ++i)
+      workers.push_back(std::make_unique<gate_worker>(shared));
   }
 
-  asio::awaitable<void> accept(asio::io_context& context, asio::ip::tcp::acceptor& door, bool is_first) {
-    gate_thread mine{context, shared};
-    if (is_first)
-      for (const auto& rule : shared.how.rules)
-        if (!rule.event.empty())
-          asio::co_spawn(context, mine.door.look_at(rule), asio::detached);
-    for (;;) {
-      boost::system::error_code failed;
-      auto socket = co_await door.async_accept(context, asio::redirect_error(asio::use_awaitable, failed));
-      if (failed == asio::error::operation_aborted)
-        co_return;
-      if (failed) { // out of descriptors: whoever is here goes first
-        asio::steady_timer pause{context, std::chrono::milliseconds{100}};
-        co_await pause.async_wait(asio::use_awaitable);
-        continue;
-      }
-      bool is_spare = shared.connections >= shared.how.connections_max;
-      if (is_spare && shared.spare >= spare_max)
-        continue; // the socket closes
-      auto client = std::make_unique<stream>(std::move(socket), std::atomic_load(&certificate));
-      asio::co_spawn(context, serve(mine, std::move(client), is_spare), asio::detached);
+  /// One socket serves all threads. With one each (SO_REUSEPORT), a second gate could take over half of the visitors.
+  void listen() {
+    auto at = host_port_from(shared.how.listen).value();
+    asio::ip::tcp::endpoint where{asio::ip::make_address(at.host), at.port};
+    listener = std::make_unique<asio::ip::tcp::acceptor>(workers.front()->context);
+    try {
+      listener->open(where.protocol());
+      listener->set_option(asio::ip::tcp::acceptor::reuse_address{true});
+      listener->bind(where);
+      listener->listen();
+      listener->non_blocking(true);
+    } catch (const boost::system::system_error& e) {
+      throw std::runtime_error{"cannot listen at " + shared.how.listen + ": " + e.code().message()};
     }
+  }
+
+  /// Hands the connections to the threads in turn.
+  asio::awaitable<void> accept() {
+    error_code failed;
+    for (std::size_t turn = 0; !shared.is_draining; ++turn) {
+      auto& worker = *workers[turn % workers.size()];
+      asio::ip::tcp::socket socket{worker.context};
+      co_await listener->async_accept(socket, asio::redirect_error(asio::use_awaitable, failed));
+      if (!failed) {
+        start_session(worker, std::move(socket));
+      } else if (!shared.is_draining) { // out of descriptors: the open connections go first
+        asio::steady_timer pause{listener->get_executor(), std::chrono::milliseconds{100}};
+        co_await pause.async_wait(asio::use_awaitable);
+      }
+    }
+    // Closing the listener would reset the connections in its backlog.
+    failed.clear();
+    for (int left = asio::socket_base::max_listen_connections; left > 0 && !failed; --left) {
+      asio::ip::tcp::socket socket{workers.front()->context};
+      listener->accept(socket, failed);
+      if (!failed)
+        start_session(*workers.front(), std::move(socket));
+    }
+    listener->close(failed);
+    port_freed.count_down();
+  }
+
+  void start_session(gate_worker& worker, asio::ip::tcp::socket socket) {
+    bool is_spare = shared.connections >= shared.how.connections_max;
+    if (is_spare && shared.spare >= spare_max)
+      return; // the socket closes
+    auto client = std::make_unique<stream>(std::move(socket), std::atomic_load(&certificate));
+    asio::co_spawn(worker.context, serve(worker.state, std::move(client), is_spare), asio::detached);
+  }
+
+  void check_events() {
+    for (auto& worker : workers)
+      asio::post(worker->context, [&state = worker->state] { state.check_events(); });
   }
 
   shared_gate shared;
   std::shared_ptr<asio::ssl::context> certificate;
-  std::vector<std::unique_ptr<asio::io_context>> contexts;
-  std::vector<std::unique_ptr<asio::ip::tcp::acceptor>> doors;
-  std::vector<std::thread> threads;
+  std::vector<std::unique_ptr<gate_worker>> workers;
+  std::unique_ptr<asio::ip::tcp::acceptor> listener; // on the first thread
+  std::latch port_freed{1};
+  file_stamp rules_seen;  // at the last look
+  file_stamp rules_tried; // and at the last attempt to load it
 };
 
-gate::gate(settings s) : machinery_{std::make_unique<machinery>(std::move(s))} {
+gate::gate(settings s) {
+  s.connections_max = most_connections(s.connections_max);
+  machinery_ = std::make_unique<machinery>(std::move(s));
   auto& m = *machinery_;
   const auto& how = m.shared.how;
   if (!how.certificate.empty())
-    m.certificate = load(how);
-  auto at = host_port_from(how.listen).value();
-  asio::ip::tcp::endpoint where{asio::ip::make_address(at.host), at.port};
-  for (unsigned i = 0; i < how.threads; ++i) {
-    auto& context = *m.contexts.emplace_back(std::make_unique<asio::io_context>(1));
-    auto& door = *m.doors.emplace_back(std::make_unique<asio::ip::tcp::acceptor>(context));
-    try {
-      door.open(where.protocol());
-      door.set_option(asio::ip::tcp::acceptor::reuse_address{true});
-      if (how.threads > 1)
-        door.set_option(port_share{true});
-      door.bind(where);
-      door.listen();
-    } catch (const boost::system::system_error& e) {
-      throw std::runtime_error{"cannot listen at " + how.listen + ": " + e.code().message()};
-    }
-    where = door.local_endpoint(); // port 0: the same free one for all
-    asio::co_spawn(context, m.accept(context, door, i == 0), asio::detached);
-    m.threads.emplace_back([&context, i] {
+    m.certificate = load_certificate(how);
+  m.rules_tried = m.rules_seen = stamp_of(how.rules_file);
+  m.listen();
+  auto where = m.listener->local_endpoint();
+  m.check_events();
+  asio::co_spawn(m.workers.front()->context, m.accept(), asio::detached);
+  for (std::size_t i = 0; i < m.workers.size(); ++i)
+    m.workers[i]->thread = std::thread{[&context = m.workers[i]->context, i] {
       pthread_setname_np(pthread_self(), ("gate-" + std::to_string(i)).c_str());
+      auto keep_running = asio::make_work_guard(context);
       context.run();
-    });
-  }
+    }};
   spdlog::info("gate.ready listen={}:{} site={} lines={} nodes={}", where.address().to_string(), where.port(),
-               how.site.text(), how.rules.size(), how.nodes.size());
+               how.site.text(), how.rules.rules.size(), how.nodes.size());
 }
 
 gate::~gate() {
-  for (auto& context : machinery_->contexts)
-    context->stop();
-  for (auto& thread : machinery_->threads)
-    thread.join();
+  auto& m = *machinery_;
+  for (auto& worker : m.workers)
+    worker->context.stop();
+  for (auto& worker : m.workers)
+    worker->thread.join();
+  m.listener.reset();
+  for (auto& worker : m.workers)
+    worker.reset(); // in this order: the first thread's `accept` may hold a socket of another
 }
 
 std::string gate::reload_certificate() {
-  if (machinery_->shared.how.certificate.empty())
-    return {};
   try {
-    std::atomic_store(&machinery_->certificate, load(machinery_->shared.how));
-    spdlog::info("gate.certificate-read file={}", machinery_->shared.how.certificate);
+    std::atomic_store(&machinery_->certificate, load_certificate(machinery_->shared.how));
     return {};
   } catch (const std::runtime_error& e) {
-    spdlog::warn("gate.certificate-kept why=\"{}\"", e.what());
     return e.what();
   }
+}
+
+std::string gate::reload_site_ca() {
+  try {
+    machinery_->shared.trust.reload();
+    return {};
+  } catch (const std::runtime_error& e) {
+    return e.what();
+  }
+}
+
+void gate::look_at_rules(bool is_requested) {
+  auto& m = *machinery_;
+  const auto& file = m.shared.how.rules_file;
+  if (file.empty())
+    return;
+  auto stamp = stamp_of(file);
+  bool is_settled = stamp == std::exchange(m.rules_seen, stamp);
+  if (!is_requested && (!is_settled || stamp == m.rules_tried))
+    return;
+  m.rules_tried = stamp;
+  std::string why;
+  auto loaded = load_rules(m.shared.how, why);
+  if (!loaded) {
+    spdlog::error("gate.rules-kept file={} why=\"{}\": the previous rules stay in force", file, why);
+    return;
+  }
+  m.shared.replace_rules(std::move(*loaded));
+  m.check_events();
+  spdlog::info("gate.rules-read file={} lines={}", file, m.shared.rules()->rules.size());
+}
+
+void gate::begin_drain() {
+  auto& m = *machinery_;
+  m.shared.is_draining = true;
+  asio::post(m.workers.front()->context, [&m] {
+    error_code ignored;
+    m.listener->cancel(ignored);
+  });
+  m.port_freed.wait();
+  // Each thread starts the sessions that it was handed before it gets here, so `open_connections` counts them.
+  auto notified = std::make_shared<std::latch>(static_cast<std::ptrdiff_t>(m.workers.size()));
+  for (auto& worker : m.workers)
+    asio::post(worker->context, [&state = worker->state, notified] {
+      state.drain.fire();
+      notified->count_down();
+    });
+  notified->wait();
+}
+
+std::size_t gate::open_connections() const {
+  return machinery_->shared.connections;
 }
 
 } // namespace sluice::gate

@@ -3,37 +3,59 @@
 
 #include "gate/breaker.hpp"
 #include "gate/doorkeeper.hpp"
+#include "gate/interrupts.hpp"
 #include "gate/settings.hpp"
+#include "gate/site_trust.hpp"
 
 #include <atomic>
-#include <map>
-#include <string>
+#include <chrono>
+#include <memory>
 #include <utility>
 
 namespace sluice::gate {
 
-struct shared_gate {
-  settings how;
+class shared_gate {
+public:
+  explicit shared_gate(settings s) : how{std::move(s)} { replace_rules(how.rules); }
+
+  /// The rules in force. A request keeps the ones that it began with.
+  std::shared_ptr<const rule_set> rules() const { return std::atomic_load(&rules_); }
+
+  void replace_rules(rule_set r) { std::atomic_store(&rules_, std::make_shared<const rule_set>(std::move(r))); }
+
+  const settings how;
   gate_memory memory;
-  std::map<std::string, breaker> sites; // by address; filled before the threads start
+  site_breakers breakers;
+  site_trust trust{how};
   std::atomic<std::size_t> connections{0};
   std::atomic<std::size_t> spare{0}; // connections over the limit
+  std::atomic<bool> is_draining{false};
 
-  explicit shared_gate(settings s) : how{std::move(s)} {
-    sites.try_emplace(how.site.at.text());
-    for (const auto& rule : how.rules)
-      sites.try_emplace(rule.site.at.text());
-  }
+private:
+  std::shared_ptr<const rule_set> rules_;
 };
 
-struct gate_thread {
+class gate_thread {
+public:
+  gate_thread(asio::io_context& context, shared_gate& s)
+      : shared{s}, all{context, s.trust}, nodes{context, all, s.how.nodes}, door{nodes, s.memory}, context_{context} {}
+
+  /// Asks the nodes about each rule's event, in the background. That finds the stray nodes and the fail-open settings.
+  void check_events();
+  /// The same, unless it was done within the last second.
+  void recheck_events();
+
   shared_gate& shared;
   wires all;
   node_client nodes;
   doorkeeper door;
+  interrupts drain; // fires when the gate begins to stop
 
-  gate_thread(asio::io_context& context, shared_gate& s)
-      : shared{s}, all{context}, nodes{all, s.how.nodes}, door{nodes, s.memory} {}
+private:
+  asio::awaitable<void> check_event(std::shared_ptr<const line_rule> rule);
+
+  asio::io_context& context_;
+  std::chrono::steady_clock::time_point next_recheck_{};
 };
 
 } // namespace sluice::gate

@@ -1,7 +1,6 @@
 #include "gate/head_rules.hpp"
 
 #include "core/ascii.hpp"
-#include "core/web_address.hpp"
 #include "crypto/crypto.hpp"
 #include "gate/request_path.hpp"
 
@@ -42,7 +41,8 @@ bool to_origin_form(head& h) {
 
 void drop_hop_fields(web::fields& h) {
   std::vector<std::string> named{"Keep-Alive", "Proxy-Connection", "TE", "Trailer", "Upgrade"};
-  for (const auto& token : web::token_list{h[web::field::connection]})
+  auto connection = joined(h, "Connection");
+  for (const auto& token : web::token_list{connection})
     named.push_back(text_of(token));
   for (const auto& name : named)
     if (!beast::iequals(name, "Transfer-Encoding") && !beast::iequals(name, "Content-Length"))
@@ -50,13 +50,48 @@ void drop_hop_fields(web::fields& h) {
   h.erase(web::field::connection);
 }
 
-void keep_inside(web::fields& answer, const host_port& site) {
+void keep_inside(web::fields& answer, const web_address& site) {
   auto to = web_address::from(text_of(answer[web::field::location]));
   auto is_near = [](std::string_view host) { return host == "localhost" || host == "127.0.0.1" || host == "::1"; };
-  bool is_same = to && !to->is_secure && to->at.port == site.port &&
-                 (to->at.host == site.host || (is_near(to->at.host) && is_near(site.host)));
-  if (is_same)
-    answer.set(web::field::location, to->path);
+  bool is_same = to && to->is_secure == site.is_secure && to->at.port == site.at.port &&
+                 (to->at.host == site.at.host || (is_near(to->at.host) && is_near(site.at.host)));
+  if (!is_same)
+    return;
+  bool reads_as_host = to->path.starts_with("//") || to->path.starts_with("/\\");
+  answer.set(web::field::location, reads_as_host ? "/." + to->path : to->path);
+}
+
+void set_connection(web::fields& response, const head& request, bool keep_alive) {
+  if (!keep_alive)
+    response.set(web::field::connection, "close");
+  else if (request.version() < 11)
+    response.set(web::field::connection, "keep-alive");
+}
+
+std::string forwarded_upgrade(const web::fields& h) {
+  auto offered = joined(h, "Upgrade");
+  auto lower = ascii_lower_case(offered);
+  for (std::string_view carrier : {"h2", "http/", "tls/"})
+    if (lower.find(carrier) != std::string::npos)
+      return {};
+  return offered;
+}
+
+void drop_site_credentials(web::fields& h) {
+  auto all = joined(h, "Cookie", ";");
+  std::string own;
+  for (std::string_view rest = all; !rest.empty();) {
+    auto cookie = rest.substr(0, rest.find(';'));
+    rest.remove_prefix(std::min(cookie.size() + 1, rest.size()));
+    cookie.remove_prefix(std::min(cookie.find_first_not_of(' '), cookie.size()));
+    if (cookie.substr(0, cookie.find('=')).find("sluice") != std::string_view::npos)
+      (own += own.empty() ? "" : "; ") += cookie;
+  }
+  h.erase(web::field::cookie);
+  if (!own.empty())
+    h.set(web::field::cookie, own);
+  if (!beast::iequals(h[web::field::authorization].substr(0, 7), "Bearer "))
+    h.erase(web::field::authorization);
 }
 
 bool is_safe(web::verb method) {

@@ -1,7 +1,7 @@
 // What the head of a message says to whoever passes it on.
 #pragma once
 
-#include "core/host_port.hpp"
+#include "core/web_address.hpp"
 
 #include <boost/beast/http.hpp>
 
@@ -33,7 +33,17 @@ bool to_origin_form(head& h);
 void drop_hop_fields(web::fields& h);
 
 /// A redirection to the site's own address would lead people past the gate: it becomes one within it.
-void keep_inside(web::fields& answer, const host_port& site);
+void keep_inside(web::fields& answer, const web_address& site);
+
+/// Tells the sender of `request` whether its connection stays open.
+void set_connection(web::fields& response, const head& request, bool keep_alive);
+
+/// The `Upgrade` field for the upstream; empty: none. An offer of a protocol that carries further HTTP requests, such as
+/// h2c, is dropped, because the gate could not check those requests.
+std::string forwarded_upgrade(const web::fields& h);
+
+/// Removes the site's cookies and credentials from a request for a node, which has no use for them and limits their size.
+void drop_site_credentials(web::fields& h);
 
 /// Such requests can be sent twice, and change nothing.
 bool is_safe(web::verb method);

@@ -1,25 +1,21 @@
 #include "gate/message_io.hpp"
 
-#include <boost/beast/core/buffers_to_string.hpp>
-#include <boost/beast/core/read_size.hpp>
 #include <boost/beast/http/error.hpp>
-#include <boost/beast/http/serializer.hpp>
+#include <boost/beast/http/rfc7230.hpp>
 
-#include <optional>
-#include <string>
-#include <utility>
+#include <array>
+#include <charconv>
 
 namespace sluice::gate {
 
 template <bool IsRequest>
 asio::awaitable<error_code> read_message(stream& from, beast::flat_buffer& buffer, web::basic_parser<IsRequest>& parser,
                                          read_until goal) {
-  constexpr std::size_t read_bytes_max = 64 * 1024;
   parser.eager(goal == read_until::end);
   error_code error;
   for (bool needs_more = buffer.size() == 0;;) {
     if (needs_more) {
-      auto size = co_await from.read_some(buffer.prepare(beast::read_size(buffer, read_bytes_max)), error);
+      auto size = co_await from.read_some(buffer.prepare(first_read_bytes), error);
       buffer.commit(size);
       if (error == asio::error::eof) {
         error = web::error::end_of_stream;
@@ -44,60 +40,52 @@ asio::awaitable<error_code> read_message(stream& from, beast::flat_buffer& buffe
 template asio::awaitable<error_code> read_message(stream&, beast::flat_buffer&, web::basic_parser<true>&, read_until);
 template asio::awaitable<error_code> read_message(stream&, beast::flat_buffer&, web::basic_parser<false>&, read_until);
 
-template <bool IsRequest>
-struct message_writer<IsRequest>::state {
-  explicit state(web::header<IsRequest> head) : message{std::move(head)} {}
-
-  /// Takes what the serializer has ready, as one buffer: one system call, or one TLS record. Empty: there is nothing.
-  std::optional<std::string> take(error_code& error) {
-    std::optional<std::string> bytes;
-    serializer.next(error, [&bytes](error_code&, const auto& buffers) { bytes = beast::buffers_to_string(buffers); });
-    if (bytes)
-      serializer.consume(bytes->size());
-    return bytes;
-  }
-
-  web::message<IsRequest, web::buffer_body> message;
-  web::serializer<IsRequest, web::buffer_body> serializer{message};
-};
-
-template <bool IsRequest>
-message_writer<IsRequest>::message_writer(stream& to, web::header<IsRequest> head)
-    : to_{to}, state_{std::make_unique<state>(std::move(head))} {}
-
-template <bool IsRequest>
-message_writer<IsRequest>::~message_writer() = default;
-
-template <bool IsRequest>
-asio::awaitable<error_code> message_writer<IsRequest>::write_head() {
-  return flush(true);
+message_writer::message_writer(stream& to, const web::request_header<>& head) : to_{to} {
+  unsent_.append(head.method_string().data(), head.method_string().size()) += ' ';
+  unsent_.append(head.target().data(), head.target().size()) += " HTTP/1.1\r\n";
+  add_fields(head);
 }
 
-template <bool IsRequest>
-asio::awaitable<error_code> message_writer<IsRequest>::write_body(std::string_view piece, bool is_last) {
-  auto& body = state_->message.body();
-  body.data = piece.empty() ? nullptr : const_cast<char*>(piece.data()); // the serializer only reads it
-  body.size = piece.size();
-  body.more = !is_last;
-  return flush(false);
+message_writer::message_writer(stream& to, const web::response_header<>& head)
+    : to_{to}, unsent_{"HTTP/1.1 " + std::to_string(head.result_int()) + ' '} {
+  unsent_.append(head.reason().data(), head.reason().size()) += "\r\n";
+  add_fields(head);
 }
 
-template <bool IsRequest>
-asio::awaitable<error_code> message_writer<IsRequest>::flush(bool head_only) {
-  auto& serializer = state_->serializer;
-  serializer.split(head_only);
-  error_code error;
-  while (!error && !(head_only ? serializer.is_header_done() : serializer.is_done())) {
-    auto bytes = state_->take(error);
-    if (bytes)
-      error = co_await to_.write(*bytes);
+void message_writer::add_fields(const web::fields& fields) {
+  for (const auto& field : fields) {
+    unsent_.append(field.name_string().data(), field.name_string().size()) += ": ";
+    unsent_.append(field.value().data(), field.value().size()) += "\r\n";
+    if (field.name() == web::field::transfer_encoding)
+      for (const auto& coding : web::token_list{field.value()})
+        is_chunked_ = beast::iequals(coding, "chunked"); // the last one counts
   }
-  if (error == web::error::need_buffer) // the piece is written, and more will follow
-    error = {};
+  unsent_ += "\r\n";
+}
+
+asio::awaitable<error_code> message_writer::write_head() {
+  return flush();
+}
+
+asio::awaitable<error_code> message_writer::write_body(std::string_view piece, bool is_last) {
+  if (!is_chunked_ && unsent_.empty())
+    return to_.write(piece);
+  if (!is_chunked_) {
+    unsent_ += piece;
+  } else if (!piece.empty()) {
+    std::array<char, 2 * sizeof(std::size_t)> size{};
+    unsent_.append(size.data(), std::to_chars(size.data(), size.data() + size.size(), piece.size(), 16).ptr);
+    ((unsent_ += "\r\n") += piece) += "\r\n";
+  }
+  if (is_chunked_ && is_last)
+    unsent_ += "0\r\n\r\n";
+  return flush();
+}
+
+asio::awaitable<error_code> message_writer::flush() {
+  error_code error = co_await to_.write(unsent_);
+  unsent_.clear();
   co_return error;
 }
-
-template class message_writer<true>;
-template class message_writer<false>;
 
 } // namespace sluice::gate

@@ -1,8 +1,11 @@
-// Asks the nodes of Sluice, one after the other.
+// Calls the nodes of Sluice in the order that `node_selector` gives, and runs its probes.
 #pragma once
 
+#include "gate/interrupts.hpp"
+#include "gate/node_selector.hpp"
 #include "gate/wires.hpp"
 
+#include <boost/asio/steady_timer.hpp>
 #include <boost/beast/http.hpp>
 
 #include <optional>
@@ -12,38 +15,51 @@ namespace sluice::gate {
 
 namespace web = boost::beast::http;
 
-/// Of one thread.
+/// For one thread.
 class node_client {
 public:
   using question = web::request<web::string_body>;
   using answer = web::response<web::string_body>;
 
-  node_client(wires& all, const std::vector<host_port>& nodes) : wires_{all}, nodes_{nodes} {}
+  node_client(asio::io_context& context, wires& all, const std::vector<host_port>& nodes);
 
-  /// The first answer that a node gives within `patience`; empty: none does. Everything asked here may be asked twice.
-  asio::awaitable<std::optional<answer>> ask(question q, std::chrono::milliseconds patience = std::chrono::seconds{6});
+  /// The first useful response; empty: there is none. `patience` applies to each node. A request may be sent more than once.
+  asio::awaitable<std::optional<answer>> ask(question q, std::chrono::milliseconds patience = std::chrono::seconds{6},
+                                             when_silent choice = when_silent::wait);
 
-  /// The node that answered last.
-  const host_port& best() const { return nodes_[best_]; }
+  // For visitors' requests, which the forwarder sends itself.
+  node_selector::node_list plan_for_visitor() const;
 
-  /// It does not answer.
-  void avoid(const host_port& node) {
-    if (&node == &nodes_[best_])
-      best_ = (best_ + 1) % nodes_.size();
-  }
+  const web_address& address(std::size_t node) const { return nodes_[node].address; }
 
-  /// If a node marks its response as stale, it may be cut off from the others. This then looks for a ready node in the
-  /// background, at most once a second, for later requests.
-  void note_response(const web::response_header<>& response, const asio::any_io_executor& executor);
+  bool is_silent(std::size_t node) const { return selector_.health(node) == node_health::silent; }
+
+  /// Fires whenever a probe finds the node silent.
+  interrupts& silence(std::size_t node) { return nodes_[node].silence; }
+
+  void note_call(std::size_t node);
+  void note_response(std::size_t node, const web::response_header<>& response);
+  void note_failure(std::size_t node);
 
 private:
-  asio::awaitable<void> find_ready_node();
-  asio::awaitable<answer> ask_one(const host_port& node, question& q, std::chrono::milliseconds patience);
+  using clock = std::chrono::steady_clock;
+
+  struct known_node {
+    web_address address;
+    interrupts silence;
+  };
+
+  /// Empty: `error` says why. With `may_abandon`, the call also ends when the node turns out to be silent.
+  asio::awaitable<std::optional<answer>> ask_one(std::size_t node, question& q, std::chrono::milliseconds timeout,
+                                                 bool may_abandon, error_code& error);
+  void schedule_probes();
+  asio::awaitable<void> probe(std::size_t node);
 
   wires& wires_;
-  const std::vector<host_port>& nodes_;
-  std::size_t best_ = 0;
-  std::chrono::steady_clock::time_point search_from_{}; // the earliest time of the next search
+  std::vector<known_node> nodes_;
+  node_selector selector_;
+  asio::steady_timer probe_timer_;
+  clock::time_point probe_timer_at_ = clock::time_point::max();
 };
 
 } // namespace sluice::gate

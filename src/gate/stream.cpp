@@ -3,13 +3,15 @@
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/stream.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
 
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include <netinet/tcp.h>
+#include <openssl/x509v3.h>
 
 namespace sluice::gate {
 
@@ -18,29 +20,75 @@ void throw_on(const error_code& error) {
     throw boost::system::system_error{error};
 }
 
-struct stream::layers {
-  layers(asio::ip::tcp::socket socket, std::shared_ptr<asio::ssl::context> context)
-      : tcp{std::move(socket)}, certificate{std::move(context)} {
-    if (certificate)
-      tls.emplace(tcp, *certificate);
+struct stream::layers : std::enable_shared_from_this<layers> {
+  using clock = std::chrono::steady_clock;
+
+  layers(asio::ip::tcp::socket socket, std::shared_ptr<asio::ssl::context> tls_context)
+      : tcp{std::move(socket)}, timer{tcp.get_executor()}, context{std::move(tls_context)} {
+    if (context)
+      tls.emplace(tcp, *context);
   }
 
-  beast::tcp_stream tcp;
-  std::shared_ptr<asio::ssl::context> certificate; // stays alive across a reload
-  std::optional<asio::ssl::stream<beast::tcp_stream&>> tls;
+  /// Call `begin` and `end` around each operation.
+  void begin() {
+    ++running;
+    watch_deadline();
+  }
+
+  void end(error_code& error) {
+    --running;
+    if (error && closed_by)
+      error = closed_by;
+  }
+
+  /// A later deadline leaves the timer alone until it fires, so a busy connection makes no system calls for it.
+  void watch_deadline() {
+    if (running == 0 || deadline >= timer_at)
+      return;
+    timer_at = deadline;
+    timer.expires_at(deadline);
+    timer.async_wait([weak = weak_from_this()](const error_code& cancelled) {
+      if (auto self = weak.lock(); self && !cancelled)
+        self->on_timer();
+    });
+  }
+
+  void on_timer() {
+    timer_at = clock::time_point::max();
+    if (running > 0 && clock::now() >= deadline)
+      close(beast::error::timeout);
+    else
+      watch_deadline();
+  }
+
+  void close(const error_code& why) {
+    if (!closed_by)
+      closed_by = why;
+    error_code ignored;
+    tcp.close(ignored);
+  }
+
+  asio::ip::tcp::socket tcp;
+  asio::steady_timer timer;
+  std::shared_ptr<asio::ssl::context> context; // stays alive across a reload
+  std::optional<asio::ssl::stream<asio::ip::tcp::socket&>> tls;
+  clock::time_point deadline = clock::time_point::max();
+  clock::time_point timer_at = clock::time_point::max();
+  unsigned running = 0;
+  error_code closed_by;
 };
 
 stream::stream(asio::ip::tcp::socket socket, std::shared_ptr<asio::ssl::context> tls)
-    : layers_{std::make_unique<layers>(std::move(socket), std::move(tls))} {}
+    : layers_{std::make_shared<layers>(std::move(socket), std::move(tls))} {}
 
 stream::~stream() = default;
 
 bool stream::is_secure() const {
-  return layers_->certificate != nullptr;
+  return layers_->context != nullptr;
 }
 
 asio::ip::tcp::socket& stream::socket() {
-  return layers_->tcp.socket();
+  return layers_->tcp;
 }
 
 void stream::enable_keep_alive() {
@@ -56,47 +104,106 @@ void stream::enable_keep_alive() {
 }
 
 void stream::expires_after(std::chrono::milliseconds timeout) {
-  layers_->tcp.expires_after(timeout);
+  layers_->deadline = layers::clock::now() + timeout;
+  layers_->watch_deadline();
 }
 
 void stream::expires_never() {
-  layers_->tcp.expires_never();
+  layers_->deadline = layers::clock::time_point::max();
 }
 
 void stream::cancel() {
-  layers_->tcp.cancel();
+  error_code ignored;
+  socket().cancel(ignored);
 }
 
-asio::awaitable<void> stream::connect(const std::string& host, unsigned port, std::chrono::milliseconds timeout) {
-  asio::ip::tcp::resolver resolver{socket().get_executor()};
-  auto found = co_await resolver.async_resolve(host, std::to_string(port), asio::use_awaitable);
-  expires_after(timeout);
-  co_await layers_->tcp.async_connect(found, asio::use_awaitable);
-  socket().set_option(asio::ip::tcp::no_delay{true});
+void stream::close() {
+  layers_->close(asio::error::operation_aborted);
+}
+
+bool stream::is_closed() const {
+  return layers_->closed_by.failed();
+}
+
+asio::awaitable<error_code> stream::connect(const host_port& to) {
+  std::vector<asio::ip::tcp::endpoint> endpoints;
+  error_code error;
+  auto address = asio::ip::make_address(to.host, error);
+  if (error) {
+    asio::ip::tcp::resolver resolver{socket().get_executor()};
+    auto port = std::to_string(to.port);
+    auto found = co_await resolver.async_resolve(to.host, port, asio::redirect_error(asio::use_awaitable, error));
+    for (const auto& entry : found)
+      endpoints.push_back(entry.endpoint());
+  } else {
+    endpoints.emplace_back(address, to.port);
+  }
+  error_code ignored;
+  for (const auto& endpoint : endpoints) {
+    if (is_closed())
+      co_return layers_->closed_by;
+    socket().close(ignored); // after a failed attempt
+    layers_->begin();
+    co_await socket().async_connect(endpoint, asio::redirect_error(asio::use_awaitable, error));
+    layers_->end(error);
+    if (!error)
+      break;
+  }
+  socket().set_option(asio::ip::tcp::no_delay{true}, ignored);
+  co_return error;
+}
+
+asio::awaitable<error_code> stream::start_tls(std::shared_ptr<asio::ssl::context> trust, const std::string& name) {
+  layers_->context = std::move(trust);
+  auto& tls = layers_->tls.emplace(socket(), *layers_->context);
+  tls.set_verify_mode(asio::ssl::verify_peer);
+  auto* ssl = tls.native_handle();
+  bool is_address = X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), name.c_str()) == 1; // SNI has only names
+  if (!is_address && (SSL_set1_host(ssl, name.c_str()) != 1 || SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
+    co_return make_error_code(asio::error::invalid_argument);
+  error_code error;
+  layers_->begin();
+  co_await tls.async_handshake(asio::ssl::stream_base::client, asio::redirect_error(asio::use_awaitable, error));
+  layers_->end(error);
+  co_return error;
 }
 
 asio::awaitable<void> stream::handshake() {
   if (!layers_->tls)
     co_return;
   expires_after(std::chrono::seconds{10});
-  co_await layers_->tls->async_handshake(asio::ssl::stream_base::server, asio::use_awaitable);
+  error_code error;
+  layers_->begin();
+  co_await layers_->tls->async_handshake(asio::ssl::stream_base::server,
+                                         asio::redirect_error(asio::use_awaitable, error));
+  layers_->end(error);
+  throw_on(error);
 }
 
 asio::awaitable<std::size_t> stream::read_some(asio::mutable_buffer into, error_code& error) {
+  std::size_t size = 0;
+  layers_->begin();
   if (layers_->tls)
-    return layers_->tls->async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
-  return layers_->tcp.async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+    size = co_await layers_->tls->async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+  else
+    size = co_await socket().async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+  layers_->end(error);
+  if (error == asio::ssl::error::stream_truncated) // many peers close without TLS's close_notify
+    error = asio::error::eof;
+  co_return size;
 }
 
 asio::awaitable<error_code> stream::write(std::string_view bytes) {
   error_code error;
   asio::const_buffer rest{bytes.data(), bytes.size()};
+  layers_->begin();
   while (!error && rest.size() > 0) {
     if (layers_->tls)
       rest += co_await layers_->tls->async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
     else
-      rest += co_await layers_->tcp.async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
+      rest += co_await socket().async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
   }
+  layers_->end(error);
   co_return error;
 }
 
@@ -104,7 +211,9 @@ asio::awaitable<void> stream::shut_down() {
   error_code ignored;
   if (layers_->tls) {
     expires_after(std::chrono::seconds{1});
+    layers_->begin();
     co_await layers_->tls->async_shutdown(asio::redirect_error(asio::use_awaitable, ignored));
+    layers_->end(ignored);
     layers_->tls.reset();
   }
   socket().shutdown(asio::ip::tcp::socket::shutdown_send, ignored);

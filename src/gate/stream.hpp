@@ -1,6 +1,8 @@
 // A TCP connection with or without TLS. It is not a template, so Asio's socket and TLS operations are compiled once.
 #pragma once
 
+#include "core/host_port.hpp"
+
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -26,8 +28,8 @@ using boost::system::error_code;
 /// Throws boost::system::system_error if there is an error.
 void throw_on(const error_code& error);
 
-/// For one thread, with at most one read and one write at a time. An operation that passes the deadline closes the socket
-/// and fails with `beast::error::timeout`.
+/// For one thread, with at most one read and one write at a time. Both share one deadline, which can be moved while they
+/// run. An operation that passes it closes the socket and fails with `beast::error::timeout`.
 class stream {
 public:
   /// With `tls`, this is the server side of a TLS connection.
@@ -44,11 +46,18 @@ public:
 
   void expires_after(std::chrono::milliseconds timeout);
   void expires_never();
+  /// Running operations fail with `asio::error::operation_aborted`.
   void cancel();
+  /// Running and later operations fail with `asio::error::operation_aborted`.
+  void close();
+  /// Whether `close` or the deadline has ended the connection.
+  bool is_closed() const;
 
-  /// `timeout` starts after the DNS lookup. Throws boost::system::system_error.
-  asio::awaitable<void> connect(const std::string& host, unsigned port, std::chrono::milliseconds timeout);
-  /// Does nothing without TLS. Throws boost::system::system_error.
+  /// The deadline does not interrupt the DNS lookup.
+  asio::awaitable<error_code> connect(const host_port& to);
+  /// Begins TLS as the client. The server's certificate must be valid for `name`, a host name or an IP address.
+  asio::awaitable<error_code> start_tls(std::shared_ptr<asio::ssl::context> trust, const std::string& name);
+  /// The server's handshake; does nothing without TLS. Throws boost::system::system_error.
   asio::awaitable<void> handshake();
   asio::awaitable<std::size_t> read_some(asio::mutable_buffer into, error_code& error);
   /// Writes all of `bytes`.
@@ -59,7 +68,7 @@ public:
 private:
   struct layers;
 
-  std::unique_ptr<layers> layers_;
+  std::shared_ptr<layers> layers_; // the timer's handler has a weak reference
 };
 
 } // namespace sluice::gate

@@ -2,6 +2,7 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <cerrno>
 
 namespace sluice::gate {
@@ -10,7 +11,7 @@ namespace {
 
 constexpr std::size_t idle_max = 64; // to one address
 constexpr std::chrono::seconds idle_time{30};
-constexpr std::chrono::seconds connect_patience{3};
+constexpr std::chrono::milliseconds connect_timeout{3'000};
 
 /// Nothing has come, not even the end.
 bool is_quiet(stream& s) {
@@ -21,7 +22,7 @@ bool is_quiet(stream& s) {
 
 } // namespace
 
-wire wires::idle(const host_port& to) {
+wire wires::idle(const web_address& to) {
   auto& all = idle_[to.text()];
   while (!all.empty()) {
     auto last = std::move(all.back());
@@ -32,15 +33,22 @@ wire wires::idle(const host_port& to) {
   return nullptr;
 }
 
-asio::awaitable<wire> wires::connect(const host_port& to) {
-  auto w = std::make_unique<stream>(asio::ip::tcp::socket{context_});
-  co_await w->connect(to.host, to.port, connect_patience);
-  co_return w;
+wire wires::create() {
+  return std::make_unique<stream>(asio::ip::tcp::socket{context_});
 }
 
-void wires::keep(const host_port& to, wire w) {
+asio::awaitable<error_code> wires::connect(stream& s, const web_address& to, std::chrono::milliseconds timeout) {
+  s.expires_after(std::min(timeout, connect_timeout));
+  error_code error = co_await s.connect(to.at);
+  if (error || !to.is_secure)
+    co_return error;
+  auto trusted = trust_.context();
+  co_return co_await s.start_tls(std::move(trusted), trust_.name_of(to));
+}
+
+void wires::keep(const web_address& to, wire w) {
   auto& all = idle_[to.text()];
-  if (all.size() < idle_max) {
+  if (all.size() < idle_max && !w->is_closed()) {
     w->expires_never();
     all.push_back({std::move(w), clock::now()});
   }

@@ -1,7 +1,8 @@
 // Connections to the site and to the nodes, kept for the next request.
 #pragma once
 
-#include "core/host_port.hpp"
+#include "core/web_address.hpp"
+#include "gate/site_trust.hpp"
 #include "gate/stream.hpp"
 
 #include <boost/asio/awaitable.hpp>
@@ -17,16 +18,18 @@ namespace sluice::gate {
 
 using wire = std::unique_ptr<stream>;
 
-/// Of one thread.
+/// For one thread.
 class wires {
 public:
-  explicit wires(asio::io_context& context) : context_{context} {}
+  wires(asio::io_context& context, site_trust& trust) : context_{context}, trust_{trust} {}
 
   /// One that is still open; null: there is none.
-  wire idle(const host_port& to);
-  /// A new one. Throws boost::system::system_error.
-  asio::awaitable<wire> connect(const host_port& to);
-  void keep(const host_port& to, wire w);
+  wire idle(const web_address& to);
+  /// A stream for `connect`. The caller can close it to abandon the attempt.
+  wire create();
+  /// Includes the TLS handshake, if any. Takes at most `timeout`, and never more than a few seconds.
+  asio::awaitable<error_code> connect(stream& s, const web_address& to, std::chrono::milliseconds timeout);
+  void keep(const web_address& to, wire w);
 
 private:
   using clock = std::chrono::steady_clock;
@@ -37,6 +40,7 @@ private:
   };
 
   asio::io_context& context_;
+  site_trust& trust_;
   std::map<std::string, std::vector<resting>> idle_;
 };
 

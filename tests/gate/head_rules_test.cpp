@@ -29,12 +29,15 @@ TEST_CASE("head rules: a body ends at one place for everybody", "[gate]") {
 TEST_CASE("head rules: what concerns one connection stays there", "[gate]") {
   web::fields h;
   h.set(web::field::connection, "close, X-Mine");
+  h.insert(web::field::connection, "X-Second");
+  h.set("X-Second", "1");
   h.set("X-Mine", "1");
   h.set("X-Theirs", "1");
   h.set(web::field::keep_alive, "timeout=5");
   h.set(web::field::transfer_encoding, "chunked");
   gate::drop_hop_fields(h);
   CHECK(h.count("X-Mine") == 0);
+  CHECK(h.count("X-Second") == 0);
   CHECK(h.count(web::field::connection) == 0);
   CHECK(h.count(web::field::keep_alive) == 0);
   CHECK(h.count("X-Theirs") == 1);
@@ -45,7 +48,7 @@ TEST_CASE("head rules: a site that knows its own address only", "[gate]") {
   auto sent_to = [](const char* location) {
     web::fields h;
     h.set(web::field::location, location);
-    gate::keep_inside(h, {"127.0.0.1", 3000});
+    gate::keep_inside(h, *web_address::from("http://127.0.0.1:3000"));
     return gate::text_of(h[web::field::location]);
   };
   CHECK(sent_to("http://127.0.0.1:3000/account?a=b") == "/account?a=b");
@@ -53,6 +56,34 @@ TEST_CASE("head rules: a site that knows its own address only", "[gate]") {
   CHECK(sent_to("http://localhost:3001/") == "http://localhost:3001/");
   CHECK(sent_to("https://bank.example/pay") == "https://bank.example/pay");
   CHECK(sent_to("/basket") == "/basket");
+  CHECK(sent_to("https://127.0.0.1:3000/") == "https://127.0.0.1:3000/");
+  CHECK(sent_to("http://127.0.0.1:3000//other.example/") == "/.//other.example/");
+}
+
+TEST_CASE("head rules: no upgrade to a protocol that carries unchecked requests", "[gate]") {
+  auto forwarded = [](const char* offer) {
+    web::fields h;
+    h.set(web::field::upgrade, offer);
+    return gate::forwarded_upgrade(h);
+  };
+  CHECK(forwarded("WebSocket") == "WebSocket");
+  for (const auto* offer : {"h2c", "websocket, H2C", "HTTP/2.0", "TLS/1.2"})
+    CHECK(forwarded(offer).empty());
+}
+
+TEST_CASE("head rules: a node gets none of the site's cookies and passwords", "[gate]") {
+  web::fields h;
+  h.insert(web::field::cookie, "session=sluice; __Host-sluice-shop=1.a;; b");
+  h.insert(web::field::cookie, "sluice-line-shop=t");
+  h.set(web::field::authorization, "Basic YTpi");
+  gate::drop_site_credentials(h);
+  CHECK(gate::joined(h, "Cookie") == "__Host-sluice-shop=1.a; sluice-line-shop=t");
+  CHECK(h.count(web::field::authorization) == 0);
+  h.set(web::field::cookie, "session=1");
+  h.set(web::field::authorization, "bearer t");
+  gate::drop_site_credentials(h);
+  CHECK(h.count(web::field::cookie) == 0);
+  CHECK(h.count(web::field::authorization) == 1);
 }
 
 TEST_CASE("head rules: how long somebody waits", "[gate]") {

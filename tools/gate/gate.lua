@@ -1,10 +1,17 @@
--- For haproxy.cfg beside this: asks a node of Sluice whether a request may pass, and leaves the status in txn.gate.
+-- For haproxy.cfg: asks a Sluice node whether a request may pass. Sets txn.gate to the status, and txn.gate_cookie to the
+-- cookie of a visit that has just begun.
+local forwarded = { "accept", "accept-language", "authorization", "cookie", "user-agent", "x-queue-token", "x-forwarded-for" }
+
 core.register_action("gate", { "http-req" }, function(txn, url)
   local asked = txn.http:req_get_headers()
   local headers = {}
-  for _, name in ipairs({ "cookie", "authorization", "x-queue-token", "x-forwarded-for" }) do
+  for _, name in ipairs(forwarded) do
     headers[name] = asked[name]
   end
   local answer = core.httpclient():get({ url = url, headers = headers, timeout = 3000 })
   txn:set_var("txn.gate", answer and answer.status or 0)
+  local cookie = answer and answer.headers and answer.headers["set-cookie"]
+  if cookie then
+    txn:set_var("txn.gate_cookie", cookie[0])
+  end
 end, 1)
