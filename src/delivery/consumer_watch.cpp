@@ -39,12 +39,13 @@ void write_consumer_metrics(metrics::scrape& out, const std::vector<consumer_fig
     }
     out.gauge("sluice_webhook_active", "0 while it fails, is paused or is off", c.standing == "ACTIVE" ? 1 : 0, label);
     out.counter("sluice_webhook_delivered_total", "records that its receiver accepted", c.delivered, label);
+    out.counter("sluice_webhook_skipped_total", "notices that were not sent", c.skipped, label);
   }
 }
 
 } // namespace
 
-consumer_watch::consumer_watch(parts p) : parts_{std::move(p)} {
+consumer_watch::consumer_watch(parts p) : parts_{std::move(p)}, senders_{parts_.sending} {
   using asked = question::consumer_warnings;
   parts_.asked->answer_with<asked>([this](const asked&, const questions::on_answer<asked>& done) {
     done(asked::answer{{figures().empty() ? std::vector<std::string>{} : warnings()}});
@@ -66,39 +67,29 @@ void consumer_watch::look() {
 void consumer_watch::stop() {
   stopping_ = true;
   worker_.stop();
-  keep_senders({});
+  senders_.stop();
 }
 
 void consumer_watch::lead() {
   auto reply = parts_.sending.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, true});
   if (const auto* told = std::get_if<domain::consumers_reply>(&reply)) {
-    keep_senders(told->consumers);
+    std::set<std::string> webhooks;
+    for (const auto& c : told->consumers)
+      if (c.terms.is_webhook())
+        webhooks.insert(c.name);
+    senders_.keep(std::move(webhooks));
     measure(told->consumers);
   }
 }
 
 void consumer_watch::follow() {
-  keep_senders({});
+  senders_.keep({});
   auto told = awaited<result<question::consumer_warnings::answer>>(stopping_, [&](auto done) {
     parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), question::consumer_warnings{}, done);
   });
   std::lock_guard lock{lock_};
   figures_.clear();
   warnings_ = told && *told ? (*told)->record.all : std::vector<std::string>{};
-}
-
-void consumer_watch::keep_senders(const std::vector<domain::consumer>& all) {
-  auto is_over = [&](const auto& sender) {
-    return std::none_of(all.begin(), all.end(),
-                        [&](const auto& c) { return c.name == sender.first && c.terms.is_webhook(); });
-  };
-  for (auto& sender : senders_)
-    if (is_over(sender))
-      sender.second.stop(); // all of them before any is waited for
-  std::erase_if(senders_, is_over);
-  for (const auto& c : all)
-    if (c.terms.is_webhook())
-      senders_.try_emplace(c.name, parts_.sending, c.name);
 }
 
 void consumer_watch::measure(const std::vector<domain::consumer>& all) {
@@ -112,8 +103,8 @@ void consumer_watch::measure(const std::vector<domain::consumer>& all) {
     const auto& c = all[i];
     auto dead = static_cast<std::size_t>(
         std::count_if(c.letters.begin(), c.letters.end(), [](const auto& l) { return l.is_dead(); }));
-    auto& f = measured.emplace_back(
-        consumer_figures{c.name, (*lags)[i], dead, c.letters.size() - dead, c.members.size(), c.delivered, {}});
+    auto& f = measured.emplace_back(consumer_figures{
+        c.name, (*lags)[i], dead, c.letters.size() - dead, c.members.size(), c.delivered, c.skipped, {}});
     if (c.terms.is_webhook())
       f.standing = domain::standing_of(c, http::unseal(parts_.sending.seal_key, c.terms.sealed_secret).has_value());
     warn_of(f, doubts);

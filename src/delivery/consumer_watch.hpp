@@ -4,10 +4,9 @@
 
 #include "actors/worker.hpp"
 #include "core/metrics.hpp"
-#include "delivery/webhook_sender.hpp"
+#include "delivery/webhook_dispatcher.hpp"
 #include "rpc/questions.hpp"
 
-#include <map>
 #include <mutex>
 
 namespace sluice::node {
@@ -19,6 +18,7 @@ struct consumer_figures {
   std::size_t retrying = 0;
   std::size_t members = 0;
   std::uint64_t delivered = 0;
+  std::uint64_t skipped = 0;
   std::string standing; // of a webhook, else empty
 };
 
@@ -26,7 +26,7 @@ struct consumer_figures {
 class consumer_watch {
 public:
   struct parts {
-    webhook_sender::parts sending;
+    delivery::webhook_dispatcher::parts sending;
     questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     metrics::registry* metrics = nullptr;
@@ -47,12 +47,11 @@ private:
   std::vector<consumer_figures> figures() const;
   void lead();
   void follow();
-  void keep_senders(const std::vector<domain::consumer>& all);
   void measure(const std::vector<domain::consumer>& all);
 
   parts parts_;
   std::atomic<bool> stopping_{false};
-  std::map<std::string, webhook_sender> senders_; // on `worker_` only
+  delivery::webhook_dispatcher senders_;
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   std::vector<std::string> warnings_;

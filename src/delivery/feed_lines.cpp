@@ -19,6 +19,23 @@ bool is_of_an_event(const feed::found_fact& f) {
   return f.event && f.event != consumers_group;
 }
 
+/// Sets the fields by which a webhook orders records and drops outdated notices.
+void describe_recipient(http::feed_line& line, event_number event, const domain::fact& what) {
+  std::visit(
+      [&](const auto& f) {
+        if constexpr (requires { f.user; })
+          line.user = f.user;
+      },
+      what);
+  if (const auto* called = std::get_if<domain::user_called>(&what)) {
+    line.turn = http::turn_id{event, called->ticket};
+    line.claim_before = called->claim_before;
+  } else if (const auto* ended = std::get_if<domain::ticket_ended>(&what)) {
+    line.turn = http::turn_id{event, ended->ticket};
+    line.is_turn_end = true;
+  }
+}
+
 } // namespace
 
 feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to)
@@ -73,9 +90,15 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   http::feed_line line{f.id, names.id, what ? http::type_of(*what) : std::string{http::unreadable_type}, {}, {}, {}};
   if (what && names.plan)
     line.for_customer = http::notice_of(*what, names.plan->placed());
-  if (what && (is_another || !is_wanted(line))) // one that is unreadable may have been anything
+  if (what) {
+    describe_recipient(line, f.event, *what);
+    line.has_lost_notice = !names.plan && http::has_notice(*what);
+  }
+  bool is_selected = !what || (!is_another && is_wanted(line)); // one that is unreadable may have been anything
+  if (is_selected)
+    write(line, f, what, names.plan.get());
+  else if (is_another || !request_.is_for_notices || !(line.is_turn_end || line.has_lost_notice))
     return feed::verdict::go_on;
-  write(line, f, what, names.plan.get());
   bytes_ += line.json.size();
   batch_.lines.push_back(std::move(line));
   return batch_.lines.size() >= request_.limit || bytes_ >= batch_bytes_max ? feed::verdict::enough

@@ -1,4 +1,4 @@
-// How bridges and webhooks read the feed. The node has the body, see node/feed_reader.
+// How bridges and webhooks read the feed. The node has the body, see feed_reader.
 #pragma once
 
 #include "core/result.hpp"
@@ -21,6 +21,15 @@ struct feed_request {
   std::function<bool(partition_id)> mine = [](partition_id) { return true; };
   bool is_kept = false;     // by a consumer or webhook, for which facts never expire
   bool with_offsets = true; // in each line
+  /// Also returns the lines that are `is_turn_end` or `has_lost_notice`, without `json` if the filters reject them.
+  bool is_for_notices = false;
+};
+
+struct turn_id {
+  event_number event;
+  ticket_number ticket;
+
+  friend auto operator<=>(const turn_id&, const turn_id&) = default;
 };
 
 struct feed_line {
@@ -30,6 +39,11 @@ struct feed_line {
   std::string json;
   std::string offset;
   std::optional<notice> for_customer;
+  std::string user = {};            // whom the record is about; empty: nobody in particular
+  std::optional<turn_id> turn = {}; // that the record announces or ends
+  wall_time claim_before{};         // of an announced turn
+  bool is_turn_end = false;
+  bool has_lost_notice = false; // this kind of record has a notice, but its event is deleted
 };
 
 struct feed_batch {

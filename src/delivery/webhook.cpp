@@ -34,6 +34,16 @@ std::string encoded_words(std::string_view text) {
   return words;
 }
 
+/// RFC 5322's mailbox. A name that looks like an encoded word is encoded too, so that readers show it as it is.
+std::string mailbox_text(const std::string& name, const std::string& address) {
+  if (name.empty())
+    return address;
+  bool is_plain = name.find("=?") == std::string::npos && std::all_of(name.begin(), name.end(), [](char c) {
+                    return c >= ' ' && c <= '~' && c != '"' && c != '\\';
+                  });
+  return (is_plain ? '"' + name + "\" <" : encoded_words(name) + "\r\n <") + address + '>';
+}
+
 } // namespace
 
 std::string new_webhook_secret() {
@@ -52,12 +62,16 @@ std::optional<std::string> webhook_key(std::string_view secret) {
   return key && key->size() >= 24 && key->size() <= 64 && padded_base64(*key) == secret ? key : std::nullopt;
 }
 
-std::vector<std::string> webhook_fields(std::string_view key, const std::string& id, wall_time now,
+std::vector<std::string> webhook_fields(const std::vector<std::string>& keys, const std::string& id, wall_time now,
                                         const std::string& body) {
   auto seconds = std::to_string(to_ms(now) / 1'000);
-  auto signature = hmac_sha256{key}.sign(id + '.' + seconds + '.' + body);
-  return {"webhook-id: " + id, "webhook-timestamp: " + seconds,
-          "webhook-signature: v1," + padded_base64({signature.data(), signature.size()})};
+  auto content = id + '.' + seconds + '.' + body;
+  std::string signatures = "webhook-signature:";
+  for (const auto& key : keys) {
+    auto signature = hmac_sha256{key}.sign(content);
+    signatures.append(" v1,").append(padded_base64({signature.data(), signature.size()}));
+  }
+  return {"webhook-id: " + id, "webhook-timestamp: " + seconds, std::move(signatures)};
 }
 
 bool is_mail_address(std::string_view text) {
@@ -72,10 +86,12 @@ bool is_mail_address(std::string_view text) {
          is_made_of(text.substr(at + 1), ".-");
 }
 
-std::string mail_text(const notice& what, const std::string& sender, const std::string& id, std::string_view date) {
+std::string mail_text(const notice& what, const std::string& sender, const std::string& sender_name,
+                      const std::string& id, std::string_view date) {
   constexpr std::size_t line_bytes = 57;
-  auto text = "Date: " + std::string{date} + "\r\nFrom: " + sender + "\r\nTo: " + what.user + "\r\nMessage-ID: <" + id +
-              sender.substr(sender.find('@')) + ">\r\nSubject: " + encoded_words(what.subject) +
+  auto text = "Date: " + std::string{date} + "\r\nFrom: " + mailbox_text(sender_name, sender) + "\r\nTo: " + what.user +
+              "\r\nMessage-ID: <" + id + sender.substr(sender.find('@')) +
+              ">\r\nSubject: " + encoded_words(what.subject) +
               "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; charset=UTF-8"
               "\r\nContent-Transfer-Encoding: base64\r\n\r\n";
   std::string body;

@@ -1,127 +1,304 @@
 #include "delivery/webhook_sender.hpp"
 
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
 #include "delivery/feed_text.hpp"
-#include "delivery/webhook.hpp"
-#include "net/response.hpp"
-#include "rpc/request_id.hpp"
+#include "domain/consumers.hpp"
 
 #include <algorithm>
+#include <utility>
 
-#include <pthread.h>
-
-namespace sluice::node {
+namespace sluice::delivery {
 
 namespace {
 
-constexpr std::chrono::seconds pass_lasts{1};
+constexpr milliseconds report_interval{100}; // each report is a log entry
+constexpr milliseconds refresh_interval{1'000};
+constexpr milliseconds call_retry_delay{500};
+/// A sender that cannot reach the entity stops sending: it cannot commit, and another node may have taken over.
+constexpr milliseconds confirmation_lasts{5'000};
+constexpr std::size_t read_records_max = 1'000;
+constexpr std::size_t read_records_min = 256;
+constexpr std::size_t finds_max = 16;
+constexpr std::size_t ended_turns_max = 16'384;
+
+bool is_same_offset(const feed_offset& a, const feed_offset& b) {
+  auto is_within = [](const feed_offset& part, const feed_offset& whole) {
+    return std::all_of(part.begin(), part.end(),
+                       [&](const auto& p) { return p.second == position_in(whole, p.first); });
+  };
+  return is_within(a, b) && is_within(b, a);
+}
 
 } // namespace
 
-webhook_sender::webhook_sender(const parts& p, std::string name)
-    : parts_{p}, name_{std::move(name)}, out_{p.allowed, stopping_} {
-  thread_ = std::thread{[this] {
-    pthread_setname_np(pthread_self(), "webhook");
-    while (!stopping_)
-      std::this_thread::sleep_for(milliseconds{work() ? 20 : 500}); // each pass is a log entry
-  }};
+// ---- inputs ----------------------------------------------------------------------------------------------------------
+
+/// False after a rewind, a change of what is sent or where to, a report of another sender, or a report that the entity
+/// had no room for.
+bool webhook_sender::continues(const domain::consumer& hook) const {
+  const auto& before = hook_.terms;
+  const auto& after = hook.terms;
+  return has_hook_ && hook.generation == hook_.generation && is_same_offset(hook.offset, hook_.offset) &&
+         before.url == after.url && before.events == after.events && before.types == after.types &&
+         is_ordered_by_buyer(before) == is_ordered_by_buyer(after);
 }
 
-webhook_sender::~webhook_sender() {
-  stop();
-  thread_.join();
+void webhook_sender::restart(const sender_time& now, const domain::consumer& hook) {
+  backlog_.clear(is_ordered_by_buyer(hook.terms));
+  actions_.cancels = true;
+  sending_.clear();
+  passed_ = read_to_ = hook.offset;
+  open_read_ = 0;
+  if (hook.generation == hook_.generation)
+    return;
+  breaker_.reset();
+  breaker_.inherit(now.steady, hook.failures >= domain::consumers::failures_in_a_row, now.wall - hook.failing_since,
+                   std::clamp<milliseconds>(hook.rests_until - now.wall, {}, std::chrono::hours{1}));
 }
 
-std::optional<domain::consumer> webhook_sender::ready_hook() {
-  auto reply = parts_.commands->send(entity_ref::of_consumers(), domain::ask_consumers{name_});
-  auto* told = std::get_if<domain::consumers_reply>(&reply);
-  if (told == nullptr || told->consumers.empty() || told->consumers.front().state != domain::consumer_state::active)
-    return std::nullopt;
-  return std::move(told->consumers.front());
+void webhook_sender::on_hook(const sender_time& now, const domain::consumer* hook, bool has_secret) {
+  is_calling_ = false;
+  if (hook == nullptr) {
+    next_call_ = now.steady + call_retry_delay;
+    return;
+  }
+  bool is_continued = continues(*hook);
+  if (!is_continued && !asks_for_letters_) {
+    has_hook_ = false;
+    return;
+  }
+  bool was_rest_ended = hook_.rests_until != wall_time{} && hook->rests_until == wall_time{};
+  if (was_rest_ended || hook->terms != hook_.terms || hook->state != hook_.state)
+    breaker_.reset();
+  if (!is_continued)
+    restart(now, *hook);
+  hook_ = *hook;
+  hook_.letters.clear();
+  has_hook_ = true;
+  has_secret_ = has_secret;
+  confirmed_at_ = now.steady;
+  confirmed_rank_ = asked_rank_;
+  if (!asks_for_letters_)
+    return;
+  letters_ = letter_list_of(hook->letters, now.level);
+  backlog_.set_letters(hook->letters);
+  unavailable_.clear();
+  next_refresh_ = now.steady + refresh_interval;
+  if (!is_running(now))
+    return;
+  for (const auto& [rank, job] : backlog_.jobs()) // an outdated notice must not wait for its retry, nor block its lane
+    if (job.stage == job_stage::queued && job.line && job.line->turn)
+      withdraw(now, rank);
 }
 
-bool webhook_sender::work() {
-  auto hook = ready_hook();
-  auto secret = hook ? http::unseal(parts_.seal_key, hook->terms.sealed_secret) : std::nullopt;
-  if (!secret || wall_now() < hook->rests_until)
-    return false;
-  pass p{*hook, *secret, {name_, hook->generation, hook->offset}, std::chrono::steady_clock::now() + pass_lasts};
-  send_letters(p);
-  if (p.report.outcomes.empty() && !send_news(p))
-    return false;
-  if (p.report.outcomes.empty() && p.report.offset == hook->offset)
-    return true;
-  p.report.request_id = rpc::new_request_id();
-  return std::holds_alternative<domain::done>(parts_.commands->send(entity_ref::of_consumers(), p.report));
+void webhook_sender::on_reported(const sender_time& now, const domain::reply& reply) {
+  is_calling_ = false;
+  const auto* refused = std::get_if<domain::refusal>(&reply);
+  if (refused != nullptr && refused->why != errc::generation_over && refused->why != errc::consumer_unknown) {
+    next_call_ = now.steady + call_retry_delay;
+    return;
+  }
+  hook_.offset = report_->offset;
+  if (!report_->outcomes.empty())
+    next_refresh_ = now.steady;
+  if (report_->is_gone) {
+    is_gone_ = false;
+    hook_.state = domain::consumer_state::off;
+  }
+  has_hook_ = refused == nullptr;
+  report_.reset();
 }
 
-void webhook_sender::send_letters(pass& p) {
-  for (const auto& l : p.hook.letters) {
-    auto id = http::fact_id_from(l.last.fact).value_or(feed::fact_id{});
-    auto line = awaited<result<http::feed_line>>(stopping_, [&](auto done) { parts_.feed->find(id, done); });
-    if (line && *line && !send(p, **line))
-      return;
-    if (line && !*line && line->why().code == errc::not_found)
-      p.report.outcomes.emplace_back(l.last).reason = "the record was undone by a restore";
+void webhook_sender::remember_ended(const http::turn_id& turn) {
+  if (ended_turns_.insert(turn).second)
+    ended_order_.push_back(turn);
+  if (ended_order_.size() > ended_turns_max) {
+    ended_turns_.erase(ended_order_.front());
+    ended_order_.pop_front();
   }
 }
 
-bool webhook_sender::send_news(pass& p) {
-  http::feed_request r;
-  r.after = p.hook.offset;
-  r.events = p.hook.terms.events;
-  r.types = p.hook.terms.types;
-  r.wait = pass_lasts;
-  r.is_kept = true;
-  r.with_offsets = false;
-  auto batch = awaited<result<http::feed_batch>>(stopping_, [&](auto done) { parts_.feed->read(r, done); });
-  if (!batch || !*batch)
-    return false;
-  const auto& lines = (*batch)->lines;
-  if (!lines.empty()) // an operator may have stepped in during the wait
-    if (auto present = ready_hook();
-        !present || present->terms != p.hook.terms || present->generation != p.hook.generation)
-      return true;
-  p.ends = std::chrono::steady_clock::now() + pass_lasts;
-  for (const auto& line : lines) {
-    bool goes_on = send(p, line);
-    if (stopping_) { // it may have been cut off, through no fault of the receiver: the next leader sends it
-      p.report.outcomes.clear();
-      return true;
-    }
-    p.report.offset[line.id.partition] = {line.id.index, line.id.item + 1, line.id.at};
-    if (!goes_on && &line != &lines.back())
-      return true;
+void webhook_sender::on_read(const sender_time& now, std::uint64_t number, result<http::feed_batch> batch) {
+  if (number != open_read_)
+    return;
+  open_read_ = 0;
+  if (!batch) {
+    next_read_ = now.steady + call_retry_delay;
+    return;
   }
-  p.report.offset = (*batch)->offset;
+  for (auto& line : batch->lines) {
+    if (line.is_turn_end)
+      remember_ended(*line.turn);
+    if (disposition_now(now, line).what == handling::ignore)
+      continue;
+    if (auto letter = backlog_.rank_of(http::fact_text(line.id))) // after a rewind
+      backlog_.at(*letter).due = {};
+    else
+      backlog_.append(std::make_shared<const http::feed_line>(std::move(line)));
+  }
+  read_to_ = std::move(batch->offset);
+  if (!backlog_.extend(read_to_))
+    passed_ = read_to_;
+}
+
+void webhook_sender::on_found(const sender_time& now, const std::string& id, result<http::feed_line> line) {
+  finding_.erase(id);
+  auto rank = backlog_.rank_of(id);
+  if (!rank || !backlog_.unfetched().contains(*rank))
+    return;
+  if (line)
+    return backlog_.set_record(*rank, std::make_shared<const http::feed_line>(std::move(*line)));
+  if (line.why().code != errc::not_found) {
+    unavailable_.insert(id);
+    return;
+  }
+  auto& outcome = backlog_.at(*rank).outcome;
+  outcome.reason = "the record was undone by a restore";
+  outcome.is_final = true;
+  backlog_.settle(*rank, now.steady);
+}
+
+void webhook_sender::on_sent(const sender_time& now, std::uint64_t number, const attempt& result) {
+  auto ended = sending_.extract(number);
+  if (ended.empty())
+    return;
+  const auto& sent = ended.mapped();
+  bool counts = breaker_.record(now.steady, sent.recipient, sent.is_retry, result);
+  delivered_ += result.status == attempt_status::delivered ? 1 : 0;
+  is_gone_ = is_gone_ || result.status == attempt_status::gone;
+  has_progress_ = true;
+  auto rank = backlog_.rank_of(sent.id);
+  if (!rank || backlog_.at(*rank).stage != job_stage::sending) // its letter was discarded meanwhile
+    return;
+  auto& job = backlog_.at(*rank);
+  job.outcome.reason = result.reason;
+  job.outcome.wait = result.retry_after;
+  job.outcome.is_final = result.status == attempt_status::refused;
+  job.streak = counts ? breaker_.streak() : 0;
+  backlog_.settle(*rank, now.steady);
+}
+
+// ---- actions ---------------------------------------------------------------------------------------------------------
+
+bool webhook_sender::is_running(const sender_time& now) const {
+  return has_hook_ && has_secret_ && hook_.state == domain::consumer_state::active && !is_gone_ && !is_draining_ &&
+         now.steady - confirmed_at_ < confirmation_lasts;
+}
+
+sender_actions webhook_sender::step(const sender_time& now, std::size_t requests_max) {
+  if (is_running(now)) {
+    start_sends(now, std::min<std::size_t>(requests_max, concurrency_of(hook_.terms)));
+    fetch_letters(now);
+    read_ahead(now);
+  }
+  if (!is_calling_ && now.steady >= next_call_)
+    call_entity(now);
+  return std::exchange(actions_, {});
+}
+
+disposition webhook_sender::disposition_now(const sender_time& now, const http::feed_line& line) const {
+  return disposition_of(line, hook_.terms, now.wall, line.turn && ended_turns_.contains(*line.turn));
+}
+
+bool webhook_sender::withdraw(const sender_time& now, backlog::rank rank) {
+  auto& job = backlog_.at(rank);
+  auto [what, reason] = disposition_now(now, *job.line);
+  if (what == handling::send)
+    return false;
+  job.outcome.reason = what == handling::ignore ? "the record no longer has a notice for this webhook" : reason;
+  job.outcome.is_final = true;
+  // Below `delivery_level` dead letters cannot be replaced, so a deleted event's notices must not fill the list.
+  if (what != handling::undeliverable && (what != handling::orphaned || now.level < domain::delivery_level)) {
+    job.outcome.kind = domain::outcome_kind::skipped;
+    job.is_listable = what != handling::unaddressed;
+    actions_.skipped.push_back(job.outcome);
+  }
+  backlog_.settle(rank, now.steady);
   return true;
 }
 
-bool webhook_sender::send(pass& p, const http::feed_line& line) {
-  const auto& terms = p.hook.terms;
-  auto id = http::fact_text(line.id);
-  std::optional<outbound::outcome> sent;
-  if (terms.sender.empty()) {
-    sent =
-        out_.post(terms.url, http::webhook_fields(http::webhook_key(p.secret).value_or(""), id, wall_now(), line.json),
-                  line.json);
-    p.report.is_gone = sent->status == 410;
-  } else if (const auto& n = line.for_customer; n && n->is_vouched && http::is_mail_address(n->user)) {
-    sent =
-        out_.mail(terms.url, p.secret, terms.sender, n->user, http::mail_text(*n, terms.sender, id, http::http_date()));
-  } else if (n && n->is_vouched && n->user.find('@') != std::string::npos) {
-    sent =
-        outbound::outcome{0, "the user's id is not an ASCII e-mail address; notify the user another way", {}, {}, true};
+void webhook_sender::start_sends(const sender_time& now, std::size_t requests_max) {
+  const auto& ready = backlog_.ready();
+  for (auto next = ready.begin(); next != ready.end() && sending_.size() < requests_max;) {
+    auto [rank, job] = *next;
+    if (rank >= confirmed_rank_) // an operator may have paused the webhook before this record was written
+      return;
+    if ((job->is_retry && now.wall < job->due) || backlog_.awaits_letter_of(job->outcome.event)) {
+      ++next;
+      continue;
+    }
+    if (!breaker_.allows(now.steady, job->is_retry)) {
+      if (!breaker_.allows(now.steady, !job->is_retry) || rank >= backlog_.next_rank() - backlog_.window_size())
+        return;
+    } else if (!withdraw(now, rank)) {
+      breaker_.started(now.steady, job->is_retry);
+      sending_[++numbers_] = {job->outcome.fact, job->line->user, job->is_retry};
+      actions_.sends.push_back({numbers_, job->line});
+      backlog_.start(rank);
+    }
+    next = ready.upper_bound(rank);
   }
-  auto outcome = sent.value_or(outbound::outcome{});
-  bool is_letter =
-      std::any_of(p.hook.letters.begin(), p.hook.letters.end(), [&](const auto& l) { return l.last.fact == id; });
-  if (is_letter || !outcome.failure.empty())
-    p.report.outcomes.push_back(
-        {id, line.id.partition, line.event, line.type, outcome.failure, outcome.come_back, outcome.is_final});
-  p.report.delivered += sent && outcome.failure.empty() ? 1 : 0;
-  return outcome.failure.empty() && !stopping_ && std::chrono::steady_clock::now() < p.ends;
 }
 
-} // namespace sluice::node
+void webhook_sender::fetch_letters(const sender_time& now) {
+  bool needs_buyers = is_ordered_by_buyer(hook_.terms);
+  for (const auto& [rank, job] : backlog_.unfetched()) {
+    if (finding_.size() >= finds_max)
+      return;
+    const auto& id = job->outcome.fact;
+    if ((needs_buyers || !job->is_retry || now.wall >= job->due) && !unavailable_.contains(id) &&
+        finding_.insert(id).second)
+      actions_.finds.push_back(id);
+  }
+}
+
+void webhook_sender::read_ahead(const sender_time& now) {
+  auto room = window_max - std::min(window_max, backlog_.window_size());
+  if (open_read_ != 0 || now.steady < next_read_ || room < read_records_min ||
+      backlog_.window_bytes() >= window_bytes_max)
+    return;
+  open_read_ = ++numbers_;
+  auto& order = actions_.read.emplace();
+  order.number = open_read_;
+  auto& r = order.request;
+  r.after = read_to_;
+  r.events = hook_.terms.events;
+  r.types = hook_.terms.types;
+  r.limit = std::min(room, read_records_max);
+  r.wait = refresh_interval;
+  r.is_kept = true;
+  r.with_offsets = false;
+  r.is_for_notices = takes_notices(hook_.terms);
+}
+
+bool webhook_sender::prepare_report(const sender_time& now) {
+  if (now.steady < next_report_ && !is_draining_)
+    return false;
+  next_report_ = now.steady + report_interval;
+  has_progress_ = false;
+  domain::report_sent report{name_, hook_.generation, passed_};
+  collect_progress(backlog_, letters_, {now.steady, now.level, breaker_.streak()}, report);
+  passed_ = report.offset;
+  // A count of deliveries ends the rest that the entity has stored for a Retry-After.
+  if (!breaker_.is_held(now.steady) || hook_.rests_until == wall_time{})
+    report.delivered = std::exchange(delivered_, 0);
+  report.is_gone = is_gone_;
+  if (report.outcomes.empty() && report.delivered == 0 && !is_gone_ && is_same_offset(passed_, hook_.offset))
+    return false;
+  report.request_id = instance_ + '-' + std::to_string(++numbers_);
+  report_ = std::move(report);
+  return true;
+}
+
+void webhook_sender::call_entity(const sender_time& now) {
+  bool needs_letters = !has_hook_ || now.steady >= next_refresh_;
+  if (report_ || (!needs_letters && prepare_report(now))) {
+    actions_.report = report_;
+  } else if (needs_letters || confirmed_rank_ < backlog_.next_rank()) {
+    asks_for_letters_ = needs_letters;
+    asked_rank_ = backlog_.next_rank();
+    actions_.ask = domain::ask_consumers{name_, needs_letters};
+  }
+  is_calling_ = actions_.report || actions_.ask;
+}
+
+} // namespace sluice::delivery

@@ -1,53 +1,135 @@
-// Sends one webhook its facts, one after the other, on a thread of its own: a slow receiver delays no other. It reports what it
-// sent at least once a second and keeps nothing, so the next leader repeats at most that second.
+// Decides what one webhook reads, sends and commits. A pure state machine: webhook_dispatcher carries out its actions.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "net/outbound.hpp"
-#include "rpc/command_port.hpp"
+#include "delivery/delivery_policy.hpp"
+#include "delivery/progress_report.hpp"
+#include "delivery/receiver_breaker.hpp"
+#include "domain/replies.hpp"
 
-#include <thread>
+#include <deque>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
-class webhook_sender {
-public:
-  struct parts {
-    command_port* commands = nullptr;
-    http::feed_port* feed = nullptr;
-    std::string seal_key;
-    std::vector<std::string> allowed; // hosts, see outbound
-  };
-
-  webhook_sender(const parts& p, std::string name);
-  ~webhook_sender();
-
-  /// Returns at once; the destructor waits.
-  void stop() { stopping_ = true; }
-
-private:
-  /// One pass: what is sent between two reports.
-  struct pass {
-    domain::consumer hook;
-    std::string secret;
-    domain::report_sent report;
-    std::chrono::steady_clock::time_point ends;
-  };
-
-  /// False: there is nothing to do for now.
-  bool work();
-  /// Empty unless it is to be sent something.
-  std::optional<domain::consumer> ready_hook();
-  void send_letters(pass& p);
-  bool send_news(pass& p);
-  /// False: the pass ends with this one.
-  bool send(pass& p, const http::feed_line& line);
-
-  const parts& parts_;
-  std::string name_;
-  std::atomic<bool> stopping_{false};
-  outbound out_;
-  std::thread thread_;
+struct sender_time {
+  host_time steady;
+  wall_time wall;
+  std::uint32_t level = 0; // the cluster's active feature level
 };
 
-} // namespace sluice::node
+struct read_order {
+  std::uint64_t number = 0;
+  http::feed_request request;
+};
+
+struct send_order {
+  std::uint64_t number = 0;
+  std::shared_ptr<const http::feed_line> line;
+};
+
+/// The host answers each action exactly once, except for cancelled sends.
+struct sender_actions {
+  bool cancels = false; // all earlier sends, before those below begin
+  std::optional<domain::ask_consumers> ask;
+  std::optional<domain::report_sent> report;
+  std::optional<read_order> read;
+  std::vector<std::string> finds; // ids of records
+  std::vector<send_order> sends;
+  std::vector<domain::fact_outcome> skipped; // for the log
+};
+
+/// The consumers entity holds all durable state, so a sender can be dropped at any moment, and two can run at once.
+/// Invariants: a report moves the offset only past records that were delivered or are among its outcomes; at most one
+/// call to the entity is open, so that each answer includes every earlier report.
+class webhook_sender {
+public:
+  /// Limits of the records that are read and not committed. One read may exceed the bytes.
+  static constexpr std::size_t window_max = 4'096;
+  static constexpr std::size_t window_bytes_max = 8 * 1024 * 1024;
+
+  /// `instance` must differ between senders: it is part of their request ids.
+  webhook_sender(std::string name, std::string instance) : name_{std::move(name)}, instance_{std::move(instance)} {}
+
+  /// The answer to `ask`; null if there was none.
+  void on_hook(const sender_time& now, const domain::consumer* hook, bool has_secret);
+  void on_reported(const sender_time& now, const domain::reply& reply);
+  void on_read(const sender_time& now, std::uint64_t number, result<http::feed_batch> batch);
+  void on_found(const sender_time& now, const std::string& id, result<http::feed_line> line);
+  void on_sent(const sender_time& now, std::uint64_t number, const attempt& result);
+
+  /// Call after each input, and ten times a second. `requests_max` is this webhook's share of the node's connections.
+  sender_actions step(const sender_time& now, std::size_t requests_max);
+
+  /// Starts nothing more, and commits what is in progress.
+  void drain() { is_draining_ = true; }
+
+  bool is_drained() const { return sending_.empty() && !report_ && !is_calling_ && !has_progress_; }
+
+  /// Those that the `sends` of the last step are for.
+  const domain::consumer_terms& terms() const { return hook_.terms; }
+
+  std::size_t records_held() const { return backlog_.size(); }
+
+private:
+  struct request {
+    std::string id;
+    std::string recipient;
+    bool is_retry = false;
+  };
+
+  void restart(const sender_time& now, const domain::consumer& hook);
+  bool continues(const domain::consumer& hook) const;
+  bool is_running(const sender_time& now) const;
+
+  void remember_ended(const http::turn_id& turn);
+  disposition disposition_now(const sender_time& now, const http::feed_line& line) const;
+  /// Settles a queued job that is not to be sent. False: it is to be sent.
+  bool withdraw(const sender_time& now, backlog::rank rank);
+
+  void call_entity(const sender_time& now);
+  bool prepare_report(const sender_time& now);
+  void read_ahead(const sender_time& now);
+  void fetch_letters(const sender_time& now);
+  void start_sends(const sender_time& now, std::size_t requests_max);
+
+  std::string name_;
+  std::string instance_;
+  std::uint64_t numbers_ = 0; // of reads, sends and reports
+  sender_actions actions_;
+  bool is_draining_ = false;
+
+  // The entity's state as last read.
+  domain::consumer hook_; // without letters; `offset` includes the sender's own reports
+  letter_list letters_;
+  bool has_hook_ = false;
+  bool has_secret_ = false;
+  host_time confirmed_at_{};
+  backlog::rank confirmed_rank_ = 0; // earlier records were read before the entity last confirmed the webhook's state
+
+  // Calls to the entity.
+  bool is_calling_ = false;
+  bool asks_for_letters_ = false;
+  backlog::rank asked_rank_ = 0;
+  std::optional<domain::report_sent> report_; // repeated until it is answered
+  host_time next_call_{};
+  host_time next_report_{};
+  host_time next_refresh_{};
+
+  // Progress that is not reported yet.
+  backlog backlog_;
+  feed_offset passed_; // just before the window
+  std::uint32_t delivered_ = 0;
+  bool has_progress_ = false;
+  bool is_gone_ = false;
+
+  feed_offset read_to_;
+  std::uint64_t open_read_ = 0;
+  host_time next_read_{};
+  std::set<std::string> finding_;
+  std::set<std::string> unavailable_; // letters whose record could not be fetched since the last refresh
+  std::map<std::uint64_t, request> sending_;
+  receiver_breaker breaker_;
+  std::set<http::turn_id> ended_turns_; // the latest ones
+  std::deque<http::turn_id> ended_order_;
+};
+
+} // namespace sluice::delivery

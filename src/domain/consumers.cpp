@@ -13,7 +13,6 @@ namespace {
 
 constexpr milliseconds first_resend = std::chrono::seconds{5};
 constexpr milliseconds longest_resend = std::chrono::hours{10};
-constexpr milliseconds longest_rest = std::chrono::minutes{5};
 
 refusal no_such_consumer() {
   return {errc::consumer_unknown, "there is no consumer or webhook of that name", {}};
@@ -36,11 +35,43 @@ auto letter_about(consumer& of, const std::string& fact) {
   return std::find_if(of.letters.begin(), of.letters.end(), [&](const letter& l) { return l.last.fact == fact; });
 }
 
-bool has_room_for(consumer& of, const std::vector<fact_outcome>& outcomes) {
+outcome_kind kind_at(const fact_outcome& o, const entry_time& now) {
+  return now.level >= delivery_level ? o.kind : outcome_kind::failure;
+}
+
+bool has_room_for(consumer& of, const std::vector<fact_outcome>& outcomes, const entry_time& now) {
+  bool replaces = now.level >= delivery_level && of.terms.is_webhook();
   auto more = std::count_if(outcomes.begin(), outcomes.end(), [&](const fact_outcome& o) {
-    return !o.reason.empty() && letter_about(of, o.fact) == of.letters.end();
+    if (o.reason.empty() || kind_at(o, now) == outcome_kind::skipped)
+      return false;
+    auto known = letter_about(of, o.fact);
+    return known == of.letters.end() || (replaces && is_replaceable(*known));
   });
-  return of.letters.size() + static_cast<std::size_t>(more) <= consumers::letters_max;
+  auto replaceable = replaces ? std::count_if(of.letters.begin(), of.letters.end(), is_replaceable) : 0;
+  return std::ssize(of.letters) + more - replaceable <= static_cast<std::ptrdiff_t>(consumers::letters_max);
+}
+
+void list_skipped(consumer& of, const fact_outcome& outcome, wall_time now) {
+  std::uint32_t attempts = 0;
+  auto last = outcome;
+  if (auto known = letter_about(of, last.fact); known != of.letters.end()) {
+    attempts = known->attempts;
+    of.letters.erase(known);
+  }
+  ++of.skipped;
+  of.last_skipped.push_back({std::move(last), attempts, now, {}});
+}
+
+/// Moves the oldest replaceable letters to the list of skipped notices, and drops the oldest entries of that list.
+void trim_lists(consumer& of, wall_time now) {
+  while (of.letters.size() > consumers::letters_max) {
+    auto oldest = std::find_if(of.letters.begin(), of.letters.end(), is_replaceable);
+    if (oldest == of.letters.end())
+      break;
+    list_skipped(of, oldest->last, now);
+  }
+  if (auto excess = std::ssize(of.last_skipped) - static_cast<std::ptrdiff_t>(consumers::skipped_max); excess > 0)
+    of.last_skipped.erase(of.last_skipped.begin(), of.last_skipped.begin() + excess);
 }
 
 /// Each wait is twice the letter's age and up to a tenth more, so that letters of one moment spread. Zero: its time is over.
@@ -76,7 +107,7 @@ void move_on(consumer& of, partition_id partition, const feed_position& to, cons
 
 /// Shortens the waits that began while wall time was in the future.
 void correct_waits(consumer& of, wall_time now) {
-  auto rest_max = longest_rest;
+  auto rest_max = consumers::longest_rest;
   for (auto& l : of.letters) {
     rest_max = std::max(rest_max, l.last.wait);
     l.since = std::min(l.since, now);
@@ -105,8 +136,30 @@ void count_failure(consumer& of, const fact_outcome& outcome, wall_time now) {
   of.last_failure = outcome.reason;
   auto rest = outcome.wait;
   if (of.failures >= consumers::failures_in_a_row)
-    rest = std::max(rest, std::clamp<milliseconds>(now - of.failing_since, first_resend, longest_rest));
+    rest = std::max(rest,
+                    std::clamp<milliseconds>(now - of.failing_since, consumers::first_rest, consumers::longest_rest));
   of.rests_until = rest.count() > 0 ? now + rest : wall_time{};
+}
+
+void take_sent(consumer& of, const fact_outcome& outcome, const entry_time& now) {
+  auto kind = kind_at(outcome, now);
+  auto known = letter_about(of, outcome.fact);
+  if (kind == outcome_kind::skipped)
+    return list_skipped(of, outcome, now.wall);
+  if (kind == outcome_kind::deferred) {
+    if (known == of.letters.end())
+      of.letters.push_back({outcome, 0, now.wall, now.wall});
+    return;
+  }
+  // A letter that fails again says little about the receiver: it may be that one fact which it cannot take.
+  bool is_first = known == of.letters.end() || known->attempts == 0;
+  bool is_news = (is_first && kind == outcome_kind::failure) || outcome.wait.count() > 0;
+  if (!outcome.reason.empty() && is_news && !outcome.is_final)
+    count_failure(of, outcome, now.wall);
+  if (known != of.letters.end() && known->attempts == 0)
+    known->since = now.wall; // the time for retries begins with the first attempt
+  if (!is_planted(planted::forgets_failed))
+    take_outcome(of, outcome, now.wall);
 }
 
 } // namespace
@@ -150,8 +203,11 @@ reply consumers::ask(const entry_time& now, const consumers_query& q) const {
   const auto& asked = std::get<ask_consumers>(q);
   consumers_reply found;
   for (const auto& [name, c] : state_.all)
-    if (asked.name.empty() || asked.name == name)
-      found.consumers.push_back(asked.with_all_letters ? c : with_due_letters(c, now.wall));
+    if (asked.name.empty() || asked.name == name) {
+      auto& shown = found.consumers.emplace_back(asked.with_all_letters ? c : with_due_letters(c, now.wall));
+      if (!asked.with_skipped)
+        shown.last_skipped.clear();
+    }
   if (found.consumers.empty() && !asked.name.empty())
     return no_such_consumer();
   return found;
@@ -245,7 +301,7 @@ reply consumers::on(const moment& at, consumer& of, const commit_offset& c, effe
   if (c.request_id.empty() || c.request_id != member.last_commit) {
     if (at.now.log < member.next_commit)
       return refusal{errc::too_many_requests, "a member commits at most once a second: read on, and commit later", {}};
-    if (!has_room_for(of, c.outcomes))
+    if (!has_room_for(of, c.outcomes, at.now))
       return refusal{
           errc::action_not_allowed,
           "the consumer has too many dead letters, and nothing was committed: retry or discard some (sluicectl deadletter)",
@@ -265,7 +321,7 @@ reply consumers::on(const moment& at, consumer& of, const report_sent& c, effect
     return generation_is_over();
   if (!c.request_id.empty() && std::exchange(of.last_report, c.request_id) == c.request_id)
     return done{};
-  if (!has_room_for(of, c.outcomes)) {
+  if (!has_room_for(of, c.outcomes, at.now)) {
     stop(of, consumer_state::paused, "it has " + std::to_string(letters_max) + " dead letters: retry or discard some",
          out);
     return done{};
@@ -279,14 +335,9 @@ reply consumers::on(const moment& at, consumer& of, const report_sent& c, effect
       hurry_letters(of, now);
     forget_failures(of);
   }
-  for (const auto& outcome : c.outcomes) {
-    // A letter that fails again says little about the receiver: it may be that one fact which it cannot take.
-    bool is_news = letter_about(of, outcome.fact) == of.letters.end() || outcome.wait.count() > 0;
-    if (!outcome.reason.empty() && is_news && !outcome.is_final)
-      count_failure(of, outcome, now);
-    if (!is_planted(planted::forgets_failed))
-      take_outcome(of, outcome, now);
-  }
+  for (const auto& outcome : c.outcomes)
+    take_sent(of, outcome, at.now);
+  trim_lists(of, now);
   if (c.is_gone)
     stop(of, consumer_state::off, "the receiver answered 410 Gone", out);
   else if (!c.outcomes.empty() && of.failures >= failures_in_a_row &&

@@ -33,10 +33,13 @@ public:
   static constexpr std::size_t members_max = 256;
   static constexpr std::size_t letters_max = 1'000; // of one consumer
   static constexpr std::size_t due_max = 50;        // letters handed out at a time
+  static constexpr std::size_t skipped_max = 1'000; // listed for one webhook; the count has all
   /// Members commit once a second; a timer that is a little early is no offence.
   static constexpr milliseconds commit_every{900};
   /// After so many failures in a row the receiver is taken to be away: new facts wait in the feed.
   static constexpr std::uint32_t failures_in_a_row = 3;
+  static constexpr milliseconds first_rest = std::chrono::seconds{5};
+  static constexpr milliseconds longest_rest = std::chrono::minutes{5};
 
   consumers() = default;
 
@@ -68,6 +71,11 @@ private:
 
   consumers_state state_;
 };
+
+/// Whether a letter may give way to a newer one when the list is full, from `delivery_level`: no retry can succeed.
+inline bool is_replaceable(const letter& l) {
+  return l.is_dead() && l.last.is_final;
+}
 
 /// A webhook's state in the words of the HTTP contract. A restored cluster cannot read the secrets of the one before it.
 std::string_view standing_of(const consumer& webhook, bool has_secret);

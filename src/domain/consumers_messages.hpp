@@ -1,9 +1,10 @@
-// What the consumers of the feed can be told and asked, and what is kept of each. All of it is feature level 4.
+// What the consumers of the feed can be told and asked, and what is kept of each. Feature level 4, unless noted.
 #pragma once
 
 #include "core/feed_offset.hpp"
 #include "domain/pulse.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <iterator>
 #include <map>
@@ -21,6 +22,8 @@ inline bool may_precede(const feed_position& from, const feed_position& to) {
 }
 
 constexpr std::uint32_t consumers_level = 4;
+/// Adds sender names, overlapping secrets, a chosen concurrency, and skipped and deferred records.
+constexpr std::uint32_t delivery_level = 5;
 constexpr const char* generation_over_text =
     "the consumer's members or offset changed: join again, and read from the offset that you get";
 
@@ -33,11 +36,24 @@ struct consumer_terms {
   std::string sealed_secret; // signs requests, or is the mail server's USER:PASSWORD; sealed with the cluster's key
   std::string sender;        // of mail
   std::uint32_t retry_seconds = 0; // for how long a fact is sent again
+  // The rest since `delivery_level`.
+  std::uint32_t concurrency = 0; // requests at a time; 0: the default for this kind of webhook
+  std::string sender_name = {};
+  std::string sealed_previous_secret = {}; // also signs requests, until `previous_secret_until`
+  wall_time previous_secret_until{};
 
   bool is_webhook() const { return !url.empty(); }
 
+  bool is_mail() const { return !sender.empty(); }
+
+  std::uint32_t level() const {
+    return concurrency != 0 || !sender_name.empty() || !sealed_previous_secret.empty() ? delivery_level
+                                                                                       : consumers_level;
+  }
+
   static void fields(auto& m, auto& f) {
     f(1, m.events)(2, m.types)(3, m.lease_seconds)(4, m.url).bytes(5, m.sealed_secret)(6, m.sender)(7, m.retry_seconds);
+    f(8, m.concurrency)(9, m.sender_name).bytes(10, m.sealed_previous_secret)(11, m.previous_secret_until);
   }
 
   friend bool operator==(const consumer_terms&, const consumer_terms&) = default;
@@ -53,6 +69,18 @@ struct consumer_member {
   friend bool operator==(const consumer_member&, const consumer_member&) = default;
 };
 
+/// How the `reason` of a webhook's outcome counts. All but the first since `delivery_level`.
+enum class outcome_kind : std::uint8_t {
+  failure = 0,  // counts against the receiver
+  isolated = 1, // a failure of this record or its recipient only
+  deferred = 2, // no failure: the record is unfinished, and becomes a letter so that the offset can pass it
+  skipped = 3,  // the notice is not sent, and never will be
+};
+
+constexpr bool is_known(outcome_kind k) {
+  return k <= outcome_kind::skipped;
+}
+
 /// What came of one fact at a consumer.
 struct fact_outcome {
   std::string fact; // its id
@@ -62,9 +90,10 @@ struct fact_outcome {
   std::string reason;    // why it failed; empty: it is done
   milliseconds wait{};   // what the receiver asked for before the next try
   bool is_final = false; // the receiver is well, and will never take this one: a mail address that does not exist
+  outcome_kind kind{};
 
   static void fields(auto& m, auto& f) {
-    f(1, m.fact)(2, m.partition)(3, m.event)(4, m.type)(5, m.reason)(6, m.wait)(7, m.is_final);
+    f(1, m.fact)(2, m.partition)(3, m.event)(4, m.type)(5, m.reason)(6, m.wait)(7, m.is_final)(8, m.kind);
   }
 
   friend bool operator==(const fact_outcome&, const fact_outcome&) = default;
@@ -109,6 +138,9 @@ struct consumer {
   wall_time rests_until{}; // no new fact is sent before
   std::string last_failure;
   std::string last_report; // its request id
+  // Since `delivery_level`:
+  std::uint64_t skipped = 0;
+  std::vector<letter> last_skipped = {}; // oldest first; `since` is the time of the skip
 
   /// Members take the partitions in turn, by name.
   bool gives(const std::string& member, partition_id partition) const {
@@ -127,7 +159,8 @@ struct consumer {
 
   static void fields(auto& m, auto& f) {
     f(1, m.name)(2, m.terms)(3, m.generation)(4, m.members)(5, m.offset)(6, m.letters)(7, m.state)(8, m.delivered);
-    f(9, m.failures)(10, m.failing_since)(11, m.rests_until)(12, m.last_failure)(13, m.last_report);
+    f(9, m.failures)(10, m.failing_since)(11, m.rests_until)(12, m.last_failure)(13, m.last_report)(14, m.skipped);
+    f(15, m.last_skipped);
   }
 
   friend bool operator==(const consumer&, const consumer&) = default;
@@ -144,7 +177,7 @@ struct add_consumer {
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.terms)(3, m.offset)(4, m.request_id); }
 
-  static std::uint32_t level() { return consumers_level; }
+  std::uint32_t level() const { return terms.level(); }
 };
 
 enum class consumer_action : std::uint8_t {
@@ -176,7 +209,7 @@ struct control_consumer {
     f(1, m.name)(2, m.action)(3, m.request_id)(4, m.offset)(5, m.facts)(6, m.terms);
   }
 
-  static std::uint32_t level() { return consumers_level; }
+  std::uint32_t level() const { return terms.level(); }
 };
 
 /// Command of a member: it joins, or leaves. Joining again renews the lease and tells the present generation.
@@ -210,12 +243,12 @@ struct commit_offset {
   static std::uint32_t level() { return consumers_level; }
 };
 
-/// Command of a node: the same for a webhook. Only the last of the facts that were sent can have failed.
+/// Command of a node: the same for a webhook.
 struct report_sent {
   std::string name;
   std::uint64_t generation = 0;
   feed_offset offset;
-  std::vector<fact_outcome> outcomes = {}; // of letters, and of the fact that failed
+  std::vector<fact_outcome> outcomes = {}; // of letters, and of the records up to `offset` that were not delivered
   std::uint32_t delivered = 0;
   bool is_gone = false; // the receiver wants no more
   std::string request_id = {};
@@ -226,7 +259,10 @@ struct report_sent {
     f(1, m.name)(2, m.generation)(3, m.offset)(4, m.outcomes)(5, m.delivered)(6, m.is_gone)(7, m.request_id);
   }
 
-  static std::uint32_t level() { return consumers_level; }
+  std::uint32_t level() const {
+    auto is_plain = [](const fact_outcome& o) { return o.kind == outcome_kind::failure; };
+    return std::all_of(outcomes.begin(), outcomes.end(), is_plain) ? consumers_level : delivery_level;
+  }
 };
 
 using consumers_message =
@@ -235,10 +271,11 @@ using consumers_message =
 struct ask_consumers {
   std::string name;              // empty: all
   bool with_all_letters = false; // else only some that are due
+  bool with_skipped = false;     // with `consumer::last_skipped`, which is empty below `delivery_level`
 
   static constexpr std::uint32_t wire_number = 65;
 
-  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.with_all_letters); }
+  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.with_all_letters)(3, m.with_skipped); }
 
   static std::uint32_t level() { return consumers_level; }
 };

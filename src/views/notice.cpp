@@ -20,6 +20,8 @@ struct notice_wording {
   notice_phrase called, confirmed, failed, timed_out, abandoned, refunded, cancelled;
   notice_phrase amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
   notice_phrase event_cancelled, event_refunded, event_unbooked;
+  notice_phrase postponed, brought_forward, rescheduled, sale_postponed, sale_rescheduled;
+  std::string_view booking_stays, place_stays, previous_start, sale_opens;
   std::string_view event, begins, enter_before, seats, cancelled_seats, amount, refund, booking;
   std::string (*seat)(const domain::placed_seat&);
 };
@@ -60,6 +62,16 @@ constexpr notice_wording in_english{
     .event_unbooked =
         {"The event is cancelled",
          "We are sorry: the event is cancelled, so this payment booked nothing. If your bank shows the amount, you will get it back."},
+    .postponed = {"The event is postponed", "The event is postponed. The new date and time are below."},
+    .brought_forward = {"The event starts earlier",
+                        "The event starts earlier than announced. The new date and time are below."},
+    .rescheduled = {"The schedule has changed", "The schedule has changed. The current date and time are below."},
+    .sale_postponed = {"The ticket sale is postponed", "The ticket sale is postponed. The new opening time is below."},
+    .sale_rescheduled = {"The ticket sale's opening has changed", "The opening time of the ticket sale has changed."},
+    .booking_stays = "Your booking stays valid.",
+    .place_stays = "You keep your place in line.",
+    .previous_start = "Previously",
+    .sale_opens = "Sale opens",
     .event = "Event",
     .begins = "Begins",
     .enter_before = "Enter before",
@@ -102,6 +114,15 @@ constexpr notice_wording in_korean{
     .event_unbooked =
         {"행사가 취소되었습니다",
          "행사가 취소되어 이번 결제는 처리되지 않았습니다. 불편을 드려 죄송합니다. 승인된 금액이 있다면 취소됩니다."},
+    .postponed = {"행사가 연기되었습니다", "행사가 연기되었습니다. 변경된 일시를 확인해 주세요."},
+    .brought_forward = {"행사 일정이 앞당겨졌습니다", "행사 일정이 앞당겨졌습니다. 변경된 일시를 확인해 주세요."},
+    .rescheduled = {"일정이 변경되었습니다", "일정이 변경되었습니다. 아래 일시를 확인해 주세요."},
+    .sale_postponed = {"예매 오픈이 연기되었습니다", "예매 오픈이 연기되었습니다. 변경된 오픈 일시를 확인해 주세요."},
+    .sale_rescheduled = {"예매 오픈 일정이 변경되었습니다", "예매 오픈 일정이 변경되었습니다."},
+    .booking_stays = "기존 예매는 그대로 유효합니다.",
+    .place_stays = "대기 순서는 그대로 유지됩니다.",
+    .previous_start = "변경 전 일시",
+    .sale_opens = "예매 오픈",
     .event = "행사",
     .begins = "일시",
     .enter_before = "입장 마감",
@@ -118,12 +139,13 @@ constexpr notice_wording in_korean{
 struct notice_content {
   notice_phrase notice_wording::*phrase = nullptr; // null: nothing
   std::string_view user = {};
-  const reservation_id* reservation = nullptr; // null: the buyer's turn has come
+  const reservation_id* reservation = nullptr; // null: the buyer's turn has come, or `moved` is set
   wall_time claim_before{};
   std::span<const domain::priced_part> parts = {};
   std::int64_t amount = 0;
   std::string_view currency = {};
   bool is_refund = false;
+  const domain::user_rescheduled* moved = nullptr;
 };
 
 notice_content content_of(const domain::user_called& f) {
@@ -168,6 +190,17 @@ notice_content content_of(const domain::refund_moved& f) {
   return told;
 }
 
+notice_content content_of(const domain::user_rescheduled& f) {
+  const auto& c = f.change;
+  notice_content told{&notice_wording::rescheduled, f.user};
+  told.moved = &f;
+  if (c.start_moved())
+    told.phrase = c.starts_at > c.starts_before ? &notice_wording::postponed : &notice_wording::brought_forward;
+  else if (c.opening_moved() && f.ticket)
+    told.phrase = c.opens_at > c.opens_before ? &notice_wording::sale_postponed : &notice_wording::sale_rescheduled;
+  return told;
+}
+
 template <class Fact>
 notice_content content_of(const Fact&) {
   return {};
@@ -195,13 +228,23 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   const auto& d = event.definition;
   const auto& phrase = words.*told.phrase;
   to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
-  to.text.append(to.text.empty() ? "" : "\n").append(phrase.text).append("\n\n");
+  to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
+  if (told.moved != nullptr)
+    to.text.append(" ").append(told.moved->reservation ? words.booking_stays : words.place_stays);
+  to.text.append("\n\n");
   auto line = [&](std::string_view label, const std::string& value) {
     if (!value.empty())
       to.text.append(label).append(": ").append(value).append("\n");
   };
   auto when = [&](wall_time t) { return codec::local_digits(t, d.time_zone); };
   line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
+  if (const auto* moved = told.moved) {
+    const auto& change = moved->change;
+    line(words.begins, when(change.starts_at));
+    line(words.previous_start, change.start_moved() ? when(change.starts_before) : "");
+    line(words.sale_opens, moved->ticket && change.opens_at ? when(*change.opens_at) : "");
+    return line(words.booking, moved->reservation ? to_text(*moved->reservation) : "");
+  }
   if (told.reservation == nullptr)
     return line(words.enter_before, when(told.claim_before));
   auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
@@ -212,14 +255,23 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   line(words.booking, to_text(*told.reservation));
 }
 
+notice_content addressed_content_of(const domain::fact& f) {
+  auto told = std::visit([](const auto& m) { return content_of(m); }, f);
+  return told.user.empty() || domain::is_restored_owner(told.user) ? notice_content{} : told;
+}
+
 } // namespace
+
+bool has_notice(const domain::fact& f) {
+  return addressed_content_of(f).phrase != nullptr;
+}
 
 std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event) {
   const auto& d = event.definition;
   if (d.notices == domain::notice_languages::off)
     return std::nullopt;
-  auto told = std::visit([](const auto& m) { return content_of(m); }, f);
-  if (told.phrase == nullptr || told.user.empty() || domain::is_restored_owner(told.user))
+  auto told = addressed_content_of(f);
+  if (told.phrase == nullptr)
     return std::nullopt;
   notice made;
   made.user = told.user;

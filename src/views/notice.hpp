@@ -19,4 +19,7 @@ struct notice {
 /// Empty: the event sends no notices, or this fact is nothing to tell a customer.
 std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event);
 
+/// Whether the record has a notice in an event that sends notices.
+bool has_notice(const domain::fact& f);
+
 } // namespace sluice::http

@@ -211,4 +211,48 @@ TEST_CASE("consumers: offsets and retries go on after wall time fell", "[domain]
   }
 }
 
+TEST_CASE("consumers: from level 5, only plain failures count against a receiver", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = GENERATE(4u, 5u);
+  std::vector<fact_outcome> outcomes{failed("a"), failed("b"), failed("c"), failed("d")};
+  outcomes[1].kind = outcome_kind::isolated;
+  outcomes[2].kind = outcome_kind::deferred;
+  outcomes[3].kind = outcome_kind::skipped;
+  r.report(outcomes);
+  bool is_new = r.now.level == 5;
+  CHECK(r.it().failures == (is_new ? 1 : 4));
+  CHECK(r.it().letters.size() == (is_new ? 3 : 4));
+  CHECK(r.it().letters.at(2).attempts == (is_new ? 0 : 1));
+  CHECK(r.it().skipped == (is_new ? 1 : 0));
+}
+
+TEST_CASE("consumers: a skipped notice leaves the letters for a bounded list", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = 5;
+  r.report({failed("0")});
+  std::vector<fact_outcome> outcomes;
+  for (std::size_t n = 0; n <= consumers::skipped_max; ++n)
+    outcomes.emplace_back(failed(std::to_string(n))).kind = outcome_kind::skipped;
+  r.report(outcomes);
+  CHECK(r.it().letters.empty());
+  CHECK(r.it().skipped == consumers::skipped_max + 1);
+  CHECK(r.it().last_skipped.size() == consumers::skipped_max);
+  CHECK(r.it().last_skipped.front().last.fact == "1");
+}
+
+TEST_CASE("consumers: from level 5, unknown addresses do not pause a webhook", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = GENERATE(4u, 5u);
+  std::vector<fact_outcome> outcomes;
+  for (std::size_t n = 0; n < consumers::letters_max; ++n)
+    outcomes.emplace_back(failed(std::to_string(n))).is_final = true;
+  r.report(outcomes);
+  r.report({failed("next")});
+  bool is_new = r.now.level == 5;
+  CHECK(r.it().state == (is_new ? consumer_state::active : consumer_state::paused));
+  CHECK(r.it().letters.size() == consumers::letters_max);
+  CHECK(r.it().letters.front().last.fact == (is_new ? "1" : "0"));
+  CHECK(r.it().skipped == (is_new ? 1 : 0));
+}
+
 } // namespace consumers_test

@@ -1,13 +1,41 @@
 """Webhooks against the reference library of Standard Webhooks, and notices against a mail server."""
+import base64
 import http.server
 import os
 import re
+import select
+import socket
+import socketserver
 import ssl
 import subprocess
 import threading
 
 from harness import Case, Customer, definition, main, wait_for
 from readers import SECRET, MailSink, Receiver, facts, ids, letters, warnings
+
+
+class Proxy(socketserver.ThreadingTCPServer):
+    """Opens tunnels to one port on this machine, whatever the target. `heads` has the requests for them."""
+
+    daemon_threads = True
+
+    class Tunnel(socketserver.StreamRequestHandler):
+        def handle(self):
+            self.server.heads.append(b"".join(iter(lambda: self.rfile.readline() or b"\r\n", b"\r\n")).decode())
+            with socket.create_connection(("127.0.0.1", self.server.to_port)) as target:
+                self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+                other = {self.request: target, target: self.request}
+                while data := (source := select.select(list(other), [], [])[0][0]).recv(65536):
+                    other[source].sendall(data)
+
+    def __init__(self, to_port):
+        super().__init__(("127.0.0.1", 0), self.Tunnel)
+        self.heads, self.to_port = [], to_port
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def end(self):
+        self.shutdown()
+        self.server_close()
 
 
 class Webhooks(Case):
@@ -48,6 +76,49 @@ class Webhooks(Case):
         file.write_bytes(b"\xef\xbb\xbf" + SECRET.encode() + b"\r\n")
         self.assertEqual(self.node.ctl("webhook", "set", "forged", "--secret-file", str(file)).returncode, 0)
         self.assertEqual(ids(self.receiver.await_taken("forged", 1)), sent)
+
+    def test_a_replaced_secret_signs_for_as_long_as_it_overlaps(self):
+        self.joins("rotated", 204, 0)
+        self.assertIn("whsec_", self.node.ctl("webhook", "set", "rotated", "--new-secret", "--overlap", "1h").stdout)
+        Customer(self.node, "rotated").join()
+        self.receiver.await_taken("rotated", 1)
+        self.node.admin("PATCH", "/webhooks/rotated", {"overlapSeconds": 60}, expect=(422,))
+        self.node.admin("PATCH", "/webhooks/rotated", {"newSecret": True})
+        Customer(self.node, "rotated").join()
+        self.assertEqual(self.first_reason("rotated"), "answered 401")
+
+    def test_notices_that_cannot_be_sent_are_listed(self):
+        self.node.put_event(definition("late", notices="en", admission={"mode": "always"}))
+        self.receiver.hook(self.node, "late", events=["late"], types=["notice"])
+        self.node.ctl("webhook", "pause", "late")
+        Customer(self.node, "late", "ann").enter().buy("A-1-1")
+        self.node.admin("DELETE", "/events/late?force=true")
+        wait_for(lambda: self.node.client().get("/api/v1/events/late").status == 404, 10, "the event is gone")
+        self.node.ctl("webhook", "resume", "late")
+        self.assertIn("the event was deleted", self.first_reason("late"))
+        self.assertRegex(self.node.ctl("webhook", "skipped", "late").stdout, "ticket.called.*the turn ended")
+        self.assertEqual(self.receiver.came("late"), [])
+
+    def test_mail_goes_through_the_proxy_and_the_guard_stays(self):
+        sink = MailSink()
+        proxy = Proxy(sink.server_address[1])
+        self.programs += [sink, proxy]
+        (self.folder / "proxy-login").write_text("shop:p%40ss\n")
+        node = self.make_node("--webhook-allow", "127.0.0.1,localhost", "--webhook-direct", "localhost",
+                              "--outbound-proxy", f"http://127.0.0.1:{proxy.server_address[1]}",
+                              "--outbound-proxy-login-file", str(self.folder / "proxy-login"), name="proxied").start()
+        node.put_event(definition("show", notices="en", identity="keyed", admission={"mode": "always"}))
+        name = '봄밤 "Live" 예매처'
+        self.assertEqual(node.ctl("webhook", "add", "mail", sink.url, "--sender", "a@shop.example", "--sender-name", name).returncode, 0)
+        node.admin("POST", "/webhooks", {"name": "inside", "url": sink.url.replace("127.0.0.1", "shop.localhost"), "sender": "a@shop.example"})
+        self.receiver.hook(node, "direct", types=["notice"], url=f"http://localhost:{self.receiver.port}/direct")
+        node.client(node.key).post("/api/v1/events/show/queue", {"userId": "ann@shop.example"})
+        self.receiver.await_taken("direct", 1)
+        wait_for(lambda: sink.mail and letters(node), 30, "both were tried", 0.1)
+        self.assertEqual([(a.display_name, a.addr_spec) for a in sink.mail[0]["From"].addresses], [(name, "a@shop.example")])
+        self.assertIn("--webhook-allow shop.localhost", letters(node, consumer="inside")[0]["reason"])
+        self.assertEqual([head.split()[:2] for head in proxy.heads], [["CONNECT", sink.url.removeprefix("smtp://")]])
+        self.assertIn(base64.b64encode(b"shop:p%40ss").decode(), proxy.heads[0])
 
     def test_a_receiver_that_was_away_gets_everything_by_itself(self):
         sent = self.joins("away", 503, 30)
@@ -97,7 +168,7 @@ class Webhooks(Case):
         ann.await_state(ann.pay(hold, "4000000000009995"), "FAILED")
         booking = ann.await_state(ann.pay(hold), "CONFIRMED")["reservationId"]
         ann.http.delete(f"/api/v1/reservations/{booking}", ann.token)
-        posted = self.receiver.await_taken("notices", 8)[4:]
+        posted = [f for f in self.receiver.await_taken("notices", 8) if f["notice"]["userId"] == ann.user]
         self.assertEqual([f["type"] for f in posted], ["ticket.called", "reservation.failed", "reservation.confirmed", "reservation.refunded"])
         wait_for(lambda: len(self.sink.mail) >= 4, 30, "four mails")
         self.assertEqual([(m["To"], m["Subject"], m.get_content().replace("\r\n", "\n")) for m in self.sink.mail],

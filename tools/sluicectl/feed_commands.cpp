@@ -51,6 +51,9 @@ void advise_on(const codec::document& hook) {
   auto state = text_in(hook, "state");
   if (auto why = text_in(hook, "lastFailure"); !why.empty())
     put_line(name + ": " + printable(why));
+  if (number_in(hook, "skipped") > 0)
+    put_line(name + ": notices not sent: " + figure_in(hook, "skipped") + "; see `sluicectl webhook skipped " + name +
+             "`");
   if (state == "NEEDS_SECRET")
     put_line(name + " has no secret after a restore; set it with `sluicectl webhook set " + name +
              " --secret-file FILE`");
@@ -160,6 +163,19 @@ void act_on_consumer(const settings& s, const std::string& noun, const std::stri
   admin_api api{s};
   action == "delete" ? api.send(verb::delete_, path) : api.send(verb::post, path + "/actions/" + action, f.json());
   put_line(s.json ? "{}" : noun + " " + name + " is " + (action == "rewind" ? "rewound" : action + "d"));
+}
+
+void list_skipped(const settings& s, const std::string& webhook) {
+  auto told = admin_api{s}.get("/admin/v1/webhooks/" + webhook + "/skipped");
+  if (s.json)
+    return put_line(told.text);
+  table shown{{"RECORD", "EVENT", "TYPE", "ATTEMPTS", "SKIPPED", "REASON"}};
+  for (const auto& n : list_in(told.body, "notices"))
+    shown.add({printable(text_in(n, "fact")), printable(text_in(n, "event")), printable(text_in(n, "type")),
+               figure_in(n, "attempts"), printable(text_in(n, "at")), printable(text_in(n, "reason"))});
+  if (shown.size() > 0)
+    shown.print();
+  put_line("notices not sent in total: " + figure_in(told.body, "total"));
 }
 
 void list_letters(const settings& s, const api_fields& f) {

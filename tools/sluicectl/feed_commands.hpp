@@ -29,6 +29,7 @@ void put_consumer(const settings& s, const std::string& noun, const std::string&
 /// `action`: pause, resume, rewind or delete.
 void act_on_consumer(const settings& s, const std::string& noun, const std::string& name, const std::string& action,
                      const api_fields& f);
+void list_skipped(const settings& s, const std::string& webhook);
 void list_letters(const settings& s, const api_fields& f);
 void act_on_letters(const settings& s, const std::string& action, api_fields f);
 

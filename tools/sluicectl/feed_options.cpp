@@ -57,9 +57,20 @@ void feed_options::add_terms(CLI::App& of, const std::string& noun, bool is_new)
   text(of, "address", "url", "Destination: https://HOST/PATH, or smtp://HOST:PORT or smtps://HOST for email")
       ->required(is_new);
   text(of, "--sender", "sender", "Sender address for email");
-  of.add_option("--secret-file", secret_file_,
-                "File that contains your own signing secret (whsec_…), or USER:PASSWORD for the mail server")
-      ->type_name("FILE");
+  text(of, "--sender-name", "senderName", "Name that email shows as its sender");
+  of.add_option("--concurrency", fields_.numbers["concurrency"],
+                "Requests at a time, in order per buyer (default: 256 for notices, 10 for email, otherwise 1)")
+      ->check(CLI::Range(1u, 512u));
+  auto* file =
+      of.add_option("--secret-file", secret_file_,
+                    "File that contains your own signing secret (whsec_…), or USER:PASSWORD for the mail server")
+          ->type_name("FILE");
+  if (!is_new) {
+    of.add_flag("--new-secret", fields_.flags["newSecret"], "Generate and print a new signing secret")->excludes(file);
+    of.add_option("--overlap", fields_.numbers["overlapSeconds"],
+                  "How long the replaced secret also signs requests, such as 24h")
+        ->transform(is_duration_);
+  }
   of.add_option("--retry-for", fields_.numbers["retrySeconds"], "How long to retry a failed delivery")
       ->transform(is_duration_)
       ->default_str("3d");
@@ -83,6 +94,8 @@ void feed_options::add_consumers(CLI::App& app, const std::string& noun, const s
   action("delete", "Delete a " + noun + " with its offset and dead letters");
   if (noun != "webhook")
     return;
+  command(group, "skipped", "List the latest notices that were not sent, with their reason", noun,
+          [this] { list_skipped(common_, name_); });
   action("pause", "Pause delivery; pending records are sent after resume");
   action("resume", "Resume delivery immediately after a pause, failed deliveries or a 410 response");
 }

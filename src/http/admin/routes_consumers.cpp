@@ -1,10 +1,12 @@
 // Admin routes for consumers and webhooks. They are one kind of thing to the machine, and share their names.
 #include "codec/times.hpp"
+#include "core/letters.hpp"
 #include "core/text_id.hpp"
+#include "delivery/delivery_policy.hpp"
+#include "delivery/receiver_address.hpp"
 #include "delivery/webhook.hpp"
 #include "domain/consumers.hpp"
 #include "http/feed_calls.hpp"
-#include "net/outbound.hpp"
 #include "rpc/request_id.hpp"
 #include "views/fact_view.hpp"
 
@@ -28,11 +30,16 @@ std::string seal_key_of(bridge& b) {
   return b.services().secrets()->cluster_keys.front();
 }
 
-void write_webhook(codec::json_writer& w, const domain::consumer& hook, bool has_secret) {
+void write_webhook(codec::json_writer& w, const domain::consumer& hook, bool has_secret, wall_time now) {
   w.field("url", hook.terms.url).field("retrySeconds", hook.terms.retry_seconds).field("delivered", hook.delivered);
   w.field("state", domain::standing_of(hook, has_secret));
   if (!hook.terms.sender.empty())
     w.field("sender", hook.terms.sender);
+  if (!hook.terms.sender_name.empty())
+    w.field("senderName", hook.terms.sender_name);
+  w.field("concurrency", delivery::concurrency_of(hook.terms)).field("skipped", hook.skipped);
+  if (now < hook.terms.previous_secret_until)
+    w.field("previousSecretUntil", codec::to_text(hook.terms.previous_secret_until));
   if (!hook.last_failure.empty())
     w.field("lastFailure", hook.last_failure);
   if (hook.failures > 0)
@@ -47,7 +54,7 @@ void write_consumer(codec::json_writer& w, bridge& b, const domain::consumer& on
   w.field("offset", offset_text(one.offset, cluster_of(b))).field("lagMs", lag.count());
   w.field("deadLetters", dead).field("retrying", std::ssize(one.letters) - dead);
   if (one.terms.is_webhook()) {
-    write_webhook(w, one, unseal(seal_key_of(b), one.terms.sealed_secret).has_value());
+    write_webhook(w, one, unseal(seal_key_of(b), one.terms.sealed_secret).has_value(), b.clock().wall());
   } else {
     w.field("generation", one.generation).field("leaseSeconds", one.terms.lease_seconds).key("members").begin_array();
     for (const auto& [name, member] : one.members)
@@ -78,31 +85,54 @@ void list_consumers(bridge& b, const call_ptr& c) {
     b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{{}, true}, or_refuse(b, c, list));
 }
 
+/// Reads the secret over the one in `terms`, if that `is_reusable`. Returns the secret if it made one.
+std::string read_secret(bridge& b, codec::object_reader& r, domain::consumer_terms& terms, bool is_reusable) {
+  constexpr std::int64_t overlap_max = 30 * 86'400;
+  bool is_mail = terms.url.starts_with("smtp");
+  bool rotates = false;
+  std::uint32_t overlap = 0;
+  r.read("newSecret", rotates).read("overlapSeconds", overlap, 0, overlap_max);
+  auto kept = is_reusable ? unseal(seal_key_of(b), terms.sealed_secret) : std::nullopt;
+  auto made = (kept && !rotates) || is_mail ? std::string{} : new_webhook_secret();
+  auto secret = made.empty() ? kept.value_or("") : made;
+  r.read("secret", secret);
+  if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !webhook_key(secret))
+    r.fail("secret", is_mail ? "must be USER:PASSWORD for the mail server"
+                             : "must be whsec_ and 24 to 64 bytes in base64; leave it out to get one");
+  if (rotates && (is_mail || secret != made))
+    r.fail("newSecret", "generates a signing secret: it is not for mail, and cannot be combined with `secret`");
+  if (overlap > 0 && (is_mail || !kept || !webhook_key(*kept) || secret == *kept))
+    r.fail("overlapSeconds", "is only for replacing a signing secret: add `secret` or `newSecret`");
+  if (secret != kept) {
+    terms.sealed_previous_secret = overlap > 0 ? terms.sealed_secret : std::string{};
+    terms.previous_secret_until = overlap > 0 ? b.clock().wall() + std::chrono::seconds{overlap} : wall_time{};
+  }
+  terms.sealed_secret = seal(seal_key_of(b), secret);
+  return secret == made ? made : std::string{};
+}
+
 /// Reads a webhook's own fields over what `terms` has. Returns the secret if it made one.
 std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_terms& terms) {
   constexpr std::int64_t retry_max = 30 * 86'400;
+  constexpr std::size_t name_bytes_max = 200;
   bool is_new = terms.url.empty();
   auto before = terms.url;
-  auto kept = unseal(seal_key_of(b), terms.sealed_secret);
   r.read("url", terms.url, is_new).read("sender", terms.sender).read("retrySeconds", terms.retry_seconds, 1, retry_max);
+  r.read("senderName", terms.sender_name).read("concurrency", terms.concurrency, 0, delivery::concurrency_max);
   bool is_mail = terms.url.starts_with("smtp");
-  if (is_mail && terms.url != before)
-    kept.reset(); // a password goes only to the server that it was given for
-  auto made = kept || is_mail ? std::string{} : new_webhook_secret();
-  auto secret = kept.value_or(made);
-  r.read("secret", secret);
-  if (auto wrong = node::complaint_about_receiver(terms.url, b.services().node.webhook_hosts); !wrong.empty())
+  if (auto wrong = delivery::complaint_about_receiver(terms.url, b.services().node.webhook_hosts); !wrong.empty())
     r.fail("url", wrong);
   if (is_mail ? !is_mail_address(terms.sender) : !terms.sender.empty())
     r.fail("sender", is_mail ? "must be the address that mail comes from, such as tickets@shop.example"
                              : "is only for smtp:// and smtps://");
-  if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !webhook_key(secret))
-    r.fail("secret", is_mail ? "must be USER:PASSWORD for the mail server"
-                             : "must be whsec_ and 24 to 64 bytes in base64; leave it out to get one");
+  if (!terms.sender_name.empty() && !is_mail)
+    r.fail("senderName", "is only for smtp:// and smtps://");
+  else if (terms.sender_name.size() > name_bytes_max || control_in(terms.sender_name))
+    r.fail("senderName", "must be one line of at most 200 bytes, without control characters");
   if (is_mail && terms.types.empty())
     terms.types = {std::string{notice_type}};
-  terms.sealed_secret = seal(seal_key_of(b), secret);
-  return secret == made ? made : std::string{};
+  return read_secret(b, r, terms,
+                     !is_mail || terms.url == before); // a password goes only to the server it was given for
 }
 
 /// Likewise for all terms.
@@ -176,7 +206,7 @@ void add_consumer(bridge& b, const call_ptr& c) {
     r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
   auto secret = read_terms(b, c, r, command.terms);
   r.finish();
-  if (!b.accept(c, mistakes))
+  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return;
   find_offset(b, c, from, [&b, c, command, secret](feed_offset& offset) mutable {
     command.offset = std::move(offset);
@@ -209,7 +239,7 @@ void change_consumer(bridge& b, const call_ptr& c) {
     codec::object_reader r{*body, "", mistakes};
     auto secret = read_terms(b, c, r, command.terms);
     r.finish();
-    if (b.accept(c, mistakes))
+    if (b.accept(c, mistakes) && b.is_active(c, command.level()))
       decree(b, c, command, "changed", receiver_of(command.terms), 200,
              terms_json(b, command.name, command.terms, secret));
   });
@@ -234,6 +264,29 @@ void rewind_consumer(bridge& b, const call_ptr& c) {
       decree(b, c, command, "rewound", from.starts_with('o') ? "to an offset" : "to " + from, 204);
     });
   });
+}
+
+void list_skipped(bridge& b, const call_ptr& c) {
+  auto unknown = [&b, c] { b.fail(c, errc::consumer_unknown, "there is no webhook of that name"); };
+  if (!is_valid_name(c->parameters.front()))
+    return unknown();
+  auto write = [&b, c, unknown](const consumer_list& all) {
+    const auto& hook = all.at(0);
+    if (!hook.terms.is_webhook())
+      return unknown();
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().field("total", hook.skipped).key("notices").begin_array();
+    for (const auto& l : hook.last_skipped) {
+      w.begin_object().field("fact", l.last.fact).field("event", l.last.event).field("type", l.last.type);
+      w.field("reason", l.last.reason).field("attempts", l.attempts).field("at", codec::to_text(l.since)).end_object();
+    }
+    w.end_array().end_object();
+    b.answer_json(c, 200, std::move(text));
+  };
+  if (has_feed(b, c))
+    b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{c->parameters.front(), false, true},
+                       or_refuse(b, c, write));
 }
 
 template <domain::consumer_action Action>
@@ -262,6 +315,7 @@ std::vector<route> consumer_routes() {
       {post, "/admin/v1/webhooks", kind::json, operator_, add_consumer},
       {patch, "/admin/v1/webhooks/{webhook}", kind::json, operator_, change_consumer},
       {delete_, "/admin/v1/webhooks/{webhook}", kind::none, operator_, act_on_consumer<action::remove>},
+      {get, "/admin/v1/webhooks/{webhook}/skipped", kind::none, operator_, list_skipped},
       {post, "/admin/v1/webhooks/{webhook}/actions/rewind", kind::json, operator_, rewind_consumer},
       {post, "/admin/v1/webhooks/{webhook}/actions/pause", kind::optional_json, operator_,
        act_on_consumer<action::pause>},

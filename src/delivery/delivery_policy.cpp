@@ -1,0 +1,76 @@
+#include "delivery/delivery_policy.hpp"
+
+#include "delivery/webhook.hpp"
+#include "views/fact_view.hpp"
+
+#include <algorithm>
+
+namespace sluice::delivery {
+
+namespace {
+
+constexpr std::uint32_t notice_concurrency = 256;
+/// Mail servers limit the connections of one client; Postfix allows 50 by default.
+constexpr std::uint32_t mail_concurrency = 10;
+
+bool is_notice_type(const std::string& word) {
+  return word == http::notice_type;
+}
+
+bool takes_only_notices(const domain::consumer_terms& terms) {
+  return terms.is_mail() ||
+         (!terms.types.empty() && std::all_of(terms.types.begin(), terms.types.end(), is_notice_type));
+}
+
+bool is_selected_by_type(const http::feed_line& line, const domain::consumer_terms& terms) {
+  return terms.types.empty() || std::any_of(terms.types.begin(), terms.types.end(),
+                                            [&](const auto& word) { return http::names_type(word, line.type); });
+}
+
+disposition mail_disposition(const http::notice& n) {
+  if (!n.is_vouched)
+    return {handling::unaddressed, "mail needs an event with identity keyed or signed"};
+  if (n.user.find('@') == std::string::npos)
+    return {handling::unaddressed, "the user's id is not an e-mail address"};
+  if (!http::is_mail_address(n.user))
+    return {handling::undeliverable, "the user's id is not an ASCII e-mail address; notify the user another way"};
+  return {};
+}
+
+} // namespace
+
+std::uint32_t concurrency_of(const domain::consumer_terms& terms) {
+  if (terms.concurrency != 0)
+    return std::min(terms.concurrency, concurrency_max);
+  if (terms.is_mail())
+    return mail_concurrency;
+  return takes_only_notices(terms) ? notice_concurrency : 1;
+}
+
+bool is_ordered_by_buyer(const domain::consumer_terms& terms) {
+  return takes_only_notices(terms) || terms.concurrency > 1;
+}
+
+bool takes_notices(const domain::consumer_terms& terms) {
+  return terms.is_mail() || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
+}
+
+disposition disposition_of(const http::feed_line& line, const domain::consumer_terms& terms, wall_time now,
+                           bool has_turn_ended) {
+  bool is_selected = is_selected_by_type(line, terms);
+  // A receiver that asked for the record itself gets it however late. An unreadable one may have been of any type.
+  if (!terms.is_mail() && (is_selected || !takes_notices(terms) || line.type == http::unreadable_type))
+    return {line.json.empty() ? handling::ignore : handling::send};
+  bool is_wanted = is_selected || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
+  if (!is_wanted || !(line.for_customer || line.has_lost_notice))
+    return {handling::ignore};
+  if (line.turn && (has_turn_ended || line.has_lost_notice || now >= line.claim_before))
+    return {handling::outdated, "the turn ended before the notice could be sent"};
+  if (line.for_customer)
+    return terms.is_mail() ? mail_disposition(*line.for_customer) : disposition{};
+  bool has_no_address = terms.is_mail() && line.user.find('@') == std::string::npos;
+  return {has_no_address ? handling::unaddressed : handling::orphaned,
+          "the event was deleted before the notice was sent; notify the user another way"};
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,136 @@
+#include "delivery/receiver_client.hpp"
+
+#include "core/ascii.hpp"
+#include "core/letters.hpp"
+#include "core/wall_clock.hpp"
+#include "delivery/feed_text.hpp"
+#include "delivery/webhook.hpp"
+#include "net/response.hpp"
+#include "version/version.hpp"
+
+#include <algorithm>
+
+namespace sluice::delivery {
+
+namespace {
+
+constexpr std::chrono::seconds receiver_timeout{15};
+constexpr std::chrono::seconds retry_after_max{3'600};
+constexpr std::size_t receiver_connections_kept = 1'024;
+
+/// Servers also refuse a recipient because they do not relay, or do not like the sender. Their codes of RFC 3463 tell which.
+bool is_about_recipient(const std::string& reply) {
+  auto has = [lower = ascii_lower_case(reply)](const char* word) { return lower.find(word) != std::string::npos; };
+  if (reply.find("5.") == 4)
+    return has("5.1.1") || has("5.1.2") || has("5.1.3") || has("5.1.6") || has("5.2.1");
+  return reply.starts_with("550") && !has("relay") && !has("sender") && !has("auth");
+}
+
+attempt forbidden_attempt(const std::string& host) {
+  return {attempt_status::unreachable, "the address " + private_host_text(host)};
+}
+
+net::http_request signed_request(const domain::consumer_terms& terms, const receiver_secrets& secrets,
+                                 const http::feed_line& line) {
+  auto now = wall_now();
+  std::vector<std::string> keys{http::webhook_key(secrets.current).value_or("")};
+  if (auto previous = http::webhook_key(secrets.previous); previous && now < terms.previous_secret_until)
+    keys.push_back(*previous);
+  net::http_request r;
+  r.method = "POST";
+  r.headers = http::webhook_fields(keys, http::fact_text(line.id), now, line.json);
+  r.headers.emplace_back("Content-Type: application/json");
+  r.headers.push_back(std::string{"User-Agent: Sluice/"} + program_version());
+  r.body = line.json;
+  r.timeout = r.connect_timeout = receiver_timeout;
+  r.response_bytes_max = SIZE_MAX;
+  r.on_body = [](std::string_view) { return true; };
+  r.is_idempotent = true; // by its webhook-id
+  return r;
+}
+
+net::mail_request notice_mail(const domain::consumer_terms& terms, const receiver_secrets& secrets,
+                              const http::feed_line& line, bool is_allowed_host) {
+  net::mail_request m;
+  m.login = secrets.current;
+  m.needs_tls = !m.login.empty() || !is_allowed_host;
+  m.from = terms.sender;
+  m.to = line.for_customer->user;
+  m.text =
+      http::mail_text(*line.for_customer, terms.sender, terms.sender_name, http::fact_text(line.id), http::http_date());
+  return m;
+}
+
+} // namespace
+
+attempt attempt_of(const net::http_response& response, const std::string& host) {
+  using enum attempt_status;
+  if (response.obstacle == net::connect_obstacle::forbidden)
+    return forbidden_attempt(host);
+  if (response.error != net::http_error::none) {
+    bool has_arrived = response.error >= net::http_error::not_http;
+    const auto* where = response.obstacle == net::connect_obstacle::proxy ? "through the proxy: "
+                        : response.error == net::http_error::unreachable  ? "cannot connect: "
+                                                                          : "";
+    return {has_arrived ? failed : unreachable, where + on_one_line(response.cause)};
+  }
+  if (response.is_success())
+    return {};
+  auto status = response.status;
+  bool is_about_record = status == 400 || status == 409 || status == 413 || status == 422;
+  return {status == 410     ? gone
+          : is_about_record ? rejected
+                            : failed,
+          "answered " + std::to_string(status) + (status / 100 == 3 ? "; redirects are not followed" : ""),
+          std::clamp(response.retry_after, std::chrono::seconds{0}, retry_after_max)};
+}
+
+attempt attempt_of(const net::mail_response& response, const std::string& host) {
+  using enum attempt_status;
+  using stage = net::smtp_stage;
+  constexpr unsigned closing = 421;
+  if (response.is_forbidden)
+    return forbidden_attempt(host);
+  if (response.is_accepted())
+    return {};
+  const auto& reply = response.reply;
+  if (!response.cause.empty())
+    return {response.stage <= stage::sender ? unreachable : failed,
+            response.cause + (reply.empty() ? "" : "; the server said: " + reply)};
+  if (response.stage <= stage::sender)
+    return {unreachable, "the server refuses the sender: " + reply};
+  if (response.stage != stage::recipient)
+    return {response.code == closing ? failed : rejected, "the server refuses the mail: " + reply};
+  bool is_temporary = response.code / 100 == 4 && response.code != closing;
+  return {is_temporary                ? rejected
+          : is_about_recipient(reply) ? refused
+                                      : failed,
+          "the server refuses the recipient: " + reply};
+}
+
+// Cancelled requests count until the client's thread has ended them, hence the margin.
+receiver_client::receiver_client(outbound_settings settings)
+    : settings_{std::move(settings)}, client_{4 * requests_max, receiver_connections_kept} {}
+
+void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets,
+                           const http::feed_line& line, std::uint64_t group, callback done) {
+  auto route = route_to(terms.url, settings_);
+  auto routed = [&](auto request) {
+    request.url = terms.url;
+    request.may_connect = route.may_connect;
+    request.group = group;
+    if (route.uses_proxy) {
+      request.proxy = settings_.proxy;
+      request.proxy_login = settings_.proxy_login;
+    }
+    return request;
+  };
+  auto finish = [done, host = route.host](const auto& response) { done(attempt_of(response, host)); };
+  bool has_begun = terms.is_mail()
+                       ? client_.send_mail(routed(notice_mail(terms, secrets, line, !route.may_connect)), finish)
+                       : client_.send(routed(signed_request(terms, secrets, line)), finish);
+  if (!has_begun)
+    done({attempt_status::failed, "this node has too many deliveries in progress"});
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,44 @@
+// Sends one record to a webhook's receiver, as a signed request or as mail, and interprets the answer.
+#pragma once
+
+#include "delivery/attempt.hpp"
+#include "delivery/feed_port.hpp"
+#include "delivery/receiver_address.hpp"
+#include "domain/consumers_messages.hpp"
+#include "net/http_client.hpp"
+
+namespace sluice::delivery {
+
+/// A webhook's secrets, decrypted.
+struct receiver_secrets {
+  std::string current;
+  std::string previous; // empty: none
+};
+
+attempt attempt_of(const net::http_response& response, const std::string& host);
+attempt attempt_of(const net::mail_response& response, const std::string& host);
+
+/// All webhooks of a node share it, and its one thread. Thread-safe.
+class receiver_client {
+public:
+  using callback = std::function<void(attempt)>;
+
+  /// What the senders of a node may have in progress together.
+  static constexpr std::size_t requests_max = 2'048;
+
+  explicit receiver_client(outbound_settings settings);
+
+  /// Never blocks. Calls `done` once, on any thread, unless the client stops.
+  void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const http::feed_line& line,
+            std::uint64_t group, callback done);
+
+  void cancel(std::uint64_t group) { client_.cancel(group); }
+
+  void stop() { client_.stop(); }
+
+private:
+  outbound_settings settings_;
+  net::async_http_client client_;
+};
+
+} // namespace sluice::delivery

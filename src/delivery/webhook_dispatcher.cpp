@@ -1,0 +1,253 @@
+#include "delivery/webhook_dispatcher.hpp"
+
+#include "actors/exceptions.hpp"
+#include "core/wall_clock.hpp"
+#include "crypto/crypto.hpp"
+#include "delivery/feed_text.hpp"
+#include "delivery/receiver_client.hpp"
+#include "delivery/webhook_sender.hpp"
+#include "rpc/request_id.hpp"
+
+#include <caf/all.hpp>
+#include <spdlog/spdlog.h>
+
+#include <condition_variable>
+#include <mutex>
+
+namespace sluice::delivery {
+
+struct hosted_sender {
+  std::string name;
+  webhook_sender machine;
+  receiver_secrets secrets = {};
+};
+
+struct keep_webhooks {
+  std::set<std::string> names;
+};
+
+/// The answer to one of a sender's actions.
+struct sender_input {
+  std::uint64_t sender = 0;
+  std::function<void(hosted_sender&, const sender_time&)> apply;
+};
+
+struct dispatcher_tick {};
+
+struct drain_dispatcher {};
+
+struct stop_dispatcher {};
+
+} // namespace sluice::delivery
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::delivery::keep_webhooks)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::delivery::sender_input)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::delivery::dispatcher_tick)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::delivery::drain_dispatcher)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::delivery::stop_dispatcher)
+
+namespace sluice::delivery {
+
+using dispatcher_actor =
+    caf::typed_actor<caf::reacts_to<keep_webhooks>, caf::reacts_to<sender_input>, caf::reacts_to<dispatcher_tick>,
+                     caf::reacts_to<drain_dispatcher>, caf::reacts_to<stop_dispatcher>>;
+
+struct webhook_dispatcher::handle {
+  explicit handle(const outbound_settings& settings) : client{settings} {}
+
+  receiver_client client;
+  dispatcher_actor actor;
+};
+
+struct webhook_dispatcher::shared_state {
+  std::mutex stepping; // held while the actor calls out
+  std::condition_variable drained;
+  bool is_drained = false;
+  bool is_stopped = false;
+};
+
+class dispatcher_host final : public dispatcher_actor::base {
+public:
+  dispatcher_host(caf::actor_config& cfg, std::shared_ptr<webhook_dispatcher::shared_state> shared,
+                  webhook_dispatcher::parts parts, receiver_client* client)
+      : dispatcher_actor::base{cfg}, shared_{std::move(shared)}, parts_{std::move(parts)}, client_{client} {}
+
+  const char* name() const override { return "webhook_dispatcher"; }
+
+protected:
+  behavior_type make_behavior() override {
+    actors::stop_on_exceptions(*this);
+    return {
+        [this](const keep_webhooks& m) { unless_stopped([&] { keep(m.names); }); },
+        [this](const sender_input& m) { unless_stopped([&] { take(m); }); },
+        [this](const dispatcher_tick&) {
+          is_ticking_ = false;
+          unless_stopped([this] { step_all(); });
+        },
+        [this](const drain_dispatcher&) {
+          is_draining_ = true;
+          unless_stopped([this] { step_all(); });
+        },
+        [this](const stop_dispatcher&) {
+          senders_.clear();
+          quit();
+        },
+    };
+  }
+
+private:
+  template <class Work>
+  void unless_stopped(Work&& work) {
+    std::lock_guard lock{shared_->stepping};
+    if (shared_->is_stopped)
+      return;
+    work();
+    if (is_draining_ &&
+        std::all_of(senders_.begin(), senders_.end(), [](const auto& s) { return s.second.machine.is_drained(); })) {
+      shared_->is_drained = true;
+      shared_->drained.notify_all();
+    }
+  }
+
+  sender_time now() const {
+    auto steady = std::chrono::steady_clock::now().time_since_epoch();
+    return {host_time{std::chrono::duration_cast<host_time::duration>(steady)}, wall_now(),
+            parts_.models->catalogue()->feature_level};
+  }
+
+  void keep(std::set<std::string> names) {
+    std::erase_if(senders_, [&](const auto& s) {
+      if (names.erase(s.second.name) > 0)
+        return false;
+      client_->cancel(s.first);
+      return true;
+    });
+    for (const auto& added : names)
+      senders_.emplace(++last_sender_, hosted_sender{added, webhook_sender{added, rpc::new_request_id()}});
+    step_all();
+  }
+
+  void take(const sender_input& input) {
+    auto known = senders_.find(input.sender);
+    if (known == senders_.end())
+      return;
+    auto at = now();
+    input.apply(known->second, at);
+    step(known->first, known->second, at);
+  }
+
+  void step_all() {
+    if (senders_.empty())
+      return;
+    std::size_t wanted = 0;
+    for (const auto& [number, s] : senders_)
+      wanted += concurrency_of(s.machine.terms());
+    share_ = receiver_client::requests_max / (wanted > receiver_client::requests_max ? senders_.size() : 1);
+    auto at = now();
+    for (auto& [number, s] : senders_)
+      step(number, s, at);
+    if (!std::exchange(is_ticking_, true))
+      delayed_send(this, milliseconds{100}, dispatcher_tick{});
+  }
+
+  /// A callback for any thread, which passes its argument to `apply` in the actor.
+  template <class Value, class Apply>
+  std::function<void(Value)> answer_to(std::uint64_t sender, Apply apply) {
+    return [host = dispatcher_actor{this}, sender, apply](Value value) {
+      auto in_actor = [apply, kept = std::decay_t<Value>{std::forward<Value>(value)}](
+                          hosted_sender& s, const sender_time& at) mutable { apply(s, at, std::move(kept)); };
+      caf::anon_send(host, sender_input{sender, std::move(in_actor)});
+    };
+  }
+
+  void step(std::uint64_t sender, hosted_sender& hosted, const sender_time& time) {
+    if (is_draining_)
+      hosted.machine.drain();
+    auto actions = hosted.machine.step(time, share_);
+    if (actions.cancels)
+      client_->cancel(sender);
+    for (const auto& order : actions.sends)
+      client_->send(hosted.machine.terms(), hosted.secrets, *order.line, sender,
+                    answer_to<attempt>(sender, [number = order.number](auto& s, const auto& at, const attempt& a) {
+                      s.machine.on_sent(at, number, a);
+                    }));
+    call_entity(sender, actions);
+    call_feed(sender, actions);
+    for (const auto& skipped : actions.skipped)
+      spdlog::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
+  }
+
+  void call_entity(std::uint64_t sender, const sender_actions& actions) {
+    using reply = const domain::reply&;
+    if (actions.ask)
+      parts_.commands->post(entity_ref::of_consumers(), *actions.ask,
+                            answer_to<reply>(sender, [key = parts_.seal_key](auto& s, const auto& at, reply r) {
+                              take_hook(s, at, r, key);
+                            }));
+    if (actions.report)
+      parts_.commands->post(
+          entity_ref::of_consumers(), *actions.report,
+          answer_to<reply>(sender, [](auto& s, const auto& at, reply r) { s.machine.on_reported(at, r); }));
+  }
+
+  static void take_hook(hosted_sender& s, const sender_time& at, const domain::reply& reply, const std::string& key) {
+    const auto* told = std::get_if<domain::consumers_reply>(&reply);
+    if (told == nullptr || told->consumers.empty() || !told->consumers.front().terms.is_webhook())
+      return s.machine.on_hook(at, nullptr, false);
+    const auto& hook = told->consumers.front();
+    auto secret = http::unseal(key, hook.terms.sealed_secret);
+    s.secrets = {secret.value_or(""), http::unseal(key, hook.terms.sealed_previous_secret).value_or("")};
+    s.machine.on_hook(at, &hook, secret.has_value());
+  }
+
+  void call_feed(std::uint64_t sender, sender_actions& actions) {
+    using batch = result<http::feed_batch>;
+    using line = result<http::feed_line>;
+    if (auto& order = actions.read)
+      parts_.feed->read(std::move(order->request),
+                        answer_to<batch>(sender, [number = order->number](auto& s, const auto& at, batch b) {
+                          s.machine.on_read(at, number, std::move(b));
+                        }));
+    for (const auto& record : actions.finds)
+      parts_.feed->find(http::fact_id_from(record).value_or(feed::fact_id{}),
+                        answer_to<line>(sender, [record](auto& s, const auto& at, line l) {
+                          s.machine.on_found(at, record, std::move(l));
+                        }));
+  }
+
+  std::shared_ptr<webhook_dispatcher::shared_state> shared_;
+  webhook_dispatcher::parts parts_;
+  receiver_client* client_;
+  std::map<std::uint64_t, hosted_sender> senders_; // by a number that is also the group of their requests
+  std::uint64_t last_sender_ = 0;
+  std::size_t share_ = 1;
+  bool is_ticking_ = false;
+  bool is_draining_ = false;
+};
+
+webhook_dispatcher::webhook_dispatcher(const parts& p)
+    : shared_{std::make_shared<shared_state>()}, handle_{std::make_unique<handle>(p.outbound)} {
+  handle_->actor = caf::actor_cast<dispatcher_actor>(p.system->spawn<dispatcher_host>(shared_, p, &handle_->client));
+}
+
+webhook_dispatcher::~webhook_dispatcher() {
+  stop();
+}
+
+void webhook_dispatcher::keep(std::set<std::string> names) {
+  caf::anon_send(handle_->actor, keep_webhooks{std::move(names)});
+}
+
+void webhook_dispatcher::stop() {
+  std::unique_lock lock{shared_->stepping};
+  if (shared_->is_stopped)
+    return;
+  caf::anon_send(handle_->actor, drain_dispatcher{});
+  shared_->drained.wait_for(lock, std::chrono::seconds{2}, [this] { return shared_->is_drained; });
+  shared_->is_stopped = true;
+  lock.unlock();
+  caf::anon_send(handle_->actor, stop_dispatcher{});
+  handle_->client.stop();
+}
+
+} // namespace sluice::delivery

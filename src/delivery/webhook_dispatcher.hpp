@@ -1,0 +1,46 @@
+// The one actor that hosts the senders of all webhooks. It carries their actions to the consumers entity, the feed and
+// the receivers, and never blocks.
+#pragma once
+
+#include "delivery/feed_port.hpp"
+#include "delivery/receiver_address.hpp"
+#include "rpc/command_port.hpp"
+#include "views/read_models.hpp"
+
+#include <caf/fwd.hpp>
+
+#include <memory>
+#include <set>
+
+namespace sluice::delivery {
+
+/// Thread-safe, except for `stop`.
+class webhook_dispatcher {
+public:
+  struct parts {
+    caf::actor_system* system = nullptr; // must outlive the calls that are open through the two ports
+    node::command_port* commands = nullptr;
+    http::feed_port* feed = nullptr;
+    const http::read_models* models = nullptr;
+    std::string seal_key;
+    outbound_settings outbound;
+  };
+
+  explicit webhook_dispatcher(const parts& p);
+  ~webhook_dispatcher();
+
+  /// Runs exactly these webhooks from here on. The requests of others are cancelled.
+  void keep(std::set<std::string> names);
+  /// Waits up to two seconds for requests in progress and their commit, so that the next leader repeats none.
+  void stop();
+
+  struct shared_state;
+
+private:
+  struct handle;
+
+  std::shared_ptr<shared_state> shared_;
+  std::unique_ptr<handle> handle_;
+};
+
+} // namespace sluice::delivery

@@ -1,0 +1,73 @@
+// Runs tasks on one libcurl multi handle, which also keeps their idle connections. Include it from source files only.
+#pragma once
+
+#include "net/curl_handle.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+namespace sluice::net {
+
+class curl_loop;
+
+/// A libcurl transfer. After a transfer that only connects, the task may stay in the loop and use the socket.
+class curl_task {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  struct socket_wait {
+    curl_waitfd socket;
+    time_point deadline;
+  };
+
+  explicit curl_task(std::uint64_t group) : group_{group} {}
+
+  virtual ~curl_task() = default;
+  curl_task(const curl_task&) = delete;
+  curl_task& operator=(const curl_task&) = delete;
+
+  std::uint64_t group() const { return group_; }
+
+  virtual CURL* handle() const = 0;
+  /// libcurl has ended the transfer. Returns whether the task stays.
+  virtual bool on_transfer_end(curl_loop& loop, CURLcode code) = 0;
+  /// The task is removed next.
+  virtual void on_cancel() = 0;
+
+  /// What a task that stayed waits for.
+  virtual std::optional<socket_wait> waits_for() const { return std::nullopt; }
+
+  /// The socket is ready, or the deadline has passed. Returns whether the task stays.
+  virtual bool on_socket(curl_loop&) { return false; }
+
+private:
+  std::uint64_t group_;
+};
+
+/// Only `wake` is thread-safe.
+class curl_loop {
+public:
+  explicit curl_loop(std::size_t connections_kept = 1);
+
+  ~curl_loop() { drop_all(); }
+
+  void start(std::unique_ptr<curl_task> task);
+  /// Waits up to `wait` for activity, then advances all tasks.
+  void step(std::chrono::milliseconds wait);
+  void cancel(std::uint64_t group);
+  /// Removes all tasks without telling them.
+  void drop_all();
+
+  void wake() { curl_multi_wakeup(multi_.get()); }
+
+  const std::map<CURL*, std::unique_ptr<curl_task>>& tasks() const { return tasks_; }
+
+private:
+  void remove(CURL* handle);
+
+  std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi_{nullptr, curl_multi_cleanup};
+  std::map<CURL*, std::unique_ptr<curl_task>> tasks_;
+};
+
+} // namespace sluice::net

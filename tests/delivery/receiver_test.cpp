@@ -1,0 +1,125 @@
+// What goes out to receivers, by which route, and what their answers mean.
+#include "delivery/delivery_policy.hpp"
+#include "delivery/receiver_breaker.hpp"
+#include "delivery/receiver_client.hpp"
+#include "delivery/webhook.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace receiver_test {
+
+using namespace sluice;
+using namespace sluice::delivery;
+using namespace std::chrono_literals;
+
+namespace {
+
+domain::consumer_terms terms_for(std::vector<std::string> types, std::string sender = {}) {
+  domain::consumer_terms terms;
+  terms.url = "https://shop.example/";
+  terms.types = std::move(types);
+  terms.sender = std::move(sender);
+  return terms;
+}
+
+} // namespace
+
+TEST_CASE("delivery policy: only notices and mail are parallel by default", "[delivery]") {
+  CHECK(concurrency_of(terms_for({"notice"})) == 256);
+  CHECK(concurrency_of(terms_for({"reservation"}, "a@shop.example")) == 10);
+  for (auto terms : {terms_for({}), terms_for({"ticket.called"}), terms_for({"notice", "hold"})}) {
+    CHECK(concurrency_of(terms) == 1);
+    CHECK_FALSE(is_ordered_by_buyer(terms));
+    terms.concurrency = 2;
+    CHECK(is_ordered_by_buyer(terms));
+  }
+}
+
+TEST_CASE("delivery policy: a notice lapses with its turn or event, but a record does not", "[delivery]") {
+  auto ends = wall_time_from_ms(5'000);
+  http::feed_line line{{}, "show", "ticket.called", "{}", {}, http::notice{"ann@shop.example", true, "s", "t"}};
+  line.user = "ann@shop.example";
+  line.turn = http::turn_id{{1}, {1}};
+  line.claim_before = ends;
+  auto mail = terms_for({"notice"}, "a@shop.example");
+  for (const auto& terms : {terms_for({"notice"}), terms_for({"notice", "hold"}), mail}) {
+    CHECK(disposition_of(line, terms, ends - 1ms, false).what == handling::send);
+    CHECK(disposition_of(line, terms, ends, false).what == handling::outdated);
+    CHECK(disposition_of(line, terms, ends - 1ms, true).what == handling::outdated);
+  }
+  for (const auto& terms : {terms_for({}), terms_for({"notice", "ticket"})})
+    CHECK(disposition_of(line, terms, ends, true).what == handling::send);
+
+  http::feed_line lost{{}, "show", "reservation.refunded", {}, {}, {}, "ann@shop.example"};
+  lost.has_lost_notice = true;
+  CHECK(disposition_of(lost, mail, ends, false).what == handling::orphaned);
+  CHECK(disposition_of(lost, terms_for({"reservation.confirmed"}, "a@shop.example"), ends, false).what ==
+        handling::ignore);
+}
+
+TEST_CASE("receiver_breaker: one recipient never opens it, and three do", "[delivery]") {
+  host_time t0{};
+  attempt failure{attempt_status::failed, "answered 500"};
+  receiver_breaker breaker;
+  for (int n = 0; n < 10; ++n)
+    CHECK(breaker.record(t0, "ann", false, failure) == (n == 0));
+  breaker.record(t0, "bob", false, failure);
+  CHECK(breaker.allows(t0, false));
+  breaker.record(t0, "cy", false, failure);
+  CHECK_FALSE(breaker.allows(t0 + 5s - 1ms, false));
+  REQUIRE(breaker.allows(t0 + 5s, false));
+  breaker.started(t0 + 5s, false);
+  CHECK_FALSE(breaker.allows(t0 + 6s, false));
+  CHECK(breaker.allows(t0 + 6s, true));
+  breaker.record(t0 + 6s, "dee", false, {});
+  CHECK(breaker.allows(t0 + 6s, false));
+}
+
+TEST_CASE("receiver_breaker: Retry-After outlasts the success of a concurrent request", "[delivery]") {
+  host_time t0{};
+  receiver_breaker breaker;
+  breaker.record(t0, "ann", false, {attempt_status::failed, "answered 429", 30s});
+  breaker.record(t0, "bob", false, {});
+  CHECK_FALSE(breaker.allows(t0 + 29s, false));
+  CHECK(breaker.allows(t0 + 30s, false));
+}
+
+TEST_CASE("receiver_client: a mail server's reply decides whose fault it is, and is shown", "[delivery]") {
+  using stage = net::smtp_stage;
+  using status = attempt_status;
+  auto [at, reply, expected] = GENERATE(table<stage, std::string, status>({
+      {stage::sender, "553 5.7.1 not your address", status::unreachable},
+      {stage::recipient, "550 5.1.1 no such user", status::refused},
+      {stage::recipient, "550 5.7.1 no relay", status::failed},
+      {stage::recipient, "452 4.2.2 mailbox full", status::rejected},
+      {stage::recipient, "421 4.3.2 shutting down", status::failed},
+      {stage::acceptance, "554 5.7.1 sender is not verified", status::rejected},
+  }));
+  auto got = attempt_of(net::mail_response{at, static_cast<unsigned>(std::stoi(reply)), reply}, "mail.example");
+  CHECK(got.status == expected);
+  CHECK(got.reason.ends_with(reply));
+}
+
+TEST_CASE("receiver_address: a proxy does not lift the guard", "[delivery]") {
+  outbound_settings settings{{"Inside.example"}, "http://proxy.example:3128", {}, {"near.example"}};
+  auto outside = route_to("https://shop.example/hooks", settings);
+  CHECK((outside.uses_proxy && outside.may_connect));
+  auto inside = route_to("smtp://inside.example:25", settings);
+  CHECK((inside.uses_proxy && !inside.may_connect));
+  auto near = route_to("https://near.example/", settings);
+  CHECK((!near.uses_proxy && near.may_connect));
+}
+
+TEST_CASE("webhook: a sender's name is quoted or encoded", "[delivery]") {
+  auto from = [](const std::string& name) {
+    auto text = http::mail_text({"ann@shop.example", true, "s", "t"}, "a@shop.example", name, "id", "today");
+    auto begin = text.find("From: ") + 6;
+    return text.substr(begin, text.find("\r\nTo: ") - begin);
+  };
+  CHECK(from("") == "a@shop.example");
+  CHECK(from("Hall, Inc. <x>") == "\"Hall, Inc. <x>\" <a@shop.example>");
+  CHECK(from("봄") == "=?UTF-8?B?67SE?=\r\n <a@shop.example>");
+  CHECK(from("a\"b") == "=?UTF-8?B?YSJi?=\r\n <a@shop.example>");
+}
+
+} // namespace receiver_test

@@ -1,0 +1,44 @@
+#include "views/notice.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace reschedule_notice_test {
+
+using namespace sluice;
+using namespace std::chrono_literals;
+using Catch::Matchers::Contains;
+
+namespace {
+
+constexpr auto planned = wall_time_from_ms(1'893'456'000'000); // 2030-01-01 00:00 UTC
+
+http::notice notice_for(const domain::user_rescheduled& moved, domain::notice_languages languages) {
+  domain::placed_event event;
+  event.definition.name = "Show";
+  event.definition.time_zone = "Asia/Seoul";
+  event.definition.notices = languages;
+  return http::notice_of(moved, event).value();
+}
+
+} // namespace
+
+TEST_CASE("notices: a buyer is told the old and the new start in the event's time zone", "[views]") {
+  domain::user_rescheduled moved{"ann", {planned, planned + 48h}, {}, reservation_id{}};
+  auto english = notice_for(moved, domain::notice_languages::english);
+  CHECK(english.subject == "The event is postponed: Show");
+  CHECK_THAT(english.text, Contains("Your booking stays valid.") && Contains("Begins: 2030-01-03 09:00") &&
+                               Contains("Previously: 2030-01-01 09:00") && !Contains("Sale opens"));
+  CHECK(notice_for(moved, domain::notice_languages::korean).subject == "행사가 연기되었습니다: Show");
+  moved.change.starts_at = planned - 1h;
+  CHECK(notice_for(moved, domain::notice_languages::english).subject == "The event starts earlier: Show");
+}
+
+TEST_CASE("notices: somebody who waits is told the new opening of the sale", "[views]") {
+  domain::user_rescheduled moved{"ann", {planned, planned, planned - 48h, planned - 24h}, {7}};
+  auto english = notice_for(moved, domain::notice_languages::english);
+  CHECK(english.subject == "The ticket sale is postponed: Show");
+  CHECK_THAT(english.text,
+             Contains("You keep your place") && Contains("Sale opens: 2029-12-31 09:00") && !Contains("Previously"));
+}
+
+} // namespace reschedule_notice_test
