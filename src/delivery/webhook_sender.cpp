@@ -33,11 +33,12 @@ bool is_same_offset(const feed_offset& a, const feed_offset& b) {
 // ---- inputs ----------------------------------------------------------------------------------------------------------
 
 /// False after a rewind, a change of what is sent or where to, a report of another sender, or a report that the entity
-/// had no room for.
+/// had no room for. Also after a pause, during which the turns of the notices in memory may have ended.
 bool webhook_sender::continues(const domain::consumer& hook) const {
   const auto& before = hook_.terms;
   const auto& after = hook.terms;
-  return has_hook_ && hook.generation == hook_.generation && is_same_offset(hook.offset, hook_.offset) &&
+  bool is_resumed = hook_.state != hook.state && hook.state == domain::consumer_state::active && sending_.empty();
+  return has_hook_ && !is_resumed && hook.generation == hook_.generation && is_same_offset(hook.offset, hook_.offset) &&
          before.url == after.url && before.events == after.events && before.types == after.types &&
          is_ordered_by_buyer(before) == is_ordered_by_buyer(after);
 }
