@@ -3,10 +3,10 @@
 
 #include "abuse/edge_book.hpp"
 #include "abuse/spending.hpp"
+#include "core/clock_source.hpp"
 #include "core/ids.hpp"
 #include "crypto/crypto.hpp"
 #include "net/client_address.hpp"
-#include "rpc/clock_source.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,11 @@
 #include "abuse/challenge_provider.hpp"
 
 #include "codec/document.hpp"
+#include "core/ascii.hpp"
 #include "net/http_client.hpp"
 #include "net/way_back.hpp"
+
+#include <algorithm>
 
 namespace sluice::http {
 
@@ -17,25 +20,10 @@ std::int64_t steady_ms() {
       .count();
 }
 
-challenge_provider::verdict verdict_in(const std::string& body, const challenge_provider::settings& s) {
-  using enum challenge_provider::verdict;
-  auto parsed = codec::parse_json(body);
-  const auto* success = parsed ? parsed->find("success") : nullptr;
-  if (success == nullptr || success->is != codec::document::kind::boolean)
-    return unknown;
-  if (success->boolean)
-    return solved;
-  if (const auto* codes = parsed->find("error-codes"))
-    for (const auto& code : codes->items) {
-      if (code.text.ends_with("input-secret") || code.text == "sitekey-secret-mismatch") {
-        s.warn("challenge.secret-refused code=" + code.text +
-               ": the CAPTCHA provider rejects --challenge-secret; the built-in proof of work is used instead");
-        return unknown;
-      }
-      if (code.text == "internal-error")
-        return unknown;
-    }
-  return refused;
+/// The providers also let a widget run on the subdomains of its hostnames.
+bool is_within(const std::string& host, const std::vector<std::string>& hostnames) {
+  return std::ranges::any_of(
+      hostnames, [&](const std::string& name) { return ('.' + host).ends_with('.' + ascii_lower_case(name)); });
 }
 
 } // namespace
@@ -61,6 +49,37 @@ bool challenge_provider::is_away() const {
   return steady_ms() < away_until_;
 }
 
+challenge_provider::verdict challenge_provider::verdict_in(const std::string& body,
+                                                           const std::vector<std::string>& hostnames) {
+  using enum verdict;
+  auto parsed = codec::parse_json(body);
+  const auto* success = parsed ? parsed->find("success") : nullptr;
+  if (success == nullptr || success->is != codec::document::kind::boolean)
+    return unknown;
+  if (success->boolean) {
+    auto host = ascii_lower_case(parsed->text_of("hostname"));
+    if (host.empty() || host == "not-provided" || is_within(host, hostnames)) // hCaptcha omits it under load
+      return solved;
+    if (auto now = steady_ms(); now >= next_hostname_warning_) {
+      next_hostname_warning_ = now + std::chrono::milliseconds{pause}.count();
+      settings_.warn("challenge.other-hostname hostname=" + percent_encoded(host) +
+                     ": a CAPTCHA was solved on this host; if the host is yours, add it to --challenge-hostname");
+    }
+    return elsewhere;
+  }
+  if (const auto* codes = parsed->find("error-codes"))
+    for (const auto& code : codes->items) {
+      if (code.text.ends_with("input-secret") || code.text == "sitekey-secret-mismatch") {
+        settings_.warn("challenge.secret-refused code=" + code.text +
+                       ": the CAPTCHA provider rejects --challenge-secret; the built-in proof of work is used instead");
+        return unknown;
+      }
+      if (code.text == "internal-error")
+        return unknown;
+    }
+  return refused;
+}
+
 void challenge_provider::note(verdict v) {
   if (v != verdict::unknown) {
     if (failures_.exchange(0) >= failures_max)
@@ -74,7 +93,7 @@ void challenge_provider::note(verdict v) {
 }
 
 void challenge_provider::verify(const std::string& answer, const std::string& client_address,
-                                std::function<void(verdict)> done) {
+                                std::vector<std::string> hostnames, std::function<void(verdict)> done) {
   net::http_request request;
   request.method = "POST";
   request.url = settings_.verify.text();
@@ -83,8 +102,9 @@ void challenge_provider::verify(const std::string& answer, const std::string& cl
   if (!client_address.empty())
     request.body += "&remoteip=" + percent_encoded(client_address);
   request.timeout = settings_.patience;
-  auto on_response = [this, done](const net::http_response& response) {
-    auto v = response.is_success() ? verdict_in(response.body, settings_) : verdict::unknown;
+  auto on_response = [this, done, hostnames = std::move(hostnames)](const net::http_response& response) {
+    bool has_verdict = response.is_success() || response.status == 400; // a wrong secret or answer gets 400
+    auto v = has_verdict ? verdict_in(response.body, hostnames) : verdict::unknown;
     note(v);
     done(v);
   };

@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace sluice::net {
 class async_http_client;
@@ -19,10 +20,12 @@ namespace sluice::http {
 class challenge_provider {
 public:
   struct settings {
-    std::string name;     // "turnstile" or "hcaptcha": whose widget the page loads
-    std::string site_key; // what the widget needs
-    std::string secret;   // what proves to the provider who asks
-    web_address verify;   // where to ask; see `usual_address`
+    std::string name;                   // "turnstile" or "hcaptcha": whose widget the page loads
+    std::string site_key;               // what the widget needs
+    std::string secret;                 // what proves to the provider who asks
+    web_address verify;                 // where to ask; see `usual_address`
+    std::vector<std::string> hostnames; // whose pages may show the widget; none: the one that the request names
+    bool has_fallback = true;           // a client whose widget does not work may do a proof of work instead
     std::chrono::milliseconds patience{3'000};
     std::function<void(const std::string&)> warn; // of what an operator should know; on any thread
   };
@@ -30,7 +33,8 @@ public:
   enum class verdict : std::uint8_t {
     solved,
     refused,
-    unknown, // the provider is away, or does not know us
+    elsewhere, // solved, but on a page of another host
+    unknown,   // the provider is away, or does not know us
   };
 
   explicit challenge_provider(settings s);
@@ -38,8 +42,12 @@ public:
 
   const settings& how() const { return settings_; }
 
-  /// Calls `done` once, on a thread of its own. `answer` is what the widget gave the page.
-  void verify(const std::string& answer, const std::string& client_address, std::function<void(verdict)> done);
+  /// What a page sends as its answer if it cannot load the widget.
+  static constexpr std::string_view no_widget = "unavailable";
+
+  /// Calls `done` once, on a thread of its own. `answer` is what the widget gave a page of one of `hostnames`.
+  void verify(const std::string& answer, const std::string& client_address, std::vector<std::string> hostnames,
+              std::function<void(verdict)> done);
   /// It did not answer lately: better ask for work of our own.
   bool is_away() const;
 
@@ -49,11 +57,13 @@ public:
   static std::optional<web_address> usual_address(std::string_view name);
 
 private:
+  verdict verdict_in(const std::string& body, const std::vector<std::string>& hostnames);
   void note(verdict v);
 
   settings settings_;
   std::atomic<unsigned> failures_{0}; // in a row
   std::atomic<std::int64_t> away_until_{0};
+  std::atomic<std::int64_t> next_hostname_warning_{0};
   std::unique_ptr<net::async_http_client> client_; // last: its thread uses the members above
 };
 

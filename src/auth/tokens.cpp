@@ -30,10 +30,14 @@ std::string random_name(char prefix) {
   return name;
 }
 
-void write_retired_key(codec::json_writer& w, std::string_view id, std::string_view bytes) {
+std::string hex_of(std::string_view bytes) {
   std::array<std::uint8_t, 32> key{};
   std::copy_n(bytes.begin(), std::min(bytes.size(), key.size()), key.begin());
-  w.begin_object().field("kid", id).field("public", hex(key)).end_object();
+  return hex(key);
+}
+
+void write_retired_key(codec::json_writer& w, std::string_view id, std::string_view bytes) {
+  w.begin_object().field("kid", id).field("public", hex_of(bytes)).end_object();
 }
 
 void write_public_key(codec::json_writer& w, std::string_view id, std::string_view key) {
@@ -64,17 +68,19 @@ std::string key_ring::renewed(std::string_view text) {
   auto fresh = codec::parse_json(generate());
   std::string after;
   codec::json_writer w{after};
-  auto begin_list = [&](std::string_view name) {
-    w.key(name).begin_array();
-    w.raw(codec::canonical_json(fresh->find(name)->items.front()));
-    w.raw(codec::canonical_json(before->find(name)->items.front()));
+  auto copy_first = [&](const codec::document& from, std::string_view list) {
+    w.raw(codec::canonical_json(from.find(list)->items.front()));
   };
-  w.begin_object();
-  begin_list("queue");
+  w.begin_object().key("queue").begin_array();
+  copy_first(*fresh, "queue");
+  copy_first(*before, "queue");
   if (const auto& keys = before->find("queue")->items; keys.size() > 1) // the very first key stays last: see `parse`
     w.raw(codec::canonical_json(keys.back()));
-  w.end_array();
-  begin_list("admission");
+  w.end_array().key("next").begin_array();
+  copy_first(*fresh, "admission");
+  w.end_array().key("admission").begin_array();
+  w.begin_object().field("kid", ring->next_id_).field("seed", hex_of(ring->next_seed_)).end_object();
+  copy_first(*before, "admission");
   w.end_array().key("retired").begin_array();
   if (ring->admission_.size() == keys_in_force)
     write_retired_key(w, ring->admission_.back().id, ring->admission_.back().pair.public_key());
@@ -117,10 +123,19 @@ std::optional<key_ring> key_ring::parse(std::string_view text) {
     else
       add_retired(id, ed25519_key{seed}.public_key());
   };
-  bool ok = each("queue", "secret", add_queue) && each("admission", "seed", add_admission) &&
-            each("retired", "public", add_retired);
+  auto set_next = [&](const std::string& id, const std::string& seed) {
+    ring.next_id_ = id;
+    ring.next_seed_ = seed;
+  };
+  bool ok = each("next", "seed", set_next) && each("queue", "secret", add_queue) &&
+            each("admission", "seed", add_admission) && each("retired", "public", add_retired);
   if (!ok || ring.queue_.empty() || ring.admission_.empty())
     return std::nullopt;
+  if (ring.next_seed_.empty()) { // a first ring, or one of version 0.2: every node derives the same next key
+    auto derived = hmac_sha256{ring.queue_.front().secret}.sign("next admission key");
+    std::string seed{derived.data(), derived.size()};
+    set_next('a' + sha256_hex(seed).substr(0, 8), seed);
+  }
   return ring;
 }
 
@@ -130,6 +145,7 @@ std::string key_ring::jwks() const {
   w.begin_object().key("keys").begin_array();
   for (const auto& key : admission_)
     write_public_key(w, key.id, key.pair.public_key());
+  write_public_key(w, next_id_, ed25519_key{next_seed_}.public_key());
   w.end_array();
   if (!retired_.empty()) {
     w.key("retiredKeys").begin_array();

@@ -34,7 +34,8 @@ public:
   /// A ring of new random keys as text, which `parse` reads. Seal it before it is stored.
   static std::string generate();
   static std::optional<key_ring> parse(std::string_view text);
-  /// A ring, as text, with new keys in front. The current keys become the previous ones, and those are retired.
+  /// A ring, as text, with new keys in front: the admission key that `jwks` has announced, and a random queue key. The current
+  /// keys become the previous ones, and those are retired.
   static std::string renewed(std::string_view text);
 
   const std::vector<queue_key>& queue() const { return queue_; }
@@ -44,8 +45,8 @@ public:
   /// The secret of receipts and raffles, which no renewal changes.
   const std::string& order_secret() const { return order_secret_; }
 
-  /// The public admission keys as a JSON Web Key Set (RFC 7517). Retired ones stand apart, in `retiredKeys`, which
-  /// verifiers of tokens ignore.
+  /// The public admission keys as a JSON Web Key Set (RFC 7517): the current one, the previous one and the next one.
+  /// Retired ones stand apart, in `retiredKeys`, which verifiers of tokens ignore.
   std::string jwks() const;
 
 private:
@@ -55,6 +56,8 @@ private:
     std::string public_key;
   };
 
+  std::string next_id_; // of the admission key that signs after the next renewal
+  std::string next_seed_;
   std::vector<queue_key> queue_;
   std::vector<admission_key> admission_;
   std::vector<retired_key> retired_;

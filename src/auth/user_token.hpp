@@ -1,24 +1,25 @@
-// A token by which the organiser's own site says who somebody is: a JWT, signed with the private half of the event's
-// `identityKey`.
+// The JWT with which the organiser's site or identity provider names a user.
 #pragma once
 
+#include "auth/verification_key.hpp"
 #include "core/time.hpp"
+#include "domain/identity_provider.hpp"
 
+#include <span>
 #include <string>
 #include <string_view>
 
 namespace sluice::http {
 
 struct user_claim {
-  std::string user;  // the token's `sub`
-  std::string wrong; // set: the token is not accepted, and why
+  std::string user = {};
+  std::string wrong = {};      // set: the token is not accepted, and why
+  bool is_key_unknown = false; // a newer key set might verify it
 };
 
-/// Takes RS256, ES256 and EdDSA, as the key demands; the token's own `alg` chooses nothing. `event`: what `aud` has to name, if
-/// it is there.
-user_claim read_user_token(std::string_view token, const std::string& key_pem, std::string_view event, wall_time now);
-
-/// Why this is no public key for such tokens; empty: it is one.
-std::string complaint_about_key(const std::string& pem);
+/// Verifies the signature with one of `keys`, and then the claims against `provider`. A key verifies only the algorithms of its
+/// type, and a key with an id only tokens that have no other `kid`.
+user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
+                           const domain::identity_provider& provider, std::string_view event, wall_time now);
 
 } // namespace sluice::http

@@ -30,6 +30,12 @@ struct document {
   int line = 0;                       // where it stands, from 1; 0: unknown
 
   const document* find(std::string_view name) const;
+
+  /// The text of a member; empty if it is absent or no string.
+  std::string_view text_of(std::string_view name) const {
+    const auto* member = find(name);
+    return member != nullptr && member->is == kind::string ? std::string_view{member->text} : std::string_view{};
+  }
 };
 
 struct document_field {

@@ -35,6 +35,7 @@ enum class errc : std::uint8_t {
   sold_out = 35,
   line_full = 36,
   in_a_party = 37,
+  already_queued = 38, // with another access code or party
 
   // 40..: the caller retries, same request id
   not_leader = 40,
@@ -76,7 +77,8 @@ enum class errc : std::uint8_t {
   tls_required = 75, // keys and plans do not travel in the clear
   node_removed = 76, // from its cluster: it does not know who may do what today
   client_blocked = 77,
-  challenge_required = 78, // to show that one is no robot
+  challenge_required = 78,            // to show that one is no robot
+  identity_provider_unavailable = 79, // its keys cannot be downloaded
 
   // 80..: names that lead nowhere
   not_found = 80,

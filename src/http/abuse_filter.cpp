@@ -137,7 +137,8 @@ void abuse_filter::uncount(call& c) {
 // ---- bots ------------------------------------------------------------------------------------------------------------
 
 void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity, const suspicion& why,
-                                  bool without_provider) {
+                                  challenge_kind kind) {
+  bool without_provider = kind != challenge_kind::usual;
   constexpr unsigned bits_least = 13; // half a second on a slow phone
   constexpr unsigned more_at_most = 3;
   if (c->req.challenge.empty() || without_provider) // wrong answers count
@@ -151,7 +152,8 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
   if (provider && !without_provider && !provider->is_away()) {
     w.begin_object().field("kind", provider->how().name).field("siteKey", provider->how().site_key).end_object();
   } else {
-    auto bits = bits_least + std::min(why.points + (why.is_rush ? 1u : 0u), more_at_most);
+    auto more = kind == challenge_kind::fallback ? more_at_most : why.points + (why.is_rush ? 1u : 0u);
+    auto bits = bits_least + std::min(more, more_at_most);
     auto task = works_->task_for(c->event->number(), identity, bits, services_.clock.wall());
     w.begin_object().field("kind", "work").field("task", task.text).field("parts", task.parts);
     w.field("bits", task.bits).end_object();
@@ -159,6 +161,17 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
   reject_(c, problem(errc::challenge_required,
                      "solve the challenge, and send the same request again with the answer as X-Challenge",
                      c->request_id, c->req.path, extra));
+}
+
+std::vector<std::string> abuse_filter::widget_hostnames(const call& c) const {
+  auto hostnames = services_.abuse.provider->how().hostnames;
+  auto sites = c.plan->definition().origins;
+  if (hostnames.empty()) // behind a proxy, only the Origin may have the public name
+    sites.insert(sites.end(), {"http://" + c.req.host, c.req.origin});
+  for (const auto& site : sites)
+    if (auto address = web_address::from(site))
+      hostnames.push_back(address->at.host);
+  return hostnames;
 }
 
 std::optional<suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
@@ -203,15 +216,23 @@ void abuse_filter::challenge(const call_ptr& c, domain::challenge_policy policy,
   auto judge = [this, c, identity, client, why = *why, go_on = std::move(go_on)](challenge_provider::verdict v) {
     using enum challenge_provider::verdict;
     if (v == unknown) // the provider is unreachable
-      return send_challenge(c, identity, why, true);
+      return send_challenge(c, identity, why, challenge_kind::provider_away);
     record(caller_of(*c, identity), client, v == solved ? edge_deed::passed : edge_deed::failed, why.reasons);
-    v == solved ? go_on() : send_challenge(c, identity, why);
+    // A host that the operator forgot to list must not lock its buyers out.
+    bool falls_back = v == elsewhere && services_.abuse.provider->how().has_fallback;
+    v == solved ? go_on()
+                : send_challenge(c, identity, why, falls_back ? challenge_kind::fallback : challenge_kind::usual);
   };
-  if (!services_.abuse.provider)
+  const auto& provider = services_.abuse.provider;
+  if (!provider)
     return judge(challenge_provider::verdict::refused);
-  services_.abuse.provider->verify(given, who.address ? who.address->text() : "", [this, judge](auto verdict) {
-    asio::post(context_, [judge, verdict] { judge(verdict); });
-  });
+  if (given == challenge_provider::no_widget) {
+    record(who, client, edge_deed::challenged, "the CAPTCHA did not load");
+    return send_challenge(c, identity, *why,
+                          provider->how().has_fallback ? challenge_kind::fallback : challenge_kind::usual);
+  }
+  provider->verify(given, who.address ? who.address->text() : "", widget_hostnames(*c),
+                   [this, judge](auto verdict) { asio::post(context_, [judge, verdict] { judge(verdict); }); });
 }
 
 } // namespace sluice::http

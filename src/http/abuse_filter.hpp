@@ -49,8 +49,16 @@ public:
                  std::function<void()> go_on);
 
 private:
+  enum class challenge_kind : std::uint8_t {
+    usual,
+    provider_away, // a proof of work
+    fallback,      // the hardest proof of work: a bot can ask for it too
+  };
+
   void send_challenge(const call_ptr& c, const std::string& identity, const suspicion& why,
-                      bool without_provider = false);
+                      challenge_kind kind = challenge_kind::usual);
+  /// Whose pages may show the provider's widget for this call.
+  std::vector<std::string> widget_hostnames(const call& c) const;
   void record(const caller& who, const std::string& client, edge_deed deed, const std::string& why,
               std::uint64_t calls = 1);
 

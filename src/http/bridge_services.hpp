@@ -4,10 +4,11 @@
 #include "abuse/state.hpp"
 #include "actors/router.hpp"
 #include "auth/credentials.hpp"
+#include "auth/identity_keys.hpp"
 #include "auth/tokens.hpp"
+#include "core/clock_source.hpp"
 #include "http/node_services.hpp"
 #include "net/io_thread.hpp"
-#include "rpc/clock_source.hpp"
 #include "views/read_models.hpp"
 
 #include <atomic>
@@ -31,6 +32,7 @@ struct bridge_services {
   std::shared_ptr<verified_tokens> verified = std::make_shared<verified_tokens>();
   std::atomic<std::uint64_t> in_flight{0};
   abuse::state abuse;
+  identity_keys user_keys;
   std::shared_ptr<const credentials> secrets() const; // null until the node knows them
   void set_secrets(credentials c);
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -50,3 +51,10 @@ client_address real_client(const client_address& peer, std::string_view forwarde
                            std::span<const address_range> trusted);
 
 } // namespace sluice::http
+
+namespace sluice::net {
+
+/// Whether an outbound call may connect to an address, such as `http::is_public`. Empty: to any.
+using address_filter = std::function<bool(const http::client_address&)>;
+
+} // namespace sluice::net

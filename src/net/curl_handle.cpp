@@ -40,4 +40,19 @@ void set_curl_defaults(CURL* handle, const std::string& url, const char* protoco
     curl_easy_setopt(handle, CURLOPT_CAINFO, file);
 }
 
+void set_curl_proxy(CURL* handle, const std::string& proxy, const std::string& login) {
+  curl_easy_setopt(handle, CURLOPT_PROXY, proxy.c_str());
+  curl_easy_setopt(handle, CURLOPT_NOPROXY, ""); // overrides the environment's no_proxy
+  if (auto colon = login.find(':'); colon != std::string::npos) {
+    // CURLOPT_PROXYUSERPWD would percent-decode the password. libcurl copies both strings.
+    curl_easy_setopt(handle, CURLOPT_PROXYUSERNAME, login.substr(0, colon).c_str());
+    curl_easy_setopt(handle, CURLOPT_PROXYPASSWORD, login.substr(colon + 1).c_str());
+  }
+}
+
+void allow_curl_ca_cache(CURL* handle) {
+  if (std::getenv("SSL_CERT_FILE") == nullptr && std::getenv("SSL_CERT_DIR") == nullptr)
+    curl_easy_setopt(handle, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+}
+
 } // namespace sluice::net

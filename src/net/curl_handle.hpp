@@ -1,4 +1,4 @@
-// libcurl set-up shared by the HTTP client and the webhook and mail sender. Include it from source files only.
+// libcurl set-up shared by the HTTP and SMTP clients. Include it from source files only.
 #pragma once
 
 #include <curl/curl.h>
@@ -22,5 +22,11 @@ curl_list curl_list_of(const std::vector<std::string>& lines);
 /// Sets the options that every transfer needs: only `protocols` ("http,https"), no proxy, no signals, and the CA file that
 /// SSL_CERT_FILE names.
 void set_curl_defaults(CURL* handle, const std::string& url, const char* protocols, std::chrono::milliseconds timeout);
+
+/// `login`: "USER:PASSWORD", or empty.
+void set_curl_proxy(CURL* handle, const std::string& proxy, const std::string& login);
+
+/// libcurl parses the CA bundle again for every connection unless there is no CA directory.
+void allow_curl_ca_cache(CURL* handle);
 
 } // namespace sluice::net

@@ -1,7 +1,7 @@
 #include "net/http_client.hpp"
 
-#include "core/assert.hpp"
-#include "net/curl_handle.hpp"
+#include "net/address_guard.hpp"
+#include "net/smtp_session.hpp"
 
 #include <algorithm>
 #include <array>
@@ -19,10 +19,10 @@ namespace sluice::net {
 namespace {
 
 /// One request and its response. libcurl holds pointers into it, so it never moves.
-class http_transfer {
+class http_transfer final : public curl_task {
 public:
   http_transfer(http_request request, async_http_client::callback done)
-      : request_{std::move(request)}, done_{std::move(done)} {
+      : curl_task{request.group}, request_{std::move(request)}, done_{std::move(done)} {
     set_curl_defaults(handle(), request_.url, "http,https", request_.timeout);
     set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(request_.connect_timeout.count()));
     set(CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
@@ -37,24 +37,18 @@ public:
     set_peer();
   }
 
-  http_transfer(const http_transfer&) = delete;
-  http_transfer& operator=(const http_transfer&) = delete;
+  CURL* handle() const override { return handle_.get(); }
 
-  CURL* handle() const { return handle_.get(); }
-
-  /// libcurl parses the CA bundle again for every connection unless there is no CA directory.
-  void allow_ca_cache() {
-    if (std::getenv("SSL_CERT_FILE") == nullptr && std::getenv("SSL_CERT_DIR") == nullptr)
-      set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
-  }
-
-  void finish(CURLcode code) {
+  bool on_transfer_end(curl_loop&, CURLcode code) override {
     if (code == CURLE_OK)
       read_head();
     else if (response_.error == http_error::none)
       read_failure(code);
     done_(std::move(response_));
+    return false;
   }
+
+  void on_cancel() override { done_(cancelled_response()); }
 
 private:
   static constexpr std::size_t head_bytes_max = 64 * 1024;
@@ -89,15 +83,10 @@ private:
       connect_to_ = curl_list_of({"::" + request_.connect_to});
       set(CURLOPT_CONNECT_TO, connect_to_.get());
     }
-    if (!request_.proxy.empty()) {
-      set(CURLOPT_PROXY, request_.proxy.c_str());
-      set(CURLOPT_NOPROXY, ""); // overrides the environment's no_proxy
-    }
-    if (auto colon = request_.proxy_login.find(':'); colon != std::string::npos) {
-      // CURLOPT_PROXYUSERPWD would percent-decode the password. libcurl copies both strings.
-      set(CURLOPT_PROXYUSERNAME, request_.proxy_login.substr(0, colon).c_str());
-      set(CURLOPT_PROXYPASSWORD, request_.proxy_login.substr(colon + 1).c_str());
-    }
+    if (request_.proxy.empty())
+      guard_.attach(handle(), request_.may_connect);
+    else
+      set_curl_proxy(handle(), request_.proxy, request_.proxy_login);
   }
 
   static int on_connected(void* self, char*, char*, int, int) {
@@ -135,6 +124,9 @@ private:
     long status = 0;
     curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
     response_.status = static_cast<unsigned>(status);
+    curl_off_t seconds = 0;
+    curl_easy_getinfo(handle(), CURLINFO_RETRY_AFTER, &seconds);
+    response_.retry_after = std::chrono::seconds{seconds};
     for (curl_header* h = nullptr; (h = curl_easy_nextheader(handle(), CURLH_HEADER, -1, h)) != nullptr;) {
       std::string name{h->name};
       std::transform(name.begin(), name.end(), name.begin(), [](unsigned char c) { return std::tolower(c); });
@@ -152,6 +144,10 @@ private:
       response_.obstacle = connect_obstacle::proxy;
     else if (code == CURLE_COULDNT_RESOLVE_HOST)
       response_.obstacle = connect_obstacle::dns;
+    if (guard_.has_refused_all()) {
+      response_.obstacle = connect_obstacle::forbidden;
+      response_.cause = forbidden_address_text;
+    }
   }
 
   http_error error_of(CURLcode code) const {
@@ -188,60 +184,33 @@ private:
   std::size_t head_bytes_ = 0;
   std::size_t body_bytes_ = 0;
   bool is_connected_ = false;
+  address_guard guard_;
   std::array<char, CURL_ERROR_SIZE> error_text_{};
   curl_list headers_ = curl_list_of({});
   curl_list connect_to_ = curl_list_of({});
   curl_handle handle_ = new_curl_handle(); // last, so that it is destroyed before the data it points to
 };
 
+void start_request(curl_loop& loop, http_request request, async_http_client::callback done, bool caches_ca) {
+  if (request.proxy.empty() || !request.may_connect) {
+    auto transfer = std::make_unique<http_transfer>(std::move(request), std::move(done));
+    if (caches_ca)
+      allow_curl_ca_cache(transfer->handle());
+    return loop.start(std::move(transfer));
+  }
+  auto may_connect = std::exchange(request.may_connect, nullptr);
+  auto go_on = [request, done = std::move(done), caches_ca](curl_loop* running, lookup_result found) mutable {
+    if (found.connect_to.empty())
+      return done(std::move(found.failure));
+    request.connect_to = std::move(found.connect_to); // libcurl then uses a tunnel, also for http://
+    start_request(*running, std::move(request), std::move(done), caches_ca);
+  };
+  loop.start(std::make_unique<address_lookup>(request.group, request.url, std::move(may_connect), std::move(go_on)));
+}
+
 } // namespace
 
-/// The running transfers and the idle connections of one client. Only `wake` is thread-safe.
-class curl_transfers {
-public:
-  explicit curl_transfers(std::size_t connections_kept = 1) {
-    start_curl();
-    multi_.reset(curl_multi_init());
-    SLUICE_ASSERT(multi_ != nullptr, "cannot create a libcurl multi handle");
-    curl_multi_setopt(multi_.get(), CURLMOPT_MAXCONNECTS, static_cast<long>(connections_kept));
-  }
-
-  ~curl_transfers() { drop_all(); }
-
-  http_transfer& start(http_request request, async_http_client::callback done) {
-    auto transfer = std::make_unique<http_transfer>(std::move(request), std::move(done));
-    auto* handle = transfer->handle();
-    curl_multi_add_handle(multi_.get(), handle);
-    return *(running_[handle] = std::move(transfer));
-  }
-
-  /// Waits up to `wait` for activity, then advances all transfers and calls the callbacks of those that ended.
-  void step(std::chrono::milliseconds wait) {
-    int count = 0;
-    curl_multi_poll(multi_.get(), nullptr, 0, static_cast<int>(wait.count()), nullptr);
-    curl_multi_perform(multi_.get(), &count);
-    while (const auto* message = curl_multi_info_read(multi_.get(), &count)) {
-      auto code = message->data.result;
-      auto ended = running_.extract(message->easy_handle);
-      curl_multi_remove_handle(multi_.get(), ended.key());
-      ended.mapped()->finish(code);
-    }
-  }
-
-  void wake() { curl_multi_wakeup(multi_.get()); }
-
-  void drop_all() {
-    for (const auto& entry : running_)
-      curl_multi_remove_handle(multi_.get(), entry.first);
-    running_.clear();
-  }
-
-private:
-  std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi_{nullptr, curl_multi_cleanup};
-  std::map<CURL*, std::unique_ptr<http_transfer>> running_;
-};
-
-http_client::http_client() : transfers_{std::make_unique<curl_transfers>()} {}
+http_client::http_client() : transfers_{std::make_unique<curl_loop>()} {}
 
 http_client::~http_client() = default;
 http_client::http_client(http_client&&) noexcept = default;
@@ -252,7 +221,8 @@ http_response http_client::send(http_request request, const std::function<bool()
   constexpr std::chrono::milliseconds interval{100};
   std::optional<http_response> response;
   transfers_->drop_all(); // one is left if `keep_waiting` threw
-  transfers_->start(std::move(request), [&response](http_response r) { response = std::move(r); });
+  start_request(
+      *transfers_, std::move(request), [&response](http_response r) { response = std::move(r); }, false);
   for (auto next_check = clock::now() + interval; !response;) {
     transfers_->step(interval);
     if (response || !keep_waiting || clock::now() < next_check)
@@ -260,24 +230,45 @@ http_response http_client::send(http_request request, const std::function<bool()
     next_check = clock::now() + interval;
     if (!keep_waiting()) {
       transfers_->drop_all();
-      return {http_error::cancelled, "cancelled", 0, {}, {}};
+      return cancelled_response();
     }
   }
   return std::move(*response);
 }
 
 struct async_http_client::worker {
+  using order = std::function<void(curl_loop&)>;
+
   worker(std::size_t limit, std::size_t connections_kept) : in_flight_max{limit}, transfers{connections_kept} {}
 
   void run() {
     while (!stopping) {
-      for (auto& [request, done] : take_queued())
-        transfers.start(std::move(request), std::move(done)).allow_ca_cache();
+      for (auto& queued_order : take_queued())
+        queued_order(transfers);
       transfers.step(std::chrono::seconds{10});
     }
   }
 
-  std::vector<std::pair<http_request, callback>> take_queued() {
+  /// False: `is_request`, and too many are unfinished.
+  bool post(order next, bool is_request) {
+    std::lock_guard guard{lock};
+    if (is_request && in_flight >= in_flight_max)
+      return false;
+    in_flight += is_request ? 1 : 0;
+    queued.push_back(std::move(next));
+    transfers.wake();
+    return true;
+  }
+
+  template <class Response>
+  std::function<void(Response)> counted(std::function<void(Response)> done) {
+    return [this, done = std::move(done)](Response r) {
+      --in_flight;
+      done(std::move(r));
+    };
+  }
+
+  std::vector<order> take_queued() {
     std::lock_guard guard{lock};
     return std::exchange(queued, {});
   }
@@ -286,8 +277,8 @@ struct async_http_client::worker {
   std::atomic<std::size_t> in_flight{0}; // rises only under `lock`
   std::atomic<bool> stopping{false};
   std::mutex lock;
-  std::vector<std::pair<http_request, callback>> queued;
-  curl_transfers transfers;
+  std::vector<order> queued;
+  curl_loop transfers;
   std::thread thread;
 };
 
@@ -309,16 +300,21 @@ void async_http_client::stop() {
 }
 
 bool async_http_client::send(http_request request, callback done) {
-  std::lock_guard guard{worker_->lock};
-  if (worker_->in_flight >= worker_->in_flight_max)
-    return false;
-  ++worker_->in_flight;
-  worker_->queued.emplace_back(std::move(request), [w = worker_.get(), done = std::move(done)](http_response r) {
-    --w->in_flight;
-    done(std::move(r));
-  });
-  worker_->transfers.wake();
-  return true;
+  auto start = [request = std::move(request), done = worker_->counted(std::move(done))](curl_loop& loop) mutable {
+    start_request(loop, std::move(request), std::move(done), true);
+  };
+  return worker_->post(std::move(start), true);
+}
+
+bool async_http_client::send_mail(mail_request request, std::function<void(mail_response)> done) {
+  auto start = [request = std::move(request), done = worker_->counted(std::move(done))](curl_loop& loop) mutable {
+    start_mail(loop, std::move(request), std::move(done));
+  };
+  return worker_->post(std::move(start), true);
+}
+
+void async_http_client::cancel(std::uint64_t group) {
+  worker_->post([group](curl_loop& loop) { loop.cancel(group); }, false);
 }
 
 } // namespace sluice::net

@@ -2,6 +2,8 @@
 // certificates, follow no redirects and ignore proxy settings in the environment.
 #pragma once
 
+#include "net/mail.hpp"
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -31,6 +33,9 @@ struct http_request {
   bool is_idempotent = false;   // the server recognises a repeat, as by an idempotency key
   std::string proxy = {};       // URL of an HTTP proxy; empty: connect directly
   std::string proxy_login = {}; // "USER:PASSWORD"
+  /// With a proxy, the client resolves the host itself and asks for a tunnel to an accepted address.
+  address_filter may_connect = {};
+  std::uint64_t group = 0; // see async_http_client::cancel
 };
 
 enum class http_error : std::uint8_t {
@@ -50,7 +55,8 @@ enum class http_error : std::uint8_t {
 enum class connect_obstacle : std::uint8_t {
   none,
   dns,
-  proxy, // it is unreachable, or did not open the tunnel
+  proxy,     // it is unreachable, or did not open the tunnel
+  forbidden, // by `may_connect`
 };
 
 struct http_response {
@@ -60,11 +66,16 @@ struct http_response {
   std::map<std::string, std::string> headers; // by lower-case name; the first value of each
   std::string body;
   connect_obstacle obstacle = connect_obstacle::none;
+  std::chrono::seconds retry_after{}; // by the Retry-After header
 
   bool is_success() const { return status / 100 == 2; }
 };
 
-class curl_transfers;
+inline http_response cancelled_response() {
+  return {http_error::cancelled, "cancelled", 0, {}, {}};
+}
+
+class curl_loop;
 
 /// Blocks. Keeps one connection between calls. For one thread at a time.
 class http_client {
@@ -78,10 +89,10 @@ public:
   http_response send(http_request request, const std::function<bool()>& keep_waiting = {});
 
 private:
-  std::unique_ptr<curl_transfers> transfers_;
+  std::unique_ptr<curl_loop> transfers_;
 };
 
-/// Runs requests concurrently on one thread of its own. Thread-safe. The destructor drops unfinished requests without
+/// Runs requests and mails concurrently on one thread of its own. Thread-safe. The destructor drops unfinished requests without
 /// calling their callbacks.
 class async_http_client {
 public:
@@ -97,6 +108,10 @@ public:
   /// Never blocks. Calls `done` once, on the client's thread. Returns false, and never calls `done`, if `in_flight_max`
   /// requests are unfinished.
   bool send(http_request request, callback done);
+  bool send_mail(mail_request request, std::function<void(mail_response)> done);
+
+  /// Never blocks. Ends the group's earlier requests and mails as cancelled.
+  void cancel(std::uint64_t group);
 
 private:
   struct worker;

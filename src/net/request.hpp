@@ -31,6 +31,7 @@ struct request {
   unsigned version = 11; // HTTP/1.1
 
   // Header fields that some route reads; empty if absent.
+  std::string host;
   std::string authorization;
   std::string queue_token;
   std::string user_token;
@@ -40,13 +41,15 @@ struct request {
   std::string idempotency_key;
   std::string content_type;
   std::string accept;
+  std::string accept_encoding;
   std::string accept_language;
   std::string cookie;
-  std::string origin;        // the site whose page sends it
-  std::string forwarded_uri; // what a proxy that asks for leave was asked for
-  std::string forwarded_for; // the addresses that proxies were called from
-  std::string device;        // what a page calls the device it runs on
-  std::string challenge;     // the answer to one
+  std::string origin;           // the site whose page sends it
+  std::string forwarded_uri;    // what a proxy that asks for leave was asked for
+  std::string forwarded_method; // and with which method
+  std::string forwarded_for;    // the addresses that proxies were called from
+  std::string device;           // what a page calls the device it runs on
+  std::string challenge;        // the answer to one
   std::string if_none_match;
   std::string last_event_id;
   std::string metadata;           // of a payment, at the sandbox provider

@@ -76,7 +76,9 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
                                    beast::error_code& ec) {
   if (header_done_)
     return refuse(errc::bad_request, ec); // a trailer field
-  if (++fields_ > limits_.header_fields_max || name_text.size() + value.size() > limits_.header_line_bytes_max)
+  // Browsers send all cookies of a host in one line, so only the limit of the whole head applies to it.
+  bool is_long = name != beast::http::field::cookie && name_text.size() + value.size() > limits_.header_line_bytes_max;
+  if (++fields_ > limits_.header_fields_max || is_long)
     return refuse(errc::header_too_large, ec);
   // Beast joins folded lines in its own buffer. Refuse them: line folding can smuggle requests past a stricter proxy.
   if (!value.empty() && (value.data() < begin_ || value.data() >= end_))
@@ -86,7 +88,7 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
   case field::host:
     if (++hosts_ > 1)
       return refuse(errc::bad_request, ec);
-    return;
+    return assign(request_.host, value);
   case field::content_length:
     if (++lengths_ > 1 || value.find(',') != beast::string_view::npos)
       return refuse(errc::bad_request, ec);
@@ -113,6 +115,8 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
     return assign(request_.origin, value);
   case field::accept:
     return assign(request_.accept, value);
+  case field::accept_encoding:
+    return assign(request_.accept_encoding, value);
   case field::accept_language:
     return assign(request_.accept_language, value);
   case field::cookie: // several are one list (RFC 9113, 8.2.3)
@@ -136,6 +140,8 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
   }
   if (beast::iequals(name_text, "X-Queue-Token"))
     return assign(request_.queue_token, value);
+  if (beast::iequals(name_text, "X-Forwarded-Method"))
+    return assign(request_.forwarded_method, value);
   if (beast::iequals(name_text, "X-Forwarded-Uri"))
     return assign(request_.forwarded_uri, value);
   if (beast::iequals(name_text, "X-Forwarded-For")) { // several are one list

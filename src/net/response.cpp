@@ -124,6 +124,7 @@ unsigned status_of(errc e) {
   case errc::too_many_nodes:
   case errc::version_too_old:
   case errc::in_a_party:
+  case errc::already_queued:
   case errc::sale_stopped:
   case errc::generation_over:
   case errc::amount_mismatch:
@@ -175,6 +176,7 @@ unsigned status_of(errc e) {
   case errc::too_many_connections:
   case errc::storage_failed:
   case errc::payment_unavailable:
+  case errc::identity_provider_unavailable:
     return 503;
   case errc::backup_failed:
     return 507;

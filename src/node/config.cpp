@@ -67,8 +67,14 @@ void read_proxies(const std::string& list, std::vector<http::address_range>& to)
 struct gate_options {
   std::string site;
   std::string lines;
+  std::string exemptions;
+  std::string rules_file;
+  unsigned queued_status = 429;
   std::string nodes = "127.0.0.1:8080";
   unsigned site_seconds = 60;
+  std::string site_ca_file;
+  std::string site_tls_name;
+  unsigned drain_seconds = 30;
 };
 
 gate::settings read_gate(const gate_options& o, const config& c) {
@@ -77,17 +83,22 @@ gate::settings read_gate(const gate_options& o, const config& c) {
   if (!site)
     throw CLI::ValidationError{"--site",
                                "must be the address of the site behind the gate, such as http://127.0.0.1:3000"};
-  if (site->is_secure)
-    throw CLI::ValidationError{
-        "--site", "must be an http:// URL: the gate terminates TLS and connects to the upstream site over plain HTTP"};
+  if (!site->is_secure && !o.site_tls_name.empty())
+    throw CLI::ValidationError{"--site-tls-name", "needs an https:// URL in --site"};
+  g.site_ca_file = o.site_ca_file;
+  g.site_tls_name = o.site_tls_name;
+  g.drain_timeout = std::chrono::seconds{o.drain_seconds};
   if (site->path != "/")
     throw CLI::ValidationError{"--site", "must be a whole site; name paths in --lines, not '" + site->path + "'"};
   g.site = *site;
   std::string why;
-  auto rules = gate::read_rules(o.lines, g.site, why);
-  if (!rules || rules->empty())
-    throw CLI::ValidationError{"--lines",
-                               why.empty() ? "is required for a gate: map paths to events, such as /=shop" : why};
+  g.lines = o.lines;
+  g.exemptions = o.exemptions;
+  g.rules_file = o.rules_file;
+  g.accepts_unsafe = o.queued_status == 202;
+  auto rules = gate::load_rules(g, why);
+  if (!rules)
+    throw CLI::ValidationError{why};
   g.rules = std::move(*rules);
   for (std::size_t from = 0; from < o.nodes.size();) {
     auto end = std::min(o.nodes.find(',', from), o.nodes.size());
@@ -116,6 +127,7 @@ struct challenge_options {
   std::string site_key;
   std::string secret_file;
   std::string verify;
+  std::string fallback = "work";
 };
 
 void read_challenges(const challenge_options& o, http::challenge_provider::settings& to) {
@@ -125,11 +137,18 @@ void read_challenges(const challenge_options& o, http::challenge_provider::setti
   if (!verify)
     throw CLI::ValidationError{"--challenge-verify",
                                "must be an address such as https://challenges.example/siteverify"};
-  std::ifstream file{o.secret_file};
-  if (o.site_key.empty() || !std::getline(file, to.secret) || to.secret.empty())
+  auto secret = read_secret_lines(o.secret_file);
+  if (o.site_key.empty() || !secret)
     throw CLI::ValidationError{"--challenge-provider",
                                "needs --challenge-site-key, and --challenge-secret, a file that "
                                "has the secret key and can be read"};
+  for (const auto& name : to.hostnames)
+    if (name.empty() || name.find_first_of(":/* ") != std::string::npos)
+      throw CLI::ValidationError{
+          "--challenge-hostname",
+          "must be host names such as tickets.example, without scheme, port or wildcard; subdomains are included"};
+  to.secret = secret->front();
+  to.has_fallback = o.fallback == "work";
   to.name = o.provider;
   to.site_key = o.site_key;
   to.verify = *verify;
@@ -154,7 +173,7 @@ void add_payment_options(CLI::App& app, written_payments& to, std::vector<std::s
                  "URL at which buyers and payment providers reach the cluster, such as https://tickets.example; needed "
                  "for Stripe and Toss Payments");
   app.add_option("--outbound-proxy", to.proxy,
-                 "HTTP proxy for HTTPS calls to payment providers, such as http://proxy.example:3128");
+                 "HTTP proxy for webhooks, email and HTTPS calls to providers, such as http://proxy.example:3128");
   app.add_option("--outbound-proxy-login-file", to.proxy_login_file,
                  "File that contains USER:PASSWORD for --outbound-proxy");
 }
@@ -205,6 +224,9 @@ config read_command_line(int argc, char** argv) {
          "--webhook-allow", c.webhook_hosts,
          "Loopback or private hosts that webhooks and email may be sent to, as written in their URLs (comma-separated)")
       ->delimiter(',');
+  app.add_option("--webhook-direct", c.webhook_direct,
+                 "Hosts that webhooks and email reach without --outbound-proxy (comma-separated); '*' selects all")
+      ->delimiter(',');
   app.add_option("--feed-retention", c.feed_retention_seconds,
                  "How far back the feed can be read, such as 30d (default: no limit)")
       ->transform(as_seconds);
@@ -228,8 +250,27 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--lines", gate.lines,
                  "Gate only: which event's queue protects which paths, such as \"/=shop\" or \"/tickets=concert, "
                  "/courses=course@http://127.0.0.1:4000\"");
+  app.add_option("--exempt", gate.exemptions,
+                 "Gate only: requests that skip the queue, such as \"path=/hooks method=POST, address=10.0.0.0/8, "
+                 "header=X-Staff:SECRET\"");
+  app.add_option("--rules", gate.rules_file,
+                 "Gate only: file with more rules and exemptions, one on each line; reloaded when it changes");
+  app.add_option(
+         "--queued-status", gate.queued_status,
+         "Gate only: status for a POST, PUT, PATCH or DELETE that gets a place in the queue and is not forwarded: "
+         "429 or 202")
+      ->capture_default_str()
+      ->check(CLI::IsMember({429u, 202u}));
   app.add_option("--nodes", gate.nodes, "Gate only: HTTP addresses of Sluice nodes (comma-separated)")
       ->capture_default_str();
+  app.add_option("--site-ca", gate.site_ca_file,
+                 "Gate only: PEM file of the CAs that HTTPS sites are verified with (default: the system's)");
+  app.add_option("--site-tls-name", gate.site_tls_name,
+                 "Gate only: host name in the certificate of an HTTPS --site, also sent as SNI (default: its host)");
+  app.add_option("--drain-timeout", gate.drain_seconds,
+                 "Gate only: how many seconds a stopping gate waits for requests in flight")
+      ->capture_default_str()
+      ->check(CLI::Range(0u, 3'600u));
   app.add_option("--site-timeout", gate.site_seconds,
                  "Gate only: timeout in seconds for the upstream site to start its response")
       ->capture_default_str()
@@ -301,6 +342,12 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--challenge-site-key", challenges.site_key, "Public site key of the CAPTCHA provider");
   app.add_option("--challenge-secret", challenges.secret_file,
                  "File that contains the secret key of the CAPTCHA provider");
+  app.add_option("--challenge-hostname", c.challenges.hostnames,
+                 "Hosts whose pages show the CAPTCHA (comma-separated; default: the host that each request names)")
+      ->delimiter(',');
+  app.add_option("--challenge-fallback", challenges.fallback,
+                 "What a browser that cannot load the CAPTCHA gets: work (a longer proof of work; the default) or none")
+      ->check(CLI::IsMember({"work", "none"}));
   app.add_option("--challenge-verify", challenges.verify,
                  "URL for verifying CAPTCHA responses (default: the provider's standard endpoint)");
   app.allow_config_extras(CLI::config_extras_mode::error); // reject misspelled options instead of using defaults

@@ -3,6 +3,7 @@
 
 #include "abuse/challenge_provider.hpp"
 #include "control/cluster_options.hpp"
+#include "delivery/receiver_address.hpp"
 #include "gate/settings.hpp"
 #include "net/limits.hpp"
 #include "node/config_accounts.hpp"
@@ -37,6 +38,7 @@ struct config : cluster_options {
   std::string tls_key;
   bool insecure_admin = false;              // allows other machines to use the admin API over plain HTTP
   std::vector<std::string> webhook_hosts;   // that may have loopback or private addresses
+  std::vector<std::string> webhook_direct;  // hosts that are called without the proxy; "*": all
   std::uint32_t feed_retention_seconds = 0; // 0: facts never expire
   std::uint32_t reconcile_seconds = 20;
   payment_config payment;
@@ -44,6 +46,11 @@ struct config : cluster_options {
   http::challenge_provider::settings challenges; // without a name: work of our own
   std::optional<gate::settings> gate;            // set: a gate before a site, and no node
 };
+
+/// How webhooks, mail and downloads of key sets leave the node.
+inline delivery::outbound_settings outbound_of(const config& c) {
+  return {c.webhook_hosts, c.payment.proxy, c.payment.proxy_login, c.webhook_direct};
+}
 
 /// All payment accounts, the default one first.
 std::vector<account_source> payment_accounts(const config& settings);

@@ -251,6 +251,8 @@ payment_config read_payments(const written_payments& written) {
   constexpr std::size_t accounts_max = 32;
   auto common = read_common_proxy(written);
   payment_config c{read_account(written_default_account(written), common), {}, read_public_url(written.public_url)};
+  c.proxy = common.proxy;
+  c.proxy_login = common.proxy_login;
   std::set<std::string> names;
   for (const auto& w : written.accounts) {
     check_account_name(w);

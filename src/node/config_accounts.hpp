@@ -41,6 +41,8 @@ struct payment_config {
   account_source default_account = {}; // without its URL, which `config::payment_provider` gives
   std::vector<account_source> named_accounts = {};
   std::string public_url = {};
+  std::string proxy = {}; // --outbound-proxy and its login, checked
+  std::string proxy_login = {};
 };
 
 /// Its text names the option, the cause and the fix.

@@ -87,6 +87,7 @@ void http_server::attach(actors::router& routes, http::read_models& models, http
   edge_.crowded_partitions = std::vector<std::atomic<bool>>(routes.assigned().partitions());
   pushes_ = std::make_unique<http::push_hub>(edge_, models);
   services_ = std::make_unique<http::bridge_services>(edge_, routes, models, *pushes_, std::move(services));
+  key_sets_ = std::make_unique<key_set_client>(outbound_of(settings_), services_->user_keys);
   if (auto challenges = settings_.challenges; !challenges.name.empty()) {
     challenges.warn = [](const std::string& what) { spdlog::warn("{}", what); };
     services_->abuse.provider = std::make_shared<http::challenge_provider>(std::move(challenges));

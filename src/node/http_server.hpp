@@ -7,6 +7,7 @@
 #include "http/push/push_hub.hpp"
 #include "net/io_thread.hpp"
 #include "node/config.hpp"
+#include "node/key_set_client.hpp"
 
 #include <memory>
 #include <string>
@@ -54,6 +55,7 @@ private:
   std::vector<std::unique_ptr<http::io_thread>> threads_; // outlive the next two, which may hold their connections
   std::unique_ptr<http::push_hub> pushes_;
   std::vector<std::unique_ptr<http::bridge>> bridges_;
+  std::unique_ptr<key_set_client> key_sets_; // its thread posts to the bridges
 };
 
 } // namespace sluice::node

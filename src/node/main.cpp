@@ -21,6 +21,22 @@
 
 namespace {
 
+bool is_stop_signal(int received) {
+  return received == SIGINT || received == SIGTERM;
+}
+
+/// Waits for the requests in flight, until the time-out or a second stop signal.
+void drain(sluice::gate::gate& gate, std::chrono::seconds timeout, const sigset_t& signals) {
+  gate.begin_drain();
+  const timespec interval{0, 20'000'000};
+  auto until = std::chrono::steady_clock::now() + timeout;
+  while (gate.open_connections() > 0 && std::chrono::steady_clock::now() < until)
+    if (is_stop_signal(sigtimedwait(&signals, nullptr, &interval)))
+      break;
+  if (auto left = gate.open_connections(); left > 0)
+    spdlog::warn("gate.drain-cut connections={}: their requests had not finished; see --drain-timeout", left);
+}
+
 int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signals) {
   try {
     sluice::gate::gate gate{settings};
@@ -31,10 +47,20 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
                         .reload = [&gate] { return gate.reload_certificate(); },
                         .reloaded_event = "gate.certificate-read",
                         .kept_event = "gate.certificate-kept"});
-    const timespec interval{2, 0};
+    if (!settings.site_ca_file.empty())
+      certificates.add({.certificates = {settings.site_ca_file},
+                        .reload = [&gate] { return gate.reload_site_ca(); },
+                        .may_be_public_bundle = true,
+                        .reloaded_event = "gate.certificate-read",
+                        .kept_event = "gate.certificate-kept"});
+    const timespec interval{1, 0};
     int received = 0;
-    while ((received = sigtimedwait(&signals, nullptr, &interval)) != SIGINT && received != SIGTERM)
+    while (!is_stop_signal(received = sigtimedwait(&signals, nullptr, &interval))) {
       certificates.look(sluice::wall_now(), received == SIGHUP);
+      gate.look_at_rules(received == SIGHUP);
+    }
+    spdlog::info("gate.stopping connections={}", gate.open_connections());
+    drain(gate, settings.drain_timeout, signals);
     spdlog::info("gate.stopped signal={}", received);
     return 0;
   } catch (const std::runtime_error& e) {

@@ -80,7 +80,10 @@ struct node::components {
   command_port commands{routes};
   delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
   feed_reader feed{{&models, &calls, &routes, feed_retention}, job_actors.system()};
-  consumer_watch consumers{{{&commands, &feed, who.seal_key, settings.webhook_hosts}, &calls, &routes, &metrics}};
+  consumer_watch consumers{{{&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
+                            &calls,
+                            &routes,
+                            &metrics}};
   audit::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   audit::audit_jobs audits{{folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds,
                             payments.accounts(), job_actors.system(), std::chrono::seconds{settings.reconcile_seconds},

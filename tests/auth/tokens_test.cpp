@@ -169,4 +169,17 @@ TEST_CASE("tokens: the current and the previous keys count, and no others", "[ht
   CHECK_FALSE(office(rings.front()).verify(latest.sign(queue_claims())));
 }
 
+TEST_CASE("tokens: a key is published before it signs", "[http][tokens]") {
+  auto text = key_ring::generate();
+  for (int i = 0; i < 3; ++i) {
+    auto before = std::make_shared<const key_ring>(*key_ring::parse(text));
+    text = key_ring::renewed(text);
+    auto after = std::make_shared<const key_ring>(*key_ring::parse(text));
+    const auto& signing = after->admission().front();
+    CHECK(signing.id != before->admission().front().id);
+    CHECK_THAT(before->jwks(), Catch::Contains(signing.id + R"(","x":")" + base64url(signing.pair.public_key())));
+    CHECK_FALSE(office(before).verify(office(after).sign(admission_claims())));
+  }
+}
+
 } // namespace tokens_test

@@ -31,10 +31,11 @@ class Judge(http.server.BaseHTTPRequestHandler):
         judged.append(got)
         if self.server.is_broken:
             return self.send_error(503)
+        host = got["response"].partition(" on ")[2] or "127.0.0.1"
         if got.get("secret") != "the secret":
             told = {"success": False, "error-codes": ["invalid-input-secret"]}
         elif got["response"].startswith("good") and sum(g["response"] == got["response"] for g in judged) == 1:
-            told = {"success": True, "hostname": "tickets.example", "challenge_ts": "2026-12-23T10:00:00Z", "error-codes": []}
+            told = {"success": True, "hostname": host, "challenge_ts": "2026-12-23T10:00:00Z", "error-codes": []}
         else:
             told = {"success": False, "error-codes": ["timeout-or-duplicate"]}
         body = json.dumps(told).encode()
@@ -271,6 +272,7 @@ class Challenges(EdgeCase):
 
 class Turnstile(EdgeCase):
     NAME, SOURCE = "turnstile", "https://challenges.cloudflare.com"
+    HOSTNAMES = ("--challenge-hostname", "127.0.0.1,Tickets.example")
 
     @classmethod
     def setUpClass(cls):
@@ -281,10 +283,25 @@ class Turnstile(EdgeCase):
         threading.Thread(target=cls.judge.serve_forever, daemon=True).start()
         cls.addClassCleanup(cls.judge.shutdown)
         secret = cls.folder / "secret"
-        secret.write_text("the secret\n")
-        cls.node = cls.make_node("--challenge-provider", cls.NAME, "--challenge-site-key", "0x4AAA", "--challenge-secret", str(secret),
+        secret.write_bytes(b"the secret\r\n")
+        cls.node = cls.make_node(*cls.HOSTNAMES, "--challenge-provider", cls.NAME, "--challenge-site-key", "0x4AAA", "--challenge-secret", str(secret),
                                  "--challenge-verify", f"http://127.0.0.1:{cls.judge.server_port}/siteverify",
                                  "--trusted-proxy", "127.0.0.1").start()
+
+    def test_a_browser_without_the_widget_does_more_work(self):
+        base = self.put("no-widget", challenge="at-join")
+        work = self.assert_problem(self.join(base, "203.0.113.6", "dan", X_Challenge="unavailable"), 403, "CHALLENGE_REQUIRED")["challenge"]
+        self.assertEqual((work["kind"], work["bits"]), ("work", 16))
+        self.assertEqual(self.join(base, "203.0.113.6", "dan", X_Challenge=solved(work)).status, 200)
+
+    def test_a_captcha_counts_only_on_our_hosts(self):
+        base = self.put("hosts", challenge="at-join", origins=["https://shop.example"])
+        join = lambda host, **more: self.join(base, "203.0.113.8", host, X_Challenge=f"good on {host}", **more)
+        self.assertEqual(join("www.shop.example").status, 200)
+        self.assertEqual(join("tickets.example", Origin="https://tickets.example").status, 200)
+        self.assertEqual(self.assert_problem(join("othershop.example"), 403, "CHALLENGE_REQUIRED")["challenge"]["kind"], "work")
+        self.assertIn("challenge.other-hostname hostname=othershop.example", self.node.log_text())
+        self.assertEqual(join("other.example", Origin="https://other.example").status, 403 if self.HOSTNAMES else 200)
 
     def test_a_provider_judges_and_its_absence_stops_nobody(self):
         base = self.put("judged", challenge="at-join")
@@ -305,6 +322,7 @@ class Turnstile(EdgeCase):
 
 class HCaptcha(Turnstile):
     NAME, SOURCE = "hcaptcha", "https://*.hcaptcha.com"
+    HOSTNAMES = ()
 
 
 class Together(ClusterCase):

@@ -1,0 +1,50 @@
+#include "http/signed_identity.hpp"
+
+#include "auth/user_token.hpp"
+
+#include <boost/asio/post.hpp>
+
+namespace sluice::http {
+
+namespace {
+
+/// The verdict of the keys that are known now.
+struct token_check {
+  token_check(bridge& b, const call& c) {
+    const auto& event = c.plan->definition();
+    auto known = b.services().user_keys.keys_of(event);
+    claim = read_user_token(c.req.user_token, known.keys, event.provider, event.id, b.clock().wall());
+    failure = std::move(known.failure);
+  }
+
+  void conclude(bridge& b, const call_ptr& c, const std::function<void(const std::string&)>& go_on) const {
+    if (claim.wrong.empty())
+      go_on(claim.user);
+    else if (claim.is_key_unknown && !failure.empty())
+      b.fail(c, errc::identity_provider_unavailable, "the identity provider's keys cannot be downloaded: " + failure);
+    else
+      b.fail(c, errc::token_invalid, claim.wrong);
+  }
+
+  user_claim claim;
+  std::string failure;
+};
+
+} // namespace
+
+void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const std::string&)>& go_on) {
+  token_check first{b, *c};
+  if (!first.claim.is_key_unknown)
+    return first.conclude(b, c, go_on);
+  // Also without a download: one may have ended since the first check.
+  auto check_again = [&b, c = c, go_on = go_on] { token_check{b, *c}.conclude(b, c, go_on); };
+  // It moves the call, which must end on the bridge's thread.
+  auto on_download = [&b, check_again]() mutable { asio::post(b.context(), std::move(check_again)); };
+  const auto& url = c->plan->definition().provider.jwks_url;
+  if (url.empty())
+    first.conclude(b, c, go_on);
+  else if (!b.services().user_keys.await_download(url, on_download))
+    check_again();
+}
+
+} // namespace sluice::http
