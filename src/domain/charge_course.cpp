@@ -21,18 +21,18 @@ bool did_nothing(call_fault fault) {
   return fault == call_fault::busy || fault == call_fault::key_refused || fault == call_fault::invalid;
 }
 
-/// In Sluice's protocol a refund of the whole rest is not listed, and shows only in that nothing is left. Once an earlier refund
-/// has failed, money is left again, and the unlisted amount may or may not be this refund.
-bool hides_whole_refund(const payment_report& report) {
+/// In Sluice's protocol a refund of the whole rest is part of the total, but is not listed.
+std::int64_t unlisted_amount(const payment_report& report) {
   auto unlisted = report.refunded.value_or(0);
-  bool has_failed = false;
-  for (const auto& refund : report.refunds) {
-    if (refund.state == refund_state::failed)
-      has_failed = true;
-    else
-      unlisted -= refund.amount;
-  }
-  return has_failed && unlisted > 0;
+  for (const auto& refund : report.refunds)
+    unlisted -= refund.state == refund_state::failed ? 0 : refund.amount;
+  return std::max<std::int64_t>(unlisted, 0);
+}
+
+/// Such a refund shows only in that nothing is left. Once an earlier refund has failed, money is left again.
+bool hides_whole_refund(const payment_report& report) {
+  auto has_failed = [](const refund_report& refund) { return refund.state == refund_state::failed; };
+  return unlisted_amount(report) > 0 && std::ranges::any_of(report.refunds, has_failed);
 }
 
 } // namespace
@@ -330,6 +330,8 @@ std::optional<charge_move> charge_course::refund_decided_by(const provider_answe
     refunded = amount_;
   else if (!is_redirect() && charge_.amount >= left_by_session())
     refunded = left_by_session();
+  if (!a.report.refunds.empty() && a.report.refunded) // a listed refund gets a record of its own
+    refunded = std::min(refunded, unlisted_amount(a.report));
   auto last = settle(charge_outcome::done, a);
   last.report->refunds.push_back({{}, details_.refund_number, refunded, refund_state::succeeded});
   return last;

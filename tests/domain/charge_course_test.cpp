@@ -513,6 +513,22 @@ TEST_CASE("charge_course: a whole refund is not sent again when an earlier refun
   }
 }
 
+TEST_CASE("charge_course: a refund listed from the dashboard is not taken for a whole refund", "[domain][charge]") {
+  auto rest = refund_of(3'000, true, payment_method::card);
+  rest.details->refunded_before = 2'000;
+  refund_report first{"re_1", 1, 2'000, refund_state::succeeded};
+  auto amount_with = [&](const std::vector<refund_report>& listed) {
+    return journey{rest}
+        .gets(captured_with(5'000, listed))
+        .settled()
+        .report.value_or(payment_report{})
+        .refunds.back()
+        .amount;
+  };
+  CHECK(amount_with({first}) == 3'000);
+  CHECK(amount_with({first, {"re_9", 0, 3'000, refund_state::succeeded}}) == 0);
+}
+
 TEST_CASE("charge_course: only a certain refusal ends a refund", "[domain][charge]") {
   journey rejected{refund_of(2'000)};
   CHECK(rejected.until_settled(fault_is(call_fault::invalid, "CHARGE_DISPUTED"), captured_with(0)).size() == 1);
