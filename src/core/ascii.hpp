@@ -17,4 +17,11 @@ inline std::string ascii_lower_case(std::string_view text) {
   return lower;
 }
 
+inline std::string ascii_upper_case(std::string_view text) {
+  std::string upper{text};
+  for (auto& c : upper)
+    c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return upper;
+}
+
 } // namespace sluice

@@ -72,7 +72,7 @@ std::int64_t booking::refunds_in(domain::refund_state state) const {
 const reservation_id* reservation_in(const domain::fact& f) {
   return std::visit(
       [](const auto& m) -> const reservation_id* {
-        if constexpr (requires { m.reservation; })
+        if constexpr (requires { requires std::same_as<decltype(m.reservation), reservation_id>; })
           return &m.reservation;
         else
           return nullptr;

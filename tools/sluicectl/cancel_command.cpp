@@ -18,11 +18,13 @@ void begin_cancellation(admin_api& api, const refund_arguments& a, const codec::
   if (a.reason.empty())
     throw failure{exit_code::usage, "event cancel needs --reason, for the audit log"};
   if (!a.yes)
-    confirm("event cancel",
-            "Event '" + a.subject + "' has " + figure_in(stats, "sold") + " seats and places sold for " +
-                money_in_stats(stats, number_in(stats, "revenue")) +
-                ".\nThis closes it for good, cancels every booking and refunds it. It cannot be undone.",
-            a.subject);
+    confirm(
+        "event cancel",
+        "Event '" + a.subject + "' has " + figure_in(stats, "sold") + " seats and places sold for " +
+            money_in_stats(stats, number_in(stats, "revenue")) +
+            ".\nThis closes it for good, cancels every booking and refunds it. It cannot be undone."
+            "\nFor bookings paid in your shop's checkout, Sluice only records the refund: the shop must return the money.",
+        a.subject);
   api_fields f;
   f.texts["reason"] = a.reason;
   api.send(verb::post, "/admin/v1/events/" + a.subject + "/actions/cancel", f.json());

@@ -3,6 +3,7 @@
 #include "core/text_id.hpp"
 #include "domain/restores.hpp"
 #include "http/feed_calls.hpp"
+#include "http/session_lookup.hpp"
 
 namespace sluice::http::routes {
 
@@ -18,25 +19,23 @@ public:
       : bridge_{b}, call_{std::move(c)}, id_{id}, then_{std::move(then)} {}
 
   void ask_event() {
-    bridge_.partitions().ask(event_of(call_), domain::ask_owner{id_},
-                             [self = shared_from_this()](const domain::reply& reply, log_index) {
-                               if (const auto* owner = std::get_if<domain::owner_reply>(&reply))
-                                 return self->ask_session(owner->user);
-                               self->on_refusal(std::get<domain::refusal>(reply));
-                             });
+    read_without_token(bridge_, call_->event->number(), id_,
+                       [self = shared_from_this()](const std::string& user, const domain::reply& reply) {
+                         self->on_read(user, reply);
+                       });
   }
 
 private:
   void ask_session(const std::string& user) {
-    bridge_.partitions().ask(entity_ref::of_session(call_->event->number(), user), domain::ask_reservation{id_},
-                             [self = shared_from_this(), user](const domain::reply& reply, log_index) {
-                               if (const auto* found = std::get_if<domain::reservation_reply>(&reply))
-                                 return self->then_({self->call_->event->number(), user, *found});
-                               self->on_refusal(std::get<domain::refusal>(reply));
-                             });
+    bridge_.partitions().ask(
+        entity_ref::of_session(call_->event->number(), user), domain::ask_reservation{id_},
+        [self = shared_from_this(), user](const domain::reply& reply, log_index) { self->on_read(user, reply); });
   }
 
-  void on_refusal(const domain::refusal& why) {
+  void on_read(const std::string& user, const domain::reply& reply) {
+    if (const auto* found = std::get_if<domain::reservation_reply>(&reply))
+      return then_({call_->event->number(), user, *found});
+    const auto& why = std::get<domain::refusal>(reply);
     if (why.why != errc::reservation_unknown)
       return bridge_.fail(call_, why);
     if (is_ownerless_)

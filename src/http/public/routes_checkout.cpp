@@ -1,5 +1,6 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. These routes need a key with
 // the role `caller`, and no token of the buyer.
+#include "core/ascii.hpp"
 #include "core/text_id.hpp"
 #include "http/public/shop_calls.hpp"
 #include "http/session_lookup.hpp"
@@ -56,9 +57,7 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   codec::object_reader r{*body, "", mistakes};
   read_order_id(r, command.order_id);
   r.read("amount", command.amount, 0, order_amount_max, true).read("currency", command.currency).finish();
-  std::transform(command.currency.begin(), command.currency.end(), command.currency.begin(), [](char x) {
-    return x >= 'a' && x <= 'z' ? static_cast<char>(x - 'a' + 'A') : x;
-  }); // Stripe writes "eur"
+  command.currency = ascii_upper_case(command.currency); // Stripe writes "eur"
   if (b.accept(c, mistakes) && b.is_active(c, domain::accounts_level))
     propose_for_hold(b, c, command);
 }

@@ -5,6 +5,7 @@
 #include "http/public/payment_request.hpp"
 #include "http/public/plain_page.hpp"
 #include "http/routes.hpp"
+#include "http/session_lookup.hpp"
 #include "payments/account_directory.hpp"
 
 #include <functional>
@@ -35,21 +36,12 @@ bool is_transient(const domain::reply& reply) {
   return why != nullptr && status_of(why->why) == 503;
 }
 
-/// Reads a reservation without its buyer's token, and calls `then` with its session and the reservation or a refusal.
-/// Queries write nothing, so an invented id never reaches the log.
-void read_without_token(bridge& b, const reservation_id& id,
-                        std::function<void(const std::string& user, const domain::reply&)> then) {
+/// Below feature level 5, no id names its owner.
+void read_payment(bridge& b, const reservation_id& id,
+                  std::function<void(const std::string& user, const domain::reply&)> then) {
   if (b.services().models.catalogue()->feature_level < domain::accounts_level)
     return then({}, domain::refusal{errc::reservation_unknown, {}, {}});
-  b.partitions().ask(entity_ref::of_event(id.event()), domain::ask_owner{id},
-                     [&b, id, then = std::move(then)](const domain::reply& reply, log_index) {
-                       const auto* owner = std::get_if<domain::owner_reply>(&reply);
-                       if (owner == nullptr)
-                         return then({}, reply);
-                       b.partitions().ask(
-                           entity_ref::of_session(id.event(), owner->user), domain::ask_reservation{id},
-                           [then, user = owner->user](const domain::reply& found, log_index) { then(user, found); });
-                     });
+  read_without_token(b, id.event(), id, std::move(then));
 }
 
 /// Null unless the reply is a reservation that is paid on the page of this account's provider.
@@ -129,7 +121,7 @@ void buyer_returns(bridge& b, const call_ptr& c) {
     return tell_of_unknown_payment(b, c);
   if (!b.services().models.exists(id->event()))
     return b.services().node.health->not_ready().empty() ? tell_of_unknown_payment(b, c) : ask_to_wait(b, c);
-  read_without_token(b, *id, [&b, c](const std::string& user, const domain::reply& reply) {
+  read_payment(b, *id, [&b, c](const std::string& user, const domain::reply& reply) {
     if (is_transient(reply))
       return ask_to_wait(b, c);
     const auto* r = paid_through(reply, payments::account_labelled(c->parameters.front()));
@@ -147,7 +139,7 @@ void buyer_returns(bridge& b, const call_ptr& c) {
 
 /// A hint that gets lost only delays the payment: the session and reconciliation also read it by themselves.
 void pass_on_webhook(bridge& b, const reservation_id& id, const std::string& account) {
-  read_without_token(b, id, [&b, id, account](const std::string& user, const domain::reply& reply) {
+  read_payment(b, id, [&b, id, account](const std::string& user, const domain::reply& reply) {
     const auto* r = paid_through(reply, account);
     if (r != nullptr && is_being_paid(*r) && fits_limit(b, "webhook " + to_text(id), hints_per_reservation))
       b.partitions().propose(entity_ref::of_session(id.event(), user), domain::payment_hint{id, account},

@@ -5,6 +5,7 @@
 #include "core/text_id.hpp"
 #include "domain/reservation.hpp"
 #include "http/public/shop_calls.hpp"
+#include "http/session_lookup.hpp"
 
 #include <algorithm>
 
@@ -84,26 +85,19 @@ void update_resent(bridge& b, const call_ptr& c, const shop_session& session, co
 }
 
 void look_up_resent(bridge& b, const call_ptr& c, const resent_order& order) {
-  auto restore_if_unknown = [&b, c, order](const domain::reply& reply) {
-    const auto* why = std::get_if<domain::refusal>(&reply);
-    why != nullptr && why->why == errc::reservation_unknown ? restore_resent(b, c, order) : answer_done(b, c, reply);
-  };
-  auto on_owner = [&b, c, order, restore_if_unknown](const domain::reply& found, log_index) {
-    const auto* owner = std::get_if<domain::owner_reply>(&found);
-    if (owner == nullptr)
-      return restore_if_unknown(found);
-    auto session = entity_ref::of_session(c->event->number(), owner->user);
-    auto on_reservation = [&b, c, session, order, restore_if_unknown](const domain::reply& reply, log_index) {
-      const auto* known = std::get_if<domain::reservation_reply>(&reply);
-      if (known == nullptr)
-        return restore_if_unknown(reply);
-      // A checkout that was open in the backup may have timed out since the restore.
-      known->state == domain::reservation_state::failed ? restore_resent(b, c, order)
-                                                        : update_resent(b, c, session, order, *known);
-    };
-    b.partitions().ask(session, domain::ask_reservation{order.payment.reservation}, std::move(on_reservation));
-  };
-  b.partitions().ask(event_of(c), domain::ask_owner{order.payment.reservation}, std::move(on_owner));
+  auto event = c->event->number();
+  read_without_token(b, event, order.payment.reservation,
+                     [&b, c, event, order](const std::string& user, const domain::reply& reply) {
+                       const auto* known = std::get_if<domain::reservation_reply>(&reply);
+                       const auto* why = std::get_if<domain::refusal>(&reply);
+                       // A checkout that was open in the backup may have timed out since the restore.
+                       if (known != nullptr && known->state != domain::reservation_state::failed)
+                         update_resent(b, c, entity_ref::of_session(event, user), order, *known);
+                       else if (known != nullptr || (why != nullptr && why->why == errc::reservation_unknown))
+                         restore_resent(b, c, order);
+                       else
+                         answer_done(b, c, reply);
+                     });
 }
 
 /// An event that was applied again after the restore has another number, which is part of every id.

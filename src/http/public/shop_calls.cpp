@@ -19,10 +19,8 @@ void read_order_id(codec::object_reader& r, std::string& order_id) {
   if (given == nullptr)
     return;
   order_id = given->text;
-  auto is_control = [](unsigned char x) { return x < 0x20 || x == 0x7F; };
-  if (order_id.empty() || order_id.size() > domain::order_id_max ||
-      std::any_of(order_id.begin(), order_id.end(), is_control))
-    r.fail("orderId", "must be 1 to " + std::to_string(domain::order_id_max) + " bytes without control characters");
+  if (!domain::is_valid_order_id(order_id))
+    r.fail("orderId", domain::order_id_rule);
 }
 
 result<std::vector<domain::wanted_part>> read_order_parts(const plan_view& plan, const codec::document& body,
