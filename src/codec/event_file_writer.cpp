@@ -92,6 +92,19 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   write_settings<event_definition>(w, d, domain::event_table);
   if (!d.identity_key.empty())
     w.field("identityKey", d.identity_key);
+  if (const auto& p = d.provider; p.is_set()) {
+    w.key("identityProvider").begin_object();
+    for (auto [name, value] : {std::pair{"issuer", &p.issuer}, {"jwksUrl", &p.jwks_url}, {"userClaim", &p.user_claim}})
+      if (!value->empty())
+        w.field(name, *value);
+    for (auto [name, texts] : {std::pair{"audience", &p.audiences}, {"keys", &p.keys}}) {
+      w.key(name).begin_array();
+      for (const auto& item : *texts)
+        w.string(item);
+      w.end_array();
+    }
+    w.end_object();
+  }
   if (!d.raffle_value.empty())
     w.field("raffleValue", d.raffle_value);
   if (!d.origins.empty()) {

@@ -34,7 +34,8 @@ bool makes_sense(const domain::hold_reply& r) {
 
 bool makes_sense(const domain::reservations_reply& r) {
   return std::all_of(r.reservations.begin(), r.reservations.end(),
-                     [](const auto& one) { return codec::makes_sense(one); });
+                     [](const auto& one) { return codec::makes_sense(one); }) &&
+         std::all_of(r.holds.begin(), r.holds.end(), [](const domain::hold_reply& h) { return makes_sense(h); });
 }
 
 bool makes_sense(const domain::event_reply& r) {

@@ -69,7 +69,7 @@ void bridge::handle(request& r, exchange reply) {
     if (!passes_admin_limits(c, found))
       return;
   }
-  if (c->req.has_content_encoding)
+  if (c->req.has_content_encoding && !c->req.body.empty()) // a proxy's check has the headers of a body, but no body
     return fail(c, errc::unsupported_media_type, "request bodies must not be compressed");
   if (found.role && found.method == method::get)
     c->read_by = &found;

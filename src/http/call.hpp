@@ -3,7 +3,7 @@
 
 #include "auth/tokens.hpp"
 #include "net/connection.hpp"
-#include "rpc/clock_source.hpp"
+#include "core/clock_source.hpp"
 #include "views/read_models.hpp"
 
 #include <memory>

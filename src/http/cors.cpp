@@ -22,6 +22,8 @@ std::string cors_fields(const domain::event_definition& event, const std::string
     fields += "Access-Control-Allow-Origin: " + origin +
               "\r\nAccess-Control-Expose-Headers: ETag, Retry-After, RateLimit, RateLimit-Policy, "
               "Preference-Applied, X-Request-ID\r\n";
+  if (lists_origin(event, origin) && event.gate != domain::gate_mode::off) // a browser then keeps the gate's cookie
+    fields += "Access-Control-Allow-Credentials: true\r\n";
   return fields;
 }
 
@@ -41,6 +43,7 @@ std::optional<response> cors_preflight(const read_models& models, const request&
   response allowed;
   allowed.status = 204;
   allowed.field("Access-Control-Allow-Origin", r.origin).field("Vary", "Origin");
+  allowed.field("Access-Control-Allow-Credentials", "true"); // the response to the request itself decides
   allowed.field("Access-Control-Allow-Methods", "GET, POST, DELETE").field("Access-Control-Max-Age", "600");
   allowed.field("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-None-Match, Prefer, "
                                                 "X-Challenge, X-Device, X-Queue-Token, X-Request-ID, X-User-Token");

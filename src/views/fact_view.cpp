@@ -14,6 +14,7 @@ namespace sluice::http {
 namespace {
 
 constexpr std::string_view fact_types[] = {"event.changed",
+                                           "event.rescheduled",
                                            "cluster.changed",
                                            "ticket.joined",
                                            "ticket.admitted",
@@ -136,6 +137,20 @@ struct data_writer {
     w.field("ticketNumber", f.ticket.value)
         .field("userId", f.user)
         .field("claimBefore", codec::to_text(f.claim_before));
+  }
+
+  void operator()(const domain::user_rescheduled& f) const {
+    const auto& c = f.change;
+    w.field("userId", f.user).field("startsAt", codec::to_text(c.starts_at));
+    w.field("previousStartsAt", codec::to_text(c.starts_before));
+    if (c.opens_at)
+      w.field("opensAt", codec::to_text(*c.opens_at));
+    if (c.opens_before)
+      w.field("previousOpensAt", codec::to_text(*c.opens_before));
+    if (f.ticket)
+      w.field("ticketNumber", f.ticket.value);
+    if (f.reservation)
+      w.field("reservationId", to_text(*f.reservation));
   }
 
   void operator()(const domain::ticket_ended& f) const {
@@ -277,6 +292,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::user_joined&) { return "ticket.joined"; },
           [](const domain::users_admitted&) { return "ticket.admitted"; },
           [](const domain::user_called&) { return "ticket.called"; },
+          [](const domain::user_rescheduled&) { return "event.rescheduled"; },
           [](const domain::turn_claimed&) { return "ticket.claimed"; },
           [](const domain::ticket_ended&) { return "ticket.ended"; },
           [](const domain::presence_changed&) { return "ticket.presence"; },

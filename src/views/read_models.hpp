@@ -7,6 +7,8 @@
 #include "views/ban_list.hpp"
 #include "views/leader_news.hpp"
 #include "views/life_signs.hpp"
+#include "views/newcomers.hpp"
+#include "views/pass_users.hpp"
 #include "views/serving_board.hpp"
 #include "views/site_use.hpp"
 #include "views/unchecked_passes.hpp"
@@ -129,6 +131,10 @@ public:
   /// Who used the site behind the event's gate, through this node.
   site_use& visits_used() { return visits_used_; }
 
+  newcomers& new_visitors() { return new_visitors_; }
+
+  pass_users& visit_clients() { return visit_clients_; }
+
   unchecked_passes& passed_unchecked() { return passed_unchecked_; }
 
   /// See life_signs::silence_of.
@@ -161,6 +167,8 @@ private:
   std::vector<block_view> blocks_;
   life_signs signs_;
   site_use visits_used_;
+  newcomers new_visitors_;
+  pass_users visit_clients_;
   unchecked_passes passed_unchecked_;
   std::atomic<bool> watches_presence_{false};
   std::vector<ticket_number> drawn_; // by the former number; see domain::tickets_drawn

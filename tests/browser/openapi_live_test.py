@@ -260,6 +260,7 @@ class Walk(Running):
         wish = {"seats": ["A-1-1", "B-2-2"]}
         hold = self.ask("POST", f"{event}/holds", 201, wish, admission, **self.once())["holdId"]
         self.ask("GET", f"{event}/holds/{hold}", 200, token=admission)
+        self.ask("GET", f"{event}/holds", 200, token=admission)
         self.ask("POST", f"{event}/holds/{hold}/extend", 200, {}, admission)
         self.ask("DELETE", f"{event}/holds/{hold}", 204, token=admission)
         for card, status in (("4000000000009995", 200), ("4242424242424242", 201)):

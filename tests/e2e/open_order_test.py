@@ -126,6 +126,28 @@ class OpenOrder(Case):
         self.assertEqual(checked.returncode, 0, checked)
         self.assertIn("places were drawn for 12 people", checked.stdout)
 
+    def test_a_raffle_removed_after_entry_closed_fails_the_check(self):
+        def open_in(event, seconds, **raffle):
+            opens = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)
+            self.node.put_event(definition(event, preQueueSeconds=3600, sale={"opensAt": opens.isoformat()}, **raffle))
+        raffle = {"raffle": True, "raffleValue": "the lottery numbers of Saturday"}
+        for event in ("removed", "reopened"):
+            open_in(event, 600, **raffle)
+            entrant = Customer(self.node, event)
+            entrant.join()
+            open_in(event, -1, **raffle)
+            wait_for(lambda: self.order(event)["raffle"]["state"] == "CLOSED", 20, "the entry ends")
+            if event == "reopened":
+                open_in(event, 600)
+            open_in(event, -1)
+            entrant.claim()
+            self.node.act(event, "close")
+            checked = self.node.ctl("verify-order", event)
+            self.assertNotEqual(checked.returncode, 0, checked)
+            self.assertIn("WRONG: the raffle was removed", checked.stdout)
+            self.assertEqual("was reopened" in checked.stdout, event == "reopened", checked)
+        self.assertEqual(self.order("removed")["raffle"]["state"], "REMOVED")
+
     def test_a_party_has_one_place_and_all_its_limits(self):
         self.node.put_event(definition("party", partySize=3, limitPerUser=2))
         client = self.node.client()
@@ -138,6 +160,7 @@ class OpenOrder(Case):
         ana.token = join("ana", "ben", "cho").json["token"]
         self.assert_problem(join("ben"), 409, "IN_A_PARTY")
         self.assert_problem(join("dan", "cho"), 409, "IN_A_PARTY")
+        self.assert_problem(join("ana", "ben"), 409, "ALREADY_QUEUED")
         ana.claim()
         self.assert_problem(ana.try_hold({"seats": [f"A-1-{n}" for n in range(1, 8)]}), 422, "LIMIT_PER_USER")
         ana.hold(*[f"A-1-{n}" for n in range(1, 7)])

@@ -11,7 +11,9 @@
 #include "fuzz/payment_targets.hpp"
 #include "gate/request_path.hpp"
 #include "net/web_socket.hpp"
-#include "sluicectl/seat_list.hpp"
+#include "sluicectl/import/encoding.hpp"
+#include "sluicectl/import/event_builder.hpp"
+#include "sluicectl/import/seat_list.hpp"
 #include "support/source_tree.hpp"
 
 #include <algorithm>
@@ -131,31 +133,49 @@ void check_token(std::string_view input) {
                                     "-----END PUBLIC KEY-----\n"s;
   auto was_issued = std::count(issuer().issued.begin(), issuer().issued.end(), input) > 0;
   SLUICE_ASSERT(static_cast<bool>(issuer().office.verify(input)) == was_issued, "the wrong tokens are accepted");
-  SLUICE_ASSERT(!http::read_user_token(input, unrelated_key, "show", token_time).wrong.empty(),
+  static const std::vector unrelated{*http::verification_key::from_pem(unrelated_key)};
+  auto keys = http::verification_key::from_key_set(input); // the input as a provider's key set, too
+  SLUICE_ASSERT(!http::read_user_token(input, keys ? *keys : unrelated, {}, "show", token_time).wrong.empty(),
                 "a token is accepted without its key");
 }
 
 std::vector<std::string> token_samples() {
-  return issuer().issued;
+  auto samples = issuer().issued;
+  samples.emplace_back(R"({"keys":[{"kty":"RSA","n":"sXch","e":"AQAB"},{"kty":"EC","crv":"P-256","x":"AA","y":"AQ"},)"
+                       R"({"kty":"OKP","crv":"Ed25519","kid":"a","x":"GrxgKQRapSoSRiDBWhNuvKpVGsUY3Ae7ZHKCd8L5Gks"}]})");
+  return samples;
 }
 
-/// Any file becomes UTF-8, and its rows and errors name lines that exist.
+/// Any file becomes UTF-8, and its rows and errors name lines that exist. Importing a list again changes nothing.
 void check_seat_list(std::string_view input) {
   auto text = ctl::as_utf8(input);
   SLUICE_ASSERT(is_utf8(text), "the text is not UTF-8");
   auto last_line = 1 + std::count_if(text.begin(), text.end(), [](char c) { return c == '\n' || c == '\r'; });
   auto previous = 0;
-  for (const auto& row : ctl::read_table(text)) {
-    SLUICE_ASSERT(row.line > previous && row.line <= last_line, "a row has a wrong line number");
-    previous = row.line;
+  ctl::table_reader rows{text, ','};
+  while (auto row = rows.next()) {
+    SLUICE_ASSERT(row->line > previous && row->line <= last_line, "a row has a wrong line number");
+    previous = row->line;
   }
-  for (const auto& error : ctl::read_seat_list(text).errors)
+  auto seats = ctl::read_seat_list(text, {"EUR", {}, input.size() % 4 == 0});
+  for (const auto& error : seats.errors)
     SLUICE_ASSERT(!error.detail.empty() && std::cmp_less_equal(error.line, last_line),
                   "an error has no text, or a wrong line number");
+  ctl::import_options options;
+  options.id = "show";
+  options.block_seats = 4;
+  auto first = ctl::build_event(seats, options);
+  if (!first.errors.empty())
+    return;
+  auto second = ctl::build_event(seats, options, first.definition);
+  SLUICE_ASSERT(second.definition == first.definition && second.kept_seats == first.definition.capacity(),
+                "a second import changes the event");
 }
 
 std::vector<std::string> seat_list_samples() {
-  return {"Block,Row,Seat,Category,Price,x,y\r\nA,1,1,Stalls,\"25,00\",10,20\r\nA,1,2-8,Stalls,25.00,,\r\n",
+  return {"SIÈGE|seat_row|구역|Price (cents)\nA1-A6|01|가|2500\nB|1||\n12a|2|나|1999.9999999\n",
+          "Block;Seat;Child price;Price\nA;1-2;5;€ 25,00\nTotal;2;10;50\nB;1-Jan;;\nB;TBD;;\n",
+          "Block,Row,Seat,Category,Price,x,y\r\nA,1,1,Stalls,\"25,00\",10,20\r\nA,1,2-8,Stalls,25.00,,\r\n",
           "sep=;\nHall\n\n구역;열;좌석;등급\n가;\"1\"\"\";3;VIP\n", "\xFF\xFER\0o\0w\0\t\0S\0e\0a\0t\0\n\0A\0\t\0B\0"s};
 }
 

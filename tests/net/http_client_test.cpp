@@ -195,6 +195,43 @@ TEST_CASE("http_client: refuses other protocols without connecting", "[net][http
   CHECK(server.connections() == 0);
 }
 
+TEST_CASE("http_client: connects only to addresses that the filter accepts", "[net][http_client]") {
+  scripted_http_server server{{{"HTTP/1.1 204 No Content\r\n\r\n"}}};
+  http_client client;
+  auto request = server.request();
+  request.proxy = GENERATE(false, true) ? "http://" + server.address() : "";
+  request.may_connect = sluice::http::is_public;
+  CHECK(client.send(request).obstacle == sluice::net::connect_obstacle::forbidden);
+  CHECK(server.connections() == 0);
+}
+
+TEST_CASE("http_client: a proxy is given the checked address, not the name", "[net][http_client]") {
+  scripted_http_server proxy{{{"HTTP/1.1 200 OK\r\n\r\n"}, {"HTTP/1.1 204 No Content\r\n\r\n"}}};
+  http_client client;
+  auto port = proxy.address().substr(proxy.address().find(':'));
+  auto request = proxy.request();
+  request.proxy = request.url;
+  request.url = "http://shop.localhost" + port + "/hooks"; // libcurl resolves it to loopback by itself
+  request.may_connect = [](const auto& address) { return address.is_loopback(); };
+  REQUIRE(client.send(request).status == 204);
+  CHECK(proxy.heads().at(0).starts_with("CONNECT " + proxy.address() + " "));
+  CHECK(proxy.heads().at(1).starts_with("GET /hooks HTTP/1.1\r\nHost: shop.localhost"));
+}
+
+TEST_CASE("async_http_client: cancels the requests of one group", "[net][http_client]") {
+  scripted_http_server server{{}};
+  std::array<std::promise<http_error>, 2> ended;
+  async_http_client client{2};
+  for (std::size_t group = 0; group < ended.size(); ++group) {
+    auto request = server.request();
+    request.group = group;
+    REQUIRE(client.send(request, [&ended, group](const http_response& r) { ended[group].set_value(r.error); }));
+  }
+  client.cancel(1);
+  CHECK(ended[1].get_future().get() == http_error::cancelled);
+  CHECK(ended[0].get_future().wait_for(std::chrono::seconds{0}) == std::future_status::timeout);
+}
+
 TEST_CASE("http_client: streams a body, and can be cancelled", "[net][http_client]") {
   scripted_http_server server{http_script{hello_reply()}};
   http_client client;

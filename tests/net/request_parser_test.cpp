@@ -167,6 +167,7 @@ TEST_CASE("request_parser: what just fits is taken, one more is not", "[http][pa
   CHECK(get("/" + std::string(8'192, 'a')) == errc::uri_too_long);
   CHECK(get("/", "X: " + std::string(8'191, 'a') + "\r\n") == errc::ok);
   CHECK(get("/", "X: " + std::string(8'192, 'a') + "\r\n") == errc::header_too_large);
+  CHECK(get("/", "Cookie: a=" + std::string(20'000, 'a') + "\r\n") == errc::ok);
   std::string fields;
   for (int i = 1; i < 100; ++i)
     fields += "X: a\r\n";

@@ -5,7 +5,7 @@
 #include "actors/router.hpp"
 #include "codec/message.hpp"
 #include "domain/feature_level.hpp"
-#include "rpc/clock_source.hpp"
+#include "core/clock_source.hpp"
 
 #include <deque>
 #include <functional>

@@ -216,7 +216,7 @@ public:
   fake_services fakes;
   fake_provider provider;
   http::edge edge;
-  http::read_models models;
+  http::read_models models{clock};
   leader_connection from_leader{models};
   machine_host machines{clock, from_leader};
   http::push_hub pushes{edge, models, clock};

@@ -174,7 +174,7 @@ TEST_CASE("seat_list: units, currencies and computed prices", "[tools][seats]") 
   CHECK(price_in("좌석,가격\n1,\"\\30,000\"\n", in("KRW")) == "30000");
   CHECK_THAT(price_in("좌석,가격(원)\n1,30000\n"), Catch::Contains("set --currency"));
   CHECK_THAT(price_in("Seat,Price\n1,1.234\n"), Catch::Contains("'1.234'"));
-  CHECK(price_in("Seat,Price\n1,49.949999999999996\n2,49.950000\n") == "4995");
+  CHECK(price_in("Seat,Price\n1,49.949999999999996\n2,49.950000\n3,4.995E+01\n") == "4995");
   CHECK(read_seat_list("Seat,Price\n1,49.949999999999996\n").notes.empty());
   CHECK_THAT(read_seat_list("Seat,Price\n1,33.335000\n").notes.at(0), Catch::Contains("line 2 to 33.34"));
   CHECK(price_in("Seat,Price\n1,0.00 c10f\n", in("CHF"), "Seat,Price\n1,41.975\n") == "4198");
@@ -195,8 +195,9 @@ TEST_CASE("seat_list: only known forms become seats", "[tools][seats]") {
     CHECK_THAT(seats_in(head + "A;1;" + seat), Catch::StartsWith("3 has ") && Catch::Contains("'" + seat + "'"));
     CHECK_THAT(seats_in(head + "A;1;" + seat, {"EUR", {}, true}), Catch::EndsWith("A/1/" + seat + " Standard\n"));
   }
-  for (std::string line : {"A;TBD;1", "A;1-Feb;1", "A;A-C;1", "?;1;1"})
+  for (std::string line : {"A;TBD;1", "A;1-Feb;1", "A;A-C;1", "A;1.00E+05;1", "?;1;1"})
     CHECK_THAT(seats_in(head + line), Catch::StartsWith("3 has the "));
+  CHECK_THAT(seats_in(head + "B\x1b;1;1"), Catch::StartsWith("3 has a block that must not contain"));
   CHECK(seats_in("Seat\nA09-A10\n") == "Seats/1/A09 Standard\nSeats/1/A10 Standard\n");
   CHECK_THAT(seats_in("Row,Seat\n1,1\n01,01\n"), Catch::Contains("3 repeats line 2"));
   CHECK_THAT(seats_in("Seat\nA1\na 01\n"), Catch::Contains("3 repeats line 2"));

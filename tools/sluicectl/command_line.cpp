@@ -149,22 +149,34 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
       ->type_name("FILE")
       ->capture_default_str();
   plan->add_option("--id", o.id, "Event ID (default: derived from the event name)")->check(is_id)->type_name("ID");
-  plan->add_option("--name", o.name, "Event name (default: the name in the plan)")->type_name("TEXT");
+  plan->add_option("--name", o.name, "Event name (default: the name in the plan, or the file's name)")->type_name("TEXT");
   plan->add_option("--venue", o.venue, "Venue name")->type_name("TEXT");
   plan->add_option("--starts-at", a.plan.starts_at,
                    "Start time of the event (default: a placeholder to edit in the file)")
       ->type_name("TIME");
   plan->add_option("--time-zone", o.time_zone, "IANA time zone name")->type_name("ZONE")->capture_default_str();
   plan->add_option("--currency", o.currency, "ISO 4217 currency code")->type_name("CODE")->capture_default_str();
-  plan->add_option("--price", a.plan.prices, "Price of a category in minor units: 'Stalls=4990' is 49.90; repeatable")
+  plan->add_option("--price", a.plan.prices, "Price of a category: 'Stalls=49.90', or 'Stalls=4990' in minor units; repeatable")
       ->type_name("CATEGORY=AMOUNT");
-  plan->add_option("--default-price", o.default_price, "Price of categories without --price, in minor units")
-      ->check(CLI::Range(std::int64_t{0}, std::int64_t{1'000'000'000'000}))
+  plan->add_option("--default-price", a.plan.default_price, "Price of categories that have none: 19.50, or 1950 in minor units")
       ->type_name("AMOUNT");
-  if (is_list)
+  auto* ids_from = plan->add_option("--ids-from", a.plan.ids_from,
+                                    "Keep the ids and blocks of this event file (default: those of the event on the "
+                                    "node, or else in the output file)")
+                       ->type_name("FILE");
+  plan->add_flag("--new-ids", a.plan.new_ids, "Derive all ids and blocks anew, and ask no node")->excludes(ids_from);
+  if (is_list) {
+    plan->add_option("--column", a.plan.columns,
+                     "Read section, block, row, seat, category or price from the column with this heading or "
+                     "number: 'price=Adult'; repeatable")
+        ->allow_extra_args(false)
+        ->type_name("ROLE=HEADING");
+    plan->add_flag("--verbatim", a.plan.verbatim,
+                   "Take rows and seats as written, even if they look like ranges, dates or placeholders");
     plan->add_option("--encoding", a.plan.encoding,
                      "Character encoding of the CSV file, such as windows-1250 (default: detected)")
         ->type_name("NAME");
+  }
   plan->add_option("--block-seats", o.block_seats, "Maximum number of seats per block")
       ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
       ->type_name("N")

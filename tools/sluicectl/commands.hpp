@@ -3,7 +3,7 @@
 
 #include "admin_api.hpp"
 #include "failure.hpp"
-#include "import_plan.hpp"
+#include "import/event_builder.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -49,6 +49,11 @@ struct plan_command {
   std::string encoding;     // of a table; empty: found out
   std::string starts_at;
   std::vector<std::string> prices; // NAME=AMOUNT
+  std::string default_price;
+  std::vector<std::string> columns; // ROLE=HEADING
+  bool verbatim = false;
+  std::string ids_from; // an event file; empty: look for the event on the node and in `output`
+  bool new_ids = false;
   import_options options;
 };
 

@@ -208,6 +208,8 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
                     "is not on sale: it may be the same physical seat as a seat that stays with its owner"}})
       for (const auto& seat : list_in(p, list))
         put_line("  " + printable(text_in(seat, "id") + " in " + text_in(seat, "block") + " " + says));
+    if (auto over = number_in(p, "seatsOverLimit"); over > 0)
+      put_line("  seats booked beyond their buyers' limits: " + grouped(over));
     put_line("oversold " + figure_in(p, "oversold") + ", seats with two owners " + figure_in(p, "seatsWithTwoOwners") +
              ", admitted out of order " + figure_in(p, "admissionInversions") + ", unreadable records " +
              figure_in(p, "unreadable"));

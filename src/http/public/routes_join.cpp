@@ -1,10 +1,10 @@
 // Joining a line: who it is, with whom they come, and what they get.
-#include "auth/user_token.hpp"
 #include "codec/event_file.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "http/routes.hpp"
+#include "http/signed_identity.hpp"
 #include "http/ticket_calls.hpp"
 #include "views/wanted_parts.hpp"
 
@@ -73,7 +73,7 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::
 }
 
 /// Who joins, according to the event's identity mode. Empty: the call was answered.
-std::optional<joiner> joiner_of(bridge& b, const call_ptr& c) {
+std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const std::string& signed_user) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
@@ -105,19 +105,13 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c) {
     j.user = std::move(*visitor);
     return j;
   }
-  if (d.identity == signed_) {
-    auto claim = read_user_token(c->req.user_token, d.identity_key, d.id, b.clock().wall());
-    if (!claim.wrong.empty()) {
-      b.fail(c, errc::token_invalid, claim.wrong);
-      return std::nullopt;
-    }
-    j.user = std::move(claim.user);
-  }
+  if (d.identity == signed_)
+    j.user = signed_user;
   if (is_valid_user(j.user))
     return j;
   auto odd = hidden_in(j.user);
   b.fail(c, errc::bad_id,
-         std::string{d.identity == signed_ ? "the token's sub " : "userId "} +
+         std::string{d.identity == signed_ ? "the token's " + d.provider.claim_of_user() + ' ' : "userId "} +
              (odd ? complaint_about(*odd) : "must be 1 to 128 bytes of UTF-8"));
   return std::nullopt;
 }
@@ -192,13 +186,11 @@ void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_r
   b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code}, std::move(done));
 }
 
-void join(bridge& b, const call_ptr& c) {
-  if (!b.has_secrets(c))
-    return;
-  if (c->plan->definition().identity != domain::identity_mode::keyed) // there, servers call for many
-    if (auto refused = b.filter().check(*c, domain::limited_call::join, {}, false))
-      return b.answer(c, std::move(*refused));
-  auto who = joiner_of(b, c);
+namespace {
+
+/// `signed_user`: whom the request's X-User-Token names, if the event needs one.
+void join_as(bridge& b, const call_ptr& c, const std::string& signed_user) {
+  auto who = joiner_of(b, c, signed_user);
   if (!who || !b.passes_limits(c, domain::limited_call::join, who->user))
     return;
   auto go_on = [&b, c, who] {
@@ -218,6 +210,20 @@ void join(bridge& b, const call_ptr& c) {
         c, errc::idempotency_key_missing,
         "this event requires a challenge, which is bound to the Idempotency-Key: send at least 16 random characters");
   b.filter().challenge(c, policy::at_join, who->user, go_on);
+}
+
+} // namespace
+
+void join(bridge& b, const call_ptr& c) {
+  if (!b.has_secrets(c))
+    return;
+  auto identity = c->plan->definition().identity;
+  if (identity != domain::identity_mode::keyed) // there, servers call for many
+    if (auto refused = b.filter().check(*c, domain::limited_call::join, {}, false))
+      return b.answer(c, std::move(*refused));
+  if (identity == domain::identity_mode::signed_)
+    return with_signed_user(b, c, [&b, c](const std::string& user) { join_as(b, c, user); });
+  join_as(b, c, {});
 }
 
 } // namespace sluice::http::routes

@@ -13,7 +13,9 @@ namespace {
 
 /// Whether the event's queue order can be checked. False: the call was answered.
 bool shows_order(bridge& b, const call_ptr& c) {
-  if (c->plan->definition().shows_order())
+  // Taking the raffle out of the file must not hide what became of it.
+  auto had_raffle = [](const serving_board& board) { return board.figures().raffle.entrants || board.figures().raffle_was_closed; };
+  if (c->plan->definition().shows_order() || c->event->with_board(had_raffle))
     return true;
   b.fail(c, errc::not_found,
          "the event gives no receipts (receipts: true in its file), so its order cannot be checked");
@@ -25,7 +27,8 @@ void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const dom
   using enum domain::raffle_state::stage;
   auto secret = b.auth().order().raffle_secret(c->event->number());
   w.key("raffle").begin_object().field("commitment", hex_of(sha256(secret)));
-  w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : r.replaced ? "DRAWN" : "EMPTY");
+  const char* outcome = r.replaced ? "DRAWN" : r.entrants ? "REMOVED" : "EMPTY";
+  w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : outcome);
   if (!d.raffle_value.empty())
     w.field("publicValueIs", d.raffle_value);
   if (r.entrants)
@@ -49,7 +52,7 @@ void order(bridge& b, const call_ptr& c) {
   w.begin_object().field("event", c->plan->definition().id).field("phase", word_of(phase));
   if (!statement.empty())
     w.field("statement", statement).key("says").raw(text_of_statement(statement));
-  if (c->plan->definition().raffle)
+  if (c->plan->definition().raffle || raffle.entrants)
     write_raffle(w, b, c, raffle);
   w.end_object();
   r.cacheable = true;

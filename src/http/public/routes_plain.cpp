@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "http/gate_cookie.hpp"
 #include "http/public/plain_page.hpp"
 #include "http/routes.hpp"
 #include "http/ticket_calls.hpp"
@@ -124,8 +125,7 @@ void enter_site(bridge& b, const call_ptr& c) {
     response r;
     r.status = 303;
     r.field("Location", back.empty() ? "/" : back);
-    r.field("Set-Cookie",
-            b.auth().gate().cookie(c->plan->definition().id, {c->event->number(), visit->ticket, b.clock().wall()}));
+    give_gate_pass(b, c, visit->ticket, r);
     b.answer(c, std::move(r));
   });
 }

@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "http/gate_cookie.hpp"
 #include "http/presence.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
@@ -83,7 +84,7 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   if (waited)
     r.field("Preference-Applied", "wait");
   if (c->plan->definition().gate != domain::gate_mode::off)
-    r.field("Set-Cookie", b.auth().gate().cookie(c->who.audience, {c->who.event, visit.ticket, b.clock().wall()}));
+    give_gate_pass(b, c, visit.ticket, r);
   b.answer(c, std::move(r));
 }
 

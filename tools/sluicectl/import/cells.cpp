@@ -8,6 +8,7 @@
 #include "import/words.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace sluice::ctl {
 
@@ -80,6 +81,15 @@ std::optional<std::int64_t> computed_number(std::string_view text, std::size_t d
   return (std::stoll(whole + fraction) + 5) / 10;
 }
 
+/// "4.95E+01" as "49.500000".
+std::string without_exponent(std::string_view text) {
+  std::string number{text};
+  std::replace(number.begin(), number.end(), ',', '.');
+  double value = 0;
+  auto parsed = std::from_chars(number.data(), number.data() + number.size(), value);
+  return parsed.ec == std::errc{} && parsed.ptr == number.data() + number.size() ? std::to_string(value) : std::string{};
+}
+
 /// Replaces the currency signs that only spreadsheets write.
 std::string with_known_sign(std::string_view written, const std::string& currency) {
   std::string text{written};
@@ -118,6 +128,12 @@ bool is_date(std::string_view text) {
   auto marks = std::count_if(day.begin(), day.end(), [](char c) { return c == '-' || c == '.' || c == '/'; });
   return numbers >= 3 && marks >= 2 && day.size() >= 6 &&
          day.find_first_not_of("0123456789-./") == std::string_view::npos;
+}
+
+bool has_exponent(std::string_view text) {
+  auto mark = text.find_first_not_of("0123456789.,");
+  return mark != 0 && mark != std::string_view::npos && is_listed(text.substr(mark, 2), "E+ E- e+ e-") &&
+         text.size() == mark + 4 && is_digits(text.substr(mark + 2));
 }
 
 bool is_placeholder(std::string_view text) {
@@ -168,6 +184,8 @@ std::optional<std::vector<std::string>> seats_in_cell(std::string_view text) {
 std::optional<cell_price> price_in_cell(std::string_view text, const price_unit& unit, const std::string& currency,
                                         bool is_number) {
   constexpr std::int64_t million = 1'000'000;
+  if (has_exponent(text))
+    return price_in_cell(without_exponent(text), unit, currency, is_number);
   if (!is_digits(text) && is_listed(match_key(text), "free gratis gratuit kostenlos 무료"))
     return cell_price{};
   auto units = domain::units_of(currency);

@@ -15,6 +15,9 @@ std::string plain_cell(std::string_view text);
 /// "1-Jan", "2030-01-02", "1월 2일": what a spreadsheet makes of 1-2.
 bool is_date(std::string_view text);
 
+/// "1.00E+05": what a spreadsheet makes of 1E5, or of a long number.
+bool has_exponent(std::string_view text);
+
 /// "-", "TBD", "#REF!": stands for a value that is missing.
 bool is_placeholder(std::string_view text);
 

@@ -1,5 +1,6 @@
 #include "import/seat_list.hpp"
 
+#include "core/letters.hpp"
 #include "domain/event_definition.hpp"
 #include "domain/money.hpp"
 #include "import/words.hpp"
@@ -133,6 +134,8 @@ private:
     std::string name{name_of(role)};
     if (text.size() > most)
       return "has more than " + std::to_string(most) + " bytes as its " + name + ": shorten it";
+    if (auto odd = control_in(text))
+      return "has a " + name + " that " + complaint_about(*odd) + ": type it again";
     if (options_.verbatim || role == column_role::price || text == above_[role])
       return {};
     bool is_number = role == column_role::row || role == column_role::seat;
@@ -141,6 +144,8 @@ private:
     };
     if (is_date(text) || (is_number && !has_long_numbers_ && is_day_number(text)))
       return has("the date", ", probably converted by the spreadsheet: format the column as text and type it again");
+    if (has_exponent(text))
+      return has("the number", ", probably converted by the spreadsheet: format the column as text and type it again");
     if (is_placeholder(text) || (role == column_role::seat && !has_seat_w_ && is_listed(text, "x X")))
       return has("the placeholder", ": fill it in, or delete the line");
     if (role == column_role::row && is_several_rows(text))

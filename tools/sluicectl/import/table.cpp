@@ -6,6 +6,8 @@ namespace sluice::ctl {
 
 std::optional<table_row> table_reader::next() {
   while (!rest_.empty()) {
+    if (skip_blank_line())
+      continue;
     table_row row;
     row.line = line_;
     for (std::size_t column = 0;; ++column) {
@@ -57,6 +59,15 @@ std::string table_reader::read_cell(table_row& row) {
   }
   row.has_open_quote = is_quoted;
   return trimmed(cell);
+}
+
+/// Spreadsheets save up to a million formatted rows that have nothing but separators.
+bool table_reader::skip_blank_line() {
+  auto end = rest_.find_first_not_of(separator_);
+  if (end == std::string_view::npos || (rest_[end] != '\n' && rest_[end] != '\r'))
+    return false;
+  rest_.remove_prefix(end);
+  return skip_line_end();
 }
 
 bool table_reader::skip_line_end() {

@@ -32,6 +32,7 @@ public:
 
 private:
   std::string read_cell(table_row& row);
+  bool skip_blank_line();
   bool skip_line_end();
 
   std::string_view rest_;
