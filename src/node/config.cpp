@@ -1,5 +1,6 @@
 #include "node/config.hpp"
 
+#include "core/edited_text.hpp"
 #include "core/host_port.hpp"
 #include "net/health_call.hpp"
 #include "node/config_file.hpp"
@@ -137,8 +138,11 @@ void read_challenges(const challenge_options& o, http::challenge_provider::setti
   if (!verify)
     throw CLI::ValidationError{"--challenge-verify",
                                "must be an address such as https://challenges.example/siteverify"};
-  auto secret = read_secret_lines(o.secret_file);
-  if (o.site_key.empty() || !secret)
+  std::ifstream file{o.secret_file};
+  std::string line;
+  std::getline(file, line);
+  to.secret = trimmed(line.starts_with("\xEF\xBB\xBF") ? line.substr(3) : line, " \t\r");
+  if (o.site_key.empty() || to.secret.empty())
     throw CLI::ValidationError{"--challenge-provider",
                                "needs --challenge-site-key, and --challenge-secret, a file that "
                                "has the secret key and can be read"};
@@ -147,7 +151,6 @@ void read_challenges(const challenge_options& o, http::challenge_provider::setti
       throw CLI::ValidationError{
           "--challenge-hostname",
           "must be host names such as tickets.example, without scheme, port or wildcard; subdomains are included"};
-  to.secret = secret->front();
   to.has_fallback = o.fallback == "work";
   to.name = o.provider;
   to.site_key = o.site_key;
