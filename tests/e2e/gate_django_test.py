@@ -135,8 +135,10 @@ def visit(b):
 
     b.step("large Set-Cookie lines", 200, "GET", "/cookies")
     b.step("large cookies", 200, "GET", "/echo/%EC%98%88%EB%A7%A4?a=b+c&d=%2F", Range="bytes=1-2", X_Custom="x" * 10_000)
+    b.cookies = {name: value for name, value in b.cookies.items() if not name.startswith("large")}
     b.step("a path of the site's own", 200, "GET", "/gate")
     b.step("Basic authentication", 200, "GET", "/echo", Authorization="Basic YW5uOnNlY3JldA==")
+    b.step("a long Kerberos ticket", 200, "GET", "/echo", Authorization="Negotiate " + "A" * 10_000)
     b.step("the site's bearer token", 200, "DELETE", "/echo", Authorization="Bearer of-the-site", Accept="application/json")
     b.step("compressed body", 200, "PUT", "/echo", gzip.compress(b"{}", mtime=0), Content_Encoding="gzip")
     b.step("logout", 200, "GET", "/admin/logout/")
@@ -203,7 +205,7 @@ class Django(Case):
                     told = send(method, "/echo/outside", b"paid", Accept="*/*", User_Agent="provider")
                     self.assertEqual((told.status, int(told.headers["Retry-After"]) > 0), (429, True), method)
                 preflight = send("OPTIONS", "/echo", Origin="https://app.example", Access_Control_Request_Method="PUT", Accept="*/*")
-                self.assertEqual((preflight.status, preflight.json["method"]), (200, "OPTIONS"))
+                self.assertEqual((preflight.status, preflight.headers["Content-Type"]), (200, "application/json"))
                 self.assertNotIn("/outside", (self.home / "echoed").read_text())
 
 

@@ -6,7 +6,10 @@ core.register_action("gate", { "http-req" }, function(txn, url)
   local asked = txn.http:req_get_headers()
   local headers = {}
   for _, name in ipairs(forwarded) do
-    headers[name] = asked[name]
+    local values = asked[name]
+    if values and (name == "cookie" or #values[0] <= 4000) then -- a node would refuse a very long header
+      headers[name] = values
+    end
   end
   local answer = core.httpclient():get({ url = url, headers = headers, timeout = 3000 })
   txn:set_var("txn.gate", answer and answer.status or 0)
