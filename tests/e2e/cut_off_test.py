@@ -31,7 +31,7 @@ class CutOff(Case):
         for node in cluster.nodes:
             relays.equip(node)
         cluster.start()
-        cluster.put_event(definition("show", admission={"maxActiveUsers": 1}))
+        cluster.put_event(definition("show", admission={"maxActiveUsers": 1}, gate="fixed"))
         cut = cluster.leader_of_event("show")
         others = [node for node in cluster.nodes if node is not cut]
         gate = Gate(self.make_folder("gate"), [cut, *others])
