@@ -110,6 +110,8 @@ private:
 
   std::string client() const { return request_.rule.event + ' ' + request_.address.network(32, 64).text(); }
 
+  bool is_held() const { return request_.wait.count() > 0; }
+
   asio::awaitable<node_reply> ask(access_step call, node_client::question q, std::chrono::seconds wait) {
     auto choice = fails_open_ ? when_silent::give_up : when_silent::wait;
     response_ = co_await door_.nodes_.ask(std::move(q), wait + node_call_timeout, choice);
@@ -127,17 +129,19 @@ private:
   }
 
   asio::awaitable<node_reply> join() {
-    // A client that has returned a token, waits on its connection or is a known user will use its place.
-    bool may_abandon = place_.empty() && request_.wait.count() == 0 && request_.h.count("X-User-Token") == 0;
-    if (may_abandon && !memory_.reserve_place(client()))
+    // A client that has returned a token will use its place, and a known user has only one.
+    may_abandon_ = place_.empty() && request_.h.count("X-User-Token") == 0;
+    if (may_abandon_ && !memory_.reserve_place(client()))
       co_return node_reply::withheld;
+    if (may_abandon_ && is_held())
+      memory_.settle_place(client(), {}); // it counts only if its wait ends before its turn
     auto q = question_for(request_, web::verb::post, "/queue");
     auto user = name_.empty() ? random_gate_name() : name_;
     q.set("Idempotency-Key", user);
     q.body() = "{\"userId\":\"" + user + "\"}";
     auto reply = co_await ask(access_step::join, std::move(q), std::chrono::seconds{0});
     place_ = reply == node_reply::waiting ? text_in(*response_, "token") : std::string{};
-    if (may_abandon)
+    if (may_abandon_ && !is_held())
       memory_.settle_place(client(), place_);
     if (!place_.empty()) {
       memory_.note_token(name_, place_);
@@ -215,6 +219,8 @@ private:
   }
 
   said place_in_queue(bool is_accepted) {
+    if (may_abandon_ && is_held() && memory_.reserve_place(client()))
+      memory_.settle_place(client(), place_);
     auto poll_ms = std::max<std::uint64_t>(number_in(*response_, "pollAfterMs"), 1'000);
     auto position = number_in(is_accepted ? *joined_ : *response_, "position");
     auto answer = is_accepted ? std::move(*joined_) : too_early(position, poll_ms);
@@ -248,6 +254,7 @@ private:
   std::string place_;       // a program's queue token
   bool fails_open_ = false;
   bool has_claimed_ = false;
+  bool may_abandon_ = false;     // see unreturned_tokens
   std::optional<said> response_; // to the last call
   std::optional<said> joined_;   // to the join
 };

@@ -44,12 +44,12 @@ class Gate(PageTest):
         self.event = "shop"
         self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="renewed",
                              admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 60})
-        self.browser.open(self.url + "/line/healthz")
+        self.browser.open(self.url + "/line/")  # it names its icon: a request for /favicon.ico would begin a visit
         self.browser.run("localStorage.clear(); sessionStorage.clear()")
         self.browser.cdp("Network.clearBrowserCookies")
 
     def tearDown(self):
-        self.browser.open(self.url + "/line/healthz")
+        self.browser.open(self.url + "/line/")
         super().tearDown()
 
     def test_whoever_comes_in_quiet_times_hardly_notices(self):

@@ -348,12 +348,15 @@ class Deciding(OwnGateCase):
 
     def test_a_program_that_ignores_its_tokens_takes_few_places(self):
         self.node.act("shop", "pause")
-        client = self.gate_with("--queued-status", "202").client()
+        client = self.gate_with("--queued-status", "202", "--trusted-proxy", "127.0.0.1").client()
         answers = [client.request("POST", "/hook", headers={"Idempotency-Key": secrets.token_hex(16)}, raw=b"a") for _ in range(10)]
         self.assertEqual([told.status for told in answers], [202] * 4 + [429] * 6)
         token = answers[-1].headers["X-Queue-Token"]
         for _ in range(3):  # a client that returns its token gets one place, even if it never takes the newer token
             self.assertEqual(client.get("/", X_Queue_Token=token).headers["X-Queue-Position"], "5")
+        for _ in range(6):  # requests that were held in vain count too
+            client.get("/", Prefer="wait=1", X_Forwarded_For="203.0.113.1")
+        self.assertEqual(self.node.stats("shop")["waitingUsers"], 9)
 
     def test_a_request_that_cannot_be_held_passes_while_there_is_room(self):
         self.put(admission={"maxActiveUsers": 10})
