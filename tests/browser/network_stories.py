@@ -4,8 +4,12 @@ import subprocess
 import relay
 from node import CONCERT, SMALL
 from page_case import PageTest
+from programs import wait_for
 
 REQUESTS_MAX, BYTES_MAX = 6, 50_000  # until the position shows
+REPORT_PARSED = """new MutationObserver((_, observer) => {
+  if (document.querySelector('.loading + script')) observer.disconnect(), fetch('healthz?parsed');
+}).observe(document, { childList: true, subtree: true });"""
 
 
 class RelayedTest(PageTest):
@@ -91,7 +95,7 @@ class Network(RelayedTest):
         self.relay.fault = lose_once
         self.browser.open(f"{self.relay.url}/#/event/{self.event}")
         self.join()
-        self.choose("A-1-1")
+        self.choose("A-6-12")
         self.pay()
         self.browser.wait_text("Your booking is confirmed", seconds=60)
         self.assertEqual(len(lost), 4)
@@ -127,10 +131,13 @@ class Loading(RelayedTest):
 
     def test_a_page_that_is_cut_off_loads_again(self):
         link = self.link_to_first_place()
+        # Chromium discards what it has not parsed when a download breaks off, and then no script runs.
+        self.addCleanup(self.browser.no_longer_before, self.browser.before_each_page(REPORT_PARSED))
+        self.relay.before_cut = lambda: wait_for(lambda: any(e.target == "/healthz?parsed" for e in self.relay.exchanges), 30, "parsing")
         self.relay.fault = lambda e: relay.CUT if e.path == "/" else None
         self.browser.open(link)
-        self.browser.wait(lambda: sum(e.path == "/" for e in self.relay.exchanges) > 1, "another try")
-        self.assertIn("Loading", self.browser.text())
+        self.browser.wait_text("Loading")
+        self.browser.wait(lambda: sum(e.path == "/" for e in self.relay.exchanges) > 1, "another try", 60)
         self.relay.fault = lambda _: None
         self.await_first_place()
 

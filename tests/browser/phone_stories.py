@@ -1,6 +1,7 @@
 """The phones that people have: older browsers, storage that fails, clocks that are set, large text, odd languages."""
-from node import CONCERT, SMALL
-from page_case import PageTest
+import webdriver
+from node import CONCERT, SMALL, free_port
+from page_case import OUTPUT, PageTest, World
 
 OLD_IPHONE = """delete AbortSignal.timeout; delete AbortSignal.any; delete AbortSignal.prototype.reason;
   delete HTMLFormElement.prototype.requestSubmit; delete window.BroadcastChannel; delete window.structuredClone;
@@ -87,7 +88,7 @@ class Phone(PageTest):
     def test_the_clock_is_set_during_checkout(self):
         self.sell(CONCERT)
         self.join()
-        self.choose("A-1-1")
+        self.choose("A-6-12")
         self.wait_seat_map("checkout")
         shown = self.browser.wait(lambda: "4:" in (text := self.browser.text(".timer")) and text, "the countdown")
         self.browser.run("const real = Date.now; Date.now = () => real() + 3600000")
@@ -99,7 +100,7 @@ class Phone(PageTest):
     def test_invalid_languages(self):
         self.on_each_page("""Object.defineProperty(navigator, 'languages', { get: () => ['en-US@posix', 'C', ''] });
             Object.defineProperty(navigator, 'language', { get: () => undefined });
-            localStorage.setItem('sluice.language', '"??"');""")
+            if (location.host) localStorage.setItem('sluice.language', '"??"');""")
         self.sell(CONCERT)
         self.browser.wait_text("€89.00")
         self.no_complaints()
@@ -126,13 +127,15 @@ class Phone(PageTest):
                 self.browser.wait(lambda: self.browser.run("return document.documentElement.lang") == language, language)
                 self.browser.find(ready[view])
                 self.look(f"74-large-{view}-{language}")
+                self.assertEqual(self.browser.run("return getComputedStyle(document.body).fontSize"), "32px")
                 self.assertEqual(self.browser.run(STICKS_OUT), [], f"{view} in {language}")
                 self.browser.click("#language")
             self.browser.wait(lambda: self.browser.run("return document.documentElement.lang") == "en", "English")
         ready = {"events": ".event .price", "join": ".state:not(:empty)", "line": ".waiting progress[value]", "seats": ".chosen li",
                  "checkout": ".seat-map[width]", "receipt": "[data-stage=CONFIRMED]"}
-        self.browser.cdp("Page.setFontSizes", fontSizes={"standard": 32, "fixed": 26})
-        self.addCleanup(self.browser.cdp, "Page.setFontSizes", fontSizes={"standard": 16, "fixed": 13})
+        self.browser = webdriver.Browser(free_port(), World.folder + "/large-text", OUTPUT / "large-text.log", "--blink-settings=defaultFontSize=32")
+        self.addCleanup(self.browser.close)
+        self.browser.size(390, 844, mobile=True)
         self.sell(CONCERT, admission={"usersPerMinute": 6000, "maxActiveUsers": 1})
         inside, _ = self.stack.enter(self.event, "inside")
         self.browser.open(self.stack.url + "/#/")
@@ -144,7 +147,7 @@ class Phone(PageTest):
         fits("line")
         self.stack.complete(self.event, inside)
         self.wait_seat_map("seats")
-        self.browser.click('[data-seat="A-1-1"]')
+        self.browser.click('[data-seat="A-6-12"]')
         fits("seats")
         self.choose()
         fits("checkout")

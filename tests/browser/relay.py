@@ -45,6 +45,7 @@ class Relay:
     def __init__(self, node):
         self.node_for = lambda _: node
         self.fault = lambda _: None
+        self.before_cut = lambda: None
         self.exchanges = []
         self._connections = set()
         self._silent = set()
@@ -126,6 +127,8 @@ class Relay:
             self._silent.add(browser)
         elif length is not None:
             send(answer.read(length // 2 if fault == CUT else length))
+            if fault == CUT:
+                self.before_cut()
         else:
             while browser not in self._silent and (data := answer.read1()):
                 send(data)

@@ -28,14 +28,14 @@ def missing():
 
 
 class Browser:
-    def __init__(self, port, profile, log):
+    def __init__(self, port, profile, log, *options):
         self.log = open(log, "wb")
         program = [shutil.which("chromedriver"), f"--port={port}"]
         self.driver = subprocess.Popen(program, stdout=self.log, stderr=self.log)
         self.base = f"http://127.0.0.1:{port}"
         self._await_driver()
         args = ["--headless=new", f"--user-data-dir={profile}", "--window-size=1280,900", "--disable-gpu",
-                "--no-first-run", "--disable-dev-shm-usage", "--disable-background-networking", "--lang=en-GB"]
+                "--no-first-run", "--disable-dev-shm-usage", "--disable-background-networking", "--lang=en-GB", *options]
         if os.geteuid() == 0:
             args.append("--no-sandbox")
         answer = self._call("POST", "/session", {"capabilities": {"alwaysMatch": {

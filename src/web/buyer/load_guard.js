@@ -27,6 +27,6 @@ function begin() {
 }
 
 document.addEventListener('readystatechange', begin);
-setTimeout(begin, stalledAfter);
+setTimeout(begin, stalledAfter); // Chromium reports nothing when a download breaks off
 
 export {};
