@@ -12,7 +12,7 @@ namespace {
 /// Room for one, whose visit is long; the others' timeouts are short.
 struct small_room : queue_sale {
   small_room() {
-    file.pre_queue_seconds = 3'600;
+    file.pre_queue_seconds = 60;
     file.admission.max_active_users = 1;
     file.admission.waiting_ttl_seconds = 60;
     file.admission.away_after_seconds = 5;
@@ -39,8 +39,10 @@ TEST_CASE("timeouts: waiting tickets keep their places while nobody can enter, a
     g.get<done>(g.queue, mark_away{{g.ticket_of("silent")}});
   };
   SECTION("before the opening") {
-    g.file.sale_opens_at = g.now.wall + 100s;
+    g.file.sale_opens_at = g.now.wall + 60s;
     gather();
+    g.file.sale_opens_at = g.now.wall + 100s;
+    g.apply();
     CHECK(std::get<ticket_reply>(g.the_event().ask(g.now, ask_ticket{"present", {3}})).ends == g.now.wall + 160s);
     g.wait(100s);
   }
@@ -65,6 +67,7 @@ TEST_CASE("timeouts: waiting tickets keep their places while nobody can enter, a
   SECTION("in a pause that began at feature level 4") {
     g.now.level = 4;
     gather();
+    g.claims("first");
     g.control(event_action::pause);
     g.now.level = 5;
     g.wait(100s);
@@ -85,9 +88,11 @@ TEST_CASE("timeouts: waiting tickets keep their places while nobody can enter, a
 TEST_CASE("timeouts: below feature level 5 they run before the opening", "[domain][schedule]") {
   small_room g;
   g.now.level = 4;
-  g.file.sale_opens_at = g.now.wall + 100s;
+  g.file.sale_opens_at = g.now.wall + 60s;
   g.apply();
   g.joins("ann");
+  g.file.sale_opens_at = g.now.wall + 100s;
+  g.apply();
   g.wait(60s);
   CHECK(g.state("ann") == ticket_state::expired);
 }
