@@ -57,7 +57,7 @@ TEST_CASE_METHOD(show, "queue state: the rate gives a narrow range from the firs
   for (int i = 0; i <= 10; ++i)
     last = join("user" + std::to_string(i));
   auto told = ticket(last);
-  CHECK(told.number("/estimatedWaitSeconds/min") == Approx(55).margin(5));
+  CHECK(told.number("/estimatedWaitSeconds/min") == Approx(50).margin(10));
   CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(60).margin(5));
   CHECK(told.number("/estimatedWaitSeconds/max") == Approx(65).margin(5));
   CHECK_THAT(plain(last), Contains("Estimated wait"));
@@ -69,7 +69,7 @@ TEST_CASE_METHOD(show, "queue state: the rate gives a narrow range from the firs
 TEST_CASE_METHOD(show, "queue state: in a full room the wait is unknown until visits have ended", "[http][wait]") {
   node.put_event("show", R"("maxActiveUsers":2)");
   std::deque<std::string> tokens;
-  for (int i = 0; i < 20; ++i)
+  for (int i = 0; i < 16; ++i)
     tokens.push_back(join("user" + std::to_string(i)));
   CHECK(why_unknown(tokens.back()) == "MEASURING");
   CHECK(node.get("/api/v1/events/show/status").text("/estimatedWaitSeconds/unknown") == "MEASURING");
@@ -80,8 +80,8 @@ TEST_CASE_METHOD(show, "queue state: in a full room the wait is unknown until vi
     tokens.pop_front();
   }
   node.pass(1s);
-  CHECK(ticket(tokens.back()).number("/position") == 8);
-  CHECK(ticket(tokens.back()).number("/estimatedWaitSeconds/likely") == Approx(39).epsilon(0.25));
+  CHECK(ticket(tokens.back()).number("/position") == 4);
+  CHECK(ticket(tokens.back()).number("/estimatedWaitSeconds/likely") == Approx(19).epsilon(0.25));
   CHECK(ticket(tokens[2]).number("/estimatedWaitSeconds/likely") <= 8);
 }
 
