@@ -116,6 +116,7 @@ void line_checker::catch_up(event_number event, line& l, log_index index) {
   while (!l.addressed.empty() && l.addressed.begin()->first < index) {
     if (const auto& earlier = l.addressed.begin()->second; l.definition) {
       l.seen = earlier.wall;
+      l.seen_level = earlier.level;
       time_raffle(earlier, l);
       follow_schedule(earlier, event, l);
     }

@@ -158,6 +158,7 @@ private:
     bool was_selling = false;                             // after the last entry
     std::optional<wall_time> opens_before, closes_before; // as of the last entry
     wall_time seen{};                                     // the last entry that addressed the event
+    std::uint32_t seen_level = 0;                         // of that entry
     std::vector<ticket> tickets;                          // by number - 1
     std::map<std::string, ticket_number> latest;
     std::map<std::string, ticket_number> shares;  // who came in somebody's party
@@ -259,6 +260,8 @@ private:
   /// Extends the latest deadlines if the engine may have timeouts suspended at this point of an entry.
   void allow_for_suspension(const entry_stamp& at, event_number event, line& l);
   void restart_timeouts(const entry_stamp& at, event_number event, line& l, bool waits, bool visits);
+  /// Whether admitted people cannot buy yet.
+  bool is_postponed(event_number event, const line& l, wall_time now) const;
   void check_expiry(const entry_stamp& at, event_number event, line& l, ticket_number t);
   /// `restarted`: when the timeouts of waiting tickets last started again.
   static log_time waiting_deadline(const line& l, const ticket& k, std::optional<log_time> restarted);

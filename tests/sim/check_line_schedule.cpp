@@ -192,6 +192,8 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
   bool closed = flags.closed || (closes && *closes <= std::min(l.seen, now));
   bool scheduled = !flags.opened && opens && std::max(l.seen, now) < *opens; // the same after wall time fell
   bool awaits_draw = l.definition->raffle && (before ? l.awaited_draw : l.raffle == raffle_stage::awaits_draw);
+  if (flags.paused && l.seen_level < queue_rules_level)
+    awaits_draw = false; // at level 4, a pause lets admitted people buy before the draw
   return !closed && !scheduled && !awaits_draw && !is_cold(l);
 }
 

@@ -9,25 +9,21 @@ namespace sluice::simulation {
 
 using domain::ticket_state;
 
-namespace {
-
-bool is_postponed(domain::event_phase phase) {
-  return phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue;
+bool line_checker::is_postponed(event_number event, const line& l, wall_time now) const {
+  using enum domain::event_phase;
+  auto p = phase(event, l, now);
+  return p == scheduled || p == prequeue ||
+         (p == paused && l.definition->raffle && l.raffle == raffle_stage::awaits_draw);
 }
-
-bool keeps_people_out(domain::event_phase phase) {
-  return is_postponed(phase) || phase == domain::event_phase::paused;
-}
-
-} // namespace
 
 void line_checker::follow_suspensions(const entry_stamp& at, event_number event, line& l) {
   if (at.level < queue_rules_level || l.removed)
     return;
   allow_for_suspension(at, event, l);
   auto now = phase(event, l, at.wall);
-  bool waits_end = std::exchange(l.waits.is_on, keeps_people_out(now)) && !l.waits.is_on;
-  bool visits_end = std::exchange(l.visits.is_on, is_postponed(now)) && !l.visits.is_on;
+  bool postponed = is_postponed(event, l, at.wall);
+  bool waits_end = std::exchange(l.waits.is_on, postponed || now == domain::event_phase::paused) && !l.waits.is_on;
+  bool visits_end = std::exchange(l.visits.is_on, postponed) && !l.visits.is_on;
   if ((waits_end || visits_end) && now != domain::event_phase::closed)
     restart_timeouts(at, event, l, waits_end, visits_end);
 }
@@ -37,12 +33,13 @@ void line_checker::allow_for_suspension(const entry_stamp& at, event_number even
     return;
   const auto& a = l.definition->admission;
   auto now = phase(event, l, at.wall);
+  bool postponed = is_postponed(event, l, at.wall);
   auto extend = [&at](log_time& grace, std::uint32_t timeout) {
     grace = std::max(grace, at.log + std::chrono::seconds{timeout});
   };
-  if (l.waits.is_on || l.may_be_cold || keeps_people_out(now))
+  if (l.waits.is_on || l.may_be_cold || postponed || now == domain::event_phase::paused)
     l.waits.last_possible = at.log;
-  if (l.visits.is_on || l.may_be_cold || is_postponed(now)) {
+  if (l.visits.is_on || l.may_be_cold || postponed) {
     l.visits.last_possible_at = at.index;
     extend(l.claim_grace, a.claim_window_seconds);
     extend(l.visit_grace, a.active_ttl_seconds);
@@ -121,7 +118,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   if (k == nullptr || k->state != ticket_state::admitted || !was_asked)
     return fail(at, event,
                 "ticket " + std::to_string(f.ticket.value) + " was claimed, but not admitted or not asked for");
-  if (l->visits.is_on && is_postponed(phase(event, *l, at.wall)))
+  if (l->visits.is_on && is_postponed(event, *l, at.wall))
     return fail(at, event, "ticket " + std::to_string(f.ticket.value) + " was claimed before the opening", "timeouts");
   if (at.log >= latest_expiry(*l, *k))
     return fail(at, event, "ticket " + std::to_string(f.ticket.value) + " was claimed after its window");

@@ -51,10 +51,10 @@ void operator_client::postpone(std::size_t which) {
   define(which, d);
   if (!d.raffle)
     return;
-  auto wait = ((*d.sale_opens_at - run_.wall()).count() + queue_dice_.between(0, 1'500)) * ms;
+  auto wait = ((*d.sale_opens_at - run_.wall()).count() + queue_dice_.between(0, 800)) * ms;
   later(which, wait, [this, which] {
     auto choice = queue_dice_.below(6);
-    if (choice < 3)
+    if (choice < 2)
       draw(which);
     else if (choice < 5)
       define(which, shows_[which].book->without_raffle());

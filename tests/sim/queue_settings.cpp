@@ -49,7 +49,7 @@ void queue_settings::postpone(domain::event_definition& d) {
   if (d.sale_closes_at && *d.sale_closes_at <= *d.sale_opens_at)
     d.sale_closes_at.reset();
   d.pre_queue_seconds = dice_.below(4) == 0 ? 0 : between(1, 5);
-  d.raffle = dice_.coin();
+  d.raffle = dice_.below(4) != 0;
   d.warm_up = domain::warm_up_policy::warn; // as in definition_book::next
 }
 

@@ -14,7 +14,7 @@ public:
 
   /// Draws each setting anew with a chance of one in `odds`.
   void vary(domain::event_definition& d, std::uint64_t odds);
-  /// Moves the opening a few seconds into the future, sometimes with a raffle.
+  /// Moves the opening a few seconds into the future, mostly with a raffle.
   void postpone(domain::event_definition& d);
 
 private:
