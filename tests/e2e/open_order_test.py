@@ -82,7 +82,7 @@ class OpenOrder(Case):
         for status in [200] + [401] * 9:
             self.renew_keys()
             self.assertEqual(ann.http.get(ann.base + "/queue", ann.token).status, status)
-        self.assertEqual(len(self.keys()["keys"]), 2)
+        self.assertEqual(len(self.keys()["keys"]), 3)  # current, previous and next
         checked = self.node.ctl("verify-order", "past", "--receipt", receipt)
         self.assertEqual(checked.returncode, 0, checked)
 
