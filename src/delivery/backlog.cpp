@@ -43,8 +43,9 @@ void backlog::index(rank r, delivery_job& job) {
     return;
   }
   if (has_lane(job)) {
-    auto& lane = lanes_[job.line->user];
-    if (lane.insert(r).first != lane.begin())
+    auto& lane = lanes_[{job.line->event, job.line->user}];
+    lane.insert(r);
+    if (*lane.begin() != r)
       return;
     if (lane.size() > 1)
       ready_.erase(*std::next(lane.begin()));
@@ -135,7 +136,7 @@ void backlog::settle(rank r, host_time now) {
   forget_unfetched(r);
   if (!is_finished(job) || !has_lane(job))
     return;
-  auto lane = lanes_.find(job.line->user);
+  auto lane = lanes_.find({job.line->event, job.line->user});
   lane->second.erase(r);
   if (lane->second.empty())
     lanes_.erase(lane);

@@ -72,6 +72,8 @@ public:
   /// Whether a letter of an unknown buyer may be ahead of the event's records.
   bool awaits_letter_of(const std::string& event) const { return has_lanes_ && unfetched_events_.contains(event); }
 
+  rank window_begin() const { return window_begin_; }
+
   rank next_rank() const { return next_; }
 
   std::size_t size() const { return jobs_.size(); }
@@ -92,8 +94,8 @@ private:
   rank window_begin_ = first_rank;
   rank next_ = first_rank;
   std::size_t window_bytes_ = 0;
-  std::map<std::string, rank> ranks_;           // by record id
-  std::map<std::string, std::set<rank>> lanes_; // the unfinished jobs of each buyer
+  std::map<std::string, rank> ranks_;                                   // by record id
+  std::map<std::pair<std::string, std::string>, std::set<rank>> lanes_; // the unfinished jobs, by event and buyer
   std::map<rank, delivery_job*> ready_;
   std::map<rank, delivery_job*> unfetched_;
   std::multiset<std::string> unfetched_events_;

@@ -38,6 +38,9 @@ private:
   void add(domain::fact_outcome outcome) {
     if (!has_kinds())
       outcome.kind = outcome_kind::failure;
+    // The entity takes its rest from the last failure, and the sender reads the end of a rest as an operator's resume.
+    if (!outcome.reason.empty() && !outcome.is_final)
+      outcome.wait = std::max(outcome.wait, at_.hold);
     report_.outcomes.push_back(std::move(outcome));
   }
 

@@ -18,6 +18,7 @@ struct report_context {
   host_time now;
   std::uint32_t level = 0;  // the cluster's active feature level
   std::uint64_t streak = 0; // see receiver_breaker::streak
+  milliseconds hold{};      // what is left of a Retry-After
 };
 
 /// Adds the outcomes of settled letters to `report`. Then moves its offset over the window for as long as each record is

@@ -29,6 +29,10 @@ public:
   /// The receiver asked for a pause with Retry-After.
   bool is_held(host_time now) const { return now < held_until_; }
 
+  milliseconds hold_left(host_time now) const {
+    return is_held(now) ? std::chrono::ceil<milliseconds>(held_until_ - now) : milliseconds{};
+  }
+
   /// Identifies the current run of failures; never 0.
   std::uint64_t streak() const { return streak_; }
 

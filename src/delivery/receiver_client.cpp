@@ -21,7 +21,7 @@ constexpr std::size_t receiver_connections_kept = 1'024;
 /// Servers also refuse a recipient because they do not relay, or do not like the sender. Their codes of RFC 3463 tell which.
 bool is_about_recipient(const std::string& reply) {
   auto has = [lower = ascii_lower_case(reply)](const char* word) { return lower.find(word) != std::string::npos; };
-  if (reply.find("5.") == 4)
+  if (reply.starts_with('5') && reply.find("5.") == 4)
     return has("5.1.1") || has("5.1.2") || has("5.1.3") || has("5.1.6") || has("5.2.1");
   return reply.starts_with("550") && !has("relay") && !has("sender") && !has("auth");
 }
@@ -101,10 +101,9 @@ attempt attempt_of(const net::mail_response& response, const std::string& host) 
     return {unreachable, "the server refuses the sender: " + reply};
   if (response.stage != stage::recipient)
     return {response.code == closing ? failed : rejected, "the server refuses the mail: " + reply};
-  bool is_temporary = response.code / 100 == 4 && response.code != closing;
-  return {is_temporary                ? rejected
+  return {response.code == closing    ? failed
           : is_about_recipient(reply) ? refused
-                                      : failed,
+                                      : rejected,
           "the server refuses the recipient: " + reply};
 }
 

@@ -15,6 +15,8 @@ constexpr milliseconds refresh_interval{1'000};
 constexpr milliseconds call_retry_delay{500};
 /// A sender that cannot reach the entity stops sending: it cannot commit, and another node may have taken over.
 constexpr milliseconds confirmation_lasts{5'000};
+/// After a failed retry, new records go first for this long: the next retry may hold a request until its timeout too.
+constexpr milliseconds retries_yield_for{30'000};
 constexpr std::size_t read_records_max = 1'000;
 constexpr std::size_t read_records_min = 256;
 constexpr std::size_t finds_max = 16;
@@ -167,6 +169,8 @@ void webhook_sender::on_sent(const sender_time& now, std::uint64_t number, const
   delivered_ += result.status == attempt_status::delivered ? 1 : 0;
   is_gone_ = is_gone_ || result.status == attempt_status::gone;
   has_progress_ = true;
+  if (sent.is_retry)
+    retries_yield_until_ = result.status == attempt_status::delivered ? now.steady : now.steady + retries_yield_for;
   auto rank = backlog_.rank_of(sent.id);
   if (!rank || backlog_.at(*rank).stage != job_stage::sending) // its letter was discarded meanwhile
     return;
@@ -187,7 +191,10 @@ bool webhook_sender::is_running(const sender_time& now) const {
 
 sender_actions webhook_sender::step(const sender_time& now, std::size_t requests_max) {
   if (is_running(now)) {
-    start_sends(now, std::min<std::size_t>(requests_max, concurrency_of(hook_.terms)));
+    auto limit = std::min<std::size_t>(requests_max, concurrency_of(hook_.terms));
+    if (now.steady < retries_yield_until_)
+      start_sends(now, limit, backlog_.window_begin());
+    start_sends(now, limit, 0);
     fetch_letters(now);
     read_ahead(now);
   }
@@ -217,9 +224,9 @@ bool webhook_sender::withdraw(const sender_time& now, backlog::rank rank) {
   return true;
 }
 
-void webhook_sender::start_sends(const sender_time& now, std::size_t requests_max) {
+void webhook_sender::start_sends(const sender_time& now, std::size_t requests_max, backlog::rank first) {
   const auto& ready = backlog_.ready();
-  for (auto next = ready.begin(); next != ready.end() && sending_.size() < requests_max;) {
+  for (auto next = ready.lower_bound(first); next != ready.end() && sending_.size() < requests_max;) {
     auto [rank, job] = *next;
     if (rank >= confirmed_rank_) // an operator may have paused the webhook before this record was written
       return;
@@ -228,7 +235,7 @@ void webhook_sender::start_sends(const sender_time& now, std::size_t requests_ma
       continue;
     }
     if (!breaker_.allows(now.steady, job->is_retry)) {
-      if (!breaker_.allows(now.steady, !job->is_retry) || rank >= backlog_.next_rank() - backlog_.window_size())
+      if (!breaker_.allows(now.steady, !job->is_retry) || rank >= backlog_.window_begin())
         return;
     } else if (!withdraw(now, rank)) {
       breaker_.started(now.steady, job->is_retry);
@@ -277,7 +284,8 @@ bool webhook_sender::prepare_report(const sender_time& now) {
   next_report_ = now.steady + report_interval;
   has_progress_ = false;
   domain::report_sent report{name_, hook_.generation, passed_};
-  collect_progress(backlog_, letters_, {now.steady, now.level, breaker_.streak()}, report);
+  collect_progress(backlog_, letters_, {now.steady, now.level, breaker_.streak(), breaker_.hold_left(now.steady)},
+                   report);
   passed_ = report.offset;
   // A count of deliveries ends the rest that the entity has stored for a Retry-After.
   if (!breaker_.is_held(now.steady) || hook_.rests_until == wall_time{})

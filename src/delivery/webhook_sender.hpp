@@ -89,7 +89,7 @@ private:
   bool prepare_report(const sender_time& now);
   void read_ahead(const sender_time& now);
   void fetch_letters(const sender_time& now);
-  void start_sends(const sender_time& now, std::size_t requests_max);
+  void start_sends(const sender_time& now, std::size_t requests_max, backlog::rank first);
 
   std::string name_;
   std::string instance_;
@@ -128,6 +128,7 @@ private:
   std::set<std::string> unavailable_; // letters whose record could not be fetched since the last refresh
   std::map<std::uint64_t, request> sending_;
   receiver_breaker breaker_;
+  host_time retries_yield_until_{};
   std::set<http::turn_id> ended_turns_; // the latest ones
   std::deque<http::turn_id> ended_order_;
 };

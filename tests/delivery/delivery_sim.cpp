@@ -68,7 +68,7 @@ public:
       }
       if (is_settled())
         break;
-      if (now_ > 1'200 * second)
+      if (now_ > 400 * second)
         fail("stuck", "records are still unsent long after the storm");
     }
     for (const auto& partition : feed_)

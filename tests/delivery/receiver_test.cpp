@@ -1,8 +1,10 @@
 // What goes out to receivers, by which route, and what their answers mean.
 #include "delivery/delivery_policy.hpp"
+#include "delivery/progress_report.hpp"
 #include "delivery/receiver_breaker.hpp"
 #include "delivery/receiver_client.hpp"
 #include "delivery/webhook.hpp"
+#include "domain/consumers.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -22,7 +24,42 @@ domain::consumer_terms terms_for(std::vector<std::string> types, std::string sen
   return terms;
 }
 
+backlog::rank append_to(backlog& jobs, const char* event, const char* user) {
+  http::feed_line line{{{0}, jobs.next_rank(), 0, {}}, event, "reservation.confirmed", "{}", {}, {}, user};
+  return jobs.append(std::make_shared<const http::feed_line>(std::move(line)));
+}
+
 } // namespace
+
+TEST_CASE("backlog: a buyer's record waits only for earlier ones of the same event", "[delivery]") {
+  backlog jobs;
+  jobs.clear(true);
+  append_to(jobs, "one", "ann");
+  CHECK_FALSE(jobs.ready().contains(append_to(jobs, "one", "ann")));
+  CHECK(jobs.ready().contains(append_to(jobs, "two", "ann")));
+}
+
+TEST_CASE("progress_report: a concurrent failure does not end the stored Retry-After", "[delivery]") {
+  backlog jobs;
+  jobs.clear(true);
+  for (auto [user, wait] : {std::pair{"ann", 30s}, std::pair{"bob", 0s}}) {
+    auto rank = append_to(jobs, "show", user);
+    jobs.at(rank).outcome.reason = "answered 503";
+    jobs.at(rank).outcome.wait = wait;
+    jobs.at(rank).streak = 1;
+    jobs.settle(rank, {});
+  }
+  entry_time now{{}, wall_time_from_ms(1'000), GENERATE(4u, 5u)};
+  domain::consumers entity;
+  domain::effects out;
+  entity.apply({now, 1}, domain::add_consumer{"hook", terms_for({"notice"}), {}}, out);
+  const auto& hook = entity.state().all.at("hook");
+  domain::report_sent report{"hook", hook.generation, {}};
+  collect_progress(jobs, letter_list_of({}, now.level), {{}, now.level, 1, 30s}, report);
+  entity.apply({now, 2}, report, out);
+  CHECK(hook.failures == 2);
+  CHECK(hook.rests_until == now.wall + 30s);
+}
 
 TEST_CASE("delivery policy: only notices and mail are parallel by default", "[delivery]") {
   CHECK(concurrency_of(terms_for({"notice"})) == 256);
@@ -90,7 +127,8 @@ TEST_CASE("receiver_client: a mail server's reply decides whose fault it is, and
   auto [at, reply, expected] = GENERATE(table<stage, std::string, status>({
       {stage::sender, "553 5.7.1 not your address", status::unreachable},
       {stage::recipient, "550 5.1.1 no such user", status::refused},
-      {stage::recipient, "550 5.7.1 no relay", status::failed},
+      {stage::recipient, "550 5.7.1 no relay", status::rejected},
+      {stage::recipient, "552 5.2.2 over quota", status::rejected},
       {stage::recipient, "452 4.2.2 mailbox full", status::rejected},
       {stage::recipient, "421 4.3.2 shutting down", status::failed},
       {stage::acceptance, "554 5.7.1 sender is not verified", status::rejected},

@@ -1,5 +1,6 @@
 """Webhooks against the reference library of Standard Webhooks, and notices against a mail server."""
 import base64
+import contextlib
 import http.server
 import os
 import re
@@ -22,7 +23,7 @@ class Proxy(socketserver.ThreadingTCPServer):
     class Tunnel(socketserver.StreamRequestHandler):
         def handle(self):
             self.server.heads.append(b"".join(iter(lambda: self.rfile.readline() or b"\r\n", b"\r\n")).decode())
-            with socket.create_connection(("127.0.0.1", self.server.to_port)) as target:
+            with socket.create_connection(("127.0.0.1", self.server.to_port)) as target, contextlib.suppress(ConnectionError):
                 self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
                 other = {self.request: target, target: self.request}
                 while data := (source := select.select(list(other), [], [])[0][0]).recv(65536):
