@@ -46,9 +46,9 @@ class ServerState(PageTest):
     def test_the_countdown_follows_a_postponement(self):
         self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, preQueueSeconds=600)
         self.join()
-        self.browser.wait_text("The sale opens in 4:", ".waiting")
+        self.browser.wait_text("4:", ".waiting .timer")
         self.change(sale={"opensAt": from_now(3000).isoformat()})
-        self.browser.wait_text("The sale opens in 49:", ".waiting")
+        self.browser.wait_text("49:", ".waiting .timer")
 
     def test_a_turn_waits_for_a_postponed_sale(self):
         self.sell(SMALL)

@@ -23,53 +23,57 @@ newcomers::client client_at(std::uint64_t network, std::uint64_t agent) {
 
 } // namespace
 
-TEST_CASE("newcomers: an address holds few unconfirmed visits, and a confirmed one is never handed out", "[views]") {
+TEST_CASE("newcomers: a client begins a visit unless it or its network has too many unconfirmed ones", "[views]") {
   for (unsigned seed = 0; seed < 50; ++seed) {
     CAPTURE(seed);
     std::mt19937 random{seed};
     newcomers table;
-    std::map<std::uint64_t, std::set<ticket_number>> unconfirmed; // by network
+    std::map<std::uint64_t, std::map<std::uint64_t, ticket_number>> unconfirmed; // by network and agent
     std::set<ticket_number> running;
     auto is_running = [&](const newcomers::visit& v) { return running.contains(v.ticket); };
     for (std::uint32_t n = 1; n <= 200; ++n) {
       auto network = random() % 3;
       auto& held = unconfirmed[network];
       auto who = client_at(network, random() % 8);
-      auto visit = table.assign(who, std::to_string(n), 1'000, t0, is_running);
-      REQUIRE(visit);
-      if (!visit->ticket) {
-        REQUIRE(visit->user == std::to_string(n));
-        visit->ticket = {n};
-        table.began(who, *visit);
-        running.insert(visit->ticket);
-        held.insert(visit->ticket);
+      bool begins = table.reserve(who, std::to_string(n), t0, is_running);
+      REQUIRE(begins == (!held.contains(who.agent) && held.size() < newcomers::visits_per_network_max));
+      if (begins) {
+        table.settle(who, std::to_string(n), {{n}});
+        running.insert({n});
+        held[who.agent] = {n};
       }
-      REQUIRE(held.contains(visit->ticket));
-      REQUIRE(held.size() <= newcomers::visits_per_network_max);
-      auto fate = random() % 8;
+      auto fate = random() % 6;
       if (fate == 0)
-        table.confirm(visit->ticket);
+        table.confirm(held.begin()->second);
       if (fate == 1)
-        running.erase(visit->ticket);
+        running.erase(held.begin()->second);
       if (fate <= 1)
-        held.erase(visit->ticket);
+        held.erase(held.begin());
     }
   }
 }
 
-TEST_CASE("newcomers: parallel requests get one user, and sharing counts toward the admission rate", "[views]") {
+TEST_CASE("newcomers: one request at a time begins a client's visit", "[views]") {
   newcomers table;
-  auto user_at = [&](newcomers::time_point now, const char* new_user) {
-    auto visit = table.assign(client_at(1, 1), new_user, 2, now, [](const auto&) { return true; });
-    return visit ? visit->user : "must queue";
+  auto who = client_at(1, 1);
+  auto is_proven = GENERATE(false, true);
+  auto reserve = [&](newcomers::time_point now) {
+    return is_proven ? table.reserve_proven("a", now) : table.reserve(who, "a", now, [](const auto&) { return true; });
   };
-  CHECK(user_at(t0, "a") == "a");
-  CHECK(user_at(t0, "b") == "a");
-  CHECK(user_at(t0 + 15s, "c") == "c"); // the first attempt never ended
-  table.began(client_at(1, 1), {"c", {1}});
-  CHECK(user_at(t0 + 59s, "d") == "c");
-  CHECK(user_at(t0 + 59s, "e") == "must queue");
-  CHECK(user_at(t0 + 60s, "f") == "c");
+  CHECK(reserve(t0));
+  CHECK_FALSE(reserve(t0 + 14s));
+  CHECK(reserve(t0 + 15s)); // the first attempt never ended
+  table.settle(who, "a", {});
+  CHECK(reserve(t0 + 15s));
+}
+
+TEST_CASE("newcomers: a crawler uses up only its own network's free passes", "[views]") {
+  newcomers table;
+  for (unsigned n = 1; n <= 5; ++n)
+    CHECK(table.take_free_pass(client_at(1, n), 2, t0) == (n <= 2));
+  CHECK(table.take_free_pass(client_at(2, 1), 2, t0));
+  CHECK_FALSE(table.take_free_pass(client_at(1, 1), 2, t0 + 59s));
+  CHECK(table.take_free_pass(client_at(1, 1), 2, t0 + 60s));
 }
 
 TEST_CASE("pass users: those who use a visit keep it, and a silent one makes room", "[views]") {
