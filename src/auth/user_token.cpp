@@ -1,6 +1,7 @@
 #include "auth/user_token.hpp"
 
 #include "codec/document.hpp"
+#include "core/ascii.hpp"
 #include "crypto/crypto.hpp"
 
 #include <algorithm>
@@ -75,6 +76,8 @@ user_claim user_in(const codec::document& claims, const domain::identity_provide
   auto name = provider.claim_of_user();
   if (name == "email" && has_unverified_email(claims))
     return refused("has an e-mail address that the identity provider has not verified");
+  if (name == "email") // some providers repeat the address as the user typed it
+    return {ascii_lower_case(claims.text_of(name))};
   const auto* user = claims.find(name);
   if (user != nullptr && user->is == json_kind::integer)
     return {std::to_string(user->integer)};

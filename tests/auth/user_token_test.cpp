@@ -115,7 +115,7 @@ TEST_CASE("user_token: an identity provider's claims are checked", "[http][user_
   provider.user_claim = "student";
   CHECK(read(ours + R"(,"student":20260042)") == "user 20260042");
   provider.user_claim = "email";
-  CHECK(read(ours + R"(,"email":"a@b.example","email_verified":"true")") == "user a@b.example");
+  CHECK(read(ours + R"(,"email":"A@b.example","email_verified":"true")") == "user a@b.example");
   CHECK_THAT(read(ours + R"(,"email":"a@b.example","email_verified":false)"), Catch::Contains("not verified"));
 }
 
