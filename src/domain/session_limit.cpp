@@ -169,9 +169,15 @@ void session::tell_demand(const moment& at, effects& out) {
   if (!state_.admission || !state_.admission->terms.tells_holds || mid_entry())
     return;
   auto& visit = *state_.admission;
-  bool holds =
-      !state_.holds.empty() || std::any_of(state_.reservations.begin(), state_.reservations.end(),
-                                           [](const auto& r) { return r.second.state == reservation_state::paying; });
+  bool holds = !state_.holds.empty();
+  bool has_paid = false;
+  for (const auto& [id, r] : state_.reservations) {
+    // A payment can outlast its visit, and buys nothing for the party of the next one.
+    if (auto entry = r.hold.queue_entry(); at.now.level >= queue_rules_level && entry && entry != visit.ticket)
+      continue;
+    holds = holds || r.state == reservation_state::paying;
+    has_paid = has_paid || r.state != reservation_state::failed;
+  }
   if (at.now.level < queue_rules_level) {
     if (std::exchange(visit.told_holding, holds) != holds)
       out.push_back(tell{entity_ref::of_event(event_), holding_changed{visit.ticket, holds}});
@@ -180,7 +186,7 @@ void session::tell_demand(const moment& at, effects& out) {
   auto served = 1 + visit.terms.others;
   if (!holds && is_planted(planted::reserves_for_sated)) {
     served = 0;
-  } else if (!holds && !visit.booked) {
+  } else if (!holds && !(visit.booked && has_paid)) {
     auto had = seats_of_party();
     served = static_cast<std::uint32_t>(std::count_if(had.begin(), had.end(), [](auto seats) { return seats > 0; }));
   }
