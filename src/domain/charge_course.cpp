@@ -348,6 +348,9 @@ std::optional<charge_move> charge_course::size_refund(const provider_answer& rea
     return settle(charge_outcome::unknown, read, call_fault::stored_error); // an operator decides
   if (charge_.amount > left && !details_.is_rest)
     return refuse(read, refund_exceeds_rest);
+  // An earlier refund has failed since this one was sent as the whole rest. That call has no number, and may still arrive.
+  if (!is_redirect() && acts_ > 0 && !is_partial_ && charge_.amount < left)
+    return settle(charge_outcome::unknown, read, call_fault::stored_error);
   amount_ = std::min(charge_.amount, left);
   is_partial_ = amount_ < left;
   if (is_partial_ && read.whole_refunds_only)

@@ -508,8 +508,12 @@ TEST_CASE("charge_course: a whole refund is not sent again when an earlier refun
     CHECK(j.gets(captured_with(3'000, {failed})).outcome() == charge_outcome::unknown);
     CHECK(j.settled().fault == call_fault::stored_error);
   }
-  SECTION("it did not arrive") {
-    CHECK(j.gets(captured_with(0, {failed})).acts());
+  SECTION("it has not arrived, but still can") {
+    CHECK(j.gets(captured_with(0, {failed})).outcome() == charge_outcome::unknown);
+    CHECK(j.settled().fault == call_fault::stored_error);
+  }
+  SECTION("it has not arrived, and nothing has failed") {
+    CHECK(j.gets(captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}})).acts());
   }
 }
 
