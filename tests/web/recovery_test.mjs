@@ -66,7 +66,7 @@ const plantedBugs = {
   'no deadline for the first event': ['follower.js', 'platform.after(firstEventWithin, () => lose(0))', '() => {}'],
   'a long poll without a timeout': ['follower.js', '{ timeout: silenceMax }', '{ timeout: 1e9 }'],
   'a loss is not shown': ['follower.js', 'onSlow: () => setConnected(false)', 'onSlow() {}'],
-  'no second request beside one on a dead connection': ['request.js', 'if (mayHedge) stopHedging', 'if (false) stopHedging'],
+  'no second request beside one on a dead connection': ['request.js', 'if (mayHedge && ', 'if (false && '],
   "a stranger's error is final": ['request.js', 'if (!isOwn) throw new Problem(0,', 'if (!isOwn) throw new Problem(status,'],
   "a stranger's Retry-After is obeyed": ['request.js', 'Math.min(retryAfterMs, 8_000)', 'retryAfterMs'],
 };

@@ -28,6 +28,7 @@ export const foreignAnswers = [
   response(204, ''),
   response(401, { code: 'UNAUTHENTICATED' }),
   response(403, 'Blocked'),
+  response(403, { id: 'request-7', state: 'denied' }),
   response(404, '<html>Not found</html>'),
   response(429, '', { 'Retry-After': '3600' }),
   response(500, ''),

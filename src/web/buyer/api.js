@@ -43,7 +43,7 @@ const at = (event) => `api/v1/events/${encodeURIComponent(event)}`;
 
 export const events = (o) => bodyOf('GET', 'api/v1/events', 'events', o).then((body) => body.events);
 export const event = (id, o) =>
-  bodyOf('GET', at(id), 'id', { hedge: true, ...o }).then((body) => {
+  bodyOf('GET', at(id), 'categories', { hedge: true, ...o }).then((body) => {
     if (body.looksForRobots) device ??= deviceCode();
     eventListener(body);
     return body;
@@ -77,7 +77,7 @@ export const cancel = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${
 export const abandon = (id, token, o) => bodyOf('DELETE', `api/v1/reservations/${id}/payment`, 'reservationId', { ...o, token });
 /// What /readyz says; null if it does not answer.
 export const readiness = (o) =>
-  send(browser, 'GET', absolute('readyz'), { ...o, expect: 'ready', hedge: true }).then(
+  send(browser, 'GET', absolute('readyz'), { ...o, expect: 'ready', anyStatus: true, hedge: true }).then(
     (answer) => (clock.learn(answer.headers), answer.body),
     () => null,
   );

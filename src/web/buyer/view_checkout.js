@@ -82,7 +82,10 @@ export async function mount(root, context) {
   const isTest = event.payment?.test === true;
   const shop = method === 'external' ? shopUrl(event, held.holdId) : null;
   // A shop may have pinned or booked the hold without this page's knowledge.
-  const left = timer(t`Held for you for`, signal, () => (method === 'external' ? look() : lapsed({ code: 'HOLD_LAPSED' })));
+  const left = timer(t`Held for you for`, signal, () => {
+    const isUndecided = store.journey(id).paying && !isBusy(pay); // its answer never came
+    return method === 'external' || isUndecided ? look() : lapsed({ code: 'HOLD_LAPSED' });
+  });
   const card = method === 'card' ? cardForm(isTest) : null;
   const [heading, explanation, payText] = wording(method, held, shop);
   const pay = el('button', { type: 'submit', class: 'main', text: payText, hidden: method === 'external' && !shop });
@@ -282,11 +285,12 @@ export async function mount(root, context) {
     }
   }
 
-  /// Another device may have paid for the hold.
+  /// Another device may have paid for the hold, or a payment whose answer never came may have succeeded.
   async function catchUp() {
-    if (document.hidden || store.journey(id).paying) return;
+    const isSending = () => store.journey(id).paying && isBusy(pay);
+    if (document.hidden || isSending()) return;
     const found = reservationOf(await api.reservations(own.token, { signal, tries: 1 }).catch(() => []), held.holdId);
-    if (found && found.state !== 'FAILED' && !signal.aborted && !store.journey(id).paying) taken(found);
+    if (found && found.state !== 'FAILED' && !signal.aborted && !isSending()) taken(found);
   }
 
   every(15_000, catchUp, signal);

@@ -17,6 +17,7 @@ const challengesMax = 5;
  * @property {RequestCredentials} [credentials]
  * @property {string} [expect] a member that Sluice's answer has, whatever its status. Without it, any JSON object will do
  * @property {number} [timeout]
+ * @property {boolean} [anyStatus] a body with the member `expect` is the answer, even with an error status
  * @property {boolean} [hedge] sends the request again while no response begins, and takes the first. After a change of
  *   network, each of the browser's idle connections may be dead
  * @property {() => void} [onSlow] called with each such repeat
@@ -58,7 +59,7 @@ export class Problem extends Error {
  * @param {Options} options
  * @returns {Answer}
  */
-function interpret({ status, ok, headers }, text, { etag, expect }) {
+function interpret({ status, ok, headers }, text, { etag, expect, anyStatus }) {
   let body = null;
   try {
     body = JSON.parse(text);
@@ -68,7 +69,7 @@ function interpret({ status, ok, headers }, text, { etag, expect }) {
   const retryAfterMs = Number(headers.get('Retry-After')) * 1000 || undefined;
   if (String(body?.type).startsWith('urn:sluice:problem:')) throw new Problem(status, { ...body, retryAfterMs: retryAfterMs ?? body.retryAfterMs });
   const isEmpty = status === 304 ? Boolean(etag) : status === 204 && !expect;
-  const isOwn = isEmpty || (expect ? body?.[expect] !== undefined : ok && body instanceof Object);
+  const isOwn = isEmpty || ((ok || anyStatus) && (expect ? body?.[expect] !== undefined : body instanceof Object));
   if (!isOwn) throw new Problem(0, { retryAfterMs: retryAfterMs && Math.min(retryAfterMs, 8_000) });
   return { status, body: body ?? {}, etag: headers.get('ETag'), headers };
 }
@@ -116,7 +117,8 @@ export function send(platform, method, url, options) {
     async function attempt() {
       const own = new AbortController();
       attempts.push(own);
-      if (mayHedge) stopHedging = platform.after(hedgeEvery, () => (attempt(), options.onSlow?.()));
+      // Each copy of a write costs the leader work, just when it is slow.
+      if (mayHedge && (method === 'GET' || attempts.length < 2)) stopHedging = platform.after(hedgeEvery, () => (attempt(), options.onSlow?.()));
       try {
         const response = await platform.fetch(url, {
           method,
