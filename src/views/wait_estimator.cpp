@@ -10,15 +10,15 @@ namespace sluice::http {
 
 namespace {
 
-constexpr double longest_wait = 604'800;
-constexpr double range_sigmas = 2; // standard deviations on each side of the likely wait
+constexpr double longest_wait = 604'800; // after the opening; the search for a time ends there
+constexpr double range_sigmas = 2;       // standard deviations on each side of the likely wait
 
 double seconds_of(steady_time t) {
   return std::chrono::duration<double>{t.time_since_epoch()}.count();
 }
 
 std::uint32_t whole_seconds(double seconds) {
-  return static_cast<std::uint32_t>(std::clamp(seconds, 0.0, longest_wait));
+  return static_cast<std::uint32_t>(std::clamp(seconds, 0.0, 1e9));
 }
 
 /// Rounds to so many significant bits, so that neighbours in a long queue share one computation.
@@ -191,7 +191,8 @@ wait_estimate wait_estimator::compute(const queue_place& place, double delay) co
   wait.soonest_seconds = whole_seconds(delay + turns * 60 / std::max(settings_.users_per_minute, 1u));
   if (may_sell_out(demand_until(place, delay, likely_time, likely).turns, likely_time))
     wait.unknown = unknown_wait::may_sell_out;
-  else if (delay + solve(place, delay, likely, slow) > 3 * (delay + solve(place, delay, likely, fast)) + 5)
+  else if (most >= longest_wait ||
+           delay + solve(place, delay, likely, slow) > 3 * (delay + solve(place, delay, likely, fast)) + 5)
     wait.unknown = unknown_wait::measuring;
   return wait;
 }
