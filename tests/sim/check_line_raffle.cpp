@@ -67,6 +67,7 @@ void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, l
     return fail(at, event, "'" + f.what + "' does not fit the event's raffle");
   ++run_.counts[deed::raffle_withdrawn];
   l.owes_raffle_record = false;
+  time_raffle(at, l); // another definition may follow in this entry
 }
 
 /// Once entry has closed, the operator can predict the result. So the feed must show a raffle that is not drawn then.
