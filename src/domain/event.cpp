@@ -417,6 +417,8 @@ bool event::may_pass(wall_time now) const {
 void event::tell_sale_window(const moment& at, effects& out) {
   auto p = phase(at.now.wall);
   bool open = p != event_phase::scheduled && p != event_phase::prequeue && p != event_phase::closed;
+  if (at.now.level >= queue_rules_level && head_.raffle.at == raffle_state::stage::closed)
+    open = false; // a pause hides the phase of a raffle that awaits its draw
   if (open == head_.window_told_open || (!open && is_planted(planted::sale_never_closes)))
     return;
   head_.window_told_open = open;

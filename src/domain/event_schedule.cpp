@@ -14,7 +14,8 @@ void event::suspend_timeouts(const moment& at, effects& out) {
   if (at.now.level < queue_rules_level)
     return;
   auto p = phase(at.now.wall);
-  bool is_early = p == event_phase::scheduled || p == event_phase::prequeue;
+  bool is_early = p == event_phase::scheduled || p == event_phase::prequeue ||
+                  (p == event_phase::paused && head_.raffle.at == raffle_state::stage::closed);
   waiting_room::suspension wanted{(is_early || p == event_phase::paused) && !is_planted(planted::expires_while_held),
                                   is_early && !is_planted(planted::keeps_turn_when_postponed)};
   auto before = room_.suspend(wanted);
@@ -27,12 +28,16 @@ void event::suspend_timeouts(const moment& at, effects& out) {
 }
 
 void event::restart_visits(const moment& at, effects& out) {
+  constexpr std::size_t tickets_per_record = 10'000;
   visits_renewed renewed;
   for (auto t : room_.restart_visits(at.now)) {
     const auto& v = *room_.visit_of(t);
     if (v.claimed) {
       renewed.tickets.push_back(t);
-      open_session(t, v, {}, out);
+      if (definition().sells())
+        open_session(t, v, {}, out);
+      if (renewed.tickets.size() == tickets_per_record)
+        out.push_back(fact{std::exchange(renewed, {})});
     } else {
       call_user(at, t, out);
     }
@@ -82,20 +87,29 @@ void event::continue_announcement(const moment& at, effects& out) {
   const auto& book = room_.book();
   bool is_closed = phase(at.now.wall) == event_phase::closed;
   auto rows = announcement_rows;
-  for (; rows > 0 && walk.done < walk.last; --rows) {
+  // Notices of turns share the feed with these, and are worthless if they wait behind a backlog.
+  std::uint32_t people = may_pass(at.now.wall) && room_.present() > 0 ? 5 : 100;
+  for (; rows > 0 && people > 0 && walk.done < walk.last; --rows) {
     ++walk.done.value;
     auto user = book.user_of(walk.done);
     auto latest = book.find(user);
-    // A person's last row stands for all of them. A later one, from a draw or a new join, is beyond the walk.
-    if (latest == walk.done || latest > walk.last)
-      announce_to(std::string{user}, is_closed || is_terminal(book.state_of(latest)) ? ticket_number{} : latest, out);
+    // A person's last row stands for all of them. If that is beyond the walk, the row that a draw replaced does. After a
+    // new join, nothing says which row was the last, so each one counts.
+    bool is_from_draw = latest > head_.raffle.replaced && latest <= head_.raffle.given;
+    bool is_replaced = latest > walk.last && (!is_from_draw || book.state_of(walk.done) == ticket_state::drawn);
+    if (latest != walk.done && !is_replaced)
+      continue;
+    announce_to(std::string{user}, is_closed || is_terminal(book.state_of(latest)) ? ticket_number{} : latest, out);
+    --people;
   }
   auto next = walk.after ? head_.restored.upper_bound(*walk.after) : head_.restored.begin();
-  for (; rows > 0 && next != head_.restored.end(); --rows, ++next) {
+  for (; rows > 0 && people > 0 && next != head_.restored.end(); --rows, ++next) {
     walk.after = next->first;
     const auto& [reservation, user] = next->second;
-    if (next->first == reservation && !user.empty() && !book.find(user))
+    if (next->first == reservation && !user.empty() && !book.find(user)) {
       announce_to(user, {}, out);
+      --people;
+    }
   }
   if (walk.done == walk.last && next == head_.restored.end())
     head_.announcement.reset();

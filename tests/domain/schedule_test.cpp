@@ -120,6 +120,24 @@ TEST_CASE("timeouts: people admitted before a postponement get their whole time 
   CHECK(g.state("called") == ticket_state::expired);
 }
 
+TEST_CASE("raffle: a pause lets nobody buy before the draw", "[domain][raffle]") {
+  queue_sale g;
+  g.apply();
+  g.enters("inside");
+  g.joins("called");
+  g.file.raffle = true;
+  g.file.pre_queue_seconds = 60;
+  g.file.sale_opens_at = g.now.wall + 10s;
+  g.apply();
+  g.joins("entrant");
+  g.control(event_action::pause);
+  g.wait(10s);
+  CHECK(g.holds("inside", 1) != errc::ok);
+  CHECK(g.refused(g.queue, g.claim_of("called")) == errc::event_not_open);
+  g.wait(1h);
+  CHECK(g.state("called") == ticket_state::admitted);
+}
+
 TEST_CASE("timeouts: a turn runs out in a pause, and everything does once the sale is closed", "[domain][schedule]") {
   small_room g;
   g.apply();
@@ -195,20 +213,27 @@ TEST_CASE("schedule: everybody concerned is told once", "[domain][schedule]") {
   CHECK_FALSE(g.the_event().head().announcement);
 }
 
-TEST_CASE("schedule: a long queue is told in bounded steps", "[domain][schedule]") {
-  queue_sale g;
+TEST_CASE("schedule: a long queue is told in bounded steps, and slowly while turns are given", "[domain][schedule]") {
+  small_room g;
   g.file.notices = notice_languages::english;
-  g.file.pre_queue_seconds = 3'600;
-  g.file.sale_opens_at = g.now.wall + 1h;
+  g.file.raffle = true;
+  g.file.sale_opens_at = g.now.wall + 1s;
   g.apply();
-  for (std::uint32_t i = 0; i <= event::announcement_rows; ++i)
+  for (int i = 0; i < 110; ++i)
     g.joins("u" + std::to_string(i));
-  *g.file.sale_opens_at += 1h;
+  g.leaves("u109");
+  g.joins("u109");
+  g.wait(1s);
+  g.file.starts_at += 24h;
   g.apply();
   g.wait(1ms);
-  CHECK(g.all<user_rescheduled>().size() == event::announcement_rows);
+  CHECK(g.all<user_rescheduled>().size() == 100);
+  g.get<done>(g.queue, draw_places{std::string(64, 'a'), {}});
   g.wait(event::announcement_step);
-  CHECK(g.all<user_rescheduled>().size() == event::announcement_rows + 1);
+  CHECK(g.all<user_rescheduled>().size() == 105);
+  g.wait(event::announcement_step);
+  CHECK_FALSE(g.the_event().head().announcement);
+  CHECK(g.all<user_rescheduled>().size() == 110); // u109 has three rows
 }
 
 TEST_CASE("raffle: avoiding the draw after entry has closed leaves a record", "[domain][raffle]") {
