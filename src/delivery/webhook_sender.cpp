@@ -121,6 +121,10 @@ void webhook_sender::remember_ended(const http::turn_id& turn) {
 }
 
 void webhook_sender::on_read(const sender_time& now, std::uint64_t number, result<http::feed_batch> batch) {
+  if (batch) // also of a read from before a restart
+    for (const auto& line : batch->lines)
+      if (line.is_turn_end)
+        remember_ended(*line.turn);
   if (number != open_read_)
     return;
   open_read_ = 0;
@@ -129,8 +133,6 @@ void webhook_sender::on_read(const sender_time& now, std::uint64_t number, resul
     return;
   }
   for (auto& line : batch->lines) {
-    if (line.is_turn_end)
-      remember_ended(*line.turn);
     if (disposition_now(now, line).what == handling::ignore)
       continue;
     if (auto letter = backlog_.rank_of(http::fact_text(line.id))) // after a rewind
