@@ -169,11 +169,14 @@ void session::tell_demand(const moment& at, effects& out) {
   if (!state_.admission || !state_.admission->terms.tells_holds || mid_entry())
     return;
   auto& visit = *state_.admission;
-  bool holds = !state_.holds.empty();
+  // A payment can outlast its visit, and return its hold if it fails. Neither buys anything for the next visit's party.
+  auto is_own = [&](const hold_id& id) {
+    return at.now.level < queue_rules_level || !id.queue_entry() || id.queue_entry() == visit.ticket;
+  };
+  bool holds = std::any_of(state_.holds.begin(), state_.holds.end(), [&](const auto& h) { return is_own(h.first); });
   bool has_paid = false;
   for (const auto& [id, r] : state_.reservations) {
-    // A payment can outlast its visit, and buys nothing for the party of the next one.
-    if (auto entry = r.hold.queue_entry(); at.now.level >= queue_rules_level && entry && entry != visit.ticket)
+    if (!is_own(r.hold))
       continue;
     holds = holds || r.state == reservation_state::paying;
     has_paid = has_paid || r.state != reservation_state::failed;
