@@ -33,7 +33,7 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
 
 std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
                                                         const domain::event_definition& next,
-                                                        std::uint32_t feature_level) {
+                                                        std::uint32_t feature_level, wall_time now) {
   std::vector<domain::definition_error> doubts;
   const auto& current = plan.definition();
   const auto& set_live = plan.placed().set_live;
@@ -51,6 +51,13 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
         .append(live);
     doubts.push_back({"/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
   }
+  std::string phase{event.with_board([](const serving_board& board) { return word_of(board.figures().phase); })};
+  bool is_closed_early = phase == "CLOSED" && (!current.sale_closes_at || now < *current.sale_closes_at);
+  std::string command = phase == "PAUSED" ? "pause" : phase == "DRAINING" ? "drain" : is_closed_early ? "close" : "";
+  if (!command.empty() && next.sale_opens_at != current.sale_opens_at && next.sale_opens_at > now)
+    doubts.push_back({"/sale/opensAt", "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
+                                           codec::local_text(*next.sale_opens_at, next.time_zone) +
+                                           ". Choose a time at which it may open"});
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
     doubts.push_back({"/startsAt", "moves the event from " + codec::local_text(current.starts_at, current.time_zone) +

@@ -18,9 +18,9 @@ struct tried_definition {
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
                                         const domain::event_definition& next, bool force, std::uint32_t feature_level);
 
-/// Warnings about what `next` would do to the running sale: settings that it resets, and bookings whose date moves.
+/// Warnings about what `next` would do to the running sale: settings and commands that it undoes, and bookings whose date moves.
 std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
                                                         const domain::event_definition& next,
-                                                        std::uint32_t feature_level);
+                                                        std::uint32_t feature_level, wall_time now);
 
 } // namespace sluice::http

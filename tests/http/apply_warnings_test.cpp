@@ -59,6 +59,15 @@ TEST_CASE_METHOD(running_show, "apply warns when it moves bookings to another da
   CHECK(warning("/startsAt", file()).empty());
 }
 
+TEST_CASE_METHOD(running_show, "apply warns when a new opening ends a pause", "[http]") {
+  auto postponed = file().insert(1, R"("sale":{"opensAt":"2031-04-01T10:00"},)");
+  CHECK_THAT(warning("/sale/opensAt", postponed), !Contains("undoes"));
+  node.admin("POST", "/events/show/actions/pause");
+  REQUIRE(node.within(10s, [&] { return node.get("/api/v1/events/show").text("/phase") == "PAUSED"; }));
+  CHECK_THAT(node.admin("POST", "/events/show/plan", postponed).body, Contains("undoes `sluicectl event pause`"));
+  CHECK(warning("/sale/opensAt", file()).empty());
+}
+
 TEST_CASE_METHOD(running_show, "apply warns when the visit cuts a hold short", "[http]") {
   CHECK_THAT(warning("/holdTtlSeconds", file(R"(,"activeTtlSeconds":299)")), Contains("at most 299 s"));
   CHECK(warning("/holdTtlSeconds", file(R"(,"activeTtlSeconds":300)")).empty());

@@ -1,5 +1,6 @@
 // A second import renames and moves nothing.
 #include "codec/event_file.hpp"
+#include "earlier_event.hpp"
 #include "event_text.hpp"
 #include "import/event_builder.hpp"
 #include "import/ids.hpp"
@@ -83,6 +84,22 @@ TEST_CASE("import ids: with the earlier event, a section can grow anywhere", "[t
   CHECK(after.capacity() == 23 * 26);
   CHECK(keeps_all(before, after));
   CHECK(imported(rows(1, 23, 26), after) == after);
+}
+
+TEST_CASE("import ids: rows and seats keep their earlier spelling", "[tools][seats]") {
+  auto before = imported("A,01,01\nA,01,02\n");
+  CHECK(imported("A,1,1-2\n", before) == before);
+}
+
+TEST_CASE("import ids: an update keeps settings and areas", "[tools][seats]") {
+  auto before = imported("A,1,1\n");
+  before.limit_per_user = 2;
+  before.categories.insert(before.categories.begin(), {"standing", "Standing", 500});
+  before.areas.emplace_back().capacity = 10;
+  auto after = with_settings_of(before, imported("A,1,1-2\n"));
+  CHECK(after.limit_per_user == 2);
+  CHECK(after.capacity() == 12);
+  CHECK(after.categories.at(after.areas.at(0).category).price == 500);
 }
 
 TEST_CASE("import ids: an event imported by version 0.2 keeps its ids", "[tools][seats]") {

@@ -133,6 +133,10 @@ TEST_CASE("seat_list: the separator is the one that gives a header", "[tools][se
   CHECK(seats_in("Place,Town hall\nBlock,Seat,Category\nA,1-2,Parkett\nBlock,Seat,Category\nB,1,Loge\n") == expected);
 }
 
+TEST_CASE("seat_list: seats above a second header are not skipped", "[tools][seats]") {
+  CHECK_THAT(seats_in("Row,Seat\n1,1\nRow,Seat,Price\n2,1,5\n"), Catch::StartsWith("3 is a second header"));
+}
+
 TEST_CASE("seat_list: Korean with symbols and rare syllables, and Latin that is valid CP949", "[tools][seats]") {
   CHECK(as_utf8("\xA1\xD8 \xC1\xC2\xBC\xAE \x8C\x63") == "※ 좌석 똠");
   CHECK(as_utf8("Gr\xF6\xDF"
@@ -177,7 +181,13 @@ TEST_CASE("seat_list: units, currencies and computed prices", "[tools][seats]") 
   CHECK(price_in("Seat,Price\n1,49.949999999999996\n2,49.950000\n3,4.995E+01\n") == "4995");
   CHECK(read_seat_list("Seat,Price\n1,49.949999999999996\n").notes.empty());
   CHECK_THAT(read_seat_list("Seat,Price\n1,33.335000\n").notes.at(0), Catch::Contains("line 2 to 33.34"));
-  CHECK(price_in("Seat,Price\n1,0.00 c10f\n", in("CHF"), "Seat,Price\n1,41.975\n") == "4198");
+  CHECK(price_in("Seat,Price\n1,0.00 c10f\n", in("CHF"), "Seat,Price\n1,41.9751\n") == "4198");
+  for (std::string text : {"Seat;Price\n1;1,299\n", "Seat;Price\n1;1.299\n"})
+    CHECK_THAT(price_in(text, {}, text), Catch::Contains("not a valid price"));
+  CHECK(price_in("Seat,Preis p. P.\n1,25\n") == "2500");
+  CHECK(price_in("Seat,Price p/p\n1,25\n", in("GBP")) == "2500");
+  CHECK(price_in("Seat,Price (p)\n1,25\n", in("GBP")) == "25");
+  CHECK(price_in("좌석,가격\n1,1만원\n", in("KRW")) == "10000");
   CHECK_THAT(price_in("Seat,Price\n1,12-May\n", {}, "Seat,Price\n1,46154\n"), Catch::Contains("'12-May'"));
 }
 

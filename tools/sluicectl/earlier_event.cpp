@@ -3,6 +3,7 @@
 #include "codec/event_file.hpp"
 #include "event_text.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 namespace sluice::ctl {
@@ -16,6 +17,29 @@ earlier_event read_earlier_event(const std::string& path) {
   if (!mistakes.empty())
     throw failure{exit_code::refused, "cannot read the ids in " + path + "; nothing was written", std::move(mistakes)};
   return {std::move(file.definition), path};
+}
+
+domain::event_definition with_settings_of(const domain::event_definition& earlier, domain::event_definition imported) {
+  auto d = earlier;
+  d.name = std::move(imported.name);
+  d.venue = std::move(imported.venue);
+  d.starts_at = imported.starts_at;
+  d.time_zone = std::move(imported.time_zone);
+  d.local_date = std::move(imported.local_date);
+  d.currency = std::move(imported.currency);
+  d.categories = std::move(imported.categories);
+  d.sections = std::move(imported.sections);
+  if (d.currency != earlier.currency || earlier.categories.empty())
+    d.areas.clear();
+  for (auto& area : d.areas) {
+    const auto& category = earlier.categories.at(area.category);
+    auto same =
+        std::find_if(d.categories.begin(), d.categories.end(), [&](const auto& c) { return c.id == category.id; });
+    area.category = static_cast<std::uint32_t>(same - d.categories.begin());
+    if (same == d.categories.end())
+      d.categories.push_back(category);
+  }
+  return d;
 }
 
 earlier_event_finder::earlier_event_finder(settings s, const std::string& output) : settings_{std::move(s)} {

@@ -164,6 +164,21 @@ std::optional<earlier_event> identify_event(const settings& s, plan_command& c, 
   return std::nullopt;
 }
 
+/// Takes the name, venue and start from the event that is updated, unless the command line gives them.
+void keep_description(plan_command& c, const domain::event_definition& earlier, bool has_name) {
+  auto& o = c.options;
+  if (!has_name)
+    o.name = earlier.name;
+  if (o.venue.empty())
+    o.venue = earlier.venue;
+  if (!c.starts_at.empty())
+    return;
+  o.starts_at = earlier.starts_at;
+  if (o.time_zone == import_options{}.time_zone)
+    o.time_zone = earlier.time_zone;
+  c.starts_at = codec::to_text(o.starts_at);
+}
+
 std::size_t block_count(const domain::event_definition& d) {
   std::size_t blocks = 0;
   for (const auto& section : d.sections)
@@ -206,8 +221,8 @@ void put_import_summary(const plan_command& c, const imported_event& made,
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");
   if (earlier && earlier->definition.id == d.id)
-    tell("applying the file replaces the event '" + d.id + "' from " + earlier->source +
-         ", with its settings; for another event, give --id");
+    tell("the file updates the event '" + d.id + "' from " + earlier->source +
+         ": it keeps that event's settings, and replaces its seats, prices and currency; for another event, give --id");
   if (made.kept_seats > 0)
     tell("ids and blocks kept from " + earlier->source + ": " + grouped(static_cast<std::int64_t>(made.kept_seats)) +
          " of the seats (--new-ids derives them anew)");
@@ -234,11 +249,17 @@ void import_plan_file(const settings& s, plan_command c) {
     say("sluicectl: " + printable(c.plan) + ": " + printable(note));
   if (!seats.errors.empty())
     refuse_import(c, seats.errors);
+  bool has_name = !c.options.name.empty();
   auto earlier = identify_event(s, c, seats);
+  bool is_update = earlier && earlier->definition.id == c.options.id;
+  if (is_update)
+    keep_description(c, earlier->definition, has_name);
   shown.show("importing …");
   auto made = earlier ? build_event(seats, c.options, earlier->definition) : build_event(seats, c.options);
   if (!made.errors.empty())
     refuse_import(c, made.errors);
+  if (is_update)
+    made.definition = with_settings_of(earlier->definition, std::move(made.definition));
   std::string heading = (c.is_list ? std::string{"# Made from a list of seats by sluicectl event import-seats.\n"}
                                    : std::string{"# Made from a seating plan by sluicectl event import-plan.\n"}) +
                         "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";

@@ -90,8 +90,8 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
                                                    b.services().models.catalogue()->feature_level))
       doubts.push_back(std::move(doubt));
   if (plan)
-    for (auto& doubt :
-         doubts_about_sale(*event, *plan, command.definition, b.services().models.catalogue()->feature_level))
+    for (auto& doubt : doubts_about_sale(*event, *plan, command.definition,
+                                         b.services().models.catalogue()->feature_level, b.clock().wall()))
       doubts.push_back(std::move(doubt));
   return declared_event{std::move(command.definition), std::move(doubts)};
 }

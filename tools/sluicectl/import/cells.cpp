@@ -87,7 +87,8 @@ std::string without_exponent(std::string_view text) {
   std::replace(number.begin(), number.end(), ',', '.');
   double value = 0;
   auto parsed = std::from_chars(number.data(), number.data() + number.size(), value);
-  return parsed.ec == std::errc{} && parsed.ptr == number.data() + number.size() ? std::to_string(value) : std::string{};
+  return parsed.ec == std::errc{} && parsed.ptr == number.data() + number.size() ? std::to_string(value)
+                                                                                 : std::string{};
 }
 
 /// Replaces the currency signs that only spreadsheets write.
@@ -186,12 +187,15 @@ std::optional<cell_price> price_in_cell(std::string_view text, const price_unit&
   constexpr std::int64_t million = 1'000'000;
   if (has_exponent(text))
     return price_in_cell(without_exponent(text), unit, currency, is_number);
+  for (auto [word, factor] : {std::pair<std::string_view, int>{"만원", 10'000}, {"만 원", 10'000}, {"천원", 1'000}})
+    if (currency == "KRW" && text.ends_with(word))
+      return price_in_cell(trimmed(text.substr(0, text.size() - word.size())), {false, factor}, currency, false);
   if (!is_digits(text) && is_listed(match_key(text), "free gratis gratuit kostenlos 무료"))
     return cell_price{};
   auto units = domain::units_of(currency);
   auto per_number = unit.is_minor ? 1 : units * unit.factor; // minor units in a cell that says 1
-  // Three decimals can be thousands, except in a workbook, which never ends a fraction with 0.
-  bool has_fraction = is_number && !text.ends_with('0') && units > 1;
+  // "1.299" can be thousands, also in a workbook, where the cell may hold text. "1299.975" cannot.
+  bool has_fraction = is_number && units > 1 && text.size() > 7;
   if (auto millionths = computed_number(text, has_fraction ? 3 : 4); millionths && million % per_number == 0) {
     auto step = million / per_number;
     return cell_price{(*millionths + step / 2) / step, *millionths % step != 0};

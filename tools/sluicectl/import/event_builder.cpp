@@ -13,6 +13,43 @@ namespace {
 
 constexpr std::size_t event_name_bytes_max = 200;
 
+/// Gives each item the earlier spelling of its name, unless that would make two names equal.
+template <class Item>
+void respell(std::vector<Item>& items, std::string Item::*name, const std::set<std::string>& earlier) {
+  auto unused = earlier;
+  for (const auto& item : items)
+    unused.erase(item.*name);
+  std::map<std::string, std::string> spellings;
+  for (const auto& spelling : unused)
+    spellings.emplace(match_key(spelling), spelling);
+  for (auto& item : items)
+    if (!spellings.empty() && !earlier.contains(item.*name))
+      if (auto found = spellings.extract(match_key(item.*name)))
+        item.*name = std::move(found.mapped());
+}
+
+/// A spreadsheet turns "01" into "1", but a sold ticket must keep its row and number.
+seating spelled_as(seating seats, const domain::event_definition& earlier) {
+  std::map<std::string, std::map<std::string, std::set<std::string>>> numbers; // by section and row
+  for (const auto& section : earlier.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows) {
+        auto& in_row = numbers[match_key(section.name)][row.id];
+        for (const auto& seat : row.seats)
+          in_row.insert(seat.number);
+      }
+  for (auto& zone : seats.zones) {
+    auto& rows = numbers[match_key(zone.name)];
+    std::set<std::string> names;
+    for (const auto& [name, in_row] : rows)
+      names.insert(name);
+    respell(zone.rows, &seating_row::name, names);
+    for (auto& row : zone.rows)
+      respell(row.seats, &seating_seat::number, rows[row.name]);
+  }
+  return seats;
+}
+
 class event_builder {
 public:
   event_builder(const seating& seats, const import_options& options, const domain::event_definition& earlier)
@@ -266,7 +303,9 @@ imported_event build_event(const seating& seats, const import_options& options,
     refused.errors = seats.errors;
     return refused;
   }
-  auto made = event_builder{seats, options, earlier}.run();
+  auto made = seats.has_seat_ids || earlier.sections.empty()
+                  ? event_builder{seats, options, earlier}.run()
+                  : event_builder{spelled_as(seats, earlier), options, earlier}.run();
   // The limits of an event apply too: the number of seats and blocks, the currency, control characters in names.
   if (made.errors.empty())
     for (const auto& mistakes : {domain::check(made.definition), domain::check_texts(made.definition)})

@@ -67,6 +67,8 @@ struct price_heading {
 
 price_heading read_price_heading(std::string_view heading, const std::string& currency) {
   price_heading read;
+  auto key = match_key(heading);
+  read.unit.is_minor = currency == "GBP" && (key.ends_with("(p)") || key.ends_with("inp")); // "p. p." is per person
   for (auto word : words_of(heading)) {
     for (std::string_view name : {"price", "preis", "prix", "precio", "가격", "금액", "요금"})
       if (word.starts_with(name) || word.ends_with(name)) {
@@ -78,7 +80,7 @@ price_heading read_price_heading(std::string_view heading, const std::string& cu
       word = "원";
     }
     bool is_currency = is_listed(word, "$ ¥") || (!domain::currency_meant(word).empty() && !is_listed(word, "all top"));
-    if (is_listed(word, "cent cents ct eurocent eurocents incents centimes centimos centavos pence p rappen minor"))
+    if (is_listed(word, "cent cents ct eurocent eurocents incents centimes centimos centavos pence rappen minor"))
       read.unit.is_minor = true;
     else if (is_listed(word, "thousand thousands tausend tsd k 000 1000"))
       read.unit.factor = 1'000;
@@ -190,6 +192,23 @@ void settle_price_unit(table_header& header, const column_choices& choices, cons
                            "'; --column price=HEADING chooses another");
 }
 
+/// Seats under an earlier header would otherwise be skipped as a title.
+void refuse_earlier_table(table_header& header, std::string_view text, const column_choices& choices,
+                          const std::string& currency) {
+  table_reader reader{text, header.separator};
+  std::optional<std::pair<int, std::size_t>> earlier; // line and seat column
+  for (auto row = reader.next(); row && row->line < header.row.line; row = reader.next()) {
+    auto roles = column_candidates{*row, choices, currency}.best;
+    if (earlier && seats_in_cell(plain_cell(row->cell(earlier->second)))) {
+      header.errors.push_back("is a second header, which differs from that in line " + std::to_string(earlier->first) +
+                              ": put all seats under one header");
+      return;
+    }
+    if (auto seat = roles.find(column_role::seat); seat != roles.end())
+      earlier = {row->line, seat->second.front()};
+  }
+}
+
 void note_unread_columns(table_header& header) {
   std::vector<std::size_t> unread;
   for (std::size_t i = 0; i < header.row.cells.size(); ++i)
@@ -239,6 +258,7 @@ table_header find_header(std::string_view text, const column_choices& choices, c
   if (!best_score.first)
     header.errors.emplace_back("has no column for the seat: name one \"Seat\", and the others \"Block\", \"Row\", "
                                "\"Category\" and \"Price\", or choose them with --column seat=HEADING");
+  refuse_earlier_table(header, text, choices, currency);
   settle_price_unit(header, choices, currency);
   note_unread_columns(header);
   return header;

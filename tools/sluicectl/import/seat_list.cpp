@@ -226,11 +226,12 @@ private:
     const auto& text = above_[column_role::price];
     auto price = price_of(text);
     if (!text.empty() && !price && reported_.emplace("", text).second)
-      fail(line,
-           "has '" + text + "' as its price, which is not a valid price in " + options_.currency +
-               (header_.unit.is_minor ? ": the heading asks for a whole number of minor units"
-                                      : ": write a number without a thousands separator, or set --currency if the "
-                                        "currency is different"));
+      fail(line, "has '" + text + "' as its price, which is not a valid price in " + options_.currency +
+                     (header_.unit.is_minor
+                          ? ": the heading asks for a whole number of minor units"
+                          : ": write it as a plain number such as " +
+                                domain::amount_text(1250 * domain::units_of(options_.currency), options_.currency) +
+                                ", or set --currency if the currency is different"));
     if (price && price->is_rounded && !std::exchange(has_rounded_, true))
       made_.notes.push_back("computed prices were rounded, such as " + text + " in line " + std::to_string(line) +
                             " to " + domain::amount_text(price->amount, options_.currency));
