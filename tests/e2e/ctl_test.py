@@ -247,7 +247,7 @@ class Plans(CtlCase):
         done = self.ctl_json(*options)[0]  # from the node
         self.assertEqual((done["id"], done["keptSeats"], done["categories"][0]["price"]), ("again", 10, 1950))
         self.assertIn('startsAt: "2031-05-01T20:00"', (self.files / "again.yaml").read_text())
-        self.assertIn("21 places", self.ctl("event", "apply", "-f", "again.yaml").stdout)
+        self.assertIn("51 places", self.ctl("event", "apply", "-f", "again.yaml").stdout)  # with its area of 30
 
     def test_twenty_thousand_seats_in_two_seconds(self):
         made = subprocess.run(["bash", str(REPOSITORY / "tests/tools/ctl/make_plan.sh"), "20000"], capture_output=True, check=True)
