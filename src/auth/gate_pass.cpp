@@ -1,12 +1,10 @@
 #include "auth/gate_pass.hpp"
 
+#include "core/gate_cookies.hpp"
+
 #include <charconv>
 
 namespace sluice::http {
-
-std::string gate_cookie(std::string_view event) {
-  return "__Host-sluice-" + std::string{event};
-}
 
 gate_seal::gate_seal(const key_ring& keys, std::uint32_t epoch) : epoch_{epoch} {
   for (const auto& key : keys.queue())
@@ -29,7 +27,7 @@ std::string gate_seal::sign(const gate_pass& p) {
 }
 
 std::string gate_seal::cookie(std::string_view event, const gate_pass& p) {
-  return gate_cookie(event) + '=' + sign(p) + "; Path=/; Secure; HttpOnly; SameSite=None";
+  return gate_cookie(event) + '=' + sign(p) + std::string{gate_cookie_attributes};
 }
 
 std::optional<gate_pass> gate_seal::verify(std::string_view text, event_number event) {

@@ -17,9 +17,6 @@ struct gate_pass {
   std::string device{}; // that claimed it, as the block list names it; must be empty below feature level 5
 };
 
-/// The name of an event's cookie. Browsers keep names with this prefix to one host, and to TLS.
-std::string gate_cookie(std::string_view event);
-
 /// Signs passes with the keys of queue tokens. Not thread-safe.
 class gate_seal {
 public:

@@ -2,6 +2,7 @@
 
 #include "codec/document.hpp"
 #include "gate/settings.hpp"
+#include "net/way_back.hpp"
 
 #include <iterator>
 #include <optional>
@@ -144,17 +145,8 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment) {
-  constexpr std::string_view plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~";
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string to;
   constexpr std::size_t longest = 2'000; // nodes take lines of 8 KiB, and an escaped byte is three
-  for (char c : h.target().size() <= longest ? h.target() : "/") {
-    auto byte = static_cast<unsigned char>(c);
-    if (plain.find(c) != std::string_view::npos)
-      to += c;
-    else
-      ((to += '%') += digits[byte / 16]) += digits[byte % 16];
-  }
+  auto to = http::percent_encoded(h.target().size() <= longest ? text_of(h.target()) : "/");
   web::response<web::string_body> r{web::status::found, 11};
   auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
   r.set(web::field::location, std::string{line_path} + "?event=" + std::string{event} + "&to=" + to + fragment);

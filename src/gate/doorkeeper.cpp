@@ -1,6 +1,7 @@
 #include "gate/doorkeeper.hpp"
 
 #include "codec/times.hpp"
+#include "core/gate_cookies.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "gate/node_replies.hpp"
@@ -52,7 +53,12 @@ node_client::question question_for(const access_request& request, web::verb meth
 /// The node gets none of the site's cookies.
 node_client::question check_for(const access_request& request, const std::string& token, bool may_enter) {
   auto q = question_for(request, web::verb::get, may_enter ? "/gate?enter=1" : "/gate");
-  set_for_node(q, "Cookie", pass_cookie_in(request.h, request.rule.event));
+  auto cookies = cookie_in(request.h, gate_cookie(request.rule.event));
+  if (auto probe = cookie_in(request.h, gate_probe_cookie(request.rule.event)); !probe.empty())
+    (cookies += cookies.empty() ? "" : "; ") += probe;
+  set_for_node(q, "Cookie", cookies);
+  for (const auto* name : {"Sec-Fetch-Site", "Sec-Fetch-Mode"})
+    set_for_node(q, name, request.h[name].substr(0, 100));
   set_for_node(q, "X-Queue-Token", token);
   return q;
 }
@@ -130,7 +136,7 @@ private:
 
   asio::awaitable<node_reply> join() {
     // A client that has returned a token will use its place, and a known user has only one.
-    may_abandon_ = place_.empty() && request_.h.count("X-User-Token") == 0;
+    may_abandon_ = name_.empty() || (place_.empty() && request_.h.count("X-User-Token") == 0);
     if (may_abandon_ && !memory_.reserve_place(client()))
       co_return node_reply::withheld;
     if (may_abandon_ && is_held())
@@ -207,8 +213,7 @@ private:
     pass.renewal = renewal_interval_in(response);
     if (has_claimed_) {
       pass.token = place_;
-    } else if (kind_ == client_kind::program &&
-               !pass.cookie.empty()) { // the check began its visit, or lets it share one
+    } else if (kind_ == client_kind::program && !pass.cookie.empty()) { // it has just entered, with or without a visit
       pass.token = text_of(response["X-Queue-Token"]);
       if (pass.token.empty())
         pass.token = random_gate_name();

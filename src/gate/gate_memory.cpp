@@ -99,6 +99,12 @@ bool gate_memory::begin(const std::string& key) {
   return begun_.add(hash, clock::now());
 }
 
+bool gate_memory::is_begun(const std::string& key) const {
+  auto hash = hash_for(key);
+  std::lock_guard lock{lock_};
+  return begun_.contains(hash, clock::now());
+}
+
 void gate_memory::forget(const std::string& key) {
   auto hash = hash_for(key);
   std::lock_guard lock{lock_};

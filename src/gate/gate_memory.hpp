@@ -46,6 +46,7 @@ public:
 
   /// False: a request with this key was forwarded before, or is being held.
   bool begin(const std::string& key);
+  bool is_begun(const std::string& key) const;
   /// The request was never forwarded.
   void forget(const std::string& key);
 

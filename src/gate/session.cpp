@@ -1,5 +1,6 @@
 #include "gate/session.hpp"
 
+#include "core/gate_cookies.hpp"
 #include "gate/answers.hpp"
 #include "gate/forwarder.hpp"
 #include "gate/head_rules.hpp"
@@ -21,7 +22,7 @@ constexpr std::chrono::seconds node_timeout{60}; // the page's long polls take h
 std::string visitor_of(const web::fields& h, const std::string& event, const std::string& otherwise) {
   if (auto token = token_in(h).text; !token.empty())
     return token;
-  auto cookie = pass_cookie_in(h, event);
+  auto cookie = cookie_in(h, gate_cookie(event));
   if (cookie.empty())
     return otherwise;
   auto pass = cookie.substr(cookie.find('=') + 1);
@@ -169,11 +170,16 @@ private:
     return true;
   }
 
-  /// A retry may show any token or cookie of the same ticket, or, after the visit, the token that this request gets.
+  /// A retry may show any token or cookie of the same ticket, or, after the visit, the token that this request gets. A
+  /// request that passes without a visit is known by its address, because its retry may come with a new visit.
   bool take_key_of_visit(upstream_request& e) {
-    if (e.key.empty() || e.pass.ticket.empty())
+    if (e.key.empty() || (e.pass.ticket.empty() && e.pass.cookie.empty()))
       return true;
-    return take_key(e, "ticket " + e.pass.ticket) && (e.pass.token.empty() || take_key(e, e.pass.token));
+    auto without_visit = "no visit " + e.client;
+    if (e.pass.ticket.empty())
+      return take_key(e, without_visit);
+    return !thread_.shared.memory.is_begun(e.key + '\n' + without_visit) && take_key(e, "ticket " + e.pass.ticket) &&
+           (e.pass.token.empty() || take_key(e, e.pass.token));
   }
 
   asio::awaitable<bool> write(said response, request_parser& in) { return client_.respond(std::move(response), in); }

@@ -16,12 +16,18 @@ public:
 
   explicit used_keys(std::size_t most) : most_{most} {}
 
-  /// False: the key is in use.
-  bool add(std::uint64_t key, clock::time_point now) {
+  bool contains(std::uint64_t key, clock::time_point now) const {
     constexpr std::chrono::hours kept{24};
     for (const auto* keys : {&young_, &old_})
       if (auto known = keys->find(key); known != keys->end() && now < known->second + kept)
-        return false;
+        return true;
+    return false;
+  }
+
+  /// False: the key is in use.
+  bool add(std::uint64_t key, clock::time_point now) {
+    if (contains(key, now))
+      return false;
     if (young_.size() >= most_)
       old_ = std::exchange(young_, {});
     young_[key] = now;

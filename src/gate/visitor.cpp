@@ -20,13 +20,12 @@ bool is_preflight(const head& h) {
          h.count(web::field::upgrade) == 0 && !has_body;
 }
 
-std::string pass_cookie_in(const web::fields& h, std::string_view event) {
-  auto name = "__Host-sluice-" + std::string{event} + '=';
+std::string cookie_in(const web::fields& h, const std::string& name) {
   auto all = joined(h, "Cookie", "; ");
   for (std::string_view rest = all; !rest.empty();) {
     rest.remove_prefix(std::min(rest.find_first_not_of("; "), rest.size()));
     auto cookie = rest.substr(0, rest.find(';'));
-    if (cookie.starts_with(name))
+    if (cookie.starts_with(name + '='))
       return std::string{cookie};
     rest.remove_prefix(cookie.size());
   }

@@ -14,7 +14,7 @@ client_kind kind_of_client(const head& h);
 /// A CORS preflight as browsers send it: without credentials, so it cannot show a pass, and without a body.
 bool is_preflight(const head& h);
 
-/// The event's pass as "NAME=VALUE"; empty if the request has none.
-std::string pass_cookie_in(const web::fields& h, std::string_view event);
+/// One cookie as "NAME=VALUE"; empty if the request does not have it.
+std::string cookie_in(const web::fields& h, const std::string& name);
 
 } // namespace sluice::gate

@@ -1,5 +1,6 @@
 #include "http/instant_entry.hpp"
 
+#include "core/gate_cookies.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
@@ -23,24 +24,29 @@ bool takes_unnamed_visitors(const call& c) {
   return (d.identity == anonymous || d.identity == trusted) && !is_buyers_page;
 }
 
-/// A new visit counts as a join, and must not avoid a challenge.
-bool passes_abuse_checks(bridge& b, call& c, const std::string& user) {
+bool is_challenged(bridge& b, const call& c, const std::string& user) {
   using policy = domain::challenge_policy;
-  if (b.filter().needs_challenge(c, policy::at_join, user) || b.filter().needs_challenge(c, policy::on_score, user))
-    return false;
+  return b.filter().needs_challenge(c, policy::at_join, user) || b.filter().needs_challenge(c, policy::on_score, user);
+}
+
+bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool counts) {
   auto fields = c.limit_fields; // `check` replaces them
-  bool passes = !b.filter().check(c, domain::limited_call::join, user);
+  bool passes = !b.filter().check(c, domain::limited_call::join, user, counts);
   c.limit_fields = std::move(fields);
   return passes;
 }
 
-/// Joins, waits briefly for the admission rate, and claims. Parallel requests of one client do this for the same user,
-/// and so get the same visit.
+/// An image or script in another site's page. Whoever sees it is not visiting this site.
+bool is_hot_link(const request& r) {
+  return r.fetch_site == "cross-site" && r.fetch_mode == "no-cors";
+}
+
+/// Joins, waits briefly for the admission rate, and claims.
 class entry_attempt : public std::enable_shared_from_this<entry_attempt> {
 public:
-  entry_attempt(bridge& b, call_ptr c, const newcomers::client& client, std::string user, bool is_first,
+  entry_attempt(bridge& b, call_ptr c, const newcomers::client& client, std::string user,
                 std::function<void(const instant_visit&)> done)
-      : bridge_{b}, call_{std::move(c)}, client_{client}, is_first_{is_first}, done_{std::move(done)} {
+      : bridge_{b}, call_{std::move(c)}, client_{client}, done_{std::move(done)} {
     joiner_.user = std::move(user);
   }
 
@@ -71,14 +77,15 @@ private:
                                  [self = shared_from_this()](const domain::reply& reply, log_index version) {
                                    if (const auto* visit = std::get_if<domain::visit_reply>(&reply))
                                      return self->finish(visit->ticket, version);
-                                   self->leave();
+                                   if (std::holds_alternative<domain::ticket_reply>(reply))
+                                     return self->leave();
+                                   self->give_up(); // an earlier request may have begun this visit
                                  });
   }
 
   void finish(ticket_number ticket, log_index version) {
-    call_->event->new_visitors().began(client_, {joiner_.user, ticket, version});
-    // A token also opens its user's holds and reservations, so requests that share the visit get only the pass.
-    done_({ticket, is_first_ ? routes::queue_token(bridge_, call_, joiner_, ticket) : std::string{}});
+    call_->event->new_visitors().settle(client_, joiner_.user, {ticket, version});
+    done_({true, ticket, routes::queue_token(bridge_, call_, joiner_, ticket)});
   }
 
   /// Nobody has this entry's token, so its turn would block a place until the claim window ends.
@@ -89,7 +96,7 @@ private:
 
   void give_up() {
     bridge_.filter().uncount(*call_);
-    call_->event->new_visitors().forget(client_, joiner_.user);
+    call_->event->new_visitors().settle(client_, joiner_.user, {});
     done_({});
   }
 
@@ -97,7 +104,6 @@ private:
   call_ptr call_;
   newcomers::client client_;
   routes::joiner joiner_;
-  bool is_first_; // of the requests that share the visit
   std::function<void(const instant_visit&)> done_;
 };
 
@@ -108,27 +114,35 @@ newcomers::client gate_client(const caller& who, const request& r) {
 }
 
 void enter_at_once(bridge& b, const call_ptr& c, const caller& who, std::function<void(const instant_visit&)> done) {
-  if (!takes_unnamed_visitors(*c))
-    return done({});
   auto& event = *c->event;
+  const auto& d = c->plan->definition();
+  auto probe = c->req.cookie_named(gate_probe_cookie(d.id));
+  // Only a value of the form that is given out: for a missing cookie, Caddy sends the same placeholder for everybody.
+  bool is_proven = probe.size() == 32 && probe.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+  auto user =
+      "v-" + (is_proven
+                  ? sha256_hex("probe/" + std::to_string(event.number().value) + '/' + std::string{probe}).substr(0, 32)
+                  : base32(random_bytes<15>()));
+  if (!takes_unnamed_visitors(*c) || is_challenged(b, *c, user) || !is_within_join_limits(b, *c, user, false))
+    return done({});
+  auto& table = event.new_visitors();
+  auto client = gate_client(who, c->req);
+  auto now = b.clock().steady();
+  if (is_hot_link(c->req))
+    return done({table.take_free_pass(client, d.admission.users_per_minute, now)});
+  if (is_proven && !table.reserve_proven(user, now))
+    return done({true});
   auto is_running = [&event](const newcomers::visit& v) {
     return event.with_board(
         [&](const serving_board& board) { return board.version() < v.claimed_in || board.is_inside(v.ticket); });
   };
-  auto client = gate_client(who, c->req);
-  auto new_user = "v-" + base32(random_bytes<15>());
-  auto visit = event.new_visitors().assign(client, new_user, c->plan->definition().admission.users_per_minute,
-                                           b.clock().steady(), is_running);
-  if (!visit)
-    return done({});
-  if (visit->ticket)
-    return done({visit->ticket});
-  bool is_first = visit->user == new_user;
-  if (is_first && !passes_abuse_checks(b, *c, new_user)) {
-    event.new_visitors().forget(client, new_user);
+  if (!is_proven && !table.reserve(client, user, now, is_running))
+    return done({table.take_free_pass(client, d.admission.users_per_minute, now), {}, {}, hex(random_bytes<16>())});
+  if (!is_within_join_limits(b, *c, user, true)) {
+    table.settle(client, user, {});
     return done({});
   }
-  std::make_shared<entry_attempt>(b, c, client, visit->user, is_first, std::move(done))->join();
+  std::make_shared<entry_attempt>(b, c, client, std::move(user), std::move(done))->join();
 }
 
 } // namespace sluice::http

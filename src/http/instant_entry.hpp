@@ -9,8 +9,10 @@
 namespace sluice::http {
 
 struct instant_visit {
-  ticket_number ticket{}; // none: the client must queue
-  std::string token{};    // the queue token; empty if the visit was begun for an earlier request
+  bool passes = false;    // false: the client must queue
+  ticket_number ticket{}; // none: it passes without a visit
+  std::string token{};    // the visit's queue token
+  std::string probe{};    // a value for its probe cookie, if it needs one
 };
 
 /// The client as `newcomers` and `pass_users` tell it from others.

@@ -47,6 +47,8 @@ struct request {
   std::string origin;           // the site whose page sends it
   std::string forwarded_uri;    // what a proxy that asks for leave was asked for
   std::string forwarded_method; // and with which method
+  std::string fetch_site;       // Sec-Fetch-Site
+  std::string fetch_mode;       // Sec-Fetch-Mode
   std::string forwarded_for;    // the addresses that proxies were called from
   std::string device;           // what a page calls the device it runs on
   std::string challenge;        // the answer to one

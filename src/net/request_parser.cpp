@@ -142,6 +142,10 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
     return assign(request_.queue_token, value);
   if (beast::iequals(name_text, "X-Forwarded-Method"))
     return assign(request_.forwarded_method, value);
+  if (beast::iequals(name_text, "Sec-Fetch-Site"))
+    return assign(request_.fetch_site, value);
+  if (beast::iequals(name_text, "Sec-Fetch-Mode"))
+    return assign(request_.fetch_mode, value);
   if (beast::iequals(name_text, "X-Forwarded-Uri"))
     return assign(request_.forwarded_uri, value);
   if (beast::iequals(name_text, "X-Forwarded-For")) { // several are one list

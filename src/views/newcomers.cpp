@@ -4,49 +4,66 @@
 
 namespace sluice::http {
 
-std::optional<newcomers::visit> newcomers::assign(const client& who, const std::string& new_user,
-                                                  std::uint32_t shares_per_minute, time_point now,
-                                                  const std::function<bool(const visit&)>& is_running) {
-  constexpr std::size_t networks_max = 50'000;
-  constexpr std::chrono::seconds begins_within{15}; // longer than a join and a claim can take
+namespace {
+
+constexpr std::size_t newcomers_max = 50'000;           // in each table; a full one starts afresh
+constexpr std::chrono::seconds visit_begins_within{15}; // longer than a join and a claim can take
+
+} // namespace
+
+bool newcomers::reserve(const client& who, const std::string& user, time_point now,
+                        const std::function<bool(const visit&)>& is_running) {
   std::lock_guard lock{lock_};
   erase_if(who.network,
-           [&](const slot& s) { return s.held.ticket ? !is_running(s.held) : now >= s.since + begins_within; });
-  if (slots_.size() >= networks_max) { // each client without cookies then takes one more visit
+           [&](const slot& s) { return s.held.ticket ? !is_running(s.held) : now >= s.since + visit_begins_within; });
+  if (slots_.size() >= newcomers_max) {
     slots_.clear();
     networks_.clear();
   }
   auto& slots = slots_[who.network];
-  auto own = std::find_if(slots.begin(), slots.end(), [&](const slot& s) { return s.agent == who.agent; });
-  if (own == slots.end() && slots.size() < visits_per_network_max) {
-    slots.push_back({who.agent, {new_user}, now});
-    return slots.back().held;
-  }
-  if (now >= minute_ends_) {
-    minute_ends_ = now + std::chrono::minutes{1};
-    shares_ = 0;
-  }
-  if (shares_ >= shares_per_minute)
-    return std::nullopt;
-  ++shares_;
-  return own == slots.end() ? slots[who.agent % slots.size()].held : own->held;
+  if (slots.size() >= visits_per_network_max ||
+      std::any_of(slots.begin(), slots.end(), [&](const slot& s) { return s.agent == who.agent; }))
+    return false;
+  slots.push_back({who.agent, user, {}, now});
+  return true;
 }
 
-void newcomers::began(const client& who, const visit& begun) {
+bool newcomers::reserve_proven(const std::string& user, time_point now) {
   std::lock_guard lock{lock_};
+  if (proven_.size() >= newcomers_max)
+    proven_.clear();
+  if (auto known = proven_.find(user); known != proven_.end() && now < known->second + visit_begins_within)
+    return false;
+  proven_[user] = now;
+  return true;
+}
+
+void newcomers::settle(const client& who, const std::string& user, const visit& begun) {
+  std::lock_guard lock{lock_};
+  proven_.erase(user);
+  if (!begun.ticket)
+    return erase_if(who.network, [&](const slot& s) { return s.user == user; });
   auto known = slots_.find(who.network);
   if (known == slots_.end())
     return;
   for (auto& s : known->second)
-    if (s.held.user == begun.user && !s.held.ticket) {
+    if (s.user == user) {
       s.held = begun;
       networks_[begun.ticket] = who.network;
     }
 }
 
-void newcomers::forget(const client& who, const std::string& user) {
+bool newcomers::take_free_pass(const client& who, std::uint32_t per_minute, time_point now) {
   std::lock_guard lock{lock_};
-  erase_if(who.network, [&](const slot& s) { return s.held.user == user; });
+  if (now >= minute_ends_ || free_passes_.size() >= newcomers_max) {
+    minute_ends_ = now + std::chrono::minutes{1};
+    free_passes_.clear();
+  }
+  auto& taken = free_passes_[who.network];
+  if (taken >= per_minute)
+    return false;
+  ++taken;
+  return true;
 }
 
 void newcomers::confirm(ticket_number ticket) {

@@ -1,8 +1,8 @@
-// Visits that the gate began for clients without a pass, until the pass comes back.
+// Decides whether a request without a pass begins a visit, or passes without one.
 //
-// A monitor or a crawler never returns its cookie, and looks like a new visitor every time. So a client's requests
-// without a pass share one visit until one request shows that visit's pass. The next request without a pass is then
-// somebody else's.
+// A monitor or a crawler never returns its cookie, and looks like a new visitor every time. So a client begins no second
+// visit until the pass of its first has come back. Until then its requests pass without a visit, and get a probe cookie:
+// whoever returns that is somebody who keeps cookies, and begins a visit of their own. No two clients get the same pass.
 #pragma once
 
 #include "core/ids.hpp"
@@ -13,7 +13,6 @@
 #include <functional>
 #include <map>
 #include <mutex>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,7 +23,7 @@ class newcomers {
 public:
   using time_point = std::chrono::steady_clock::time_point;
 
-  static constexpr std::size_t visits_per_network_max = 4;
+  static constexpr std::size_t visits_per_network_max = 4; // whose passes have not come back
 
   struct client {
     client_address network;
@@ -32,23 +31,28 @@ public:
   };
 
   struct visit {
-    std::string user;
-    ticket_number ticket{};   // none: the visit is being begun
+    ticket_number ticket{};   // none: it is being begun
     log_index claimed_in = 0; // the entry that began it
   };
 
-  /// The unconfirmed visit that the client shares, or a new one for `new_user`, for which the caller must call `began` or
-  /// `forget`. Empty: `shares_per_minute` requests have shared a visit in this minute, so this one must queue.
-  std::optional<visit> assign(const client& who, const std::string& new_user, std::uint32_t shares_per_minute,
-                              time_point now, const std::function<bool(const visit&)>& is_running);
-  void began(const client& who, const visit& begun);
-  void forget(const client& who, const std::string& user);
+  /// For a client that shows no cookie. True: it may begin a visit as `user`, and `settle` must follow.
+  bool reserve(const client& who, const std::string& user, time_point now,
+               const std::function<bool(const visit&)>& is_running);
+  /// For a client that returned a probe cookie, from which `user` follows. False: another of its requests is beginning that
+  /// visit. After true, `settle` must follow.
+  bool reserve_proven(const std::string& user, time_point now);
+  /// Without a ticket, no visit began.
+  void settle(const client& who, const std::string& user, const visit& begun);
   /// A request has shown this visit's pass or token.
   void confirm(ticket_number ticket);
+
+  /// Counts a request that passes without a visit. False: its network has had `per_minute` of them in this minute.
+  bool take_free_pass(const client& who, std::uint32_t per_minute, time_point now);
 
 private:
   struct slot {
     std::uint64_t agent = 0;
+    std::string user;
     visit held;
     time_point since{};
   };
@@ -59,8 +63,9 @@ private:
   std::mutex lock_;
   std::map<client_address, std::vector<slot>> slots_;
   std::map<ticket_number, client_address> networks_; // of the slots that have a ticket
+  std::map<std::string, time_point> proven_;         // users whose visit is being begun, and since when
   time_point minute_ends_{};
-  std::uint32_t shares_ = 0; // in that minute
+  std::map<client_address, std::uint32_t> free_passes_; // in that minute
 };
 
 } // namespace sluice::http

@@ -42,11 +42,15 @@ class Page(http.server.BaseHTTPRequestHandler):
         body = f"the shop: {self.command} {self.path} {got.decode()}".encode()
         self.send_response(200)
         self.send_header("Content-Type", "text/html")
+        if self.command == "OPTIONS":  # a site that takes it for any other request
+            self.send_header("Set-Cookie", "session=1")
+            self.send_header("Location", "/secret")
+            self.send_header("Access-Control-Allow-Origin", "*")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
 
-    do_GET = do_POST = answer
+    do_GET = do_POST = do_OPTIONS = answer
 
     def log_message(self, *_):
         pass
@@ -236,6 +240,39 @@ class Gate(Case):
             told = visitor.open("/thanks")
             self.assertEqual((told.status, told.headers["Set-Cookie"], told.headers["Cache-Control"]), (200, None, None))
         self.assertEqual(len(tickets), len(self.running))
+
+    def test_a_second_browser_at_one_address_and_a_hot_link(self):
+        self.put(maxActiveUsers=20)
+        Visitor(self.running[0]).open()  # its cookie never comes back
+        for visitor in self.each():
+            told = visitor.open(**{"Sec-Fetch-Site": "cross-site", "Sec-Fetch-Mode": "no-cors"})
+            self.assertEqual((told.status, told.headers["Set-Cookie"]), (200, None))
+        for visitor in self.each():
+            Visitor(visitor.node).open(**{"User-Agent": "campus"})
+            for cookies in (["__Host-sluice_probe-shop"], ["__Host-sluice_probe-shop", "__Host-sluice-shop"]):
+                told = visitor.open(**{"User-Agent": "campus"})
+                visitor.keep(told)
+                self.assertEqual((told.status, list(visitor.cookies)), (200, cookies))
+
+    def test_only_a_real_preflight_passes_and_gets_no_session(self):
+        self.node.act("shop", "pause")
+        preflight = {"Accept": "*/*", "Origin": "https://www.shop.example", "Access-Control-Request-Method": "PUT", "Sec-Fetch-Site": "same-site"}
+        for visitor in self.each():
+            told = visitor.open("/", "OPTIONS", **preflight)
+            self.assertEqual([told.status] + [told.headers[name] for name in ("Access-Control-Allow-Origin", "Set-Cookie", "Location")],
+                             [200, "*", None, None])
+            if visitor.node.program in ("sluiced", "caddy"):
+                self.assertEqual(told.body, b"")
+            without_origin = {name: value for name, value in preflight.items() if name != "Origin"}
+            for body, fields in ((b"buy=1", preflight), (None, {**preflight, "Cookie": "session=1"}), (None, without_origin)):
+                self.assertIn(visitor.open("/", "OPTIONS", body, **fields).status, (401, 429), (visitor.node.program, body, fields))
+
+    def test_a_published_pass_is_refused_without_a_redirect(self):
+        self.put(maxActiveUsers=20)
+        for visitor in self.each():
+            visitor.join()
+            visitor.claim()
+            self.assertEqual([visitor.open(**{"User-Agent": f"client {n}"}).status for n in range(9)], [200] * 8 + [403], visitor.node.program)
 
     def test_a_form_that_is_not_forwarded_does_not_look_delivered(self):
         self.node.act("shop", "pause")

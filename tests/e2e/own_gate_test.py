@@ -357,6 +357,17 @@ class Deciding(OwnGateCase):
         for _ in range(6):  # requests that were held in vain count too
             client.get("/", Prefer="wait=1", X_Forwarded_For="203.0.113.1")
         self.assertEqual(self.node.stats("shop")["waitingUsers"], 9)
+        for junk in ({"X_Queue_Token": "x"}, {"X_User_Token": "x"}):
+            client.get("/", **junk)
+        self.assertEqual(self.node.stats("shop")["waitingUsers"], 9)
+
+    def test_a_request_that_passed_without_a_visit_is_not_forwarded_twice(self):
+        self.put(admission={"maxActiveUsers": 10})
+        self.program("any")()
+        order = self.program("any", Prefer="wait=20", Idempotency_Key="once")
+        first = order("POST", "/once", b"a")
+        self.assertEqual((first.status, first.headers["X-Queue-Token"][:5]), (201, "gate-"))
+        self.assertEqual(order("POST", "/once", b"a", X_Queue_Token=first.headers["X-Queue-Token"]).status, 409)
 
     def test_a_request_that_cannot_be_held_passes_while_there_is_room(self):
         self.put(admission={"maxActiveUsers": 10})

@@ -43,8 +43,8 @@ TEST_CASE("visitor: a preflight carries nothing that the site could act on", "[g
 TEST_CASE("visitor: the pass is found by its whole name", "[gate]") {
   auto h = head_with({{"Cookie", "x__Host-sluice-shop=1; a=__Host-sluice-shop=2"},
                       {"Cookie", "__Host-sluice-shop2=3;__Host-sluice-shop=4; b=5"}});
-  CHECK(pass_cookie_in(h, "shop") == "__Host-sluice-shop=4");
-  CHECK(pass_cookie_in(h, "sho").empty());
+  CHECK(cookie_in(h, "__Host-sluice-shop") == "__Host-sluice-shop=4");
+  CHECK(cookie_in(h, "__Host-sluice-sho").empty());
 }
 
 TEST_CASE("verdict: a response with a pass is private, and any other stays as it is", "[gate]") {

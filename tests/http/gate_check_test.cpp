@@ -5,6 +5,8 @@
 
 #include <catch2/catch.hpp>
 
+#include <set>
+
 namespace gate_check_test {
 
 using namespace sluice;
@@ -99,6 +101,39 @@ TEST_CASE_METHOD(gated_site, "gate check: a client without cookies neither fills
   CHECK(check(from(1)).status == 401);
 }
 
+TEST_CASE_METHOD(gated_site, "gate check: people behind one address each get their own visit, up to the cap",
+                 "[http][gate]") {
+  put(R"("maxActiveUsers":6)");
+  std::vector<http_response> first_pages;
+  first_pages.reserve(10);
+  for (int person = 0; person < 10; ++person)
+    first_pages.push_back(check(from(1)));
+  std::multiset<std::string> tickets;
+  for (const auto& page : first_pages) {
+    REQUIRE(page.status == 204);
+    auto image = node.begin("GET", base + "/gate?enter=1", {}, {}, from(1, pass_in(page)));
+    auto next = check(from(1, pass_in(page)));
+    auto ticket = image->response().value().field("X-Queue-Ticket");
+    tickets.insert(ticket);
+    if (tickets.size() < 6) // with the last place taken, a request that lacks the new pass must queue
+      CHECK(next.status == 204);
+  }
+  CHECK(tickets == std::multiset<std::string>{"", "", "", "", "1", "2", "3", "4", "5", "6"});
+  CHECK(users("/activeUsers") == 6);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a hot-linked image takes no place, and passes only while there is room",
+                 "[http][gate]") {
+  put(R"("maxActiveUsers":1)");
+  const header_fields hot_link{{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Mode", "no-cors"}};
+  auto image = check(from(1, hot_link));
+  CHECK(image.status == 204);
+  CHECK(image.field("Set-Cookie").empty());
+  CHECK(check(from(2, {{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Mode", "navigate"}})).field("X-Queue-Ticket") ==
+        "1");
+  CHECK(check(from(1, hot_link)).status == 401);
+}
+
 TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the event's rules", "[http][gate]") {
   SECTION("everybody queues") {
     put(R"("mode":"always")");
@@ -111,7 +146,9 @@ TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the ev
   }
   SECTION("a limit on joins") {
     put({}, R"("identity":"anonymous","limits":[{"call":"join","per":"address","most":1,"seconds":600}])");
-    REQUIRE(check(from(1, pass_in(check(from(1))))).status == 204);
+    auto first = check(from(1));
+    if (GENERATE(false, true)) // otherwise the next request could pass without a visit
+      REQUIRE(check(from(1, pass_in(first))).status == 204);
   }
   SECTION("a pause, even without a queue") {
     put(GENERATE(R"("mode":"auto")", R"("mode":"off")"));

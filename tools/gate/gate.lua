@@ -1,6 +1,9 @@
--- For haproxy.cfg: asks a Sluice node whether a request may pass. Sets txn.gate to the status, and txn.gate_cookie to the
--- cookie of a visit that has just begun.
-local forwarded = { "accept", "accept-language", "authorization", "cookie", "user-agent", "x-queue-token", "x-forwarded-for" }
+-- For haproxy.cfg: asks a Sluice node whether a request may pass. Sets txn.gate to the status, txn.gate_cookie to a new
+-- visitor's cookie, and txn.gate_refusal if queueing would not help.
+local forwarded = {
+  "accept", "accept-language", "authorization", "cookie", "sec-fetch-mode", "sec-fetch-site", "user-agent", "x-queue-token",
+  "x-forwarded-for",
+}
 
 core.register_action("gate", { "http-req" }, function(txn, url)
   local asked = txn.http:req_get_headers()
@@ -16,5 +19,9 @@ core.register_action("gate", { "http-req" }, function(txn, url)
   local cookie = answer and answer.headers and answer.headers["set-cookie"]
   if cookie then
     txn:set_var("txn.gate_cookie", cookie[0])
+  end
+  local refusal = answer and answer.headers and answer.headers["x-gate-refusal"]
+  if refusal then
+    txn:set_var("txn.gate_refusal", refusal[0])
   end
 end, 1)

@@ -1,5 +1,6 @@
 // The gate check: a site's proxy asks here, for every request, whether its sender may pass.
 #include "auth/gate_pass.hpp"
+#include "core/gate_cookies.hpp"
 #include "core/hash.hpp"
 #include "http/gate_cookie.hpp"
 #include "http/instant_entry.hpp"
@@ -123,6 +124,7 @@ void admit_visitor(bridge& b, const call_ptr& c, const caller& who, ticket_numbe
     // Not a redirect: the waiting page would claim the same visit, and send the visitor back here.
     auto r = problem(errc::forbidden, "too many clients use this visit at once; each must join the queue by itself",
                      c->request_id, c->req.path);
+    r.field("X-Gate-Refusal", "overshared");
     return b.answer(c, std::move(r));
   }
   c->event->new_visitors().confirm(visit);
@@ -131,13 +133,18 @@ void admit_visitor(bridge& b, const call_ptr& c, const caller& who, ticket_numbe
 
 void admit_newcomer(bridge& b, const call_ptr& c, const caller& who) {
   enter_at_once(b, c, who, [&b, c](const instant_visit& visit) {
-    if (!visit.ticket)
+    if (!visit.passes)
       return send_to_queue(b, c, true);
-    auto r = use_visit(c, visit.ticket);
-    give_gate_pass(b, c, visit.ticket, r);
-    r.field("X-Gate-Cache-Control", "private, no-cache");
-    if (!visit.token.empty())
+    auto r = visit.ticket ? use_visit(c, visit.ticket) : gate_approval({});
+    if (visit.ticket) {
+      give_gate_pass(b, c, visit.ticket, r);
       r.field("X-Queue-Token", visit.token);
+    } else if (!visit.probe.empty()) {
+      r.field("Set-Cookie",
+              gate_probe_cookie(c->plan->definition().id) + '=' + visit.probe + std::string{gate_cookie_attributes});
+    }
+    if (visit.ticket || !visit.probe.empty())
+      r.field("X-Gate-Cache-Control", "private, no-cache");
     b.answer(c, std::move(r));
   });
 }
