@@ -43,11 +43,12 @@ void set_curl_defaults(CURL* handle, const std::string& url, const char* protoco
 void set_curl_proxy(CURL* handle, const std::string& proxy, const std::string& login) {
   curl_easy_setopt(handle, CURLOPT_PROXY, proxy.c_str());
   curl_easy_setopt(handle, CURLOPT_NOPROXY, ""); // overrides the environment's no_proxy
-  if (auto colon = login.find(':'); colon != std::string::npos) {
-    // CURLOPT_PROXYUSERPWD would percent-decode the password. libcurl copies both strings.
-    curl_easy_setopt(handle, CURLOPT_PROXYUSERNAME, login.substr(0, colon).c_str());
-    curl_easy_setopt(handle, CURLOPT_PROXYPASSWORD, login.substr(colon + 1).c_str());
-  }
+  // libcurl percent-decodes the login; version 7 does so with CURLOPT_PROXYPASSWORD too. It copies the string.
+  std::string encoded;
+  for (char c : login)
+    (encoded += c) += c == '%' ? "25" : "";
+  if (!login.empty())
+    curl_easy_setopt(handle, CURLOPT_PROXYUSERPWD, encoded.c_str());
 }
 
 void allow_curl_ca_cache(CURL* handle) {

@@ -360,6 +360,7 @@ class Walk(Running):
         self.ask("DELETE", member, 204, token=key)
         self.ask("GET", "/admin/v1/deadletters", 200, token=key)
         self.ask("POST", "/admin/v1/deadletters", 200, {"action": "discard", "all": True}, key)
+        self.ask("GET", "/admin/v1/webhooks/webhook/skipped", 200, token=key)
         for action in ("pause", "resume"):
             self.ask("POST", "/admin/v1/webhooks/webhook/actions/" + action, 204, {}, key)
         for noun in ("consumer", "webhook"):

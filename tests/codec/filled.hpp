@@ -77,7 +77,7 @@ private:
   }
 
   std::uint32_t number(const field& f) {
-    auto known = numbers.find(f.name());
+    auto known = numbers.find(numbers.contains(f.full_name()) ? f.full_name() : f.name());
     ++count_;
     return known != numbers.end() ? known->second : static_cast<std::uint32_t>(count_);
   }
@@ -99,7 +99,8 @@ private:
       {"method", 1},   {"mode", 2},         {"move", 3},           {"outcome", 3},        {"payment", 3},
       {"phase", 4},    {"raffle_stage", 1}, {"role", 2},           {"state", 2},          {"step", 2},
       {"why", 10},     {"notices", 2},      {"warm_up", 1},        {"history", 3},        {"source", 2},
-      {"dispute", 1},  {"fault", 4},        {"checkout_stage", 3}, {"state_before", 3},   {"checkout_seconds", 90}};
+      {"dispute", 1},  {"fault", 4},        {"checkout_stage", 3}, {"state_before", 3},   {"checkout_seconds", 90},
+      {"sluice.proto.FactOutcome.kind", 2}};
   inline static const std::set<std::string> once{"confirmed"};
 
   int alternative_;
