@@ -2,8 +2,8 @@
 #pragma once
 
 #include "auth/tokens.hpp"
-#include "net/connection.hpp"
 #include "core/clock_source.hpp"
+#include "net/connection.hpp"
 #include "views/read_models.hpp"
 
 #include <memory>

@@ -93,14 +93,37 @@ private:
   }
 
   /// Enumerators, and numbers that name an element of a list of two.
-  inline static const std::map<std::string, std::uint32_t> numbers{
-      {"action", 2},   {"call", 3},         {"challenge", 1},      {"gate_when_down", 1}, {"per", 4},
-      {"category", 1}, {"first_state", 2},  {"gate", 2},           {"identity", 1},       {"keys", 1},
-      {"method", 1},   {"mode", 2},         {"move", 3},           {"outcome", 3},        {"payment", 3},
-      {"phase", 4},    {"raffle_stage", 1}, {"role", 2},           {"state", 2},          {"step", 2},
-      {"why", 10},     {"notices", 2},      {"warm_up", 1},        {"history", 3},        {"source", 2},
-      {"dispute", 1},  {"fault", 4},        {"checkout_stage", 3}, {"state_before", 3},   {"checkout_seconds", 90},
-      {"sluice.proto.FactOutcome.kind", 2}};
+  inline static const std::map<std::string, std::uint32_t> numbers{{"action", 2},
+                                                                   {"call", 3},
+                                                                   {"challenge", 1},
+                                                                   {"gate_when_down", 1},
+                                                                   {"per", 4},
+                                                                   {"category", 1},
+                                                                   {"first_state", 2},
+                                                                   {"gate", 2},
+                                                                   {"identity", 1},
+                                                                   {"keys", 1},
+                                                                   {"method", 1},
+                                                                   {"mode", 2},
+                                                                   {"move", 3},
+                                                                   {"outcome", 3},
+                                                                   {"payment", 3},
+                                                                   {"phase", 4},
+                                                                   {"raffle_stage", 1},
+                                                                   {"role", 2},
+                                                                   {"state", 2},
+                                                                   {"step", 2},
+                                                                   {"why", 10},
+                                                                   {"notices", 2},
+                                                                   {"warm_up", 1},
+                                                                   {"history", 3},
+                                                                   {"source", 2},
+                                                                   {"dispute", 1},
+                                                                   {"fault", 4},
+                                                                   {"checkout_stage", 3},
+                                                                   {"state_before", 3},
+                                                                   {"checkout_seconds", 90},
+                                                                   {"sluice.proto.FactOutcome.kind", 2}};
   inline static const std::set<std::string> once{"confirmed"};
 
   int alternative_;

@@ -141,8 +141,9 @@ void check_token(std::string_view input) {
 
 std::vector<std::string> token_samples() {
   auto samples = issuer().issued;
-  samples.emplace_back(R"({"keys":[{"kty":"RSA","n":"sXch","e":"AQAB"},{"kty":"EC","crv":"P-256","x":"AA","y":"AQ"},)"
-                       R"({"kty":"OKP","crv":"Ed25519","kid":"a","x":"GrxgKQRapSoSRiDBWhNuvKpVGsUY3Ae7ZHKCd8L5Gks"}]})");
+  samples.emplace_back(
+      R"({"keys":[{"kty":"RSA","n":"sXch","e":"AQAB"},{"kty":"EC","crv":"P-256","x":"AA","y":"AQ"},)"
+      R"({"kty":"OKP","crv":"Ed25519","kid":"a","x":"GrxgKQRapSoSRiDBWhNuvKpVGsUY3Ae7ZHKCd8L5Gks"}]})");
   return samples;
 }
 

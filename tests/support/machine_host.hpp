@@ -4,8 +4,8 @@
 #include "actors/entity_shell.hpp"
 #include "actors/router.hpp"
 #include "codec/message.hpp"
-#include "domain/feature_level.hpp"
 #include "core/clock_source.hpp"
+#include "domain/feature_level.hpp"
 
 #include <deque>
 #include <functional>

@@ -149,16 +149,19 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
       ->type_name("FILE")
       ->capture_default_str();
   plan->add_option("--id", o.id, "Event ID (default: derived from the event name)")->check(is_id)->type_name("ID");
-  plan->add_option("--name", o.name, "Event name (default: the name in the plan, or the file's name)")->type_name("TEXT");
+  plan->add_option("--name", o.name, "Event name (default: the name in the plan, or the file's name)")
+      ->type_name("TEXT");
   plan->add_option("--venue", o.venue, "Venue name")->type_name("TEXT");
   plan->add_option("--starts-at", a.plan.starts_at,
                    "Start time of the event (default: a placeholder to edit in the file)")
       ->type_name("TIME");
   plan->add_option("--time-zone", o.time_zone, "IANA time zone name")->type_name("ZONE")->capture_default_str();
   plan->add_option("--currency", o.currency, "ISO 4217 currency code")->type_name("CODE")->capture_default_str();
-  plan->add_option("--price", a.plan.prices, "Price of a category: 'Stalls=49.90', or 'Stalls=4990' in minor units; repeatable")
+  plan->add_option("--price", a.plan.prices,
+                   "Price of a category: 'Stalls=49.90', or 'Stalls=4990' in minor units; repeatable")
       ->type_name("CATEGORY=AMOUNT");
-  plan->add_option("--default-price", a.plan.default_price, "Price of categories that have none: 19.50, or 1950 in minor units")
+  plan->add_option("--default-price", a.plan.default_price,
+                   "Price of categories that have none: 19.50, or 1950 in minor units")
       ->type_name("AMOUNT");
   auto* ids_from = plan->add_option("--ids-from", a.plan.ids_from,
                                     "Keep the ids and blocks of this event file (default: those of the event on the "

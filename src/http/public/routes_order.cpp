@@ -14,7 +14,9 @@ namespace {
 /// Whether the event's queue order can be checked. False: the call was answered.
 bool shows_order(bridge& b, const call_ptr& c) {
   // Taking the raffle out of the file must not hide what became of it.
-  auto had_raffle = [](const serving_board& board) { return board.figures().raffle.entrants || board.figures().raffle_was_closed; };
+  auto had_raffle = [](const serving_board& board) {
+    return board.figures().raffle.entrants || board.figures().raffle_was_closed;
+  };
   if (c->plan->definition().shows_order() || c->event->with_board(had_raffle))
     return true;
   b.fail(c, errc::not_found,
