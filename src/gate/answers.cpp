@@ -34,9 +34,9 @@ constexpr words all_words[] = {
      "사이트가 제때 응답하지 않았지만 보내신 내용은 전달되었을 수 있습니다. 순서는 유지됩니다. 다시 보내기 전에 먼저 확인해 주세요.",
      true},
     {web::status::forbidden, "NOT_ADMITTED",
-     "Your visit has ended, so what you sent was not passed on. Open the site in a new window, and take a place in the line "
+     "You have not been admitted, or your visit has ended, so what you sent was not passed on. Open the site in a new window, and take a place in the line "
      "there. When you are in, come back to this one, go back a page, and send it again.",
-     "방문 시간이 끝나 보내신 내용이 전달되지 않았습니다. 새 창에서 사이트를 열고 다시 줄을 서 주세요. 입장한 뒤 이 창에서 뒤로 "
+     "아직 입장하지 않았거나 방문 시간이 끝나 보내신 내용이 전달되지 않았습니다. 새 창에서 사이트를 열고 줄을 서 주세요. 입장한 뒤 이 창에서 뒤로 "
      "가서 다시 보내면 됩니다.",
      false},
     {web::status::service_unavailable, "NODE_NOT_READY",

@@ -320,7 +320,7 @@ class Waiting(OwnGateCase):
         self.program("first")()
         told = self.program("late", **BROWSER)("POST", "/order", b"a=b")
         self.assertEqual((told.status, told.headers["Content-Type"]), (403, "text/html; charset=utf-8"))
-        self.assertIn(b"Your visit has ended", told.body)
+        self.assertIn(b"your visit has ended", told.body)
 
     def test_a_program_that_sends_much_hears_its_place(self):
         self.program("first")()

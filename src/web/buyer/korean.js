@@ -23,7 +23,7 @@ export const korean = {
   'Back to your place in line': '내 대기 순서로 돌아가기',
   Booking: '예매',
   'Bookings for this event cannot be cancelled.': '이 행사는 예매 후 취소할 수 없습니다.',
-  'Call me when it is my turn': '내 차례가 되면 알려 주기',
+  'Alert me when it is my turn': '내 차례가 되면 알려 주기',
   'Cancel payment': '결제 취소',
   'Cancel this booking': '예매 취소',
   'Cancel this booking?': '이 예매를 취소할까요?',
