@@ -62,7 +62,8 @@ challenge_provider::verdict challenge_provider::verdict_in(const std::string& bo
       return solved;
     if (auto now = steady_ms(); now >= next_hostname_warning_) {
       next_hostname_warning_ = now + std::chrono::milliseconds{pause}.count();
-      settings_.warn("challenge.other-hostname hostname=" + percent_encoded(host) +
+      std::erase_if(host, [](char c) { return c <= ' ' || c > '~'; });
+      settings_.warn("challenge.other-hostname hostname=" + host +
                      ": a CAPTCHA was solved on this host; if the host is yours, add it to --challenge-hostname");
     }
     return elsewhere;

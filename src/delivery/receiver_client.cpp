@@ -112,7 +112,7 @@ receiver_client::receiver_client(outbound_settings settings)
     : settings_{std::move(settings)}, client_{4 * requests_max, receiver_connections_kept} {}
 
 void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                           const http::feed_line& line, std::uint64_t group, callback done) {
+                           const http::feed_line& line, std::uint64_t group, const callback& done) {
   auto route = route_to(terms.url, settings_);
   auto routed = [&](auto request) {
     request.url = terms.url;

@@ -30,7 +30,7 @@ public:
 
   /// Never blocks. Calls `done` once, on any thread, unless the client stops.
   void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const http::feed_line& line,
-            std::uint64_t group, callback done);
+            std::uint64_t group, const callback& done);
 
   void cancel(std::uint64_t group) { client_.cancel(group); }
 

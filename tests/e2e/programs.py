@@ -124,7 +124,10 @@ class Program:
             self.kill()
 
     def pause(self):
+        """Returns once all threads have stopped. On a busy machine, some go on answering for a while after the signal."""
         self.process.send_signal(signal.SIGSTOP)
+        wait_for(lambda: self.process.poll() is not None or os.waitid(os.P_PID, self.process.pid, os.WSTOPPED | os.WNOHANG | os.WNOWAIT),
+                 20, "the program has stopped", 0.001)
 
     def resume(self):
         self.process.send_signal(signal.SIGCONT)
