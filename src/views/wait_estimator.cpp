@@ -186,7 +186,7 @@ wait_estimate wait_estimator::compute(const queue_place& place, double delay) co
   auto turns = demand_until(place, 0, 0, likely).turns;
   wait_estimate wait;
   wait.min_seconds = whole_seconds(delay + least);
-  wait.max_seconds = whole_seconds(std::ceil(delay + most));
+  wait.max_seconds = whole_seconds(std::ceil(delay + std::min(most, longest_wait)));
   wait.likely_seconds = whole_seconds(std::round(delay + likely_time));
   wait.soonest_seconds = whole_seconds(delay + turns * 60 / std::max(settings_.users_per_minute, 1u));
   if (may_sell_out(demand_until(place, delay, likely_time, likely).turns, likely_time))

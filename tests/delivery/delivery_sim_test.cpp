@@ -23,7 +23,7 @@ TEST_CASE("delivery simulation: failing recipients delay nobody, and nothing is 
   for (std::uint64_t seed = 0; seed < seed_count(12); ++seed) {
     auto got = delivery_sim::run(seed, weather::calm);
     INFO("seed " << seed << ": " << got.detail);
-    REQUIRE(got.checker == "");
+    REQUIRE_THAT(got.checker, Catch::Equals(""));
     REQUIRE(got.duplicates == 0);
   }
 }
@@ -34,7 +34,7 @@ TEST_CASE("delivery simulation: outages, crashes and two senders break no promis
   for (std::uint64_t seed = 0; seed < seed_count(36); ++seed) {
     auto got = delivery_sim::run(seed, weather::stormy);
     INFO("seed " << seed << ": " << got.detail);
-    REQUIRE(got.checker == "");
+    REQUIRE_THAT(got.checker, Catch::Equals(""));
     duplicates += got.duplicates;
     skipped += got.skipped;
   }
@@ -46,7 +46,7 @@ TEST_CASE("delivery simulation: 1 000 notices a virtual second pass a recipient 
           "[delivery][sim]") {
   auto got = delivery_sim::run(GENERATE(0u, 1u), weather::flood); // at feature levels 4 and 5
   INFO(got.detail);
-  REQUIRE(got.checker == "");
+  REQUIRE_THAT(got.checker, Catch::Equals(""));
   CHECK(got.delivered == 7'000);
   CHECK(got.last_delivery_ms <= 7'000);
 }

@@ -193,17 +193,18 @@ TEST_CASE("seat_list: units, currencies and computed prices", "[tools][seats]") 
 
 TEST_CASE("seat_list: only known forms become seats", "[tools][seats]") {
   const std::string head = "Block;Row;Seat\nA;1;99\n";
+  auto list_with = [&](const std::string& seat) { return head + "A;1;" + seat; };
   for (std::string seat : {"12", "12a", "B", "AA", "가", "Box 4", "W-12", "R1S2", "3번", "12 bis"}) {
     CAPTURE(seat);
-    CHECK_THAT(seats_in(head + "A;1;" + seat), Catch::EndsWith("A/1/" + seat + " Standard\n"));
+    CHECK_THAT(seats_in(list_with(seat)), Catch::EndsWith("A/1/" + seat + " Standard\n"));
   }
   for (std::string seat :
        {"-",     "–",      "?",     "x",      "TBD",     "n/a",        "tbc 1",    "미정",    "#REF!",
         "-1",    "1.5",    "1/2",   "Jan-01", "02. Jan", "2030-01-02", "1/2/30",   "1월 2일", "46024",
         "1E+05", "A1-B10", "A1-10", "A-F",    "10-1",    "1-99999999", "20 seats", "12?",     "Aisle"}) {
     CAPTURE(seat);
-    CHECK_THAT(seats_in(head + "A;1;" + seat), Catch::StartsWith("3 has ") && Catch::Contains("'" + seat + "'"));
-    CHECK_THAT(seats_in(head + "A;1;" + seat, {"EUR", {}, true}), Catch::EndsWith("A/1/" + seat + " Standard\n"));
+    CHECK_THAT(seats_in(list_with(seat)), Catch::StartsWith("3 has ") && Catch::Contains("'" + seat + "'"));
+    CHECK_THAT(seats_in(list_with(seat), {"EUR", {}, true}), Catch::EndsWith("A/1/" + seat + " Standard\n"));
   }
   for (std::string line : {"A;TBD;1", "A;1-Feb;1", "A;A-C;1", "A;1.00E+05;1", "?;1;1"})
     CHECK_THAT(seats_in(head + line), Catch::StartsWith("3 has the "));
