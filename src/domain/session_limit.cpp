@@ -170,9 +170,9 @@ void session::tell_demand(const moment& at, effects& out) {
     return;
   auto& visit = *state_.admission;
   // A payment can outlast its visit, and return its hold if it fails. Neither buys anything for the next visit's party.
-  auto is_own = [&](const hold_id& id) {
-    return at.now.level < queue_rules_level || !id.queue_entry() || id.queue_entry() == visit.ticket;
-  };
+  // The holds of a party's visit from feature level 4 may have ids that name no queue entry.
+  bool is_older = at.now.level < queue_rules_level || (visit.members.empty() && visit.terms.others > 0);
+  auto is_own = [&](const hold_id& id) { return is_older || !id.queue_entry() || id.queue_entry() == visit.ticket; };
   bool holds = std::any_of(state_.holds.begin(), state_.holds.end(), [&](const auto& h) { return is_own(h.first); });
   bool has_paid = false;
   for (const auto& [id, r] : state_.reservations) {
