@@ -3,6 +3,7 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/definition/sale_settings.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -316,11 +317,13 @@ struct event_summary {
   std::string time_zone;
   bool removed = false;
   std::string by = {}; // who removed it
+  series_link series = {};
 
   static constexpr std::uint32_t wire_number = 42;
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.slug)(3, m.name)(4, m.venue)(5, m.starts_at)(6, m.time_zone)(7, m.removed)(8, m.by);
+    f.unless(series_link{}, 80, m.series);
   }
 
   friend bool operator==(const event_summary&, const event_summary&) = default;

@@ -6,6 +6,8 @@
 #include "core/time.hpp"
 #include "domain/call_limit.hpp"
 #include "domain/cancel_policy.hpp"
+#include "domain/definition/sale_settings.hpp"
+#include "domain/definition/time_slot.hpp"
 #include "domain/identity_provider.hpp"
 #include "domain/payment_types.hpp"
 #include "domain/settings.hpp"
@@ -215,8 +217,17 @@ struct category_definition {
   std::string id;
   std::string name;
   std::int64_t price = 0; // minor units; 0 .. 10^12
+  // Since `sale_settings_level`.
+  std::uint32_t limit_per_user = 0;       // 0: no limit of its own
+  std::vector<std::string> eligible = {}; // buyer groups, of which a buyer needs one; empty: everybody
+  bool waiting_list = false;
+  bool lists_ticket_types = false; // only `ticket_types` are sold here, which may be none
+  std::vector<std::string> ticket_types = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.price); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.id)(2, m.name)(3, m.price);
+    f(80, m.limit_per_user)(81, m.eligible)(82, m.waiting_list)(83, m.lists_ticket_types)(84, m.ticket_types);
+  }
 
   friend bool operator==(const category_definition&, const category_definition&) = default;
 };
@@ -225,8 +236,14 @@ struct seat_definition {
   std::string id;             // unique in the event
   std::string number;         // as printed
   std::uint32_t category = 0; // index into the event's categories
+  // Since `sale_settings_level`.
+  seat_kind kind = seat_kind::standard;
+  bool aisle_after = false;   // an aisle separates it from the next seat of its row
+  std::uint32_t off_sale = 0; // 1 + index into the event's `off_sale`; 0: on sale
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.number)(3, m.category); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.id)(2, m.number)(3, m.category)(80, m.kind)(81, m.aisle_after)(82, m.off_sale);
+  }
 
   friend bool operator==(const seat_definition&, const seat_definition&) = default;
 };
@@ -267,9 +284,21 @@ struct area_definition {
   std::string id; // unique among the event's blocks and areas
   std::string name;
   std::uint32_t category = 0;
-  std::uint32_t capacity = 0; // 1 .. 10 000 000
+  std::uint32_t capacity = 0; // up to 10 000 000; 0 only since `sale_settings_level`
+  // Since `sale_settings_level`.
+  std::uint32_t limit_per_user = 0;     // 0: no limit of its own
+  std::vector<std::string> groups = {}; // ids of the event's `groups`
+  std::uint32_t credits = 0;            // per place, counted against `credits_per_user`
+  std::vector<time_slot> slots = {};
+  std::vector<std::string> eligible = {}; // buyer groups, of which a buyer needs one; empty: everybody
+  bool waiting_list = false;
+  bool cancelled = false; // no longer sold, and no longer counted against its buyers' rules
+  std::string description = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.category)(4, m.capacity); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.id)(2, m.name)(3, m.category)(4, m.capacity)(80, m.limit_per_user)(81, m.groups)(82, m.credits);
+    f(83, m.slots)(84, m.eligible)(85, m.waiting_list)(86, m.cancelled)(87, m.description);
+  }
 
   friend bool operator==(const area_definition&, const area_definition&) = default;
 };
@@ -333,6 +362,10 @@ struct event_definition {
   warm_up_policy warm_up = warm_up_policy::warn;
   history_span history = history_span::off;
   std::uint32_t checkout_seconds = 600;
+  std::uint32_t credits_per_user = 0;
+  std::uint32_t offer_seconds = 900;
+  bool tickets = false;
+  contact_policy contact = contact_policy::off;
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -344,6 +377,13 @@ struct event_definition {
   cancel_policy cancel_until;
   std::string payment;      // a payment account's name, or `external_payment`; empty: the default account
   std::string checkout_url; // with `external_payment`: where the pages hand the buyer over; empty: nowhere
+  // Since `sale_settings_level`; see definition/lookups.hpp.
+  std::vector<buyer_group_definition> buyer_groups;
+  std::vector<ticket_type_definition> ticket_types;
+  std::vector<area_group_definition> groups;
+  std::vector<off_sale_definition> off_sale;
+  std::optional<plan_point> focal_point; // absent: front centre
+  series_link series;
 
   bool pays_externally() const { return payment == external_payment; }
 
@@ -367,6 +407,9 @@ struct event_definition {
   static void fields(auto& m, auto& f);
   friend bool operator==(const event_definition&, const event_definition&) = default;
 };
+
+/// The field number of the first row that needs `sale_settings_level`.
+constexpr std::uint32_t first_sale_setting = 31;
 
 /// Rows are only ever added, at the end.
 inline constexpr setting<event_definition> event_table[] = {
@@ -440,6 +483,23 @@ inline constexpr setting<event_definition> event_table[] = {
         "how long a buyer has to pay on the provider's page or in the shop's checkout; the seats stay reserved meanwhile")
         .since(accounts_level)
         .omitted_by_default(),
+    number<&event_definition::credits_per_user>(
+        first_sale_setting, "creditsPerUser", 0, 1'000'000,
+        "maximum sum of the `credits` of the areas that one user has, held and booked together; 0 means no limit")
+        .since(sale_settings_level)
+        .omitted_by_default(),
+    number<&event_definition::offer_seconds>(32, "offerSeconds", 10, 604'800,
+                                             "how long a buyer has to accept an offer from a waiting list")
+        .since(sale_settings_level)
+        .omitted_by_default(),
+    flag<&event_definition::tickets>(
+        33, "tickets", "whether buyers get a ticket with a QR code for each seat, to be checked at the door")
+        .since(sale_settings_level)
+        .omitted_by_default(),
+    choice<&event_definition::contact>(34, "contact", contact_words,
+                                       "whether the checkout asks for an e-mail address, to which the booking is sent")
+        .since(sale_settings_level)
+        .omitted_by_default(),
 };
 
 void event_definition::fields(auto& m, auto& f) {
@@ -452,6 +512,8 @@ void event_definition::fields(auto& m, auto& f) {
   f(68, m.cancel_until.at)(69, m.cancel_until.seconds_before)(70, m.cancel_until.never);
   f(71, m.payment)(72, m.checkout_url);
   f.unless(identity_provider{}, 73, m.provider);
+  f(80, m.buyer_groups)(81, m.ticket_types)(82, m.groups)(83, m.off_sale)(84, m.focal_point);
+  f.unless(series_link{}, 85, m.series);
 }
 
 /// By lane, that of everybody without a code first.

@@ -1,0 +1,83 @@
+#include "domain/definition/lookups.hpp"
+
+namespace sluice::domain {
+
+namespace {
+
+bool has_seat_settings(const event_definition& d) {
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats)
+          if (seat.kind != seat_kind::standard || seat.aisle_after || seat.off_sale != 0)
+            return true;
+  return d.focal_point || !d.off_sale.empty();
+}
+
+} // namespace
+
+bool has_waiting_lists(const event_definition& d) {
+  return std::ranges::any_of(d.categories, &category_definition::waiting_list) ||
+         std::ranges::any_of(d.areas, &area_definition::waiting_list);
+}
+
+bool uses_routed_holds(const event_definition& d) {
+  auto category_has_rules = [](const category_definition& c) { return c.limit_per_user != 0 || !c.eligible.empty(); };
+  auto area_has_rules = [](const area_definition& a) {
+    return a.limit_per_user != 0 || !a.slots.empty() || !a.eligible.empty() || a.cancelled;
+  };
+  auto group_has_rules = [](const area_group_definition& g) { return g.limit_per_user != 0; };
+  return !d.ticket_types.empty() || d.credits_per_user != 0 || has_waiting_lists(d) ||
+         std::ranges::any_of(d.categories, category_has_rules) || std::ranges::any_of(d.areas, area_has_rules) ||
+         std::ranges::any_of(d.groups, group_has_rules);
+}
+
+std::uint32_t sale_settings_level_of(const event_definition& d) {
+  auto is_new_category = [](const category_definition& c) { return c != category_definition{c.id, c.name, c.price}; };
+  auto is_new_area = [](const area_definition& a) {
+    return a.capacity == 0 || a != area_definition{a.id, a.name, a.category, a.capacity};
+  };
+  bool is_new = !d.buyer_groups.empty() || !d.ticket_types.empty() || !d.groups.empty() || d.series != series_link{} ||
+                std::ranges::any_of(d.categories, is_new_category) || std::ranges::any_of(d.areas, is_new_area) ||
+                has_seat_settings(d);
+  auto is_new_setting = [&d](const setting<event_definition>& row) {
+    return row.number >= first_sale_setting && row.get(d) != row.usual();
+  };
+  return is_new || std::ranges::any_of(event_table, is_new_setting) ? sale_settings_level : 1;
+}
+
+buyer_group_mask mask_of(const event_definition& d, std::span<const std::string> groups) {
+  buyer_group_mask mask = 0;
+  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
+    if (std::ranges::find(groups, d.buyer_groups[i].id) != groups.end())
+      mask |= 1U << i;
+  return mask;
+}
+
+std::vector<std::string> buyer_group_ids(const event_definition& d, buyer_group_mask mask) {
+  std::vector<std::string> ids;
+  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
+    if ((mask >> i & 1U) != 0)
+      ids.push_back(d.buyer_groups[i].id);
+  return ids;
+}
+
+buyer_group_mask groups_for_code(const event_definition& d, std::string_view code) {
+  buyer_group_mask mask = 0;
+  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
+    if (const auto& codes = d.buyer_groups[i].codes; std::find(codes.begin(), codes.end(), code) != codes.end())
+      mask |= 1U << i;
+  return mask;
+}
+
+std::optional<std::int64_t> price_of(const ticket_type_definition& type, const category_definition& category) {
+  const auto& listed = category.ticket_types;
+  if (category.lists_ticket_types && std::ranges::find(listed, type.id) == listed.end())
+    return std::nullopt;
+  if (type.prices.empty())
+    return type.price.value_or(category.price);
+  auto found = std::ranges::find(type.prices, category.id, &category_price::category);
+  return found == type.prices.end() ? std::nullopt : std::optional{found->price};
+}
+
+} // namespace sluice::domain

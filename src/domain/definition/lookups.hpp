@@ -1,0 +1,45 @@
+// Questions about the ticket types, rules and special seats of a definition. All of them search linearly: index the
+// results once per definition where speed matters.
+#pragma once
+
+#include "domain/event_definition.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::domain {
+
+/// The element with this id; null if there is none.
+template <class Item>
+const Item* find_by_id(const std::vector<Item>& items, std::string_view id) {
+  auto found = std::find_if(items.begin(), items.end(), [id](const Item& item) { return item.id == id; });
+  return found == items.end() ? nullptr : &*found;
+}
+
+/// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists or a cancelled area.
+bool uses_routed_holds(const event_definition& definition);
+
+/// Whether any area or category has a waiting list.
+bool has_waiting_lists(const event_definition& definition);
+
+/// `sale_settings_level` if the definition uses anything of sale_settings.hpp or `capacity: 0`, otherwise 1.
+std::uint32_t sale_settings_level_of(const event_definition& definition);
+
+/// The bits of these buyer groups. Unknown ids are ignored.
+buyer_group_mask mask_of(const event_definition& definition, std::span<const std::string> groups);
+
+/// The ids of the buyer groups in the mask, in file order.
+std::vector<std::string> buyer_group_ids(const event_definition& definition, buyer_group_mask mask);
+
+/// The buyer groups that an access code, in capitals, makes its holder a member of.
+buyer_group_mask groups_for_code(const event_definition& definition, std::string_view code);
+
+/// What the type costs in the category. Empty if the type is not sold there. A category in which no type is sold is sold
+/// without a type, at its own price.
+std::optional<std::int64_t> price_of(const ticket_type_definition& type, const category_definition& category);
+
+} // namespace sluice::domain

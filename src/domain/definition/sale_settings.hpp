@@ -1,0 +1,117 @@
+// The parts of an event file that describe ticket types, rules per buyer, special seats and series.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::domain {
+
+/// The feature level that every setting in this file needs.
+constexpr std::uint32_t sale_settings_level = 5;
+
+constexpr std::size_t buyer_groups_max = 32;
+constexpr std::size_t ticket_types_max = 32;
+constexpr std::size_t area_groups_max = 2'000;
+constexpr std::size_t groups_per_area_max = 16;
+constexpr std::size_t slots_per_area_max = 64;
+constexpr std::size_t off_sale_groups_max = 100;
+constexpr std::size_t series_dates_max = 400;
+
+/// Bit `i` stands for the event's buyer group `i`. Once somebody has joined, an edit can only append groups.
+using buyer_group_mask = std::uint32_t;
+
+/// Buyers who gave one of `codes` when they joined, or whose signed identity has one of `values` in `claim`.
+struct buyer_group_definition {
+  std::string id;
+  std::string name = {};
+  std::vector<std::string> codes = {}; // in capitals
+  std::string claim = {};
+  std::vector<std::string> values = {}; // a number or boolean claim is compared as its JSON text
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.codes)(4, m.claim)(5, m.values); }
+
+  friend bool operator==(const buyer_group_definition&, const buyer_group_definition&) = default;
+};
+
+struct category_price {
+  std::string category;   // id
+  std::int64_t price = 0; // minor units
+
+  static void fields(auto& m, auto& f) { f(1, m.category)(2, m.price); }
+
+  friend bool operator==(const category_price&, const category_price&) = default;
+};
+
+/// At most one of `price` and `prices` is set. With neither, the type costs the category's price.
+struct ticket_type_definition {
+  std::string id;
+  std::string name = {};
+  std::optional<std::int64_t> price = {};  // minor units, in every category
+  std::vector<category_price> prices = {}; // the type exists only in these categories
+  std::optional<std::uint32_t> quota = {}; // held and booked together, over all buyers; 0 stops its sale
+  std::vector<std::string> eligible = {};  // buyer groups, of which a buyer needs one; empty: everybody
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.price)(4, m.prices)(5, m.quota)(6, m.eligible); }
+
+  friend bool operator==(const ticket_type_definition&, const ticket_type_definition&) = default;
+};
+
+/// A named set of areas, such as a product's sizes or a course's sections. Areas name their groups.
+struct area_group_definition {
+  std::string id;
+  std::string name = {};
+  std::uint32_t limit_per_user = 0; // 0: no limit, the group only lists its areas together
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.limit_per_user); }
+
+  friend bool operator==(const area_group_definition&, const area_group_definition&) = default;
+};
+
+enum class seat_kind : std::uint8_t { standard = 0, wheelchair = 1, companion = 2 };
+
+inline constexpr std::string_view seat_kind_words[] = {"standard", "wheelchair", "companion"};
+
+constexpr bool is_known(seat_kind kind) {
+  return kind <= seat_kind::companion;
+}
+
+/// Seats that are kept off sale together, such as house seats. Seats name their group.
+struct off_sale_definition {
+  std::string id;
+  std::string name = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name); }
+
+  friend bool operator==(const off_sale_definition&, const off_sale_definition&) = default;
+};
+
+/// In the units of the seats' positions.
+struct plan_point {
+  std::int32_t x = 0;
+  std::int32_t y = 0;
+
+  static void fields(auto& m, auto& f) { f(1, m.x)(2, m.y); }
+
+  friend bool operator==(const plan_point&, const plan_point&) = default;
+};
+
+/// Whether the checkout asks for an e-mail address.
+enum class contact_policy : std::uint8_t { off = 0, optional = 1, required = 2 };
+
+inline constexpr std::string_view contact_words[] = {"off", "optional", "required"};
+
+/// The production of which an event is one date. An empty id means that the event stands alone.
+struct series_link {
+  std::string id = {};
+  std::string name = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name); }
+
+  friend bool operator==(const series_link&, const series_link&) = default;
+};
+
+} // namespace sluice::domain
