@@ -17,7 +17,8 @@ import unittest
 from harness import OUTPUT, PROGRAMS, REPOSITORY, Client, Customer, free_port, main, wait_for
 from hosted_provider import HostedProvider
 
-PAGES = ["README.md", "docs/first-sale.md", "docs/event-files.md", "docs/gate.md", "docs/robots.md", "docs/feed.md", "docs/checks.md"]
+PAGES = ["README.md", "docs/first-sale.md", "docs/event-files.md", "docs/gate.md", "docs/robots.md", "docs/feed.md", "docs/checks.md",
+         "docs/theatre.md", "docs/university.md", "docs/flash-sale.md"]
 SAMPLE = """\
 # Title
 Some words.

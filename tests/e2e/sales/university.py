@@ -1,0 +1,142 @@
+"""20 000 students register for five of 300 courses each. Then they swap, drop, and move up from waiting lists."""
+import collections
+import csv
+import time
+
+from sales.crowd import Buyer
+from sales.sale import DEMOS, Sale
+from sales.terms import Area, Terms
+
+EVENT = "registration"
+STUDENTS = 20_000
+COURSES_EACH = 5
+DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri"]
+REFUSALS = {"group": "LIMIT_PER_USER", "credits": "CREDITS_EXCEEDED", "eligibility": "NOT_ELIGIBLE", "clash": "TIME_CLASH"}
+FULL = ("SEAT_NOT_AVAILABLE", "RESERVED_FOR_WAITING_LIST")
+
+
+def slots_of(text):
+    """Of "Mon/Wed 9:00-10:15"."""
+    days, hours = text.split()
+    start, end = (int(hour) * 60 + int(minute) for hour, minute in (time.split(":") for time in hours.split("-")))
+    return tuple((DAYS.index(day) * 1440 + start, DAYS.index(day) * 1440 + end) for day in days.split("/"))
+
+
+def items(courses):
+    return [{"area": course} for course in courses]
+
+
+class University(Sale):
+    def prepare(self):
+        with open(DEMOS / "courses.csv", newline="") as file:
+            rows = list(csv.DictReader(file))
+        for row in rows:
+            row["Capacity"] = self.scaled(int(row["Capacity"]) * 1.15)
+        with open(self.folder / "courses.csv", "w", newline="") as file:
+            writer = csv.DictWriter(file, rows[0].keys())
+            writer.writeheader()
+            writer.writerows(rows)
+        self.ctl("event", "import-areas", self.folder / "courses.csv", "--id", "courses", "--waiting-list",
+                 "-o", self.folder / "imported" / "courses.yaml")
+        self.apply("university.yaml", [EVENT], [("usersPerMinute: 60000", "usersPerMinute: 600000")])
+        areas = {f"{r['Code']}-{r['Section']}": Area(r["Code"], int(r["Credits"]), slots_of(r["Times"]), r["Eligible"]) for r in rows}
+        categories = self.cluster.any().client().get(f"/api/v1/events/{EVENT}").json["categories"]
+        self.terms = Terms(6, {(category["id"], None): 0 for category in categories}, areas, credits=18)
+        self.popular = list(areas)[::10]  # three times as many want these
+        self.demand = list(areas) + 2 * self.popular
+        self.full = set()
+        self.buyers = [Buyer(EVENT, f"s{n}", "SENIOR" if n % 4 == 0 else None) for n in range(self.scaled(STUDENTS))]
+        self.listed = []
+
+    def broken_by(self, student, courses):
+        return self.terms.broken_by(collections.Counter(courses), ["seniors"] if student.code else [])
+
+    def choose(self, student, courses, count):
+        """Adds courses that the rules allow and that nobody has found full, starting again if credits run out."""
+        for _ in range(200):
+            chosen = list(courses)
+            for course in self.random.choices(self.demand, k=30):
+                if course not in self.full and not self.broken_by(student, chosen + [course]):
+                    chosen.append(course)
+                if len(chosen) == count:
+                    return chosen
+        raise AssertionError(f"no timetable is left for {student.user}")
+
+    def note_full(self, response):
+        self.full.add(response.json["item"]["area"])
+
+    async def register(self, http, student):
+        await student.join(http, self.key)
+        await student.claim(http)
+        if self.random.random() < 0.2:
+            careless = self.random.sample(list(self.terms.areas), COURSES_EACH)
+            if self.broken_by(student, careless):
+                await http.call("POST", student.path + "/holds", student.admission, {"items": items(careless)}, REFUSALS.values())
+        while (hold := await student.hold(http, {"items": items(self.choose(student, [], COURSES_EACH))}, *FULL)).code:
+            self.note_full(hold)
+        await student.pay(http, hold.json["holdId"], {"method": "free"})
+        await student.leave(http)
+
+    @staticmethod
+    def courses_of(student):
+        return [item["area"] for item in student.booking["items"]]
+
+    async def change(self, http, student):
+        """Some swap a course, and some wait for a full one: beside their own, or in place of one."""
+        given, *kept = self.courses_of(student)
+        if self.random.random() < 0.5:
+            wanted = self.choose(student, kept, COURSES_EACH)[-1]
+            if wanted != given:
+                body = {"give": items([given]), "take": items([wanted])}
+                response = await http.call("POST", student.booking_path + "/exchange", student.token, body, (200, *FULL))
+                student.booking = student.booking if response.code else response.json
+            return
+        body = {"area": self.random.choice(sorted(self.full))}
+        if body["area"] in (given, *kept):
+            return
+        if self.random.random() < 0.5:
+            body["give"] = {"reservationId": student.booking["reservationId"], "items": items([given])}
+        response = await http.call("POST", student.path + "/waiting-list", student.token, body, (200, 201, "STILL_AVAILABLE", "NOT_ELIGIBLE"))
+        if not response.code:
+            self.listed.append(student)
+
+    async def drop(self, http, student):
+        wanted_by_others = [course for course in self.courses_of(student) if course in self.full]
+        if wanted_by_others:
+            body = {"items": items(wanted_by_others[:1])}
+            student.booking = (await http.call("POST", student.booking_path + "/returns", student.token, body)).json
+
+    async def answer_offer(self, http, student):
+        """Every third student declines, which passes the place on."""
+        entry, = (await http.call("GET", student.path + "/waiting-list", student.token)).json["entries"]
+        if entry["state"] == "OFFERED" and entry["entryId"] % 3 == 0:
+            await http.call("DELETE", f"{student.path}/waiting-list/{entry['entryId']}", student.token)
+        elif entry["state"] == "OFFERED":
+            second = Buyer(EVENT, student.user)
+            second.token = second.admission = student.token
+            await second.pay(http, entry["offer"]["holdId"], {"method": "free"})
+            self.buyers.append(second)
+        elif entry["state"] == "EXCHANGED":
+            student.booking = (await http.call("GET", student.booking_path, student.token)).json
+
+    def settle_offers(self):
+        """Until a whole round finds no offer and the stock stands still."""
+        deadline, before = time.monotonic() + 120, None
+        while (now := self.cluster.any().client().get(f"/api/v1/events/{EVENT}/availability").json["areas"]) != before or any(a["held"] for a in now):
+            assert time.monotonic() < deadline, "offers do not end"
+            before = now
+            self.crowd.run(self.listed, self.answer_offer)
+            time.sleep(0.5)
+
+    def run(self):
+        self.prepare()
+        students = list(self.buyers)
+        self.timed("registration", students, self.register, lambda: self.kill_leader(EVENT))
+        self.timed("swaps and waiting lists", students[::5], self.change)
+        self.timed("drops", students[1::10], self.drop)
+        self.settle_offers()
+        self.restart_killed()
+        checker = self.judge(EVENT, self.terms)
+        self.figures["students"] = len(students)
+        self.figures["places booked"] = sum(checker.taken.values())
+        return checker

@@ -1,0 +1,43 @@
+# A theatre's run of twenty performances, with adult and child prices and house seats. See docs/theatre.md.
+id: hamlet
+name: Hamlet
+venue: Opera House
+include: imported/opera-house.yaml # the seats and their prices, imported from plan.json
+timeZone: Europe/Berlin
+sale: {closesAt: startsAt}
+
+ticketTypes:
+  - {id: adult, name: Adult} # pays the category's price
+  - {id: child, name: Child, prices: {First: 25.00, Second: 18.00, Third: 12.00}, quota: 200}
+
+offSale:
+  - {id: house, name: House seats, seats: [parquet-6-13..parquet-6-20]}
+
+tickets: true
+contact: required
+notices: en
+identity: anonymous
+limitPerUser: 6
+admission: {usersPerMinute: 600, maxActiveUsers: 200, admitByStock: true} # for each date
+
+dates:
+  - 2030-04-02T19:30
+  - 2030-04-03T19:30
+  - 2030-04-04T19:30
+  - 2030-04-05T19:30
+  - 2030-04-06T19:30
+  - {startsAt: 2030-04-07T15:00, name: Hamlet (matinee), categories: [{id: Premium, price: 59.00}]}
+  - 2030-04-09T19:30
+  - 2030-04-10T19:30
+  - 2030-04-11T19:30
+  - 2030-04-12T19:30
+  - 2030-04-13T19:30
+  - {startsAt: 2030-04-14T15:00, name: Hamlet (matinee), categories: [{id: Premium, price: 59.00}]}
+  - 2030-04-16T19:30
+  - 2030-04-17T19:30
+  - 2030-04-18T19:30
+  - 2030-04-20T19:30
+  - 2030-04-23T19:30
+  - 2030-04-24T19:30
+  - 2030-04-25T19:30
+  - 2030-04-26T19:30
