@@ -11,6 +11,13 @@ namespace {
 
 constexpr std::uint64_t no_limit = std::numeric_limits<std::uint32_t>::max();
 
+std::map<block_number, std::uint64_t> seats_by_block(const std::vector<domain::priced_part>& parts) {
+  std::map<block_number, std::uint64_t> seats;
+  for (const auto& part : parts)
+    seats[part.block] += part.count();
+  return seats;
+}
+
 /// A maximum flow from bookings to people, by augmenting paths.
 class seat_division {
 public:
@@ -114,12 +121,21 @@ void limit_recount::take(const domain::fact& f) {
                  },
                  [&](const domain::reservation_moved& m) { take_reservation(m); },
                  [&](const domain::refund_moved& m) {
-                   auto hold = holds_.find(m.reservation);
-                   if (!m.is_new || hold == holds_.end() || bookings_.at(hold->second).reservation != m.reservation)
-                     return;
-                   auto& seats = bookings_.at(hold->second).seats;
-                   for (const auto& part : m.refund.parts)
-                     seats -= std::min<std::uint64_t>(seats, part.count());
+                   if (auto* b = m.is_new ? booking_of(m.reservation) : nullptr)
+                     for (const auto& part : m.refund.parts)
+                       b->seats[part.block] -= std::min<std::uint64_t>(b->seats[part.block], part.count());
+                 },
+                 [&](const domain::items_exchanged& m) {
+                   if (auto* b = m.reservation ? booking_of(*m.reservation) : nullptr) {
+                     b->seats = seats_by_block(m.parts);
+                     b->last_limit = limits_.size() - 1;
+                   }
+                 },
+                 [&](const domain::rules_defined& m) {
+                   cancelled_.clear();
+                   for (const auto& area : m.rules.areas)
+                     if (area.cancelled)
+                       cancelled_.insert(area.block);
                  },
                  [](const auto&) {},
              },
@@ -131,13 +147,28 @@ void limit_recount::take_reservation(const domain::reservation_moved& m) {
   auto made_in = buyer == people_.end() ? visits_.end() : visits_.find(buyer->second);
   if (m.restored || m.reason == "RESTORED" || made_in == visits_.end())
     return;
-  auto& b = bookings_.try_emplace(m.hold, booking{made_in->second, limits_.size() - 1, {}, 0}).first->second;
+  auto& b = bookings_.try_emplace(m.hold, booking{made_in->second, limits_.size() - 1, {}}).first->second;
   if (holds_.emplace(m.reservation, m.hold).second)
     b.reservation = m.reservation;
   if (b.reservation != m.reservation)
     return;
   using enum domain::reservation_state;
-  b.seats = m.state == paying || m.state == stuck || m.state == confirmed ? m.seats : 0;
+  b.seats.clear();
+  if (m.state == paying || (m.state == stuck && !m.refund) ||
+      m.state == confirmed) // records from before feature level 4 have no parts
+    b.seats = m.parts.empty() ? decltype(b.seats){{block_number{}, m.seats}} : seats_by_block(m.parts);
+}
+
+limit_recount::booking* limit_recount::booking_of(const reservation_id& id) {
+  auto hold = holds_.find(id);
+  return hold == holds_.end() || bookings_.at(hold->second).reservation != id ? nullptr : &bookings_.at(hold->second);
+}
+
+std::uint64_t limit_recount::live_seats(const booking& b) const {
+  std::uint64_t seats = 0;
+  for (const auto& [block, count] : b.seats)
+    seats += cancelled_.contains(block) ? 0 : count;
+  return seats;
 }
 
 std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const {
@@ -147,7 +178,7 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   std::replace(limits.begin(), limits.end(), std::uint64_t{0}, no_limit);
   std::vector<std::uint64_t> room(people_.size());
   for (const auto& [hold, b] : bookings_) {
-    if (b.seats == 0)
+    if (live_seats(b) == 0)
       continue;
     auto limit = *std::max_element(limits.data() + b.made_in.first_limit, limits.data() + b.last_limit + 1);
     for (auto p : b.made_in.people)
@@ -156,7 +187,7 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   seat_division division{std::move(room)};
   std::uint64_t over = 0;
   for (const auto& [hold, b] : bookings_)
-    over += division.add(b.made_in.people, b.seats);
+    over += division.add(b.made_in.people, live_seats(b));
   return over;
 }
 

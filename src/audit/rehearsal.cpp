@@ -21,6 +21,10 @@ domain::event_definition hidden_copy(const domain::event_definition& of) {
   std::tie(d.id, d.name, d.starts_at, d.local_date, d.currency) =
       std::tie(of.id, of.name, of.starts_at, of.local_date, of.currency);
   std::tie(d.categories, d.sections, d.areas, d.gate) = std::tie(of.categories, of.sections, of.areas, of.gate);
+  for (auto& category : d.categories) // without rules, which would turn the rehearsal's buyers away
+    category = {category.id, category.name, category.price};
+  for (auto& area : d.areas)
+    area = {area.id, area.name, area.category, area.capacity};
   d.admission.mode = domain::admission_mode::off;
   d.hold_ttl_seconds = 30;
   return d;
@@ -33,8 +37,10 @@ public:
       : commands_{commands}, event_{copy.number}, people_{people} {
     for (const auto& block : copy.blocks)
       for (std::uint32_t i = 0; i < (block.area ? block.capacity : block.seats.size()) && wishes_.size() < people; ++i)
-        wishes_.push_back(block.area ? domain::wanted_part{block.number, true, {}, 1}
-                                     : domain::wanted_part{block.number, false, {i}, 0});
+        if (block.area)
+          wishes_.push_back({block.number, true, {}, 1});
+        else if (block.seats[i].on_sale())
+          wishes_.push_back({block.number, false, {i}, 0});
   }
 
   void run(const std::atomic<bool>& stopping) {

@@ -4,6 +4,7 @@
 #include "audit/limit_recount.hpp"
 #include "audit/line_recount.hpp"
 #include "audit/payment_entry.hpp"
+#include "audit/rule_recount.hpp"
 #include "audit/sealer.hpp"
 #include "codec/document.hpp"
 #include "codec/times.hpp"
@@ -219,6 +220,15 @@ void write_conflicts(codec::json_writer& w, const http::event_view& event, const
   }
 }
 
+void write_breaches(codec::json_writer& w, const rule_recount& rules) {
+  w.field("rulesBroken", rules.breaches()).key("brokenRules").begin_array();
+  for (const auto& breach : rules.listed()) {
+    w.begin_object().field("index", breach.index).field("holdId", to_text(breach.hold));
+    w.field("kind", word_of(breach.kind)).field("id", breach.id).end_object();
+  }
+  w.end_array();
+}
+
 void write_seal(codec::json_writer& w, const sealer& sealed) {
   w.field("seal", to_text(sealed.now()));
   if (auto holds = sealed.holds())
@@ -270,6 +280,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   recount told{until};
   line_recount line;
   limit_recount limits;
+  rule_recount rules;
   chair_index chairs{plan.placed()};
   sealer sealed{std::move(older)};
   std::uint64_t unreadable = 0;
@@ -281,6 +292,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
       told.take(f.index, *f.what);
       line.take(f.at, *f.what);
       limits.take(*f.what);
+      rules.take(f.index, *f.what);
       if (const auto* named = std::get_if<domain::seats_named>(&*f.what))
         chairs.take(*named);
       else if (const auto* moved = std::get_if<domain::stock_moved>(&*f.what))
@@ -290,6 +302,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
     }
   });
   told.end_entry();
+  rules.end_entry();
 
   std::map<block_number, std::string> misfits;
   std::string blocks;
@@ -303,8 +316,8 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   auto clashes = chairs.clashes();
   std::uint64_t two_owners = clashes.size();
   auto over_limit = limits.seats_over_limit(plan.definition().limit_per_user);
-  bool ok =
-      clashes.empty() && over_limit == 0 && line.overtaken == 0 && unreadable == 0 && sealed.holds().value_or(true);
+  bool ok = clashes.empty() && over_limit == 0 && rules.breaches() == 0 && line.overtaken == 0 && unreadable == 0 &&
+            sealed.holds().value_or(true);
   for (const auto& block : plan.placed().blocks) {
     const auto& b = told.blocks()[block.number];
     const auto& counts = said[block.number].counts;
@@ -344,6 +357,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   http::write_counts(w, total);
   w.field("oversold", oversold).field("seatsWithTwoOwners", two_owners).field("admissionInversions", line.overtaken);
   w.field("seatsOverLimit", over_limit);
+  write_breaches(w, rules);
   write_clashes(w, clashes);
   write_conflicts(w, event, plan.placed());
   w.key("blocks").raw(blocks).key("mismatches").raw(mismatches).end_object();

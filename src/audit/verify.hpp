@@ -20,7 +20,8 @@ struct verified {
 
 /// Reads the event's whole feed and compares it, block by block, with what the machines report. JSON: {ok, event,
 /// index, facts, unreadable, seal, joined, admitted, available, held, confirmed, blocked, capacity, oversold,
-/// seatsWithTwoOwners, admissionInversions, seatsOverLimit, twoOwners:[…], kept:[…], keptSeats, withheld:[…],
+/// seatsWithTwoOwners, admissionInversions, seatsOverLimit, rulesBroken, brokenRules:[…],
+/// twoOwners:[…], kept:[…], keptSeats, withheld:[…],
 /// withheldSeats, blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
 /// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
 /// `also` sees each readable fact.

@@ -1,5 +1,6 @@
 #include "auth/user_token.hpp"
 
+#include "auth/claim_groups.hpp"
 #include "codec/document.hpp"
 #include "core/ascii.hpp"
 #include "crypto/crypto.hpp"
@@ -87,7 +88,8 @@ user_claim user_in(const codec::document& claims, const domain::identity_provide
 } // namespace
 
 user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
-                           const domain::identity_provider& provider, std::string_view event, wall_time now) {
+                           const domain::identity_provider& provider, std::string_view event, wall_time now,
+                           std::span<const domain::buyer_group_definition> groups) {
   auto second = token.find('.');
   auto third = token.find('.', second + 1);
   if (second == std::string_view::npos || third == std::string_view::npos)
@@ -123,7 +125,9 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
     return refused("has another iss than identityProvider.issuer; they must be equal to the letter");
   if (auto why = complaint_about_audience(*claims, provider, event); !why.empty())
     return refused(why);
-  return user_in(*claims, provider);
+  auto claim = user_in(*claims, provider);
+  claim.groups = groups_by_claims(*claims, groups);
+  return claim;
 }
 
 } // namespace sluice::http

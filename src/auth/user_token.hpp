@@ -3,23 +3,27 @@
 
 #include "auth/verification_key.hpp"
 #include "core/time.hpp"
+#include "domain/definition/sale_settings.hpp"
 #include "domain/identity_provider.hpp"
 
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace sluice::http {
 
 struct user_claim {
   std::string user = {};
-  std::string wrong = {};      // set: the token is not accepted, and why
-  bool is_key_unknown = false; // a newer key set might verify it
+  std::string wrong = {};               // set: the token is not accepted, and why
+  bool is_key_unknown = false;          // a newer key set might verify it
+  std::vector<std::string> groups = {}; // ids of buyer groups
 };
 
 /// Verifies the signature with one of `keys`, and then the claims against `provider`. A key verifies only the algorithms of its
 /// type, and a key with an id only tokens that have no other `kid`.
 user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
-                           const domain::identity_provider& provider, std::string_view event, wall_time now);
+                           const domain::identity_provider& provider, std::string_view event, wall_time now,
+                           std::span<const domain::buyer_group_definition> groups = {});
 
 } // namespace sluice::http

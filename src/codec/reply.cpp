@@ -54,6 +54,26 @@ bool makes_sense(const domain::owner_reply& r) {
   return !r.user.empty();
 }
 
+bool makes_sense(const domain::tickets_reply& r) {
+  return std::all_of(r.bookings.begin(), r.bookings.end(), [](const auto& b) { return codec::makes_sense(b.booking); });
+}
+
+bool makes_sense(const domain::scan_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::contact_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::owners_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::waiting_list_reply&) {
+  return true;
+}
+
 bool makes_sense(const domain::joined_reply& r) {
   return r.node && r.generation != 0 && r.replication != 0;
 }
@@ -81,7 +101,7 @@ std::optional<domain::reply> decode_reply(std::string_view bytes) {
 namespace sluice::wire {
 
 codec::written_refusal form<domain::refusal>::of(const domain::refusal& r) {
-  codec::written_refusal written{r.why, r.detail, {}, {}};
+  codec::written_refusal written{r.why, r.detail, {}, {}, r.rule};
   for (const auto& [block, seat] : r.seats) {
     written.blocks.push_back(block);
     written.seats.push_back(seat);
@@ -90,7 +110,7 @@ codec::written_refusal form<domain::refusal>::of(const domain::refusal& r) {
 }
 
 bool form<domain::refusal>::into(codec::written_refusal&& from, domain::refusal& to) {
-  to = {from.why, std::move(from.detail), {}};
+  to = {from.why, std::move(from.detail), {}, std::move(from.rule)};
   for (std::size_t i = 0; i < std::min(from.blocks.size(), from.seats.size()); ++i)
     to.seats.emplace_back(from.blocks[i], from.seats[i]);
   return from.blocks.size() == from.seats.size();

@@ -17,8 +17,9 @@ struct written_refusal {
   std::string detail;
   std::vector<block_number> blocks;
   std::vector<seat_index> seats;
+  std::optional<domain::broken_rule> rule;
 
-  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.detail)(3, m.blocks)(4, m.seats); }
+  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.detail)(3, m.blocks)(4, m.seats)(100, m.rule); }
 };
 
 std::string encode(const domain::reply& r);

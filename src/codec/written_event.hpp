@@ -30,6 +30,10 @@ struct written_head {
     f(66, h.terms_told.payment)(67, h.terms_told.cancelled)(68, h.checkouts_open)(69, h.checkouts_total);
     f(70, h.refunds_failed)(71, h.money_owed)(72, h.cancellation)(73, h.restored);
     f(74, h.counts_seekers)(75, h.raffle_was_closed)(76, h.announcement);
+    f(100, h.terms_told.routed)(101, h.types_taken);
+    f.unless(domain::waiting_lists{}, 120, h.lists)(121, h.seats_counted_in)(122, h.area_cancellation);
+    f(140, h.tracks_seats)(141, h.free_seats);
+    f(160, h.checked_in);
   }
 };
 

@@ -28,11 +28,13 @@ struct written_block {
   bool sale_open = false;
   domain::sale_terms terms;
   bool stopped = false;
+  bool tracked = false;
 
   static void fields(auto& m, auto& f) {
     f.bytes(1, m.statuses)(2, m.categories)(3, m.prices).bytes(4, m.retired)(5, m.holds)(6, m.confirmed);
     f(7, m.sale_open)(8, m.terms.currency)(9, m.terms.limit_per_user)(10, m.stopped);
-    f(11, m.terms.payment)(12, m.terms.cancelled);
+    f(11, m.terms.payment)(12, m.terms.cancelled)(100, m.terms.routed);
+    f(140, m.tracked);
   }
 };
 

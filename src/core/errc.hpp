@@ -26,6 +26,13 @@ enum class errc : std::uint8_t {
   sale_stopped = 22,        // in this block, while its counts are in doubt
   cancellation_closed = 23, // the event's `cancelUntil` has passed, or is `never`
 
+  // 155..: a rule of the event refuses the items
+  credits_exceeded = 155,
+  time_clash = 156,
+  not_eligible = 157,
+  ticket_type_sold_out = 158,
+  ticket_type_unknown = 159, // in the event, or in the item's category
+
   // 30..: the line decides
   not_admitted = 30,
   ticket_unknown = 31,
@@ -121,6 +128,29 @@ enum class errc : std::uint8_t {
   internal = 140,
   storage_failed = 141,
   backup_failed = 142, // the backup folder or its disk; a retry does not help
+
+  // 175..: best available
+  no_adjacent_seats = 175, // there are enough, but not side by side
+  not_enough_seats = 176,
+
+  // 165..: exchanges and waiting lists
+  exchange_costs_more = 165,
+  not_exchangeable = 166,
+  item_not_owned = 167,
+  reserved_for_waiting_list = 168,
+  still_available = 169,
+  already_listed = 170,
+  no_waiting_list = 171,
+  waiting_list_full = 172,
+
+  // 180..: at the door
+  already_checked_in = 180,
+  ticket_refunded = 181,
+  ticket_exchanged = 182,
+  ticket_cancelled = 183, // or its event
+  wrong_event = 184,
+  scan_undone = 185,
+  not_checked_in = 186,
 };
 
 /// The stable upper-case word of the HTTP contract, such as "SEAT_NOT_AVAILABLE".

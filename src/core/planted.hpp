@@ -46,6 +46,23 @@ enum class planted : std::uint8_t {
   area_oversells,     // one place more than there is
   extends_lapsed,     // a session extends what its blocks let go in the same entry (found by simulation)
   removes_at_once,    // an event ends before the rest of its entry (found by simulation)
+  // tickets
+  admits_twice,          // a second scan of a ticket succeeds
+  keeps_returned_ticket, // the ticket of a seat that was refunded or exchanged stays valid
+  readmits_undone,       // a late copy of a scan that was undone checks the ticket in again
+  // best available and seats kept off sale
+  best_ignores_claims,  // buyers of one entry are given the same seats
+  best_crosses_aisle,   // seats on both sides of an aisle count as adjacent
+  file_withholds_again, // any new event file undoes what operators released or withheld
+  // rules per buyer
+  rules_forget_pending, // the rules overlook the buyer's other holds of the same entry
+  skips_route,          // blocks take a direct hold although the event has rules
+  quota_keeps_returned, // a partial refund does not free its ticket type's quota
+  // exchanges and waiting lists
+  exchange_keeps_old,   // the old items of an exchange never go back on sale
+  exchange_refunds_all, // an exchange refunds the whole price of the old items
+  offer_skips_first,    // returned stock is offered to the second on the list
+  public_jumps_list,    // anybody can hold stock that is reserved for a list
   // edited definitions
   overlooks_moved,      // nobody asks whether a seat that moves to another block is somebody's
   holds_withdrawn,      // a seat can be held while the event decides to take it out
@@ -170,6 +187,12 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(closed_for_good), SLUICE_PLANTED(opened_for_good), SLUICE_PLANTED(area_oversells), SLUICE_PLANTED(extends_lapsed), SLUICE_PLANTED(removes_at_once),
     SLUICE_PLANTED(overlooks_moved), SLUICE_PLANTED(holds_withdrawn), SLUICE_PLANTED(sells_the_twin),
     SLUICE_PLANTED(charges_old_currency), SLUICE_PLANTED(grants_old_limit),
+    SLUICE_PLANTED(admits_twice), SLUICE_PLANTED(keeps_returned_ticket), SLUICE_PLANTED(readmits_undone),
+    SLUICE_PLANTED(best_ignores_claims), SLUICE_PLANTED(best_crosses_aisle), SLUICE_PLANTED(file_withholds_again),
+    SLUICE_PLANTED(rules_forget_pending),
+    SLUICE_PLANTED(skips_route),
+    SLUICE_PLANTED(quota_keeps_returned),
+    SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),
     SLUICE_PLANTED(confirms_unpaid), SLUICE_PLANTED(keeps_sold), SLUICE_PLANTED(cancels_late), SLUICE_PLANTED(removes_in_payment),

@@ -99,7 +99,12 @@ void area::on(const moment&, const hold_places& t, effects& out) {
   }
   auto holder = entity_ref::of_session(event_, t.user);
   SLUICE_ASSERT(t.quantity > 0, "a hold without places");
-  if (state_.sale_open && state_.stopped) {
+  if (state_.terms.routed && !t.routed && !is_planted(planted::skips_route)) {
+    out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
+    return;
+  }
+  bool is_open = state_.sale_open || t.after_close;
+  if (is_open && state_.stopped) {
     out.push_back(tell{holder, part_refused{t.hold, number_, errc::sale_stopped, {}}});
     return;
   }
@@ -109,8 +114,8 @@ void area::on(const moment&, const hold_places& t, effects& out) {
     return;
   }
   auto places = available() + (is_planted(planted::area_oversells) ? 1 : 0);
-  if (!state_.sale_open || t.quantity > places) {
-    auto why = state_.sale_open ? errc::seat_not_available : errc::event_closed;
+  if (!is_open || t.quantity > places) {
+    auto why = is_open ? errc::seat_not_available : errc::event_closed;
     out.push_back(tell{holder, part_refused{t.hold, number_, why, {}}});
     return;
   }

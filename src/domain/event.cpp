@@ -11,9 +11,6 @@ namespace sluice::domain {
 
 namespace {
 
-/// More than any cascade within a group takes: a payment for nothing, the end of its visit, and what that releases.
-constexpr std::uint32_t removal_steps = 10;
-
 std::string request_id_of(const put_off_removal& t) {
   return t.wish.request_id;
 }
@@ -33,6 +30,7 @@ event::event(event_number number, event_head head, waiting_room room)
 void event::begin(const moment& at, effects& out) {
   if (!founded())
     return;
+  recount_listed_seats(at);
   time_raffle(at, out);
   suspend_timeouts(at, out);
   // Lapse before the messages: whoever's time ended a millisecond ago must not keep a slot from the next one.
@@ -48,8 +46,9 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
             std::is_same_v<body_type, define_event> || std::is_same_v<body_type, put_off_definition>;
         constexpr bool has_asker =
             !is_one_of<body_type,
-                       std::variant<pulse, stock_changed, stock_taken, holding_changed, visit_done, sale_settled,
-                                    charges_changed, count_received, owner_changed, served_changed, person_served>>;
+                       std::variant<pulse, check_ins_changed, stock_changed, stock_taken, holding_changed, visit_done,
+                                    sale_settled, charges_changed, count_received, types_changed, owner_changed,
+                                    served_changed, offer_settled, offer_ended, reconsider_user, person_served>>;
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
@@ -113,8 +112,9 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
   if (!founded())
     return std::nullopt;
   auto next = room_.next_deadline(now.log, may_pass(now.wall) && room_in_stock(now) > 0);
-  if (auto due = cancellation_due())
-    next = next ? std::min(*next, *due) : due;
+  for (auto due : {cancellation_due(), area_cancellation_due(), lists_due(now)})
+    if (due)
+      next = next ? std::min(*next, *due) : due;
   if (const auto& walk = head_.announcement)
     next = next ? std::min(*next, walk->due) : walk->due;
   // A wall-clock schedule is looked at again when log time has covered the distance; if the wall is late, once more.
@@ -167,6 +167,8 @@ void event::publish_all(const entry_time& now, effects& out) {
 void event::on(const moment& at, const pulse&, effects& out) {
   continue_cancellation(at, out);
   continue_announcement(at, out);
+  continue_area_cancellation(at, out);
+  continue_lists(at, out);
 }
 
 bool event::take_placed_changed() {
@@ -254,6 +256,8 @@ void event::remove(const control_event& c, effects& out) {
     return refuse("buyers are at the checkout; close the event and wait for them, or cancel it");
   if (head_.cancellation && !head_.cancellation->progress.visited_all)
     return refuse("the cancellation is still refunding buyers; wait for it");
+  if (head_.area_cancellation)
+    return refuse("the buyers of a cancelled area are still being refunded; wait for that");
   if (head_.refunds_failed > 0)
     return refuse(std::to_string(head_.refunds_failed) +
                   " refunds are owed; retry or resolve them (sluicectl refund list EVENT --owed)");
@@ -289,6 +293,7 @@ void event::remove(const control_event& c, effects& out) {
   out.push_back(forget_group{});
   head_ = event_head{};
   told_draw_.reset();
+  seats_ = {};
   stock_ = {};
   room_ = waiting_room{};
   unasked_.clear();
@@ -331,8 +336,11 @@ void event::on(const moment& at, const set_admission& c, effects& out) {
 void event::on(const moment& at, const stock_changed& t, effects&) {
   stock_moved_ = at.index;
   auto& known = head_.stock[t.block];
+  if (t.seats)
+    note_seats(at, t.block, *t.seats);
   stock_ -= known;
   stock_ += known = t.counts; // the phase may follow; finish looks
+  count_for_lists(at, t.block);
 }
 
 void event::on(const moment&, const visit_done& t, effects& out) {
@@ -392,7 +400,8 @@ event_phase event::phase(wall_time now) const {
   if (d.raffle && head_.raffle.at != raffle_state::stage::over)
     return event_phase::prequeue; // until lots are drawn
   // Until every block has reported there is nothing to conclude from the sums.
-  if (d.sells() && stock_.available + stock_.held == 0 && head_.stock.size() == head_.placed->blocks.size())
+  if (auto left = public_stock();
+      d.sells() && left.available + left.held == 0 && head_.stock.size() == head_.placed->blocks.size())
     return event_phase::sold_out;
   if (head_.draining)
     return event_phase::draining;
@@ -475,10 +484,16 @@ board_update event::board(const entry_time& now) const {
   update.checkouts_total = head_.checkouts_total;
   update.refunds_failed = head_.refunds_failed;
   update.money_owed = head_.money_owed;
+  if (head_.lists.was_used()) {
+    update.list_waiting = head_.lists.waiting();
+    update.list_offered = head_.lists.offered();
+  }
+  update.checked_in = head_.checked_in;
   if (head_.cancellation)
     update.cancellation = head_.cancellation->progress;
   update.admission_cap = room_.rate_cap();
   update.lane_turns = count.turns;
+  update.types_taken = head_.types_taken;
   return update;
 }
 

@@ -2,10 +2,14 @@
 #pragma once
 
 #include "domain/effects.hpp"
+#include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/placement.hpp"
 #include "domain/request_memory.hpp"
+#include "domain/rules/hold_router.hpp"
+#include "domain/seating/seat_tracker.hpp"
 #include "domain/waiting_room.hpp"
+#include "domain/waitlist/waiting_lists.hpp"
 
 #include <map>
 #include <memory>
@@ -100,6 +104,13 @@ struct event_head {
   bool counts_seekers = false;                       // the sessions of all visits report who is served
   bool raffle_was_closed = false;
   std::optional<announcement_walk> announcement;
+  waiting_lists lists;
+  log_index seats_counted_in = 0; // the entry whose holds may have made `lists` count too few seats; 0: none
+  std::optional<area_cancellation_walk> area_cancellation;
+  type_counts types_taken;   // held, being paid for or booked
+  bool tracks_seats = false; // the seat blocks report single seats
+  seat_bitmaps free_seats;
+  std::uint64_t checked_in = 0; // tickets
 };
 
 /// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
@@ -149,7 +160,7 @@ public:
   bool take_placed_changed();
 
   /// True while a definition waits for its blocks: never between entries.
-  bool mid_entry() const { return asked_.has_value(); }
+  bool mid_entry() const { return asked_.has_value() || head_.lists.has_attempts(); }
 
 private:
   /// A definition whose blocks have not all said what is taken. Lives within one entry.
@@ -231,12 +242,94 @@ private:
   /// Asks the sessions of those just admitted whether they already have seats.
   void ask_admitted(effects& out);
 
+  // best available and seats kept off sale (seating/event_seating.cpp)
+  void on(const moment& at, const set_off_sale& c, effects& out);
+
+  bool tracks_seats() const { return head_.tracks_seats; }
+
+  /// Starts tracking single seats if need be. False: some block has yet to report, which takes two supersteps.
+  /// `find_seats`, `is_seat_free` and `free_seats_in` know only the blocks that have.
+  bool seats_ready(const moment& at, effects& out);
+  void start_tracking(const moment& at, effects& out);
+  void note_seats(const moment& at, block_number block, const std::vector<seat_change>& changes);
+  seat_choice find_seats(const moment& at, const seat_request& request);
+  /// A hold is about to take these seats, so nobody else is given them in this entry.
+  void claim_seats(const moment& at, const std::vector<seat_ref>& seats);
+  bool is_seat_free(const moment& at, seat_ref seat);
+  /// Standard seats that `find_seats` could choose.
+  std::uint32_t free_seats_in(const moment& at, std::uint32_t category);
+  /// After a new placement: records what went on or off sale, and starts tracking if a waiting list needs it.
+  void note_seating(const moment& at, const placed_event* before, const std::string& by, effects& out);
+
+  // routed holds (rules/event_route.cpp)
+  void on(const moment& at, const route_hold& t, effects& out);
+  void on(const moment& at, const types_changed& t, effects& out);
+  /// Checks the rules, chooses the seats of `best`, and sets ticket types and prices.
+  std::optional<refusal> price_hold(const moment& at, const route_hold& t, std::vector<priced_part>& priced);
+  std::optional<refusal> add_best_seats(const moment& at, const route_hold& t, const buyer_position& buyer,
+                                        std::vector<line_item>& items);
+  std::optional<refusal> why_taken(const moment& at, const std::vector<priced_part>& parts);
+  void forward_hold(const moment& at, const route_hold& t, const std::vector<priced_part>& priced,
+                    const std::vector<wanted_part>& net, effects& out);
+  /// Records the rules in the feed if they have changed.
+  void note_rules(const placed_event* before, effects& out) const;
+  std::vector<std::string> groups_of(const join& c) const;
+  /// Empty: the access code is unknown. `live` is the user's queue entry, or 0.
+  std::optional<std::uint32_t> lane_of(const join& c, ticket_number live) const;
+
+  // exchanges and cancelled areas (exchange/event_exchange.cpp)
+  void on(const moment& at, const ask_return_deadline& t, effects& out);
+  void on(const moment& at, const cancel_area& c, effects& out);
+  /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
+  std::optional<refusal> why_needs_visit(const moment& at) const;
+  std::optional<refusal> why_not_exchange(const moment& at, const hold_wish& wish,
+                                          const std::vector<priced_part>& taken) const;
+  /// Why the definition must not sell a cancelled area again; empty: it does not, or it may.
+  std::string why_not_reopen(const define_event& c) const;
+  /// Begins to refund the areas that were not cancelled `before`.
+  void note_cancelled_areas(const moment& at, const placed_event* before, const std::string& reason,
+                            const std::string& by, effects& out);
+  void note_area(const char* what, const cancelled_area& area, effects& out) const;
+  std::optional<log_time> area_cancellation_due() const;
+  void continue_area_cancellation(const moment& at, effects& out);
+  /// Tells the next sessions. True: all were told.
+  bool walk_area_owners(effects& out);
+
+  // waiting lists (waitlist/event_waitlist.cpp)
+  void on(const moment& at, const list_user& t, effects& out);
+  void on(const moment& at, const leave_waiting_list& c, effects& out);
+  void on(const moment& at, const offer_settled& t, effects& out);
+  void on(const moment& at, const offer_ended& t, effects& out);
+  void on(const moment& at, const reconsider_user& t, effects& out);
+  void define_lists(const moment& at);
+  std::uint32_t available_in(const moment& at, const list_id& pool);
+  /// Gives the lists the present stock of the block that has `changed`; 0: of all.
+  void count_for_lists(const moment& at, block_number changed);
+  /// A seat that a hold has claimed counts as taken for the rest of that entry, even if the hold fails.
+  void recount_listed_seats(const moment& at);
+  /// Without what is reserved for a waiting list, or offered from one.
+  stock_counts public_stock() const;
+  bool is_category_reserved(std::uint32_t category, const route_hold& t) const;
+  /// The last check of a routed hold; if it passes, the blocks are asked. `taken` is all that it wants, with prices.
+  std::optional<refusal> why_reserved(const moment& at, const route_hold& t, const std::vector<priced_part>& taken);
+  std::optional<refusal> why_not_list(const moment& at, const list_user& t, const std::optional<list_id>& list) const;
+  void end_entry(entry_number number, waiting_state state, std::string by, effects& out);
+  void note_entry(waiting_entry_moved moved, effects& out);
+  waiting_list_reply list_entries(const entry_time& now, const ask_waiting_list& q) const;
+  bool may_offer(wall_time now) const;
+  std::optional<log_time> lists_due(const entry_time& now) const;
+  void continue_lists(const moment& at, effects& out);
+
   // joining (event_line.cpp)
   std::optional<refusal> why_not_join(const moment& at, const join& c, bool has_lane) const;
   /// Refuses an access code or a party that the user's live ticket does not have.
   std::optional<refusal> why_not_rejoin(ticket_number t, const join& c, std::optional<std::uint32_t> lane) const;
   /// Frees the user from a party whose visit began below feature level 5 and has ended.
   void dissolve_former_party(const std::string& user, effects& out);
+
+  // tickets (tickets/event_tickets.cpp)
+  void on(const moment& at, const check_ins_changed& t, effects& out);
+  reply owners_of(ticket_number entry) const;
 
   // owners (event_owners.cpp)
   reply owner_of(const reservation_id& id) const;
@@ -298,7 +391,11 @@ private:
   event_number number_;
   event_head head_;
   waiting_room room_;
-  stock_counts stock_; // of all blocks and areas
+  hold_router router_;
+  seat_tracker seats_;
+  std::map<block_number, std::uint64_t> granted_; // places that public holds have asked for,
+  log_index granted_in_ = 0;                      // in this entry
+  stock_counts stock_;                            // of all blocks and areas
   event_phase published_phase_{};
   std::uint32_t published_servable_ = 0;
   log_index stock_moved_ = 0; // the entry that changed the stock last

@@ -43,7 +43,7 @@ void event::on(const moment& at, const join& c, effects& out) {
   }
   auto known = room_.book().find(c.user);
   bool live = known && !is_terminal(room_.book().state_of(known));
-  auto lane = lane_for(definition(), c.access_code);
+  auto lane = lane_of(c, live ? known : ticket_number{});
   if (auto why = !live                               ? why_not_join(at, c, lane.has_value())
                  : at.now.level >= queue_rules_level ? why_not_rejoin(known, c, lane)
                                                      : std::nullopt) {
@@ -59,8 +59,11 @@ void event::on(const moment& at, const join& c, effects& out) {
   }
   auto joined =
       room_.join(c.user, at.now.log, may_pass(at.now.wall) && room_in_stock(at.now) > 0, c.party, lane.value_or(0));
+  auto groups = groups_of(c);
+  if (!groups.empty() || (known && !live && !definition().buyer_groups.empty()))
+    out.push_back(tell{entity_ref::of_session(number_, c.user), groups_granted{groups, live}});
   if (joined.created) {
-    out.push_back(fact{user_joined{joined.ticket, c.user, c.party, lane.value_or(0)}});
+    out.push_back(fact{user_joined{joined.ticket, c.user, c.party, lane.value_or(0), groups}});
     if (joined.passed_at_once) {
       out.push_back(fact{users_admitted{{joined.ticket}}});
       note_unasked(at, joined.ticket);
@@ -69,6 +72,7 @@ void event::on(const moment& at, const join& c, effects& out) {
   }
   auto reply = reply_for(joined.ticket, at.now);
   reply.passed_at_once = reply.state != ticket_state::waiting;
+  reply.groups = std::move(groups);
   out.push_back(answer{reply});
 }
 
@@ -83,6 +87,8 @@ std::optional<refusal> event::why_not_join(const moment& at, const join& c, bool
   case event_phase::closed:
     return refusal{errc::event_closed, "the sale is over", {}};
   case event_phase::sold_out:
+    if (!head_.lists.pools().empty())
+      break; // a queue entry is how somebody gets a token for the waiting lists
     return refusal{errc::sold_out, "every seat is sold", {}};
   default:
     break;
@@ -187,13 +193,13 @@ void event::on(const moment& at, const claim_turn& c, effects& out) {
 
 void event::open_session(ticket_number t, const visit& v, std::vector<std::string> members, effects& out) const {
   const auto& d = definition();
-  out.push_back(
-      tell{entity_ref::of_session(number_, std::string{room_.book().user_of(t)}),
-           open_visit{t, v.id, v.deadline,
-                      visit_terms{d.limit_per_user, std::chrono::seconds{d.hold_ttl_seconds}, d.hold_extensions_max,
-                                  std::chrono::seconds{d.payment_window_seconds}, d.keep_active_after_booking,
-                                  d.currency, d.admission.admit_by_stock, room_.together().others_with(t)},
-                      std::move(members)}});
+  out.push_back(tell{
+      entity_ref::of_session(number_, std::string{room_.book().user_of(t)}),
+      open_visit{t, v.id, v.deadline,
+                 visit_terms{d.limit_per_user, std::chrono::seconds{d.hold_ttl_seconds}, d.hold_extensions_max,
+                             std::chrono::seconds{d.payment_window_seconds}, d.keep_active_after_booking, d.currency,
+                             d.admission.admit_by_stock, room_.together().others_with(t), head_.terms_told.routed},
+                 std::move(members)}});
 }
 
 void event::on(const moment& at, const renew_visits& c, effects& out) {
@@ -232,6 +238,10 @@ reply event::ask(const entry_time& now, const event_query& q) const {
     return refusal{errc::event_unknown, {}, {}};
   if (const auto* wanted = std::get_if<ask_owner>(&q))
     return owner_of(wanted->reservation);
+  if (const auto* wanted = std::get_if<ask_entry_owners>(&q))
+    return owners_of(wanted->entry);
+  if (const auto* wanted = std::get_if<ask_waiting_list>(&q))
+    return list_entries(now, *wanted);
   const auto& c = std::get<ask_ticket>(q);
   auto ticket = own(c.user, c.ticket);
   return ticket ? reply{reply_for(*ticket, now)} : refusal{errc::ticket_unknown, {}, {}};

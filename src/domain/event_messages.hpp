@@ -9,8 +9,14 @@
 
 #include "core/ids.hpp"
 #include "domain/check_messages.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/event_definition.hpp"
+#include "domain/exchange/exchange_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/rules/route_messages.hpp"
+#include "domain/seating/seating_messages.hpp"
+#include "domain/tickets/ticket_messages.hpp"
+#include "domain/waitlist/waitlist_messages.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -42,7 +48,7 @@ struct define_event {
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
     return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
-                     definition.provider.is_set() ? identity_provider_level : 1u,
+                     definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
   }
@@ -84,6 +90,9 @@ struct control_event {
   std::uint32_t level() const { return action == event_action::draw ? 4 : action == event_action::drain ? 2 : 1; }
 };
 
+/// No other chain of messages within a group takes more supersteps. The simulator checks this.
+constexpr std::uint32_t removal_steps = 10;
+
 /// Tell of an event to itself: decide about the removal `steps` supersteps later, after all else that the entry does to
 /// the group.
 struct put_off_removal {
@@ -108,14 +117,15 @@ struct set_admission {
 struct join {
   std::string user;
   bool proven = false; // the caller showed a key, or the node made the id: required unless the event is `trusted`
-  std::vector<std::string> party = {}; // who else comes with them, and shares the ticket; since feature level 4
-  std::string access_code = {};        // in capitals; likewise
+  std::vector<std::string> party = {};  // who else comes with them, and shares the ticket; since feature level 4
+  std::string access_code = {};         // in capitals; likewise
+  std::vector<std::string> groups = {}; // buyer groups by the claims of the signed identity; since feature level 5
 
   static constexpr std::uint32_t wire_number = 5;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code); }
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code)(100, m.groups); }
 
-  std::uint32_t level() const { return party.empty() && access_code.empty() ? 1 : 4; }
+  std::uint32_t level() const { return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : 4; }
 };
 
 /// Command of the holder of a queue token.
@@ -272,6 +282,7 @@ struct stock_counts {
 struct stock_changed {
   block_number block;
   stock_counts counts;
+  std::optional<std::vector<seat_change>> seats = std::nullopt; // only after `track_seats`
 };
 
 /// Tell of a block or area, in answer to `ask_taken`: what of it has an owner.
@@ -355,7 +366,9 @@ using event_message =
                  claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
                  count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
                  note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
-                 check_restore, owner_changed, check_assignment, served_changed, person_served>;
+                 route_hold, types_changed, check_restore, owner_changed, check_assignment, served_changed,
+                 person_served, check_ins_changed, set_off_sale, ask_return_deadline, cancel_area, list_user,
+                 leave_waiting_list, offer_settled, offer_ended, reconsider_user>;
 
 /// The user's own ticket.
 struct ask_ticket {
@@ -380,6 +393,6 @@ struct ask_owner {
   static std::uint32_t level() { return accounts_level; }
 };
 
-using event_query = std::variant<ask_ticket, ask_owner>;
+using event_query = std::variant<ask_ticket, ask_owner, ask_entry_owners, ask_waiting_list>;
 
 } // namespace sluice::domain

@@ -37,7 +37,7 @@ std::optional<refusal> event::why_not_restore(const restore_payment& c) const {
   return std::nullopt;
 }
 
-void event::on(const moment&, const check_restore& t, effects& out) {
+void event::on(const moment& at, const check_restore& t, effects& out) {
   const auto& id = t.wish.reservation;
   if (auto known = head_.restored.find(id); known != head_.restored.end()) {
     out.push_back(tell{entity_ref::of_session(number_, known->second.owner()), report_reservation{id}});
@@ -50,6 +50,10 @@ void event::on(const moment&, const check_restore& t, effects& out) {
   restore_checked checked{t.wish};
   if (checked.wish.currency.empty())
     checked.wish.currency = definition().currency;
+  if (names_types(t.wish.parts)) {
+    router_.prepare(head_.placed, at.index);
+    checked.priced = router_.price_sold(t.wish.parts);
+  }
   out.push_back(tell{entity_ref::of_session(number_, restored_owner(id)), std::move(checked)});
 }
 
@@ -60,6 +64,8 @@ void event::on(const moment&, const owner_changed& t, effects& out) {
     head_.restored.insert_or_assign(reservation_id{t.hold->bytes}, entry);
   if (head_.cancellation && !is_new) // the walk may have passed the new owner
     tell_cancelled(t.user, true, out);
+  if (head_.area_cancellation && !is_new)
+    out.push_back(tell{entity_ref::of_session(number_, t.user), areas_cancelled{head_.area_cancellation->areas}});
 }
 
 void event::on(const moment&, const check_assignment& t, effects& out) {

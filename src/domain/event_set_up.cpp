@@ -4,7 +4,11 @@
 
 #include "core/assert.hpp"
 #include "core/planted.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/definition/sale_checks.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -86,7 +90,11 @@ void event::consider(const moment& at, std::shared_ptr<const define_event> wish,
     out.push_back(answer{refusal{errc::event_in_sale, std::move(why), {}}});
     return;
   }
-  if (auto mistakes = check(c.definition, looks); !mistakes.empty()) {
+  if (auto why = founded() ? why_not_reopen(c) : std::string{}; !why.empty()) {
+    out.push_back(answer{refusal{errc::event_in_sale, std::move(why), {}}});
+    return;
+  }
+  if (auto mistakes = check(c.definition, looks, at.now.level); !mistakes.empty()) {
     out.push_back(
         answer{refusal{errc::definition_invalid, mistakes.front().pointer + " " + mistakes.front().detail, {}}});
     return;
@@ -109,7 +117,7 @@ std::string event::why_not_now(const event_definition& wish) const {
         lane < d.lanes.size() && (lane >= wish.lanes.size() || wish.lanes[lane].id != d.lanes[lane].id))
       return "/lanes/" + std::to_string(lane) + " must stay \"" + d.lanes[lane].id +
              "\" while people wait in it: new lanes go behind, and its codes can change";
-  return {};
+  return room_.book().last().value > 0 ? buyer_group_conflict(d, wish) : std::string{};
 }
 
 bool event::ask_blocks(const std::shared_ptr<const define_event>& wish, effects& out) {
@@ -184,17 +192,21 @@ void event::apply_definition(const moment& at, const define_event& c, const take
   const auto& d = definition();
   auto conflicts = taken ? describe_conflicts(*head_.placed) : std::string{};
   auto noted = c.force && !conflicts.empty() ? "by force: " + conflicts : conflicts;
-  out.push_back(
-      note{entity_ref::of_catalogue(), event_summary{number_, d.id, d.name, d.venue, d.starts_at, d.time_zone, false}});
+  out.push_back(note{entity_ref::of_catalogue(),
+                     event_summary{number_, d.id, d.name, d.venue, d.starts_at, d.time_zone, false, {}, d.series}});
   if (before && before->definition.local_date != d.local_date && head_.sold > 0)
     head_.count_changed = true;
   out.push_back(fact{event_changed{"defined", d.admission.users_per_minute, d.admission.max_active_users, c.by,
                                    std::move(noted), at.now.level >= queue_rules_level ? d.limit_per_user : 0}});
+  note_seating(at, before.get(), c.by, out);
+  note_rules(before.get(), out);
   if (before)
     note_rescheduled(at, before->definition, c.by, out);
   out.push_back(publish{event_placed{head_.placed}});
   out.push_back(answer{event_reply{number_, head_.placed->revision, true, std::move(conflicts)}});
   stop_after_restore(at, c, before.get(), out);
+  note_cancelled_areas(at, before.get(), {}, c.by, out);
+  define_lists(at);
   board_changed_ = placed_changed_ = true;
 }
 
@@ -222,15 +234,17 @@ void event::keep_taken(const moment& at, const taken_stock& taken, effects& out)
 
 void event::tell_blocks(const moment& at, const placed_event* before, effects& out) {
   auto prices = prices_of(*head_.placed);
-  bool same_prices = before && prices_of(*before) == prices;
+  auto cancelled = cancelled_areas(*head_.placed);
+  bool same_terms = before && prices_of(*before) == prices && cancelled_areas(*before) == cancelled;
   for (const auto& block : head_.placed->blocks) {
     const auto* known =
         before && block.number.value <= before->blocks.size() ? &before->blocks[block.number.value - 1] : nullptr;
-    if (known && same_prices && *known == block)
+    if (known && same_terms && *known == block)
       continue;
     if (block.area) {
+      auto capacity = std::binary_search(cancelled.begin(), cancelled.end(), block.number) ? 0 : block.capacity;
       out.push_back(tell{entity_ref::of_area(number_, block.number),
-                         define_area{block.capacity, block.category, block.retired ? 0 : prices.at(block.category)}});
+                         define_area{capacity, block.category, block.retired ? 0 : prices.at(block.category)}});
     } else {
       define_seats seats;
       seats.seats.reserve(block.seats.size());
@@ -242,6 +256,8 @@ void event::tell_blocks(const moment& at, const placed_event* before, effects& o
     }
     if (known)
       continue;
+    if (head_.tracks_seats && !block.area)
+      out.push_back(tell{entity_ref::of_seat_block(number_, block.number), track_seats{}});
     if (head_.window_told_open)
       out.push_back(tell{ref_of(block), sale_window{true}});
     if (!head_.terms_told.currency.empty())
@@ -254,7 +270,7 @@ void event::tell_sale_terms(const moment& at, effects& out) {
   if (at.now.level < seats_have_owners)
     return;
   sale_terms terms{definition().currency, definition().limit_per_user, definition().payment,
-                   head_.cancellation.has_value()};
+                   head_.cancellation.has_value(), uses_routed_holds(definition()) || tracks_seats()};
   if (is_planted(planted::grants_old_limit) && !head_.terms_told.currency.empty())
     terms.limit_per_user = head_.terms_told.limit_per_user;
   if (terms == head_.terms_told)

@@ -3,9 +3,14 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/exchange/exchange_facts.hpp"
 #include "domain/replies.hpp"
+#include "domain/rules/rule_facts.hpp"
 #include "domain/schedule_change.hpp"
+#include "domain/seating/seating_messages.hpp"
 #include "domain/states.hpp"
+#include "domain/tickets/ticket_facts.hpp"
+#include "domain/waitlist/waitlist_facts.hpp"
 
 #include <cstdint>
 #include <string>
@@ -44,12 +49,13 @@ struct cluster_changed {
 struct user_joined {
   ticket_number ticket;
   std::string user;
-  std::vector<std::string> party = {}; // who shares the ticket
-  std::uint32_t lane = 0;              // 0: that of everybody without an access code
+  std::vector<std::string> party = {};  // who shares the ticket
+  std::uint32_t lane = 0;               // 0: that of everybody without an access code
+  std::vector<std::string> groups = {}; // buyer groups; since feature level 5
 
   static constexpr std::uint32_t wire_number = 2;
 
-  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane); }
+  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane)(100, m.groups); }
 };
 
 /// Let through, in this order.
@@ -291,6 +297,7 @@ struct user_rescheduled {
 using fact = std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined,
                           stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn,
                           order_stated, visits_renewed, payment_stepped, user_called, sale_checked, refund_moved,
-                          payment_noted, user_rescheduled>;
+                          payment_noted, items_held, rules_defined, user_rescheduled, ticket_scanned, tickets_requested,
+                          contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved>;
 
 } // namespace sluice::domain

@@ -4,6 +4,8 @@
 #include "core/ids.hpp"
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 namespace sluice::domain {
@@ -14,8 +16,12 @@ struct wanted_part {
   bool area = false;
   std::vector<seat_index> seats;
   std::uint32_t quantity = 0;
+  /// The ticket type of each seat or place, where "" is the default; empty: all are. Feature level 5.
+  std::vector<std::string> types = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity); }
+  std::uint32_t count() const { return area ? quantity : static_cast<std::uint32_t>(seats.size()); }
+
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity)(100, m.types); }
 
   friend bool operator==(const wanted_part&, const wanted_part&) = default;
 };
@@ -24,10 +30,22 @@ struct held_seat {
   seat_index seat = 0;
   std::uint32_t category = 0;
   std::int64_t price = 0;
+  std::string type = {}; // id of its ticket type; empty: it has none
 
-  static void fields(auto& m, auto& f) { f(1, m.seat)(2, m.category)(3, m.price); }
+  static void fields(auto& m, auto& f) { f(1, m.seat)(2, m.category)(3, m.price)(100, m.type); }
 
   friend bool operator==(const held_seat&, const held_seat&) = default;
+};
+
+/// Places of an area that have the same ticket type and price.
+struct typed_places {
+  std::string type;
+  std::uint32_t quantity = 0;
+  std::int64_t price = 0; // each
+
+  static void fields(auto& m, auto& f) { f(1, m.type)(2, m.quantity)(3, m.price); }
+
+  friend bool operator==(const typed_places&, const typed_places&) = default;
 };
 
 /// One block's or area's share of a hold or reservation, with the price frozen at the hold.
@@ -37,15 +55,46 @@ struct priced_part {
   std::vector<held_seat> seats;
   std::uint32_t quantity = 0;
   std::uint32_t category = 0;
-  std::int64_t price = 0; // each, of an area
+  std::int64_t price = 0;                // each, of an area; with `places`, that of the first
+  std::vector<typed_places> places = {}; // of an area with ticket types; they add up to `quantity`
 
   std::uint32_t count() const { return area ? quantity : static_cast<std::uint32_t>(seats.size()); }
 
   static void fields(auto& m, auto& f) {
-    f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity)(5, m.category)(6, m.price);
+    f(1, m.block)(2, m.area)(3, m.seats)(4, m.quantity)(5, m.category)(6, m.price)(100, m.places);
   }
 
   friend bool operator==(const priced_part&, const priced_part&) = default;
 };
+
+/// A line of an order: one seat, or places of one area with the same ticket type and price.
+struct line_item {
+  block_number block;
+  bool area = false;
+  seat_index seat = 0;
+  std::uint32_t quantity = 1;
+  std::uint32_t category = 0;
+  std::string type = {};
+  std::int64_t price = 0; // each
+
+  friend bool operator==(const line_item&, const line_item&) = default;
+};
+
+std::vector<line_item> items_of(const std::vector<priced_part>& parts);
+/// One part for each block, in the order of the plan.
+std::vector<priced_part> parts_of(std::vector<line_item> items);
+/// What names exactly these seats and places, with their ticket types.
+std::vector<wanted_part> wanted_of(const std::vector<priced_part>& parts);
+/// Whether any part names a ticket type, which needs feature level 5.
+bool names_types(const std::vector<wanted_part>& parts);
+/// Sorts the seats together with their types.
+void sort_seats(wanted_part& part);
+/// Adds the item to its block's part, and keeps the parts in the order of the plan.
+void add_wanted(std::vector<wanted_part>& parts, const line_item& item);
+/// Moves what the well-formed `wanted` names out of `items`, which keeps emptied items. A place that is named without a type is
+/// the cheapest. Empty if `items` lacks something.
+std::optional<std::vector<line_item>> take_items(std::vector<line_item>& items, const wanted_part& wanted);
+/// What an exchange needs from the blocks: `takes` without the seats and the number of places that `gives` has too.
+std::vector<priced_part> net_parts(const std::vector<priced_part>& takes, const std::vector<priced_part>& gives);
 
 } // namespace sluice::domain

@@ -26,11 +26,13 @@ struct placed_seat {
   bool kept = false;          // retired, but its owner keeps it as it was
   bool withheld = false;      // sold to nobody: it may be the chair of a kept one
   std::string sold_as{};      // what its owner's ticket says, where that is something else by now
+  bool off_sale = false;      // by the event file or an operator; since feature level 5
 
-  bool on_sale() const { return !retired && !withheld; }
+  bool on_sale() const { return !retired && !withheld && !off_sale; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.row)(3, m.number)(4, m.category)(5, m.retired)(6, m.kept)(7, m.withheld)(8, m.sold_as);
+    f(140, m.off_sale);
   }
 
   friend bool operator==(const placed_seat&, const placed_seat&) = default;
@@ -148,6 +150,10 @@ struct board_update {
   std::vector<ticket_number> admitted = {};   // who took a slot with this change
   std::vector<ticket_number> vacated = {};    // who freed one, claimed or not
   std::vector<std::uint64_t> lane_turns = {}; // by lane; see lanes
+  std::uint32_t list_waiting = 0;             // entries on waiting lists
+  std::uint32_t list_offered = 0;             // likewise, that have an offer
+  type_counts types_taken = {};               // current for the ticket types that have a quota
+  std::uint64_t checked_in = 0;               // tickets; since feature level 5
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -162,7 +168,9 @@ struct board_update {
     f.unless(mismatches{}, 35, m.found).unless(warmth{}, 36, m.warm).fixed(37, m.sale_key);
     f(38, m.checkouts_open)(39, m.checkouts_total)(40, m.refunds_failed)(41, m.money_owed);
     f(42, m.cancellation)(43, m.admission_cap)(44, m.raffle_was_closed);
-    f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns);
+    f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns)(100, m.types_taken);
+    f(120, m.list_waiting)(121, m.list_offered);
+    f(160, m.checked_in);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;
@@ -234,9 +242,11 @@ struct catalogue_entry {
   std::string venue;
   wall_time starts_at{};
   std::string time_zone;
+  std::string series = {}; // its id; empty: the event stands alone
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.slug)(3, m.slot)(4, m.defined)(5, m.name)(6, m.venue)(7, m.starts_at)(8, m.time_zone);
+    f(80, m.series);
   }
 
   friend bool operator==(const catalogue_entry&, const catalogue_entry&) = default;
@@ -278,6 +288,7 @@ struct catalogue_update {
   std::uint64_t sale_seed = 0;
   wall_time restored_at{};
   std::vector<former_event> lost_events = {};
+  std::string ticket_secret = {};
 
   static constexpr std::uint32_t wire_number = 6;
 
@@ -285,6 +296,7 @@ struct catalogue_update {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.events)(6, m.keys)(7, m.nodes);
     f(8, m.replication)(9, m.feature_level)(10, m.bans)(11, m.former_events);
     f.fixed(12, m.sale_seed)(13, m.restored_at)(14, m.lost_events);
+    f.bytes(160, m.ticket_secret);
   }
 
   friend bool operator==(const catalogue_update&, const catalogue_update&) = default;

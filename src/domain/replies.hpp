@@ -5,8 +5,11 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/consumers_messages.hpp"
+#include "domain/rules/broken_rule.hpp"
 #include "domain/session_messages.hpp"
 #include "domain/states.hpp"
+#include "domain/tickets/ticket_replies.hpp"
+#include "domain/waitlist/waitlist_messages.hpp"
 
 #include <optional>
 #include <string>
@@ -21,6 +24,7 @@ struct refusal {
   errc why{};
   std::string detail;                                     // for people
   std::vector<std::pair<block_number, seat_index>> seats; // of seat_not_available
+  std::optional<broken_rule> rule = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 2;
 
@@ -39,12 +43,13 @@ struct done {
 struct ticket_reply {
   ticket_number ticket;
   ticket_state state{};
-  bool passed_at_once = false; // this very join was let through
-  wall_time ends{};            // WAITING: ticket expires; ADMITTED: claim before; ACTIVE: visit expires
+  bool passed_at_once = false;          // this very join was let through
+  wall_time ends{};                     // WAITING: ticket expires; ADMITTED: claim before; ACTIVE: visit expires
+  std::vector<std::string> groups = {}; // the buyer groups that this join gave
 
   static constexpr std::uint32_t wire_number = 3;
 
-  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends); }
+  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups); }
 
   friend bool operator==(const ticket_reply&, const ticket_reply&) = default;
 };
@@ -70,11 +75,12 @@ struct hold_reply {
   std::string currency;
   wall_time expires{};
   std::int64_t expires_in_ms = 0;
+  bool is_offer = false; // from a waiting list
 
   static constexpr std::uint32_t wire_number = 5;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.hold)(2, m.parts)(3, m.amount)(4, m.currency)(5, m.expires)(6, m.expires_in_ms);
+    f(1, m.hold)(2, m.parts)(3, m.amount)(4, m.currency)(5, m.expires)(6, m.expires_in_ms)(120, m.is_offer);
   }
 
   friend bool operator==(const hold_reply&, const hold_reply&) = default;
@@ -118,12 +124,33 @@ struct reservation_reply {
 struct reservations_reply {
   std::vector<reservation_reply> reservations; // newest first
   std::vector<hold_reply> holds = {};          // that are not being paid for; a leader of an older version sends none
+  std::vector<std::string> groups = {};        // the user's buyer groups
 
   static constexpr std::uint32_t wire_number = 7;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservations)(2, m.holds); }
+  static void fields(auto& m, auto& f) { f(1, m.reservations)(2, m.holds)(100, m.groups); }
 
   friend bool operator==(const reservations_reply&, const reservations_reply&) = default;
+};
+
+struct booking_tickets {
+  reservation_reply booking;
+  std::vector<issued_ticket> tickets; // none unless it is or was confirmed
+  buyer_contact contact;
+
+  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.tickets)(3, m.contact); }
+
+  friend bool operator==(const booking_tickets&, const booking_tickets&) = default;
+};
+
+struct tickets_reply {
+  std::vector<booking_tickets> bookings;
+
+  static constexpr std::uint32_t wire_number = 160;
+
+  static void fields(auto& m, auto& f) { f(1, m.bookings); }
+
+  friend bool operator==(const tickets_reply&, const tickets_reply&) = default;
 };
 
 /// An event's definition was applied.
@@ -187,6 +214,7 @@ struct owner_reply {
 };
 
 using reply = std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
-                           event_reply, registered_reply, joined_reply, consumers_reply, owner_reply>;
+                           event_reply, registered_reply, joined_reply, consumers_reply, owner_reply, tickets_reply,
+                           scan_reply, contact_reply, owners_reply, waiting_list_reply>;
 
 } // namespace sluice::domain

@@ -98,7 +98,9 @@ std::uint32_t count_of(const std::vector<priced_part>& parts) {
 std::int64_t price_of(const std::vector<priced_part>& parts) {
   std::int64_t price = 0;
   for (const auto& part : parts) {
-    price += part.price * part.quantity;
+    price += part.places.empty() ? part.price * part.quantity : 0;
+    for (const auto& places : part.places)
+      price += places.price * places.quantity;
     for (const auto& seat : part.seats)
       price += seat.price;
   }
@@ -111,7 +113,7 @@ bool are_well_formed(const std::vector<wanted_part>& parts) {
     bool twice = !blocks.insert(part.block).second;
     auto seats = std::set<seat_index>(part.seats.begin(), part.seats.end());
     if (twice || seats.size() != part.seats.size() || part.area != part.seats.empty() ||
-        part.area != (part.quantity > 0))
+        part.area != (part.quantity > 0) || (!part.types.empty() && part.types.size() != part.count()))
       return false;
   }
   return true;
@@ -120,29 +122,31 @@ bool are_well_formed(const std::vector<wanted_part>& parts) {
 std::optional<divided_parts> divide(const std::vector<priced_part>& parts, const std::vector<wanted_part>& wanted) {
   if (!are_well_formed(wanted))
     return std::nullopt;
-  divided_parts divided;
-  for (const auto& part : parts) {
-    auto asked = std::find_if(wanted.begin(), wanted.end(), [&](const auto& w) { return w.block == part.block; });
-    if (asked == wanted.end()) {
-      divided.kept.push_back(part);
-      continue;
-    }
-    if (asked->area != part.area || asked->quantity > part.quantity)
+  auto kept = items_of(parts);
+  std::vector<line_item> returned;
+  for (const auto& part : wanted) {
+    auto taken = take_items(kept, part);
+    if (!taken)
       return std::nullopt;
-    priced_part returned{part.block, part.area, {}, asked->quantity, part.category, part.price};
-    priced_part kept{part.block, part.area, {}, part.quantity - asked->quantity, part.category, part.price};
-    const std::set<seat_index> seats(asked->seats.begin(), asked->seats.end());
-    for (const auto& seat : part.seats)
-      (seats.contains(seat.seat) ? returned : kept).seats.push_back(seat);
-    if (returned.seats.size() != seats.size())
-      return std::nullopt;
-    divided.returned.push_back(std::move(returned));
-    if (kept.count() > 0)
-      divided.kept.push_back(std::move(kept));
+    returned.insert(returned.end(), taken->begin(), taken->end());
   }
-  if (divided.returned.size() != wanted.size())
-    return std::nullopt;
+  return divided_parts{parts_of(std::move(returned)), parts_of(std::move(kept))};
+}
+
+divided_parts split_off(const std::vector<priced_part>& parts, block_number block) {
+  divided_parts divided;
+  for (const auto& part : parts)
+    (part.block == block ? divided.returned : divided.kept).push_back(part);
   return divided;
+}
+
+void withhold_if_disputed(const reservation& r, refund_record& refund) {
+  if (r.dispute == dispute_state::lost)
+    refund.amount = 0;
+  if (r.dispute == dispute_state::open && refund.amount > 0) {
+    refund.state = refund_state::failed;
+    refund.failure = "DISPUTED";
+  }
 }
 
 } // namespace sluice::domain

@@ -49,7 +49,7 @@ void seat_block::finish(const moment& at, effects& out) {
     out.push_back(fact{stock_defined{number_, counts_.capacity(), counts_.blocked}});
   recorded_ = counts_;
   if (stock_changed_)
-    out.push_back(tell{entity_ref::of_event(event_), stock_changed{number_, counts_}});
+    out.push_back(tell{entity_ref::of_event(event_), stock_changed{number_, counts_, seat_changes()}});
   block_update update{event_, number_, false, counts_, {}};
   for (auto s : touched_)
     update.seats.emplace_back(s, state_.seats[s].status);
@@ -57,6 +57,19 @@ void seat_block::finish(const moment& at, effects& out) {
   touched_.clear();
   stock_changed_ = false;
   changed_ = true;
+}
+
+std::optional<std::vector<seat_change>> seat_block::seat_changes() {
+  if (!state_.tracked)
+    return std::nullopt;
+  std::vector<seat_change> changes;
+  auto report = [&](seat_index s) { changes.push_back({s, state_.seats[s].status == seat_status::available}); };
+  if (std::exchange(reports_all_, false))
+    for (seat_index s = 0; s < state_.seats.size(); ++s)
+      report(s);
+  else
+    std::for_each(touched_.begin(), touched_.end(), report);
+  return changes;
 }
 
 std::optional<log_time> seat_block::next_deadline(const entry_time&) const {
@@ -101,6 +114,10 @@ void seat_block::on(const moment&, const sale_window& t, effects&) {
   changed_ = true;
 }
 
+void seat_block::on(const moment&, const track_seats&, effects&) {
+  state_.tracked = reports_all_ = stock_changed_ = true;
+}
+
 void seat_block::on(const moment&, const sale_stop& t, effects&) {
   state_.stopped = t.stopped;
   changed_ = true;
@@ -141,7 +158,11 @@ void seat_block::on(const moment&, const hold_seats& t, effects& out) {
   auto refuse = [&](errc why, std::vector<seat_index> taken) {
     out.push_back(tell{holder, part_refused{t.hold, number_, why, std::move(taken)}});
   };
-  if (!state_.sale_open)
+  if (state_.terms.routed && !t.routed && !is_planted(planted::skips_route)) {
+    out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
+    return;
+  }
+  if (!state_.sale_open && !t.after_close)
     return refuse(errc::event_closed, {});
   if (state_.stopped)
     return refuse(errc::sale_stopped, {});

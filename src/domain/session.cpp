@@ -47,7 +47,12 @@ void session::begin(const moment& at, effects& out) {
 }
 
 void session::finish(const moment& at, effects& out) {
+  drop_cancelled_areas(at, out);
+  report_offers(out);
+  forget_exchanges();
   tell_shares(out);
+  if (!state_.types_counted.empty())
+    tell_types(out);
   tell_demand(at, out);
 }
 
@@ -71,6 +76,7 @@ reply session::ask(const entry_time& now, const session_query& query) const {
                         },
                         [&](const ask_reservations&) -> reply {
                           reservations_reply all;
+                          all.groups = state_.groups;
                           for (const auto& [id, r] : state_.reservations)
                             all.reservations.push_back(describe(id, r));
                           std::stable_sort(all.reservations.begin(), all.reservations.end(),
@@ -80,6 +86,8 @@ reply session::ask(const entry_time& now, const session_query& query) const {
                           return all;
                         },
                         [&](const ask_repeat& q) -> reply { return answer_repeat(q); },
+                        [&](const ask_tickets& q) -> reply { return answer_tickets(q); },
+                        [&](const ask_contact& q) -> reply { return answer_contact(q); },
                     },
                     query);
 }
@@ -118,7 +126,7 @@ void session::on(const moment&, const close_visit& t, effects& out) {
   state_.admission.reset();
   std::vector<hold_id> unpaid;
   for (const auto& [id, h] : state_.holds)
-    if (!pinning_.contains(id)) // a payment that began in this very entry goes on
+    if (!pinning_.contains(id) && !state_.offers.contains(id)) // a payment that began in this very entry goes on
       unpaid.push_back(id);
   for (const auto& id : unpaid)
     drop_hold(id, out);
@@ -134,8 +142,9 @@ stock_at session::block_of(const priced_part& part) const {
 
 std::optional<reply> session::answered_before(const moment& at, const idempotency& once) {
   forget_old_keys(at.now.log);
-  auto in_use = [&](const auto& asked) { return asked.second.request.once.key == once.key; };
-  if (std::any_of(asking_.begin(), asking_.end(), in_use) || std::any_of(pinning_.begin(), pinning_.end(), in_use))
+  if (std::any_of(asking_.begin(), asking_.end(), [&](const auto& a) { return a.second.once.key == once.key; }) ||
+      std::any_of(pinning_.begin(), pinning_.end(),
+                  [&](const auto& p) { return p.second.request.once.key == once.key; }))
     return refusal{errc::idempotency_key_in_use, "the first request with this key is still running", {}};
   auto known = state_.keys.find(once.key);
   if (known == state_.keys.end()) {
@@ -181,7 +190,7 @@ reply session::answer_again(const remembered& r) const {
 
 bool session::is_under_way(const request_hold& c) const {
   auto asked = asking_.find(c.hold);
-  return asked != asking_.end() && asked->second.request.once == c.once;
+  return asked != asking_.end() && asked->second.once == c.once;
 }
 
 bool session::is_under_way(const pay_hold& c) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/effects.hpp"
+#include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/party_shares.hpp"
 #include "domain/reservation.hpp"
@@ -74,16 +75,28 @@ struct session_state {
   std::map<hold_id, session_hold> holds;
   std::map<reservation_id, reservation> reservations;
   std::map<std::string, remembered> keys;
-  std::deque<hold_id> lapsed;   // the last few, so that their owner hears "lapsed", not "unknown"
-  std::deque<hold_id> released; // by their owner, the last few, so that a repeated release is answered alike
-  party_shares shares = {};     // since feature level 5
+  std::deque<hold_id> lapsed;           // the last few, so that their owner hears "lapsed", not "unknown"
+  std::deque<hold_id> released;         // by their owner, the last few, so that a repeated release is answered alike
+  party_shares shares = {};             // since feature level 5
+  std::vector<std::string> groups = {}; // buyer groups, from the latest join
+  type_counts types_counted = {};       // this user's part of the event's counts
+  buyer_contact offer_contact = {};
+  std::map<hold_id, exchange_log> exchanges = {};
+  std::map<hold_id, pending_cancellation> cancelled = {};
+  std::map<hold_id, standing_offer> offers = {};
+  std::optional<std::uint64_t> passed_over_with = std::nullopt; // `digest_of_items` when an offer was last refused
 
-  bool empty() const { return !admission && holds.empty() && reservations.empty() && keys.empty() && shares.empty(); }
+  bool empty() const {
+    return !admission && !passed_over_with && holds.empty() && reservations.empty() && keys.empty() && groups.empty() &&
+           shares.empty() && offer_contact.email.empty();
+  }
 
   static void fields(auto& m, auto& f) {
     f(1, m.admission)(2, m.holds)(3, m.reservations);
     f.values(4, m.keys, [](const remembered& r) -> const std::string& { return r.once.key; });
-    f(5, m.lapsed)(6, m.released).unless(party_shares{}, 7, m.shares);
+    f(5, m.lapsed)(6, m.released).unless(party_shares{}, 7, m.shares)(100, m.groups)(101, m.types_counted);
+    f(120, m.exchanges)(121, m.cancelled)(122, m.offers)(123, m.passed_over_with);
+    f.unless(buyer_contact{}, 160, m.offer_contact);
   }
 
   friend bool operator==(const session_state&, const session_state&) = default;
@@ -133,17 +146,23 @@ public:
   bool mid_entry() const { return !asking_.empty() || !pinning_.empty() || restoring_.has_value(); }
 
 private:
+  enum class hold_stage : std::uint8_t { direct, at_event, routed };
+
   /// A hold whose blocks have not all answered. Lives within one entry.
   struct asked_hold {
-    request_hold request;
+    hold_wish wish;
+    idempotency once; // of `request_hold`
+    std::optional<user_total> total;
+    hold_stage stage = hold_stage::direct;
+    hold_routed routed = {};
     std::size_t outstanding = 0;
-    std::vector<priced_part> held;
-    std::string currency; // empty: that of the visit
+    std::vector<priced_part> held = {};
+    std::string currency = {}; // empty: that of the visit
     errc why{errc::ok};
+    bool needs_route = false;
     std::uint32_t limit = 0; // of limit_per_user
-    std::vector<std::pair<block_number, seat_index>> taken;
-    log_time deadline{};
-    wall_time expires{};
+    std::vector<std::pair<block_number, seat_index>> taken = {};
+    std::optional<item_ref> sold_out = std::nullopt; // the first area with too few places
   };
 
   /// A pin whose blocks have not all answered. Lives within one entry.
@@ -158,6 +177,7 @@ private:
   /// A restored payment whose blocks have not all answered. Lives within one entry.
   struct asked_restore {
     restore_payment request;
+    std::vector<priced_part> priced; // see restore_checked
     std::size_t outstanding = 0;
     std::vector<priced_part> held;
     refusal refused{}; // `errc::ok` while no block has
@@ -206,6 +226,10 @@ private:
   // holds (session_hold.cpp)
   std::optional<refusal> why_not_hold(const moment& at, const request_hold& c) const;
   void settle_hold(const moment& at, std::map<hold_id, asked_hold>::iterator asked, effects& out);
+  /// Once all of its blocks have answered.
+  std::variant<session_hold, refusal> outcome_of(const moment& at, asked_hold& a) const;
+  void answer_hold(const moment& at, const asked_hold& a, std::variant<session_hold, refusal> outcome, effects& out);
+  void keep_new_hold(const hold_id& id, session_hold h);
   void drop_hold(const hold_id& id, effects& out);
   void lapse_due(log_time now, effects& out);
   void remember_lapsed(const hold_id& id);
@@ -213,19 +237,32 @@ private:
   hold_reply describe(const hold_id& id, const session_hold& h, const entry_time& now) const;
   refusal unknown_hold(const hold_id& id) const;
 
+  // holds through the event (rules/session_route.cpp)
+  /// Begins an exchange or an offer, which `settle_exchange` or `settle_offer` ends later in the entry. Needs no visit.
+  void begin_hold(const moment& at, hold_wish wish, effects& out);
+  void ask_event(asked_hold& asked, effects& out);
+  void on(const moment& at, const hold_routed& t, effects& out);
+  void on(const moment& at, const groups_granted& t, effects& out);
+  void note_held(const hold_wish& wish, const session_hold& h, effects& out) const;
+  /// Tells the event how this user's tickets of each type differ from what it has counted.
+  void tell_types(effects& out);
+
   // limits (session_limit.cpp)
+  static bool counts_against_limit(const reservation& r);
   /// Calls `take(hold, seats)` for everything that is asked for, held, being paid for or booked.
   template <class Visitor>
   void each_taken(Visitor&& take) const;
   std::uint64_t seats_taken() const;
-  std::uint64_t seats_taken_with(const request_hold& c) const;
+  std::uint64_t seats_taken_with(const hold_wish& wish) const;
   std::map<hold_id, std::uint64_t> seats_by_hold() const;
   /// What counts against this user's limit, without one leader's part. Needs `settle_shares` first, as does the next one.
   std::uint64_t seats_charged(std::string_view except_by = {}) const;
   /// The same for everybody in the visit, the leader first.
   std::vector<std::uint64_t> seats_of_party() const;
   /// Shares out a hold that is about to be asked for. Returns what the blocks compare with the limit.
-  user_total charge_hold(const request_hold& c);
+  user_total charge_hold(const hold_wish& wish);
+  /// The same for a hold that is charged to this user alone.
+  user_total total_alone(const hold_wish& wish);
   void add_share(const hold_id& hold, const std::string& user, std::uint64_t seats);
   /// Lowers the shares of holds that were refused, released or returned.
   void settle_shares();
@@ -306,6 +343,9 @@ private:
   std::optional<refusal> why_not_pin_for_shop(const hold_id& hold, const reservation_id& id) const;
 
   // cancellations and refunds (session_refund.cpp)
+  void on(const moment& at, const return_deadline_is& t, effects& out);
+  /// `told`: the event's reply about a buyer's return; null: it was not asked.
+  void execute(const moment& at, const refund_reservation& c, const return_deadline_is* told, effects& out);
   /// Returns the seats of a confirmed reservation and refunds what is left.
   void cancel(const moment& at, const reservation_id& id, reservation& r, refund_record refund, effects& out);
   /// Returns `parts.returned`, and records and sends the refund. It cancels the reservation if no seat is kept.
@@ -323,6 +363,42 @@ private:
   void accept_refund(const moment& at, const reservation_id& id, reservation& r, std::uint32_t number,
                      const charge_settled& c, effects& out);
 
+  // exchanges and cancelled areas (exchange/session_exchange.cpp)
+  void on(const moment& at, const exchange_items& c, effects& out);
+  void on(const moment& at, const areas_cancelled& t, effects& out);
+  /// The answer that the command's key already has, or why it cannot be used; empty: the key is new.
+  std::optional<reply> exchanged_before(const moment& at, const exchange_items& c) const;
+  reply describe_exchanged(const moment& at, const exchange_items& c) const;
+  /// Takes `give` out of the command's hold or reservation, if that can be changed.
+  std::variant<divided_parts, refusal> divide_for_exchange(const exchange_items& c,
+                                                           const std::vector<wanted_part>& give) const;
+  void settle_exchange(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+                       effects& out);
+  /// Replaces `wish.gives` by `taken`, which the blocks hold under `wish.hold`; or releases that, and says why.
+  std::optional<refusal> complete_exchange(const moment& at, const exchange_items& c, const hold_wish& wish,
+                                           const std::vector<priced_part>& taken, effects& out);
+  /// Tells `change` to each block in which `before` and `after` differ.
+  void replace_parts(replace_part change, const std::vector<priced_part>& before, const std::vector<priced_part>& after,
+                     effects& out) const;
+  void change_hold(items_exchanged change, const std::optional<hold_id>& from, effects& out);
+  void change_booking(const moment& at, items_exchanged change, const hold_id& from, effects& out);
+  void forget_exchanges();
+  void drop_cancelled_areas(const moment& at, effects& out);
+  void drop_from_hold(const hold_id& hold, const cancelled_area& area, effects& out);
+  void drop_from_booking(const moment& at, const reservation_id& id, const cancelled_area& area, effects& out);
+
+  // waiting lists (waitlist/session_offers.cpp)
+  void on(const moment& at, const join_waiting_list& c, effects& out);
+  void on(const moment& at, const try_offer& t, effects& out);
+  void on(const moment& at, const withdraw_offer& t, effects& out);
+  void settle_offer(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome, effects& out);
+  void refuse_offer(entry_number entry, errc why, effects& out);
+  /// Of all that decides whether the rules allow the user more.
+  std::uint64_t digest_of_items() const;
+  void report_passed_over(effects& out);
+  /// Tells the event of offers that have ended, in whichever way.
+  void report_offers(effects& out);
+
   // what changed at the provider (session_provider_change.cpp)
   /// False: the refund is none of the reservation's records.
   bool update_refund(const reservation_id& id, reservation& r, const refund_report& found, effects& out);
@@ -332,6 +408,15 @@ private:
   // after a restore (session_restore.cpp)
   void settle_restore(const moment& at, effects& out);
   reservation& add_restored(const moment& at, const restore_payment& c, effects& out);
+
+  // tickets and contact addresses (tickets/session_tickets.cpp)
+  void on(const moment& at, const check_in_ticket& c, effects& out);
+  void on(const moment& at, const undo_check_in& c, effects& out);
+  void on(const moment& at, const send_tickets& c, effects& out);
+  void on(const moment& at, const set_offer_contact& c, effects& out);
+  void note_contact(const reservation_id& id, const reservation& r, effects& out) const;
+  reply answer_tickets(const ask_tickets& q) const;
+  reply answer_contact(const ask_contact& q) const;
 
   // repeats
   /// True for the very command whose first copy is still waiting for its blocks: that one's answer goes to the same asker.
@@ -352,6 +437,8 @@ private:
   std::map<hold_id, asked_hold> asking_;
   std::map<hold_id, asked_pin> pinning_;
   std::optional<asked_restore> restoring_;
+  std::map<hold_id, exchange_items> exchanging_; // these two are about some of `asking_`
+  std::map<hold_id, try_offer> offering_;
   std::set<std::string> shares_changed_; // whose sessions have yet to hear; empty after `finish`
   // Bounds, not state: they spare a look at every hold and key before every message.
   log_time no_lapse_before_ = log_time::min();

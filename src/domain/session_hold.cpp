@@ -29,35 +29,38 @@ void session::on(const moment& at, const request_hold& c, effects& out) {
   }
   const auto& admission = *state_.admission;
   asked_hold asked;
-  asked.request = c;
-  asked.outstanding = c.parts.size();
   // A hold never outlives the visit: its expiry is a promise, and after the visit nobody could pay for it.
-  asked.deadline = std::min(at.now.log + admission.terms.hold_ttl, admission.expires);
-  asked.expires = at.now.wall + (asked.deadline - at.now.log);
+  auto deadline = std::min(at.now.log + admission.terms.hold_ttl, admission.expires);
+  asked.wish = {c.hold, hold_purpose::hold, c.parts, c.best, {}, deadline};
+  asked.once = c.once;
   // Blocks know the limit of the moment; the visit's own may be of an earlier definition.
-  std::optional<user_total> total;
   if (at.now.level >= 4)
-    total = charge_hold(c);
+    asked.total = charge_hold(asked.wish);
+  auto& added = asking_.emplace(c.hold, std::move(asked)).first->second;
+  if (admission.terms.routed || c.level() >= rules_level)
+    return ask_event(added, out);
+  added.outstanding = c.parts.size();
   for (const auto& part : c.parts) {
     if (part.area)
       out.push_back(tell{entity_ref::of_area(event_, part.block),
-                         hold_places{c.hold, user_, part.quantity, asked.deadline, total}});
+                         hold_places{c.hold, user_, part.quantity, deadline, added.total}});
     else
       out.push_back(tell{entity_ref::of_seat_block(event_, part.block),
-                         hold_seats{c.hold, user_, part.seats, asked.deadline, total}});
+                         hold_seats{c.hold, user_, part.seats, deadline, added.total}});
   }
-  asking_.emplace(c.hold, std::move(asked));
 }
 
 std::optional<refusal> session::why_not_hold(const moment& at, const request_hold& c) const {
   if (!is_admitted(at, c.admission))
     return refusal{errc::not_admitted, "the visit ended or never began", {}};
-  if (state_.holds.contains(c.hold) || asking_.contains(c.hold) || c.parts.empty())
+  if (state_.holds.contains(c.hold) || asking_.contains(c.hold) || (c.parts.empty() && !c.best))
     return refusal{errc::bad_value, "a hold needs seats or places", {}};
   if (!are_well_formed(c.parts))
     return refusal{errc::bad_value, "a hold names a seat or block twice, or nothing", {}};
+  if (c.best && !c.best->is_well_formed())
+    return refusal{errc::bad_value, "best: the quantity, wheelchair spaces and ticket types do not fit together", {}};
   auto limit = state_.admission->terms.limit_per_user;
-  if (at.now.level < 4 && seats_taken_with(c) > limit)
+  if (at.now.level < 4 && seats_taken_with({c.hold, hold_purpose::hold, c.parts}) > limit)
     return over_limit(limit);
   if (state_.holds.size() + asking_.size() >= holds_max)
     return refusal{errc::limit_per_user, "at most " + std::to_string(holds_max) + " holds at once", {}};
@@ -86,53 +89,98 @@ void session::on(const moment& at, const part_refused& t, effects& out) {
   }
   auto asked = asking_.find(t.hold);
   SLUICE_ASSERT(asked != asking_.end(), "a block refused what nobody asked for");
-  asked->second.why = t.why;
-  asked->second.limit = t.limit;
+  auto& a = asked->second;
+  a.why = t.why;
+  a.limit = t.limit;
+  a.needs_route = a.needs_route || t.needs_route;
   for (auto s : t.taken)
-    asked->second.taken.emplace_back(t.block, s);
+    a.taken.emplace_back(t.block, s);
+  if (t.why == errc::seat_not_available && t.taken.empty() && (!a.sold_out || t.block < a.sold_out->block))
+    a.sold_out = item_ref{t.block};
   settle_hold(at, asked, out);
 }
 
 void session::settle_hold(const moment& at, std::map<hold_id, asked_hold>::iterator asked, effects& out) {
   if (--asked->second.outstanding > 0)
     return;
-  auto a = std::move(asked->second);
-  asking_.erase(asked);
-  if (!state_.admission && a.why == errc::ok)
-    a.why = errc::not_admitted; // the visit ended in this very entry
+  auto& a = asked->second;
   // Blocks answer in the order of their own batches; people see their seats in the order of the plan.
   std::sort(a.held.begin(), a.held.end(), [](const auto& x, const auto& y) { return x.block < y.block; });
-  if (a.why != errc::ok) {
+  auto outcome = outcome_of(at, a);
+  if (std::holds_alternative<refusal>(outcome))
     for (const auto& part : a.held) {
-      out.push_back(tell{block_of(part), release_hold_part{a.request.hold, 0}});
+      out.push_back(tell{block_of(part), release_hold_part{a.wish.hold, 0}});
       if (is_planted(planted::releases_one_part))
         break;
     }
+  if (a.needs_route && state_.admission) { // the visit is older than the setting
+    state_.admission->terms.routed = true;
+    a = asked_hold{std::move(a.wish), std::move(a.once), a.total};
+    return ask_event(a, out);
+  }
+  auto settled = std::move(a);
+  asking_.erase(asked);
+  switch (settled.wish.purpose) {
+  case hold_purpose::hold:
+    return answer_hold(at, settled, std::move(outcome), out);
+  case hold_purpose::exchange:
+    return settle_exchange(at, settled.wish, std::move(outcome), out);
+  case hold_purpose::offer:
+    return settle_offer(at, settled.wish, std::move(outcome), out);
+  }
+}
+
+std::variant<session_hold, refusal> session::outcome_of(const moment& at, asked_hold& a) const {
+  bool is_routed = a.stage == hold_stage::routed;
+  if (a.routed.refused)
+    return *a.routed.refused;
+  if (!state_.admission && a.wish.purpose == hold_purpose::hold && (a.why == errc::ok || a.needs_route))
+    return refusal{errc::not_admitted, {}, {}}; // the visit ended in this very entry
+  if (a.why == errc::limit_per_user)
+    return over_limit(a.limit);
+  if (a.why != errc::ok) {
     std::sort(a.taken.begin(), a.taken.end());
-    if (a.why == errc::limit_per_user) {
-      out.push_back(answer{over_limit(a.limit)});
-      return;
-    }
-    out.push_back(answer{refusal{a.why, a.why == errc::sale_stopped ? sale_stopped_text : "", std::move(a.taken)}});
+    refusal why{a.why, a.why == errc::sale_stopped ? sale_stopped_text : "", std::move(a.taken)};
+    if (a.why == errc::seat_not_available && a.sold_out && a.wish.parts.size() + (a.wish.best ? 1 : 0) > 1)
+      why.rule = broken_rule{.kind = rule_kind::stock, .item = a.sold_out};
+    return why;
+  }
+  if (is_routed && !a.held.empty() && a.currency != a.routed.currency)
+    return refusal{errc::node_not_ready, "the event has just changed its currency; try again", {}};
+  session_hold h;
+  h.parts = std::move(is_routed ? a.routed.parts : a.held);
+  auto& currency = is_routed ? a.routed.currency : a.currency;
+  bool is_old = currency.empty() || (is_planted(planted::charges_old_currency) && state_.admission);
+  h.currency = is_old ? state_.admission->terms.currency : std::move(currency);
+  h.deadline = a.wish.deadline;
+  h.expires = at.now.wall + (h.deadline - at.now.log);
+  h.amount = price_of(h.parts);
+  return h;
+}
+
+void session::answer_hold(const moment& at, const asked_hold& a, std::variant<session_hold, refusal> outcome,
+                          effects& out) {
+  if (auto* why = std::get_if<refusal>(&outcome)) {
+    out.push_back(answer{std::move(*why)});
     return;
   }
-  session_hold h;
-  h.parts = std::move(a.held);
-  bool is_old = a.currency.empty() || is_planted(planted::charges_old_currency);
-  h.currency = is_old ? state_.admission->terms.currency : std::move(a.currency);
-  h.deadline = a.deadline;
-  no_lapse_before_ = std::min(no_lapse_before_, h.deadline);
-  h.expires = a.expires;
-  h.amount = price_of(h.parts);
-  auto reply = describe(a.request.hold, h, at.now);
+  auto& h = std::get<session_hold>(outcome);
+  if (a.stage == hold_stage::routed)
+    note_held(a.wish, h, out);
+  auto reply = describe(a.wish.hold, h, at.now);
   remembered r;
-  r.once = a.request.once;
+  r.once = a.once;
   r.at = at.now.log;
   r.hold = reply;
   if (!is_planted(planted::forgets_key))
-    state_.keys.emplace(a.request.once.key, std::move(r));
-  state_.holds.emplace(a.request.hold, std::move(h));
+    state_.keys.emplace(a.once.key, std::move(r));
+  keep_new_hold(a.wish.hold, std::move(h));
   out.push_back(answer{std::move(reply)});
+}
+
+void session::keep_new_hold(const hold_id& id, session_hold h) {
+  no_lapse_before_ = std::min(no_lapse_before_, h.deadline);
+  state_.holds.emplace(id, std::move(h));
 }
 
 void session::on(const moment&, const part_lapsed& t, effects& out) {
@@ -176,6 +224,10 @@ void session::remember_released(const hold_id& id) {
 
 void session::on(const moment& at, const extend_hold& c, effects& out) {
   auto found = state_.holds.find(c.hold);
+  if (state_.offers.contains(c.hold)) {
+    out.push_back(answer{refusal{errc::extension_limit, "an offer from a waiting list cannot be extended", {}}});
+    return;
+  }
   if (!is_admitted(at, c.admission)) {
     out.push_back(answer{refusal{errc::not_admitted, "the visit ended or never began", {}}});
     return;
@@ -214,7 +266,7 @@ void session::on(const moment& at, const release_hold& c, effects& out) {
     out.push_back(answer{unknown_hold(c.hold)});
     return;
   }
-  if (!is_admitted(at, c.admission)) {
+  if (!is_admitted(at, c.admission) && !state_.offers.contains(c.hold)) {
     out.push_back(answer{refusal{errc::not_admitted, "the visit ended or never began", {}}});
     return;
   }
@@ -236,7 +288,13 @@ void session::drop_hold(const hold_id& id, effects& out) {
 }
 
 hold_reply session::describe(const hold_id& id, const session_hold& h, const entry_time& now) const {
-  return {id, h.parts, h.amount, h.currency, h.expires, std::max<std::int64_t>((h.deadline - now.log).count(), 0)};
+  return {id,
+          h.parts,
+          h.amount,
+          h.currency,
+          h.expires,
+          std::max<std::int64_t>((h.deadline - now.log).count(), 0),
+          state_.offers.contains(id)};
 }
 
 refusal session::unknown_hold(const hold_id& id) const {

@@ -13,28 +13,23 @@ namespace {
 /// A member's seats until their session reports them, later in the entry of the claim: more than any limit.
 constexpr std::uint64_t not_counted = std::uint64_t{1} << 40;
 
-bool counts_against_limit(const reservation& r) {
-  bool is_paid = r.state == reservation_state::confirmed && !is_planted(planted::limit_forgets_paid);
-  return is_paid || r.state == reservation_state::paying || r.state == reservation_state::stuck;
-}
-
-std::uint64_t seats_wanted(const request_hold& c) {
-  std::uint64_t count = 0;
-  for (const auto& part : c.parts)
-    count += part.area ? part.quantity : part.seats.size();
-  return count;
-}
-
 } // namespace
 
 // ---- counting -------------------------------------------------------------------------------------------------------
+
+bool session::counts_against_limit(const reservation& r) {
+  bool is_paid = r.state == reservation_state::confirmed && !is_planted(planted::limit_forgets_paid);
+  // STUCK can also be a cancelled booking whose refund is unanswered. Below feature level 5, that has no `cancelled_by`.
+  return is_paid || r.state == reservation_state::paying ||
+         (r.state == reservation_state::stuck && r.cancelled_by == 0);
+}
 
 template <class Visitor>
 void session::each_taken(Visitor&& take) const {
   for (const auto& [id, h] : state_.holds)
     take(id, h.count());
   for (const auto& [id, asked] : asking_)
-    take(id, seats_wanted(asked.request));
+    take(id, asked.wish.growth());
   for (const auto& [id, r] : state_.reservations)
     if (counts_against_limit(r))
       take(r.hold, r.count());
@@ -52,8 +47,8 @@ std::map<hold_id, std::uint64_t> session::seats_by_hold() const {
   return taken;
 }
 
-std::uint64_t session::seats_taken_with(const request_hold& c) const {
-  return seats_taken() + seats_wanted(c);
+std::uint64_t session::seats_taken_with(const hold_wish& wish) const {
+  return seats_taken() + wish.count();
 }
 
 std::uint64_t session::seats_charged(std::string_view except_by) const {
@@ -67,23 +62,29 @@ std::vector<std::uint64_t> session::seats_of_party() const {
   return had;
 }
 
-user_total session::charge_hold(const request_hold& c) {
+user_total session::charge_hold(const hold_wish& wish) {
   const auto& visit = *state_.admission;
   auto limit = visit.terms.limit_per_user;
   settle_shares();
   if (visit.members.empty() && visit.terms.others > 0) // a party's visit from feature level 4
-    return {seats_taken_with(c) + state_.shares.charged(), limit, 1 + visit.terms.others};
+    return {seats_taken_with(wish) + state_.shares.charged(), limit, 1 + visit.terms.others};
   if (visit.members.empty())
-    return {seats_charged() + seats_wanted(c), limit, 1};
+    return {seats_charged() + wish.count(), limit, 1};
   auto had = seats_of_party();
-  auto gets = spread_seats(had, seats_wanted(c));
+  auto gets = spread_seats(had, wish.count());
   std::uint64_t most = 0;
   for (std::size_t i = 0; i < gets.size(); ++i)
     if (gets[i] > 0) {
-      add_share(c.hold, i == 0 ? user_ : visit.members[i - 1].user, gets[i]);
+      add_share(wish.hold, i == 0 ? user_ : visit.members[i - 1].user, gets[i]);
       most = std::max(most, had[i] + gets[i]);
     }
   return {most, limit, 1};
+}
+
+user_total session::total_alone(const hold_wish& wish) {
+  settle_shares();
+  auto seats = seats_charged() + wish.count();
+  return {seats - std::min<std::uint64_t>(seats, count_of(wish.gives)), 0, 1};
 }
 
 void session::add_share(const hold_id& hold, const std::string& user, std::uint64_t seats) {

@@ -5,11 +5,15 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/checkout_messages.hpp"
+#include "domain/exchange/exchange_messages.hpp"
 #include "domain/parts.hpp"
 #include "domain/payment_types.hpp"
 #include "domain/pulse.hpp"
 #include "domain/refund_messages.hpp"
+#include "domain/rules/route_messages.hpp"
 #include "domain/schedule_change.hpp"
+#include "domain/tickets/ticket_messages.hpp"
+#include "domain/waitlist/waitlist_messages.hpp"
 
 #include <array>
 #include <cstdint>
@@ -34,10 +38,11 @@ struct visit_terms {
   std::string currency;
   bool tells_holds = false; // the event wants to know whether the visitor holds anything
   std::uint32_t others = 0; // who came with them, and whose limits they have, too
+  bool routed = false;      // see sale_terms
 
   static void fields(auto& m, auto& f) {
     f(1, m.limit_per_user)(2, m.hold_ttl)(3, m.hold_extensions_max)(4, m.payment_window)(5, m.keep_active);
-    f(6, m.currency)(7, m.tells_holds)(8, m.others);
+    f(6, m.currency)(7, m.tells_holds)(8, m.others)(100, m.routed);
   }
 
   friend bool operator==(const visit_terms&, const visit_terms&) = default;
@@ -111,10 +116,13 @@ struct request_hold {
   admission_id admission;
   hold_id hold; // random, from the bridge
   std::vector<wanted_part> parts;
+  std::optional<best_wish> best = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 20;
 
-  static void fields(auto& m, auto& f) { f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts); }
+  static void fields(auto& m, auto& f) { f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best); }
+
+  std::uint32_t level() const { return best || names_types(parts) ? rules_level : 1; }
 };
 
 struct extend_hold {
@@ -153,7 +161,12 @@ struct part_refused {
   block_number block;
   errc why{};
   std::vector<seat_index> taken;
-  std::uint32_t limit = 0; // of limit_per_user
+  std::uint32_t limit = 0;  // of limit_per_user
+  bool needs_route = false; // the hold must come through the event
+
+  static part_refused unrouted(const hold_id& hold, block_number block) {
+    return {hold, block, errc::action_not_allowed, {}, 0, true};
+  }
 };
 
 /// Tell of a block or area: the part is pinned with this fence, or cannot be.
@@ -181,15 +194,19 @@ struct pay_hold {
   std::string card;             // what the provider is given: a token, or one of the sandbox's test numbers
   payment_account account = {}; // the event's, as the bridge knows it; feature level 5
   std::optional<checkout_terms> checkout = std::nullopt; // with the method `redirect`
+  buyer_contact contact = {};
 
   static constexpr std::uint32_t wire_number = 23;
 
   static void fields(auto& m, auto& f) {
     f(1, m.once)(2, m.admission)(3, m.hold)(4, m.reservation)(5, m.method)(6, m.card);
     f.unless(payment_account{}, 7, m.account)(8, m.checkout);
+    f.unless(buyer_contact{}, 160, m.contact);
   }
 
   std::uint32_t level() const {
+    if (contact != buyer_contact{})
+      return tickets_level;
     return method > payment_method::card || account != payment_account{} || checkout ? accounts_level : 1;
   }
 };
@@ -272,7 +289,8 @@ struct event_rescheduled {
 
 /// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.
 struct restore_checked {
-  restore_payment wish; // with its currency
+  restore_payment wish;                 // with its currency
+  std::vector<priced_part> priced = {}; // its parts, if they name ticket types
 };
 
 /// Tell of the event, to the present owner of a restored reservation: answer the command with it.
@@ -290,13 +308,14 @@ struct adopt_reservation {
 };
 
 using session_message =
-    std::variant<pulse, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held, part_refused,
-                 part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge,
-                 cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout, book_external,
-                 release_external, refund_reservation, resolve_refund, note_provider_change, restore_payment,
-                 assign_reservation, put_off_payment, event_cancelled, restore_checked, report_reservation,
-                 adopt_reservation, count_member, member_counted, share_changed, share_excess, check_served,
-                 event_rescheduled>;
+    std::variant<pulse, hold_routed, groups_granted, open_visit, close_visit, request_hold, extend_hold, release_hold,
+                 part_held, part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled,
+                 retry_charge, cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout,
+                 book_external, release_external, refund_reservation, resolve_refund, note_provider_change,
+                 restore_payment, assign_reservation, put_off_payment, event_cancelled, restore_checked,
+                 report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
+                 check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact,
+                 exchange_items, return_deadline_is, areas_cancelled, join_waiting_list, try_offer, withdraw_offer>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 
@@ -332,6 +351,6 @@ struct ask_repeat {
   static void fields(auto& m, auto& f) { f(1, m.forms); }
 };
 
-using session_query = std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat>;
+using session_query = std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat, ask_tickets, ask_contact>;
 
 } // namespace sluice::domain

@@ -51,7 +51,7 @@ void session::on(const moment&, const restore_payment& c, effects& out) {
   if (wish.hold == hold_id{})
     wish.hold = hold_id{c.reservation.bytes};
   for (auto& part : wish.parts)
-    std::sort(part.seats.begin(), part.seats.end());
+    sort_seats(part);
   out.push_back(tell{entity_ref::of_event(event_), check_restore{std::move(wish)}});
 }
 
@@ -72,7 +72,7 @@ void session::on(const moment& at, const restore_checked& t, effects& out) {
   for (const auto& part : c.parts)
     out.push_back(tell{entity_ref::of_stock(event_, part.block, part.area),
                        hold_lost_sale{c.hold, user_, part.seats, part.quantity}});
-  restoring_ = asked_restore{c, c.parts.size(), {}};
+  restoring_ = asked_restore{c, t.priced, c.parts.size(), {}};
 }
 
 void session::settle_restore(const moment& at, effects& out) {
@@ -92,10 +92,11 @@ void session::settle_restore(const moment& at, effects& out) {
     return;
   }
   auto& r = add_restored(at, c, out);
-  r.parts = std::move(asked.held);
+  r.parts = std::move(asked.priced.empty() ? asked.held : asked.priced);
   std::sort(r.parts.begin(), r.parts.end(), [](const auto& x, const auto& y) { return x.block < y.block; });
   confirm_parts(r, out);
   confirm(at, c.reservation, r, out);
+  tell_types(out);
   out.push_back(answer{describe(c.reservation, r)});
 }
 
@@ -143,6 +144,7 @@ void session::on(const moment&, const assign_reservation& c, effects& out) {
     return refuse(errc::action_not_allowed, "only a CONFIRMED reservation can be assigned");
   if (r.pay.step) // its charge belongs to this session
     return refuse(errc::payment_running, "a refund of the reservation is being sent; try again when it is done");
+  add_tickets(state_.types_counted, r.parts, -1); // the event goes on counting them
   out.push_back(tell{entity_ref::of_session(event_, c.user),
                      adopt_reservation{c, std::make_shared<const reservation>(std::move(r)), user_}});
   state_.reservations.erase(found);
@@ -160,6 +162,7 @@ void session::on(const moment& at, const adopt_reservation& t, effects& out) {
     return;
   }
   auto& r = state_.reservations.insert_or_assign(id, *t.booking).first->second;
+  add_tickets(state_.types_counted, r.parts);
   out.push_back(tell{entity_ref::of_event(event_), owner_changed{id, r.hold, user_}});
   if (t.from.empty())
     return;

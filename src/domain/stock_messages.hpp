@@ -4,8 +4,11 @@
 #include "core/errc.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/exchange/exchange_messages.hpp"
 #include "domain/payment_types.hpp"
 #include "domain/pulse.hpp"
+#include "domain/rules/route_messages.hpp"
+#include "domain/seating/seating_messages.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -72,6 +75,7 @@ struct sale_terms {
   std::uint32_t limit_per_user = 0;
   std::string payment = {}; // as in the event's definition; these two since feature level 5
   bool cancelled = false;
+  bool routed = false; // holds must come through the event; since feature level 5
 
   friend bool operator==(const sale_terms&, const sale_terms&) = default;
 };
@@ -85,13 +89,6 @@ struct ask_taken {
 
 /// Of the event: the definition was applied or refused; sell again.
 struct definition_decided {};
-
-/// What a user takes with a hold, for checking the limit.
-struct user_total {
-  std::uint64_t seats = 0;   // of this hold and everything else they have; in a party, of whoever ends up with most
-  std::uint32_t granted = 0; // the limit of their visit; counts until the event told `sale_terms`
-  std::uint32_t people = 1;  // who share `seats`, each with that limit; only in visits from feature level 4
-};
 
 /// The limit, if `total` exceeds it.
 inline std::optional<std::uint32_t> limit_exceeded(const sale_terms& terms, const std::optional<user_total>& total) {
@@ -108,6 +105,8 @@ struct hold_seats {
   std::vector<seat_index> seats;
   log_time deadline;
   std::optional<user_total> total = {}; // since feature level 4; before, only the session checks the limit
+  bool routed = false;                  // sent by the event
+  bool after_close = false;             // see exchange_terms
 };
 
 /// Of a session. All of the places or none.
@@ -117,6 +116,8 @@ struct hold_places {
   std::uint32_t quantity = 0;
   log_time deadline;
   std::optional<user_total> total = {};
+  bool routed = false;
+  bool after_close = false;
 };
 
 /// Of a session.
@@ -175,12 +176,14 @@ struct give_back {
   bool is_partial = false;       // the hold keeps other seats in this block
 };
 
-using seat_block_message = std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided,
-                                        hold_seats, extend_hold_part, pin_hold, unpin_hold, release_hold_part,
-                                        confirm_hold_part, give_back, sale_stop, book_lost_sale, hold_lost_sale>;
+using seat_block_message =
+    std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
+                 extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back, sale_stop,
+                 book_lost_sale, hold_lost_sale, track_seats, replace_part>;
 
-using area_message = std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided,
-                                  hold_places, extend_hold_part, pin_hold, unpin_hold, release_hold_part,
-                                  confirm_hold_part, give_back, sale_stop, book_lost_sale, hold_lost_sale>;
+using area_message =
+    std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided, hold_places,
+                 extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back, sale_stop,
+                 book_lost_sale, hold_lost_sale, replace_part>;
 
 } // namespace sluice::domain

@@ -1,8 +1,10 @@
 #include "http/bridge.hpp"
 
+#include "actors/request_scope.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
 #include "http/cors.hpp"
+#include "views/item_view.hpp"
 
 #include <algorithm>
 #include <array>
@@ -62,10 +64,14 @@ void bridge::handle(request& r, exchange reply) {
   }
   const auto& found = *match.found;
   c->parameters = std::move(match.parameters);
+  c->matched = &found;
+  c->began = clock().steady();
+  c->is_logged = request_recorder::is_logged(*c);
   refresh_secrets();
   if (found.role) {
     if (auto why = auth_.authorise(*c, *found.role))
       return fail(c, *why);
+    c->is_logged = request_recorder::is_logged(*c);
     if (!passes_admin_limits(c, found))
       return;
   }
@@ -77,6 +83,7 @@ void bridge::handle(request& r, exchange reply) {
 }
 
 void bridge::run(const call_ptr& c, const route& r) {
+  actors::request_scope scope{std::span<const std::string>{&c->request_id, c->is_logged ? 1U : 0U}};
   if (r.needs.event && !find_event(c))
     return;
   if (r.needs.token != token_need::none)
@@ -163,9 +170,9 @@ bool bridge::passes_limits(const call_ptr& c, domain::limited_call what, std::st
 }
 
 /// Admin calls about one event count toward its limits. PUT is exempt, so that the limits can always be changed,
-/// and so are a shop's calls, which are purchases.
+/// and so are a shop's calls, which are purchases, and scans at the door.
 bool bridge::passes_admin_limits(const call_ptr& c, const route& r) {
-  if (r.method == method::put || r.role == domain::key_role::caller ||
+  if (r.method == method::put || r.role == domain::key_role::caller || r.role == domain::key_role::door ||
       r.pattern.find("/events/{event}") == std::string_view::npos)
     return true;
   c->event = services_.models.find(c->parameters.front());
@@ -239,6 +246,8 @@ requester::on_reply bridge::or_repeat(const call_ptr& c, requester::on_reply don
 // ---- responses -------------------------------------------------------------------------------------------------------
 
 void bridge::answer(const call_ptr& c, response r) {
+  if (c->matched != nullptr)
+    recorder_.record(*c, r.status, clock().steady());
   if (r.status == 503)
     filter_.uncount(*c);
   if (r.status < 400)
@@ -274,6 +283,13 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
       if (c->plan->has(block) && seat < c->plan->block(block).seats.size())
         w.string(c->plan->block(block).seats[seat].id);
     w.end_array();
+  }
+  if (why.rule && c->plan) {
+    extra += ',';
+    codec::json_writer w{extra};
+    write_broken_rule(w, *c->plan, *why.rule);
+    if (extra.back() == ',') // this node's plan lacks the item
+      extra.pop_back();
   }
   // Say so if a partition has no leader: a retry does not help then.
   auto still = why.why == errc::timed_out ? services_.node.health->leaderless_warning() : std::string{};

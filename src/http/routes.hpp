@@ -15,13 +15,20 @@ std::vector<route> payment_routes();
 std::vector<route> provider_routes();
 std::vector<route> checkout_routes();
 std::vector<route> refund_routes();
+std::vector<route> exchange_routes();
+std::vector<route> waiting_list_routes();
+std::vector<route> ticket_routes();
+std::vector<route> door_routes();
 std::vector<route> account_routes();
 std::vector<route> event_routes();
+std::vector<route> series_routes();
+std::vector<route> seat_routes();
 std::vector<route> report_routes();
 std::vector<route> key_routes();
 std::vector<route> inspect_routes();
 std::vector<route> cluster_routes();
 std::vector<route> backup_routes();
+std::vector<route> monitoring_routes();
 std::vector<route> node_routes();
 std::vector<route> edge_routes();
 std::vector<route> plain_routes();
@@ -73,6 +80,7 @@ struct joiner {
   std::vector<std::string> party;
   std::string intent; // JSON
   std::string access_code;
+  std::vector<std::string> groups; // by the claims of the signed identity
 };
 
 /// The row of queue_routes that needs a file of its own, and two of its parts.

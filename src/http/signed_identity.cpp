@@ -1,7 +1,5 @@
 #include "http/signed_identity.hpp"
 
-#include "auth/user_token.hpp"
-
 #include <boost/asio/post.hpp>
 
 namespace sluice::http {
@@ -13,13 +11,14 @@ struct token_check {
   token_check(bridge& b, const call& c) {
     const auto& event = c.plan->definition();
     auto known = b.services().user_keys.keys_of(event);
-    claim = read_user_token(c.req.user_token, known.keys, event.provider, event.id, b.clock().wall());
+    claim =
+        read_user_token(c.req.user_token, known.keys, event.provider, event.id, b.clock().wall(), event.buyer_groups);
     failure = std::move(known.failure);
   }
 
-  void conclude(bridge& b, const call_ptr& c, const std::function<void(const std::string&)>& go_on) const {
+  void conclude(bridge& b, const call_ptr& c, const std::function<void(const user_claim&)>& go_on) const {
     if (claim.wrong.empty())
-      go_on(claim.user);
+      go_on(claim);
     else if (claim.is_key_unknown && !failure.empty())
       b.fail(c, errc::identity_provider_unavailable, "the identity provider's keys cannot be downloaded: " + failure);
     else
@@ -32,7 +31,7 @@ struct token_check {
 
 } // namespace
 
-void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const std::string&)>& go_on) {
+void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const user_claim&)>& go_on) {
   token_check first{b, *c};
   if (!first.claim.is_key_unknown)
     return first.conclude(b, c, go_on);

@@ -106,6 +106,9 @@ unsigned status_of(errc e) {
   case errc::request_timeout:
     return 408;
   case errc::seat_not_available:
+  case errc::ticket_type_sold_out:
+  case errc::no_adjacent_seats:
+  case errc::not_enough_seats:
   case errc::payment_running:
   case errc::not_cancellable:
   case errc::cancellation_closed:
@@ -131,6 +134,19 @@ unsigned status_of(errc e) {
   case errc::order_conflict:
   case errc::refund_too_large:
   case errc::not_refundable:
+  case errc::not_exchangeable:
+  case errc::item_not_owned:
+  case errc::reserved_for_waiting_list:
+  case errc::still_available:
+  case errc::already_listed:
+  case errc::waiting_list_full:
+  case errc::already_checked_in:
+  case errc::ticket_refunded:
+  case errc::ticket_exchanged:
+  case errc::ticket_cancelled:
+  case errc::wrong_event:
+  case errc::scan_undone:
+  case errc::not_checked_in:
     return 409;
   case errc::hold_lapsed:
   case errc::cards_declined:
@@ -148,6 +164,10 @@ unsigned status_of(errc e) {
   case errc::expectation_failed:
     return 417;
   case errc::limit_per_user:
+  case errc::credits_exceeded:
+  case errc::time_clash:
+  case errc::not_eligible:
+  case errc::ticket_type_unknown:
   case errc::method_not_accepted:
   case errc::seat_unknown:
   case errc::area_unknown:
@@ -155,6 +175,8 @@ unsigned status_of(errc e) {
   case errc::missing_field:
   case errc::bad_value:
   case errc::idempotency_key_reused:
+  case errc::exchange_costs_more:
+  case errc::no_waiting_list:
   case errc::definition_invalid:
     return 422;
   case errc::rate_limited:

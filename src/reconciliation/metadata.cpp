@@ -18,6 +18,20 @@ std::string_view value_in(std::string_view metadata, const std::string& name) {
   return metadata.substr(0, metadata.find(';'));
 }
 
+/// The text up to the first separator, which is removed from `rest` together with it.
+std::string_view take_until(std::string_view& rest, char separator) {
+  auto first = rest.substr(0, rest.find(separator));
+  rest.remove_prefix(std::min(rest.size(), first.size() + 1));
+  return first;
+}
+
+std::uint32_t quantity_in(std::string_view digits) {
+  constexpr std::uint32_t quantity_max = 10'000'000;
+  std::uint32_t quantity = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), quantity);
+  return quantity <= quantity_max ? quantity : 0;
+}
+
 } // namespace
 
 std::string sale_name(std::string_view event_id, std::uint64_t sale_key) {
@@ -31,21 +45,27 @@ std::string payment_metadata(const std::string& sale, const domain::placed_event
                              const std::vector<domain::priced_part>& parts) {
   constexpr std::size_t field_max = 7'000; // servers refuse header lines from 8 KiB on
   auto text = "sale=" + sale;
-  std::string seats;
+  auto items = domain::items_of(parts);
+  auto areas = std::ranges::count_if(items, &domain::line_item::area);
+  bool is_plain = areas <= 1 && std::ranges::all_of(items, [](const auto& item) { return item.type.empty(); });
+  std::string list;
   std::string area;
-  for (const auto& part : parts) {
-    if (part.block.value == 0 || part.block.value > placed.blocks.size())
+  for (const auto& item : items) {
+    if (item.block.value == 0 || item.block.value > placed.blocks.size() || list.size() > field_max)
       return text;
-    const auto& block = placed.blocks[part.block.value - 1];
-    if (part.area)
-      area = "; area=" + block.id + "; quantity=" + std::to_string(part.quantity);
-    for (const auto& seat : part.seats) {
-      if (seat.seat >= block.seats.size() || seats.size() > field_max)
-        return text;
-      seats.append(seats.empty() ? "; seats=" : ",").append(block.seats[seat.seat].id);
+    const auto& block = placed.blocks[item.block.value - 1];
+    if (!item.area && item.seat >= block.seats.size())
+      return text;
+    if (item.area && is_plain) {
+      area = "; area=" + block.id + "; quantity=" + std::to_string(item.quantity);
+      continue;
     }
+    list += !list.empty() ? "," : is_plain ? "; seats=" : "; items=";
+    list += item.area ? block.id + '*' + std::to_string(item.quantity) : block.seats[item.seat].id;
+    if (!item.type.empty())
+      list.append(1, '@').append(item.type);
   }
-  return text + seats + area;
+  return text + list + area;
 }
 
 bool is_of_sale(std::string_view metadata, const std::string& sale) {
@@ -63,12 +83,31 @@ place_finder::place_finder(const domain::placed_event& placed) {
   }
 }
 
+bool place_finder::add_item(std::string_view text, std::vector<domain::wanted_part>& parts) const {
+  constexpr std::uint32_t places_max = 1'000; // of one hold
+  auto what = take_until(text, '@');
+  std::string type{text};
+  if (!type.empty() && !is_valid_name(type))
+    return false;
+  if (auto seat = seats_.find(what); seat != seats_.end()) {
+    domain::add_wanted(parts, {seat->second.first, false, seat->second.second, 1, 0, std::move(type)});
+    return true;
+  }
+  auto area = areas_.find(take_until(what, '*'));
+  auto quantity = quantity_in(what);
+  if (area == areas_.end() || quantity == 0 || quantity > places_max)
+    return false;
+  domain::add_wanted(parts, {area->second, true, 0, quantity, 0, std::move(type)});
+  return true;
+}
+
 std::vector<domain::wanted_part> place_finder::parts_in(std::string_view metadata) const {
   std::vector<domain::wanted_part> parts;
+  for (auto rest = value_in(metadata, "items"); !rest.empty();)
+    if (!add_item(take_until(rest, ','), parts))
+      return {};
   for (auto rest = value_in(metadata, "seats"); !rest.empty();) {
-    auto id = rest.substr(0, rest.find(','));
-    rest.remove_prefix(std::min(rest.size(), id.size() + 1));
-    auto seat = seats_.find(id);
+    auto seat = seats_.find(take_until(rest, ','));
     if (seat == seats_.end())
       return {};
     auto block = seat->second.first;
@@ -78,9 +117,7 @@ std::vector<domain::wanted_part> place_finder::parts_in(std::string_view metadat
   }
   if (auto id = value_in(metadata, "area"); !id.empty()) {
     auto area = areas_.find(id);
-    auto digits = value_in(metadata, "quantity");
-    std::uint32_t quantity = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), quantity);
+    auto quantity = quantity_in(value_in(metadata, "quantity"));
     if (area == areas_.end() || quantity == 0)
       return {};
     parts.push_back({area->second, true, {}, quantity});

@@ -14,7 +14,8 @@ namespace sluice::reconciliation {
 /// "concert.9f86d081884c7d65": names the events of one id in one cluster, also after a restore.
 std::string sale_name(std::string_view event_id, std::uint64_t sale_key);
 
-/// "sale=NAME; seats=A-1-1,A-1-2" or "sale=NAME; area=floor; quantity=2". Ids have none of these separators.
+/// "sale=NAME; seats=A-1-1,A-1-2" or "sale=NAME; area=floor; quantity=2". With ticket types or several areas:
+/// "sale=NAME; items=A-1-1@child,parking*1". Ids have none of these separators.
 std::string payment_metadata(const std::string& sale, const domain::placed_event& placed,
                              const std::vector<domain::priced_part>& parts);
 
@@ -29,6 +30,9 @@ public:
   std::vector<domain::wanted_part> parts_in(std::string_view metadata) const;
 
 private:
+  /// False: the event does not have it.
+  bool add_item(std::string_view text, std::vector<domain::wanted_part>& parts) const;
+
   std::map<std::string_view, std::pair<block_number, seat_index>> seats_;
   std::map<std::string_view, block_number> areas_;
 };

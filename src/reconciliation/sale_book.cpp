@@ -16,6 +16,11 @@ void take_out(domain::reservation_moved& r, const std::vector<domain::priced_par
       if (part.block != back.block)
         continue;
       part.quantity -= std::min(part.quantity, back.quantity);
+      for (const auto& gone : domain::items_of({back}))
+        for (auto& places : part.places)
+          if (places.type == gone.type && places.price == gone.price)
+            places.quantity -= std::min(places.quantity, gone.quantity);
+      std::erase_if(part.places, [](const auto& places) { return places.quantity == 0; });
       for (const auto& gone : back.seats)
         std::erase_if(part.seats, [&](const auto& seat) { return seat.seat == gone.seat; });
     }
@@ -40,6 +45,14 @@ void update(booking& b, wall_time at, const domain::refund_moved& m) {
     *known = m.refund;
   if (m.is_new && !m.cancels) // a cancelled reservation keeps its last seats, and its new state follows in this entry
     take_out(b.last, m.refund.parts);
+  b.changed = at;
+}
+
+void update(booking& b, wall_time at, const domain::items_exchanged& m) {
+  b.last.parts = m.parts;
+  b.last.seats = 0;
+  for (const auto& part : m.parts)
+    b.last.seats += part.count();
   b.changed = at;
 }
 
@@ -70,6 +83,8 @@ std::int64_t booking::refunds_in(domain::refund_state state) const {
 }
 
 const reservation_id* reservation_in(const domain::fact& f) {
+  if (const auto* exchanged = std::get_if<domain::items_exchanged>(&f))
+    return exchanged->reservation ? &*exchanged->reservation : nullptr;
   return std::visit(
       [](const auto& m) -> const reservation_id* {
         if constexpr (requires { requires std::same_as<decltype(m.reservation), reservation_id>; })
@@ -93,6 +108,7 @@ void sale_book::take(wall_time at, const domain::fact& f) {
                    [&](const domain::reservation_moved& m) { update(b, at, m); },
                    [&](const domain::refund_moved& m) { update(b, at, m); },
                    [&](const domain::payment_noted& m) { update(b, at, m); },
+                   [&](const domain::items_exchanged& m) { update(b, at, m); },
                    [&](const domain::payment_stepped& m) { b.step = m; },
                    [](const auto&) {},
                },

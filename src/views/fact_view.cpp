@@ -5,6 +5,9 @@
 #include "core/overloaded.hpp"
 #include "core/text_id.hpp"
 #include "domain/refund_messages.hpp"
+#include "views/exchange_view.hpp"
+#include "views/item_view.hpp"
+#include "views/ticket_names.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
@@ -27,7 +30,11 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "order.stated",
                                            "stock.defined",
                                            "stock.named",
+                                           "stock.withheld",
+                                           "stock.released",
+                                           "rules.defined",
                                            "hold.made",
+                                           "hold.itemized",
                                            "hold.released",
                                            "hold.lapsed",
                                            "hold.pinned",
@@ -44,6 +51,21 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "reservation.stuck",
                                            "reservation.refund_failed",
                                            "reservation.assigned",
+                                           "reservation.resent",
+                                           "checkin.admitted",
+                                           "checkin.undone",
+                                           "reservation.exchanged",
+                                           "hold.exchanged",
+                                           "waitlist.joined",
+                                           "waitlist.skipped",
+                                           "waitlist.offered",
+                                           "waitlist.accepted",
+                                           "waitlist.exchanged",
+                                           "waitlist.declined",
+                                           "waitlist.expired",
+                                           "waitlist.left",
+                                           "waitlist.removed",
+                                           "waitlist.closed",
                                            "payment.redirected",
                                            "payment.rejected",
                                            "payment.disputed",
@@ -117,6 +139,8 @@ struct data_writer {
 
   void operator()(const domain::user_joined& f) const {
     w.field("ticketNumber", f.ticket.value).field("userId", f.user).field("lane", f.lane);
+    if (!f.groups.empty())
+      write_buyer_groups(w, f.groups);
     if (f.party.empty())
       return;
     w.key("party").begin_array();
@@ -184,6 +208,14 @@ struct data_writer {
     w.end_array();
   }
 
+  void operator()(const domain::off_sale_changed& f) const {
+    w.key("seatIds").begin_array();
+    for (const auto& seat : f.seats)
+      w.string(seat);
+    w.end_array();
+    optional("by", f.by);
+  }
+
   void operator()(const domain::stock_moved& f) const {
     w.field("holdId", to_text(f.hold));
     block(f.block);
@@ -199,6 +231,10 @@ struct data_writer {
         w.string(plan->block(f.block).seats[seat].id);
     w.end_array();
   }
+
+  void operator()(const domain::items_held& f) const { write_items_held(w, plan, f); }
+
+  void operator()(const domain::rules_defined& f) const { write_rule_set(w, f.rules); }
 
   void operator()(const domain::reservation_moved& f) const {
     w.field("reservationId", to_text(f.reservation)).field("holdId", to_text(f.hold));
@@ -232,6 +268,10 @@ struct data_writer {
       write_parts(w, *plan, r.parts);
   }
 
+  void operator()(const domain::items_exchanged& f) const { write_exchange_fields(w, plan, f); }
+
+  void operator()(const domain::waiting_entry_moved& f) const { write_entry_fields(w, plan, f); }
+
   void operator()(const domain::payment_noted& f) const {
     w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
     optional("detail", f.detail);
@@ -244,6 +284,19 @@ struct data_writer {
     w.field("outcome", nth_word(f.outcome, {"DONE", "REFUSED", "UNKNOWN"}));
     optional("reason", f.reason);
   }
+
+  void operator()(const domain::ticket_scanned& f) const {
+    w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
+    write_ticket_names(w, plan, f.reservation, f.ticket, f.ticket_type);
+    w.field("scanId", f.scan_id).field("by", f.by);
+  }
+
+  void operator()(const domain::tickets_requested& f) const {
+    w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
+    optional("by", f.by);
+  }
+
+  void operator()(const domain::contact_noted&) const {} // never shown
 
   void operator()(const domain::sale_checked& f) const {
     optional("mismatch", f.mismatch);
@@ -301,9 +354,17 @@ std::string type_of(const domain::fact& f) {
           [](const domain::order_stated&) { return "order.stated"; },
           [](const domain::stock_defined&) { return "stock.defined"; },
           [](const domain::seats_named&) { return "stock.named"; },
+          [](const domain::off_sale_changed& m) { return m.off_sale ? "stock.withheld" : "stock.released"; },
+          [](const domain::items_held&) { return "hold.itemized"; },
+          [](const domain::rules_defined&) { return "rules.defined"; },
+          [](const domain::items_exchanged& m) { return m.reservation ? "reservation.exchanged" : "hold.exchanged"; },
+          [](const domain::waiting_entry_moved& m) { return record_type_of(m); },
           [](const domain::payment_stepped&) { return "payment.step"; },
           [](const domain::refund_moved& m) { return "refund." + ascii_lower_case(word_of(m.refund.state)); },
           [](const domain::payment_noted& m) { return (m.what == "assigned" ? "reservation." : "payment.") + m.what; },
+          [](const domain::ticket_scanned& m) { return m.undone ? "checkin.undone" : "checkin.admitted"; },
+          [](const domain::tickets_requested&) { return "reservation.resent"; },
+          [](const domain::contact_noted&) { return "contact.noted"; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
           [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },
           [](const domain::stock_moved& m) {

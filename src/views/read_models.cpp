@@ -2,6 +2,8 @@
 
 #include "actors/entity_shell.hpp"
 #include "core/overloaded.hpp"
+#include "domain/definition/lookups.hpp"
+#include "views/hall_view.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -12,7 +14,8 @@ namespace sluice::http {
 
 // ---- plan_view -------------------------------------------------------------------------------------------------------
 
-plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed) : placed_{std::move(placed)} {
+plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed)
+    : placed_{std::move(placed)}, has_rules_{domain::uses_routed_holds(placed_->definition)} {
   for (const auto& block : placed_->blocks) {
     if (!block.retired)
       places_.emplace(block.id, &block);
@@ -35,6 +38,11 @@ plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed) : place
   if (std::none_of(polls.begin(), polls.end(),
                    [](const auto& l) { return l.per == domain::limit_scope::identity && !l.dry_run; }))
     polls.insert(polls.begin(), steady_polls);
+}
+
+const hall_view& plan_view::hall() const {
+  std::call_once(hall_made_, [this] { hall_ = std::make_shared<const hall_view>(*placed_); });
+  return *hall_;
 }
 
 domain::stock_counts plan_view::listed(block_number number, domain::stock_counts counts) const {

@@ -39,6 +39,8 @@ inline bool is_only_built_in(std::span<const domain::call_limit> limits) {
   return limits.size() == 1 && limits.front() == steady_polls;
 }
 
+struct hall_view;
+
 /// An event's definition and placement, indexed by the ids that requests use. Immutable.
 class plan_view {
 public:
@@ -47,6 +49,9 @@ public:
   const domain::placed_event& placed() const { return *placed_; }
 
   const domain::event_definition& definition() const { return placed_->definition; }
+
+  /// Whether the event has ticket types, rules per buyer or waiting lists.
+  bool has_rules() const { return has_rules_; }
 
   std::optional<std::pair<block_number, seat_index>> find_seat(std::string_view id) const;
   /// The block or area on sale with this id, or null.
@@ -68,13 +73,19 @@ public:
   /// A block's counts without retired seats that nobody owns, which the block counts as blocked.
   domain::stock_counts listed(block_number number, domain::stock_counts counts) const;
 
+  /// Made at its first use.
+  const hall_view& hall() const;
+
 private:
   std::shared_ptr<const domain::placed_event> placed_;
+  mutable std::once_flag hall_made_;
+  mutable std::shared_ptr<const hall_view> hall_;
   std::unordered_map<std::string_view, std::pair<block_number, seat_index>> seats_;
   std::unordered_map<std::string_view, const domain::placed_block*> places_;
   std::vector<std::uint32_t> gone_; // by block: retired seats that nobody owns
   std::array<std::vector<domain::call_limit>, std::size(domain::limited_call_words)> limits_;
   std::vector<domain::call_limit> own_polls_;
+  bool has_rules_ = false;
 };
 
 /// Seat statuses and counts of one block or area, as of log index `version`.

@@ -1,8 +1,11 @@
 #include "views/views.hpp"
 
+#include "codec/event_file_sale_writer.hpp"
 #include "codec/times.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
+#include "views/item_view.hpp"
+#include "views/sale_settings_view.hpp"
 
 #include <algorithm>
 #include <map>
@@ -187,6 +190,8 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
   }
   if (!v.text.empty())
     w.field("message", v.text);
+  if (v.groups)
+    write_buyer_groups(w, *v.groups);
   if (!token.empty())
     w.field("token", token);
   if (!receipt.empty())
@@ -284,9 +289,27 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
     write_counts(w, *by_category.at(category.id));
     w.end_object();
   }
-  w.end_array().key("blocks").raw(blocks).key("areas").raw(areas).end_object();
+  w.end_array().key("blocks").raw(blocks).key("areas").raw(areas);
+  write_quotas(w, event, plan);
+  w.end_object();
   return text;
 }
+
+namespace {
+
+/// A block's wheelchair spaces and companion seats, by id.
+std::map<std::string_view, domain::seat_kind> special_seats_of(const domain::event_definition& d, std::string_view id) {
+  std::map<std::string_view, domain::seat_kind> kinds;
+  for (const auto& section : d.sections)
+    if (const auto* block = domain::find_by_id(section.blocks, id))
+      for (const auto& row : block->rows)
+        for (const auto& seat : row.seats)
+          if (seat.kind != domain::seat_kind::standard)
+            kinds.emplace(seat.id, seat.kind);
+  return kinds;
+}
+
+} // namespace
 
 std::string block_json(const event_view& event, const plan_view& plan, const domain::placed_block& block) {
   std::vector<domain::seat_status> statuses;
@@ -297,6 +320,7 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
     version = b.version;
     counts = plan.listed(block.number, b.counts);
   });
+  auto kinds = special_seats_of(plan.definition(), block.id);
   std::string text;
   text.reserve(block.seats.size() * 96 + 128);
   codec::json_writer w{text};
@@ -312,6 +336,8 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
       continue;
     w.begin_object().field("id", seat.id).field("row", seat.row).field("number", seat.number);
     w.field("category", category_id(plan, seat.category)).field("status", word_of(status));
+    if (auto kind = kinds.find(seat.id); kind != kinds.end())
+      w.field("kind", domain::seat_kind_words[static_cast<std::size_t>(kind->second)]);
     if (is_kept || seat.withheld)
       w.field("conflict", is_kept ? "KEPT" : "WITHHELD");
     w.end_object();
@@ -347,6 +373,7 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
           event.with_board([&](const serving_board& b) { return stopped_part(b.figures().found, plan.placed()); });
       !stopped.empty())
     w.field("saleStopped", stopped);
+  codec::write_series_link(w, d);
   if (!in_full) {
     w.end_object();
     return;
@@ -367,7 +394,7 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
     w.field("receipts", true);
   if (d.raffle)
     w.field("raffle", true);
-  if (!d.lanes.empty())
+  if (takes_access_codes(d))
     w.field("accessCodes", true);
   bool counts_devices =
       std::any_of(d.limits.begin(), d.limits.end(), [](const auto& l) { return l.per == domain::limit_scope::device; });
@@ -376,9 +403,13 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   if (d.gate != domain::gate_mode::off)
     w.field("gate", true);
   write_organiser(w, d);
+  write_sale_settings(w, d);
   w.key("categories").begin_array();
-  for (const auto& c : d.categories)
-    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price).end_object();
+  for (const auto& c : d.categories) {
+    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price);
+    codec::write_category_rules(w, c);
+    w.end_object();
+  }
   w.end_array().key("sections").begin_array();
   for (const auto& section : d.sections) {
     w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
@@ -400,13 +431,12 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
           .field("capacity", block.seat_count())
           .end_object();
   w.end_array().key("areas").begin_array();
-  for (const auto& area : d.areas)
-    w.begin_object()
-        .field("id", area.id)
-        .field("name", area.name)
-        .field("category", d.categories.at(area.category).id)
-        .field("capacity", area.capacity)
-        .end_object();
+  for (const auto& area : d.areas) {
+    w.begin_object().field("id", area.id).field("name", area.name);
+    w.field("category", d.categories.at(area.category).id).field("capacity", area.capacity);
+    write_area_settings(w, area);
+    w.end_object();
+  }
   w.end_array().end_object();
 }
 
@@ -441,15 +471,19 @@ void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector
     }
   }
   w.end_array();
-  for (const auto& part : parts)
-    if (part.area && plan.has(part.block))
-      w.field("area", plan.block(part.block).id).field("quantity", part.quantity);
+  auto area = std::find_if(parts.begin(), parts.end(), [&](const auto& p) { return p.area && plan.has(p.block); });
+  if (area != parts.end())
+    w.field("area", plan.block(area->block).id).field("quantity", area->quantity);
+  if (needs_items(plan, parts))
+    write_items(w, plan, parts);
 }
 
 void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h) {
   w.begin_object().field("holdId", to_text(h.hold));
   write_parts(w, plan, h.parts);
   w.field("amount", h.amount).field("currency", h.currency).field("state", "HELD");
+  if (h.is_offer)
+    w.field("offer", true);
   w.field("expiresAt", codec::to_text(h.expires)).field("expiresInSeconds", (h.expires_in_ms + 999) / 1000);
   w.end_object();
 }

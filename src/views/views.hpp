@@ -25,6 +25,7 @@ struct ticket_view {
   std::optional<bool> in_draw;       // empty: the event has no raffle
   std::optional<wall_time> opens_at; // while the sale has not opened
   log_index joined_in = 0;           // beside a receipt: the log entry of the join that is answered
+  std::optional<std::vector<std::string>> groups = std::nullopt; // that a join gave, where the event has buyer groups
 };
 
 /// The place according to the serving board; empty when only the leader can tell.

@@ -1,5 +1,7 @@
 #include "views/wanted_parts.hpp"
 
+#include "views/wanted_items.hpp"
+
 #include <map>
 #include <set>
 #include <string>
@@ -37,6 +39,10 @@ result<parts> wanted_seats(const plan_view& plan, const codec::document& list) {
 result<parts> wanted_parts(const plan_view& plan, const codec::document& body,
                            std::vector<codec::document_error>& mistakes) {
   codec::object_reader r{body, "", mistakes};
+  if (const auto* items = r.take("items", codec::document::kind::array)) {
+    r.finish();
+    return wanted_items(plan, *items, "/items", mistakes);
+  }
   const auto* seats = r.take("seats", codec::document::kind::array);
   std::string area;
   std::uint32_t quantity = 0;

@@ -1,4 +1,4 @@
-// What a request wants to hold: {seats} or {area, quantity}.
+// What a request wants to hold: {seats}, {area, quantity} or {items}.
 #pragma once
 
 #include "codec/document.hpp"

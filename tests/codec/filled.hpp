@@ -120,9 +120,16 @@ private:
                                                                    {"source", 2},
                                                                    {"dispute", 1},
                                                                    {"fault", 4},
+                                                                   {"purpose", 2},
+                                                                   {"sluice.proto.BrokenRule.kind", 3},
                                                                    {"checkout_stage", 3},
+                                                                   {"ticket_status", 2},
                                                                    {"state_before", 3},
                                                                    {"checkout_seconds", 90},
+                                                                   {"offer_seconds", 90},
+                                                                   {"sluice.proto.EventDefinition.contact", 2},
+                                                                   {"sluice.proto.Seat.kind", 2},
+                                                                   {"sluice.proto.Seat.off_sale", 1},
                                                                    {"sluice.proto.FactOutcome.kind", 2}};
   inline static const std::set<std::string> once{"confirmed"};
 

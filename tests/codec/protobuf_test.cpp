@@ -67,6 +67,7 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
                                       // Their fields are part of other records' lists, and are compared there.
                                       "sluice::domain::payment",
                                       "sluice::domain::raffle_state",
+                                      "sluice::domain::rule_set",
                                       "sluice::domain::waiting_room::counters",
                                       // Only written; tests/cluster/wire_test.cpp parses them as a PeerItem.
                                       "sluice::wire::raft_item",

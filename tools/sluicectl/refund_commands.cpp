@@ -1,4 +1,4 @@
-// reservation show and assign; refund create, retry, resolve and list.
+// reservation show, assign and exchange; refund create, retry, resolve and list.
 #include "refund_commands.hpp"
 
 #include "confirmation.hpp"
@@ -9,6 +9,7 @@
 #include "fields.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <thread>
 
 namespace sluice::ctl {
@@ -19,9 +20,18 @@ std::string reservation_path(const std::string& id) {
   return "/admin/v1/reservations/" + id;
 }
 
-/// "A-1-1,A-1-2" or "floor × 2", of a reservation or a refund.
+/// "A-1-1,A-1-2" or "floor × 2" or "A-1-1 (child),parking × 1", of a reservation or a refund.
 std::string tickets_in(const codec::document& d) {
   std::string text;
+  for (const auto& item : list_in(d, "items")) {
+    auto seat = text_in(item, "seat");
+    text.append(text.empty() ? "" : ",");
+    text.append(seat.empty() ? text_in(item, "area") + " × " + figure_in(item, "quantity") : seat);
+    if (auto type = text_in(item, "ticketType"); !type.empty())
+      text.append(" (").append(type).append(")");
+  }
+  if (!text.empty())
+    return printable(text);
   for (const auto& seat : list_in(d, "seats"))
     text.append(text.empty() ? "" : ",").append(text_in(seat, "id"));
   if (auto area = text_in(d, "area"); !area.empty())
@@ -170,6 +180,35 @@ std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const st
   return amount;
 }
 
+/// Writes items that were typed as SEAT or AREA:QUANTITY, each with an optional @TYPE. Returns them as one text.
+std::string write_typed_items(codec::json_writer& w, const std::string& name, const std::vector<std::string>& items) {
+  std::string all;
+  w.key(name).begin_array();
+  for (const auto& item : items) {
+    auto at = item.find('@');
+    auto what = item.substr(0, at);
+    auto colon = what.find(':');
+    auto id = what.substr(0, colon);
+    auto type = at == std::string::npos ? std::string{} : item.substr(at + 1);
+    std::uint32_t quantity = 0;
+    const auto* end = what.data() + what.size();
+    bool has_quantity =
+        colon != std::string::npos && std::from_chars(what.data() + colon + 1, end, quantity).ptr == end;
+    if (!is_valid_name(id) || (at != std::string::npos && !is_valid_name(type)) ||
+        (colon != std::string::npos && (!has_quantity || quantity == 0)))
+      throw failure{exit_code::usage, "--" + name + ": write each item like A-1-1, A-1-1@child or parking:2"};
+    w.begin_object().field(has_quantity ? "area" : "seat", id);
+    if (has_quantity)
+      w.field("quantity", quantity);
+    if (!type.empty())
+      w.field("ticketType", type);
+    w.end_object();
+    all.append(all.empty() ? "" : ",").append(item);
+  }
+  w.end_array();
+  return all;
+}
+
 } // namespace
 
 void show_reservation(const settings& s, const std::string& reservation) {
@@ -182,6 +221,25 @@ void assign_reservation(const settings& s, const refund_arguments& a) {
   f.texts = {{"userId", a.user}, {"reason", a.reason}};
   auto told = admin_api{s}.send(verb::post, reservation_path(a.subject) + "/assign", f.json());
   put_line(s.json ? told.text : "reservation " + a.subject + " belongs to " + printable(a.user));
+}
+
+void exchange_items(const settings& s, const refund_arguments& a) {
+  std::string body;
+  codec::json_writer w{body};
+  auto give = write_typed_items(w.begin_object(), "give", a.give);
+  auto take = write_typed_items(w, "take", a.take);
+  w.field("reason", a.reason).end_object();
+  admin_api api{s};
+  if (!a.yes)
+    confirm("reservation exchange",
+            reservation_summary(api.get(reservation_path(a.subject), "searching", true).body) + "This exchanges " +
+                give + " for " + take + ", and refunds the difference. The old tickets stop being valid.",
+            "yes");
+  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  api.set_idempotency_key(key);
+  auto told = post_with_retries(api, reservation_path(a.subject) + "/exchange", body,
+                                "to exchange at most once, repeat the command with --idempotency-key " + key);
+  s.json ? put_line(told.text) : print_reservation(told.body);
 }
 
 void create_refund(const settings& s, const refund_arguments& a) {
@@ -201,7 +259,11 @@ void create_refund(const settings& s, const refund_arguments& a) {
   }
   w.end_array();
   if (!a.area.empty()) {
+    if (!a.ticket_type.empty())
+      w.key("items").begin_array().begin_object().field("ticketType", a.ticket_type);
     w.field("area", a.area).field("quantity", a.quantity);
+    if (!a.ticket_type.empty())
+      w.end_object().end_array();
     tickets += (tickets.empty() ? "" : ",") + a.area + " × " + std::to_string(a.quantity);
   }
   if (amount)

@@ -1,4 +1,4 @@
-// The commands about one reservation, its refunds, and the cancellation of an event.
+// The commands about one reservation, its refunds, and the cancellation of an area or an event.
 #pragma once
 
 #include "admin_api.hpp"
@@ -11,7 +11,12 @@ struct refund_arguments {
   std::vector<std::string> seats;
   std::string area;
   std::uint32_t quantity = 0;
+  std::string ticket_type; // of the places in `area`
   bool all_seats = false;
+  std::vector<std::string> give; // items as SEAT or AREA:QUANTITY, each with an optional @TYPE
+  std::vector<std::string> take;
+  std::string category;
+  std::uint32_t entry = 0;           // of a waiting list
   std::optional<std::string> amount; // as people write it: "19.50"
   std::string reason;
   std::string idempotency_key; // empty: a random one
@@ -25,6 +30,7 @@ struct refund_arguments {
 // refund_commands.cpp
 void show_reservation(const settings& s, const std::string& reservation);
 void assign_reservation(const settings& s, const refund_arguments& a);
+void exchange_items(const settings& s, const refund_arguments& a);
 void create_refund(const settings& s, const refund_arguments& a);
 /// `retries`: send the amount again; otherwise it was settled in another way.
 void settle_refund(const settings& s, const refund_arguments& a, bool retries);
@@ -33,5 +39,7 @@ void list_refunds(const settings& s, const refund_arguments& a);
 // cancel_command.cpp
 /// Follows the refunds until they are done. For an event that is already cancelled, it does only that.
 void cancel_event(const settings& s, const refund_arguments& a);
+/// The same for one area of the event.
+void cancel_area(const settings& s, const refund_arguments& a);
 
 } // namespace sluice::ctl

@@ -1,5 +1,7 @@
 #include "refund_options.hpp"
 
+#include "waiting_list_commands.hpp"
+
 #include <algorithm>
 
 namespace sluice::ctl {
@@ -54,6 +56,10 @@ void refund_options::add_create(CLI::App& refund) {
   auto* quantity = create.add_option("--quantity", given_.quantity, "Number of places in --area")
                        ->check(CLI::Range(1u, 1'000'000u))
                        ->type_name("N");
+  create.add_option("--ticket-type", given_.ticket_type, "Ticket type of the places in --area; default: the cheapest")
+      ->check(is_id_)
+      ->needs(area)
+      ->type_name("");
   area->needs(quantity);
   quantity->needs(area);
   create
@@ -66,18 +72,67 @@ void refund_options::add_create(CLI::App& refund) {
           "Amount in the reservation's currency, such as 19.50 (default: the price of the seats); alone, it returns no seat")
       ->type_name("AMOUNT");
   add_reason(create)->required();
-  create
-      .add_option("--idempotency-key", given_.idempotency_key,
-                  "Repeating the command with the same key refunds only once (default: a new random key)")
-      ->check(complaint_about_idempotency_key)
-      ->type_name("KEY");
+  add_idempotency_key(create, "refunds");
   add_yes(create);
   add_wait(create);
 }
 
+void refund_options::add_idempotency_key(CLI::App& of, const std::string& effect) {
+  of.add_option("--idempotency-key", given_.idempotency_key,
+                "Repeating the command with the same key " + effect + " only once (default: a new random key)")
+      ->check(complaint_about_idempotency_key)
+      ->type_name("KEY");
+}
+
+void refund_options::add_exchange(CLI::App& reservation) {
+  auto& exchange = command(reservation, "exchange",
+                           "Exchange items of a reservation at the same or a lower price, and refund the difference",
+                           "reservation", [this] { exchange_items(common_, given_); });
+  auto add_items = [&](const char* name, std::vector<std::string>& items, const std::string& what) {
+    exchange
+        .add_option(name, items, what + " (comma-separated): SEAT or AREA:QUANTITY, each with an optional @TICKET-TYPE")
+        ->required()
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->type_name("ITEMS");
+  };
+  add_items("--give", given_.give, "Items to put back on sale");
+  add_items("--take", given_.take, "Items to book instead");
+  add_reason(exchange)->required();
+  add_idempotency_key(exchange, "exchanges");
+  add_yes(exchange);
+}
+
+void refund_options::add_waiting_list(CLI::App& app) {
+  auto& lists = *app.add_subcommand("waiting-list", "Show who waits for returned seats and places, or remove an entry");
+  lists.require_subcommand(1);
+  auto& list = command(lists, "list", "List the entries that wait or have an offer, in the order of joining", "event",
+                       [this] { list_waiting_entries(common_, given_); });
+  list.add_option("--area", given_.area, "Only the list of this area")->check(is_id_)->type_name("ID");
+  list.add_option("--category", given_.category, "Only the list of this category")->check(is_id_)->type_name("ID");
+  list.add_option("--user", given_.user, "Only the entries of this user")->type_name("ID");
+  command(lists, "remove", "Remove an entry; its offer goes to the next person", "event",
+          [this] { remove_waiting_entry(common_, given_); })
+      .add_option("entry", given_.entry, "Number of the entry")
+      ->required()
+      ->type_name("");
+}
+
+void refund_options::add_area(CLI::App& app) {
+  auto& area = *app.add_subcommand("area", "Cancel one area of an event");
+  area.require_subcommand(1);
+  auto& cancel =
+      command(area, "cancel", "Stop selling an area and refund its places; run it again to follow the progress",
+              "event", [this] { cancel_area(common_, given_); });
+  cancel.add_option("area", given_.area, "ID of the area")->required()->check(is_id_)->type_name("");
+  add_reason(cancel);
+  add_yes(cancel);
+  cancel.add_flag("--no-wait", given_.no_wait, "Print the progress once, instead of following it to the end");
+}
+
 void refund_options::add_to(CLI::App& app) {
   auto& reservation =
-      *app.add_subcommand("reservation", "Show or assign one reservation; to find it, use `reservations`");
+      *app.add_subcommand("reservation", "Show, exchange or assign one reservation; to find it, use `reservations`");
   reservation.require_subcommand(1);
   command(reservation, "show", "Show a reservation with its payment and refunds", "reservation",
           [this] { show_reservation(common_, given_.subject); });
@@ -85,6 +140,9 @@ void refund_options::add_to(CLI::App& app) {
                          "reservation", [this] { assign_reservation(common_, given_); });
   assign.add_option("--user", given_.user, "User ID of the buyer")->required()->type_name("ID");
   add_reason(assign)->required();
+  add_exchange(reservation);
+  add_waiting_list(app);
+  add_area(app);
 
   auto& refund = *app.add_subcommand("refund", "Refund reservations, and settle refunds that failed");
   refund.require_subcommand(1);

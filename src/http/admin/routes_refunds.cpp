@@ -1,12 +1,14 @@
-// Admin routes that show and refund one reservation, settle money that is owed, assign a restored reservation, and cancel
-// an event. The lists of reservations and refunds are in routes_sale.cpp.
+// Admin routes that show, refund and exchange one reservation, settle money that is owed, assign a restored reservation, and
+// cancel an area or an event. The lists of reservations and refunds are in routes_sale.cpp.
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "http/admin/reservation_lookup.hpp"
+#include "http/exchange_request.hpp"
 #include "http/feed_calls.hpp"
 #include "rpc/request_id.hpp"
 #include "views/fact_view.hpp"
 #include "views/views.hpp"
+#include "views/wanted_items.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -26,13 +28,7 @@ bool read_with_reason(bridge& b, const call_ptr& c, std::string& reason,
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   read(r);
-  if (const auto* given = r.take("reason", codec::document::kind::string, true)) {
-    reason = given->text;
-    if (reason.find_first_not_of(' ') == std::string::npos || reason.size() > domain::reason_max)
-      r.fail("reason", "must say why, for the audit log, in at most 500 bytes");
-    else if (auto odd = control_in(reason))
-      r.fail("reason", complaint_about(*odd));
-  }
+  reason = read_reason(r, true);
   r.finish();
   return b.accept(c, mistakes);
 }
@@ -70,26 +66,37 @@ void show_to_operator(bridge& b, const call_ptr& c) {
 }
 
 /// The tickets that a refund returns, as the request names them.
-struct named_tickets {
-  std::set<std::string> seats;
-  std::string area;
-  std::uint32_t quantity = 0;
-};
+using named_tickets = std::vector<named_item>;
 
 void read_refund(codec::object_reader& r, named_tickets& named, domain::refund_reservation& command) {
   constexpr std::int64_t amount_max = std::int64_t{1} << 53;
   std::vector<std::string> seats;
   read_texts(r, "seats", seats, 1'000);
-  named.seats = {seats.begin(), seats.end()};
-  r.read("area", named.area).read("quantity", named.quantity, 1, 1'000'000);
+  named_item places{.quantity = 0};
+  r.read("area", places.area).read("quantity", places.quantity, 1, 1'000'000);
+  if (const auto* items = r.take("items")) {
+    std::vector<codec::document_error> mistakes;
+    named = read_items(*items, "", mistakes);
+    if (!mistakes.empty())
+      r.fail("items",
+             mistakes.front().pointer + (mistakes.front().pointer.empty() ? "" : " ") + mistakes.front().detail,
+             mistakes.front().code);
+  }
+  for (auto& seat : seats)
+    named.push_back({std::move(seat)});
+  std::set<std::string> distinct;
+  bool has_repeat =
+      std::ranges::any_of(named, [&](const auto& i) { return !i.seat.empty() && !distinct.insert(i.seat).second; });
+  if (!places.area.empty())
+    named.push_back(places);
   r.read("allSeats", command.all_seats).read("amount", command.amount, 0, amount_max);
-  bool names_some = !seats.empty() || !named.area.empty();
-  if (named.seats.size() < seats.size())
+  bool names_some = !named.empty();
+  if (has_repeat)
     r.fail("seats", "names a seat twice");
-  else if (named.area.empty() != (named.quantity == 0))
+  else if (places.area.empty() != (places.quantity == 0))
     r.fail("quantity", "and area must be given together");
   else if (names_some && command.all_seats)
-    r.fail("allSeats", "cannot be combined with seats or an area");
+    r.fail("allSeats", "cannot be combined with seats, an area or items");
   else if (!names_some && !command.all_seats && command.amount.value_or(0) == 0) // never everything by omission
     r.fail("amount", "must be above 0, unless you give seats, an area and a quantity, or allSeats",
            errc::missing_field);
@@ -97,35 +104,30 @@ void read_refund(codec::object_reader& r, named_tickets& named, domain::refund_r
 
 /// Looks the names up in the reservation, since the event file may no longer have its seats. Returned seats count too, so
 /// that a repeated request makes the same command.
-result<std::vector<domain::wanted_part>> parts_called(named_tickets named, const domain::reservation_reply& r,
+result<std::vector<domain::wanted_part>> parts_called(const named_tickets& named, const domain::reservation_reply& r,
                                                       const plan_view& plan) {
   auto booked = r.parts;
   for (const auto& refund : r.refunds)
     booked.insert(booked.end(), refund.parts.begin(), refund.parts.end());
-  std::map<block_number, domain::wanted_part> by_block;
-  for (const auto& part : booked) {
-    if (!plan.has(part.block))
+  std::map<std::pair<bool, std::string_view>, domain::line_item> by_id; // of the area or seat
+  for (const auto& item : domain::items_of(booked)) {
+    if (!plan.has(item.block))
       continue;
-    const auto& block = plan.block(part.block);
-    auto wanted = [&]() -> auto& {
-      return by_block.try_emplace(part.block, domain::wanted_part{part.block, part.area, {}, 0}).first->second;
-    };
-    if (part.area && block.id == named.area && named.quantity > 0)
-      wanted().quantity = std::exchange(named.quantity, 0);
-    for (const auto& seat : part.seats)
-      if (seat.seat < block.seats.size() && named.seats.erase(block.seats[seat.seat].id) > 0)
-        wanted().seats.push_back(seat.seat);
+    const auto& block = plan.block(item.block);
+    if (item.area || item.seat < block.seats.size())
+      by_id.try_emplace({item.area, item.area ? block.id : block.seats[item.seat].id}, item);
   }
-  if (!named.seats.empty())
-    return error{errc::bad_value, "the reservation has no seat " + on_one_line(*named.seats.begin())};
-  if (named.quantity > 0)
-    return error{errc::bad_value, "the reservation has no places in this area"};
   std::vector<domain::wanted_part> parts;
-  parts.reserve(by_block.size());
-  for (auto& [block, part] : by_block) {
-    std::ranges::sort(part.seats);
-    parts.push_back(std::move(part));
+  for (const auto& item : named) {
+    bool is_area = !item.area.empty();
+    auto found = by_id.find({is_area, is_area ? item.area : item.seat});
+    if (found == by_id.end())
+      return error{errc::bad_value, is_area ? "the reservation has no places in this area"
+                                            : "the reservation has no seat " + on_one_line(item.seat)};
+    domain::add_wanted(parts, {found->second.block, is_area, found->second.seat, item.quantity, 0, item.type});
   }
+  for (auto& part : parts)
+    domain::sort_seats(part);
   return parts;
 }
 
@@ -191,6 +193,26 @@ void assign_to_buyer(bridge& b, const call_ptr& c) {
   });
 }
 
+void exchange_for_operator(bridge& b, const call_ptr& c) {
+  auto id = reservation_in_path(b, c);
+  auto command = id ? exchange_in_request(b, c, domain::refund_source::admin) : std::nullopt;
+  if (!command)
+    return;
+  command->reservation = id;
+  find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
+    b.partitions().propose(found.session(), *command, answer_changed(b, c, found.owner));
+  });
+}
+
+void cancel_one_area(bridge& b, const call_ptr& c) {
+  domain::cancel_area command{c->parameters[1], {}, c->key_name, rpc::new_request_id()};
+  if (!is_valid_name(command.area))
+    return b.fail(c, errc::block_unknown, "the event has no such area");
+  if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
+    b.partitions().propose(event_of(c), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
 void cancel_whole_event(bridge& b, const call_ptr& c) {
   domain::cancel_event command{{}, c->key_name, rpc::new_request_id()};
   if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
@@ -210,6 +232,9 @@ std::vector<route> refund_routes() {
       {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, operator_,
        resolve_for_operator},
       {post, "/admin/v1/reservations/{reservation}/assign", kind::json, operator_, assign_to_buyer},
+      {post, "/admin/v1/reservations/{reservation}/exchange", kind::json, operator_, exchange_for_operator},
+      // An event file can do the same, so it needs the same role.
+      {post, "/admin/v1/events/{event}/areas/{area}/cancel", kind::json, operator_, cancel_one_area, an_event},
       // Cannot be undone, so it needs the same role as deleting the event.
       {post, "/admin/v1/events/{event}/actions/cancel", kind::json, domain::key_role::admin, cancel_whole_event,
        an_event},

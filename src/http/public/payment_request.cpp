@@ -3,6 +3,7 @@
 #include "actors/card_names.hpp"
 #include "core/ascii.hpp"
 #include "core/text_id.hpp"
+#include "http/public/contact_request.hpp"
 #include "payments/account_directory.hpp"
 
 #include <algorithm>
@@ -88,12 +89,14 @@ result<domain::checkout_terms> checkout_for(const payment_request& request, cons
 
 } // namespace
 
-payment_request read_payment_request(const codec::document& body, std::vector<codec::document_error>& mistakes) {
+payment_request read_payment_request(const codec::document& body, const plan_view& plan,
+                                     std::vector<codec::document_error>& mistakes) {
   codec::object_reader r{body, "", mistakes};
   payment_request p;
   std::string method;
   r.read("method", method, true).read("card", p.card).read("token", p.token);
   r.read("returnUrl", p.return_url).read("language", p.language);
+  p.contact = routes::read_contact(r, plan);
   if (method == "card") {
     p.method = domain::payment_method::card;
     check_card(r, p);
@@ -117,6 +120,8 @@ result<payment_terms> terms_of(const payment_request& request, const payments::a
   if (event.pays_externally())
     return error{errc::method_not_accepted,
                  "this event is paid in the organiser's shop, whose server books the hold; continue there"};
+  if (event.contact == domain::contact_policy::required && request.contact.email.empty())
+    return error{errc::missing_field, "this event needs the buyer's e-mail address as `email`"};
   payment_terms terms;
   terms.account.name = event.payment;
   if (request.method == domain::payment_method::free)
@@ -162,7 +167,7 @@ std::string with_parameters(std::string_view url, std::string_view parameters) {
 }
 
 bool asks_for_a_part(const request& r) {
-  constexpr auto words = std::to_array<std::string_view>({"seat", "seats", "area", "quantity", "amount"});
+  constexpr auto words = std::to_array<std::string_view>({"seat", "seats", "area", "quantity", "amount", "items"});
   if (std::any_of(words.begin(), words.end(), [&](auto word) { return r.parameter(word).has_value(); }))
     return true;
   if (r.body.empty())

@@ -1,8 +1,9 @@
 // Holds: seats or places set aside for an admitted user.
 #include "core/text_id.hpp"
 #include "http/routes.hpp"
+#include "views/item_view.hpp"
 #include "views/views.hpp"
-#include "views/wanted_parts.hpp"
+#include "views/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -33,19 +34,22 @@ void make_hold(bridge& b, const call_ptr& c) {
   if (!once)
     return b.fail(c, once.why());
   std::vector<codec::document_error> mistakes;
-  auto parts = wanted_parts(*c->plan, *body, mistakes);
+  auto wanted = wanted_hold_of(*c->plan, *body, mistakes);
   if (!b.accept(c, mistakes))
     return;
-  if (!parts)
-    return b.fail(c, parts.why().code, parts.why().detail);
+  if (!wanted)
+    return b.fail(c, wanted.why());
+  if (wanted->level > 1 && !b.is_active(c, wanted->level))
+    return;
   auto event = c->event->number();
   auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
-  b.propose_once(c, domain::request_hold{std::move(*once), c->who.id, id, std::move(*parts)},
-                 [&b, c](const domain::reply& reply, log_index) {
-                   if (const auto* why = std::get_if<domain::refusal>(&reply))
-                     return b.fail_with_token(c, *why);
-                   answer_hold(b, c, reply, 201);
-                 });
+  b.propose_once(
+      c, domain::request_hold{std::move(*once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)},
+      [&b, c](const domain::reply& reply, log_index) {
+        if (const auto* why = std::get_if<domain::refusal>(&reply))
+          return b.fail_with_token(c, *why);
+        answer_hold(b, c, reply, 201);
+      });
 }
 
 void show_hold(bridge& b, const call_ptr& c) {
@@ -71,7 +75,10 @@ void list_holds(bridge& b, const call_ptr& c) {
     w.begin_object().key("holds").begin_array();
     for (const auto& hold : holds)
       write_hold(w, plan ? *plan : *c->plan, hold);
-    w.end_array().end_object();
+    w.end_array();
+    if (!c->plan->definition().buyer_groups.empty())
+      write_buyer_groups(w, std::get<domain::reservations_reply>(reply).groups);
+    w.end_object();
     b.answer_json(c, 200, std::move(text));
   });
 }
@@ -124,13 +131,14 @@ std::vector<route> hold_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr preconditions admitted{.event = true, .token = token_need::admission};
-  constexpr preconditions visitor{.event = true, .token = token_need::any};
+  constexpr preconditions holder{.event = true, .token = token_need::admission, .for_offers = true};
+  constexpr preconditions visitor{.event = true, .token = token_need::any, .for_offers = true};
   return {
       {get, "/api/v1/events/{event}/holds", kind::none, {}, list_holds, visitor},
       {post, "/api/v1/events/{event}/holds", kind::json, {}, make_hold, idempotent_step(domain::limited_call::hold)},
-      {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold, admitted},
+      {get, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, show_hold, holder},
       {post, "/api/v1/events/{event}/holds/{hold}/extend", kind::optional_json, {}, extend_hold, admitted},
-      {delete_, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, release_hold, admitted},
+      {delete_, "/api/v1/events/{event}/holds/{hold}", kind::none, {}, release_hold, holder},
   };
 }
 

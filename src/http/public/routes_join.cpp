@@ -6,7 +6,7 @@
 #include "http/routes.hpp"
 #include "http/signed_identity.hpp"
 #include "http/ticket_calls.hpp"
-#include "views/wanted_parts.hpp"
+#include "views/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -58,7 +58,7 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::
   if (intent == nullptr)
     return std::string{};
   std::vector<codec::document_error> mistakes;
-  auto parts = wanted_parts(*c->plan, *intent, mistakes);
+  auto parts = wanted_hold_of(*c->plan, *intent, mistakes);
   for (auto& m : mistakes)
     m.pointer.insert(0, "/intent");
   if (!b.accept(c, mistakes))
@@ -66,14 +66,14 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::
   auto text = codec::canonical_json(*intent);
   if (!parts || text.size() > intent_max) {
     b.fail(c, parts ? errc::too_many_seats : parts.why().code,
-           "intent: " + (parts ? std::string{"names too many seats"} : parts.why().detail));
+           "intent: " + (parts ? std::string{"is too long; name fewer seats or items"} : parts.why().detail));
     return std::nullopt;
   }
-  return text;
+  return parts->level == 1 || b.is_active(c, parts->level) ? std::optional{std::move(text)} : std::nullopt;
 }
 
 /// Who joins, according to the event's identity mode. Empty: the call was answered.
-std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const std::string& signed_user) {
+std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const user_claim& signed_user) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
@@ -106,7 +106,8 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const std::string&
     return j;
   }
   if (d.identity == signed_)
-    j.user = signed_user;
+    j.user = signed_user.user;
+  j.groups = signed_user.groups;
   if (is_valid_user(j.user))
     return j;
   auto odd = hidden_in(j.user);
@@ -139,11 +140,13 @@ std::string receipt_of(bridge& b, const call_ptr& c, const std::string& user, ti
 void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ticket_reply& ticket, log_index version) {
   auto v = combine(*c->event, ticket, version);
   c->event->heard_of(ticket.ticket);
-  auto answer = [&b, c, version, token = queue_token(b, c, j, ticket.ticket),
+  auto answer = [&b, c, version, groups = ticket.groups, token = queue_token(b, c, j, ticket.ticket),
                  receipt = receipt_of(b, c, j.user, ticket.ticket)](ticket_view told, bool waited) {
     if (domain::is_terminal(told.state)) // was waiting when the event closed
       return b.fail(c, errc::event_closed, "the event is closed");
     told.joined_in = version;
+    if (!c->plan->definition().buyer_groups.empty())
+      told.groups = groups;
     bool waits = told.state == domain::ticket_state::waiting;
     answer_ticket(b, c, told, waits ? 202 : 200, token, waited && !waits, receipt);
   };
@@ -183,13 +186,14 @@ void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_r
         !known || known->user != j.user) // a visitor already in line needs no more memory
       return done(domain::refusal{errc::overloaded, std::string{whose} + " is nearly used up; try again later", {}}, 0);
   bool is_proven = c->plan->definition().identity != domain::identity_mode::trusted;
-  b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code}, std::move(done));
+  b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code, j.groups},
+                         std::move(done));
 }
 
 namespace {
 
 /// `signed_user`: whom the request's X-User-Token names, if the event needs one.
-void join_as(bridge& b, const call_ptr& c, const std::string& signed_user) {
+void join_as(bridge& b, const call_ptr& c, const user_claim& signed_user) {
   auto who = joiner_of(b, c, signed_user);
   if (!who || !b.passes_limits(c, domain::limited_call::join, who->user))
     return;
@@ -222,7 +226,7 @@ void join(bridge& b, const call_ptr& c) {
     if (auto refused = b.filter().check(*c, domain::limited_call::join, {}, false))
       return b.answer(c, std::move(*refused));
   if (identity == domain::identity_mode::signed_)
-    return with_signed_user(b, c, [&b, c](const std::string& user) { join_as(b, c, user); });
+    return with_signed_user(b, c, [&b, c](const user_claim& user) { join_as(b, c, user); });
   join_as(b, c, {});
 }
 

@@ -7,8 +7,9 @@
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "http/ticket_calls.hpp"
+#include "views/item_view.hpp"
 #include "views/views.hpp"
-#include "views/wanted_parts.hpp"
+#include "views/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -76,10 +77,15 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   codec::json_writer w{r.body};
   w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
   w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(who.expires));
-  if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr)
+  if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr) {
     w.field("intentRefused", code_of(why->why));
-  else if (held)
+    if (why->rule) {
+      write_broken_rule(w.key("intentConflict").begin_object(), *c->plan, *why->rule);
+      w.end_object();
+    }
+  } else if (held) {
     write_hold(w.key("hold"), *c->plan, std::get<domain::hold_reply>(*held));
+  }
   w.field("version", version).end_object();
   if (waited)
     r.field("Preference-Applied", "wait");
@@ -94,8 +100,7 @@ void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
     return answer_visit(b, c, visit, version, waited, nullptr);
   std::vector<codec::document_error> mistakes;
   auto wish = codec::parse_json(c->who.intent);
-  auto parts = wish ? wanted_parts(*c->plan, *wish, mistakes)
-                    : result<std::vector<domain::wanted_part>>{error{errc::bad_json, {}}};
+  auto parts = wish ? wanted_hold_of(*c->plan, *wish, mistakes) : result<wanted_hold>{error{errc::bad_json, {}}};
   if (!parts) { // the plan has changed since
     domain::reply refused{domain::refusal{parts.why().code, {}, {}}};
     return answer_visit(b, c, visit, version, waited, &refused);
@@ -103,10 +108,12 @@ void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
   auto event = c->event->number();
   auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), visit.ticket);
   auto once = plain_fingerprint("intent-" + std::to_string(visit.ticket.value), c->who.intent);
-  b.partitions().propose(session_of(c), domain::request_hold{std::move(once), visit.id, id, std::move(*parts)},
-                         [&b, c, visit, version, waited](const domain::reply& reply, log_index) {
-                           answer_visit(b, c, visit, version, waited, &reply);
-                         });
+  b.partitions().propose(
+      session_of(c),
+      domain::request_hold{std::move(once), visit.id, id, std::move(parts->parts), std::move(parts->best)},
+      [&b, c, visit, version, waited](const domain::reply& reply, log_index) {
+        answer_visit(b, c, visit, version, waited, &reply);
+      });
 }
 
 /// Claims the turn. If it has not come, waits up to `wait` and claims once more; an empty `wait` answers at once.

@@ -1,10 +1,10 @@
 // After a restore, the shop sends each order as it stands now: the seats that it still has, and its amount after refunds. This
 // books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
 // so the shop repeats a call that ended half way.
-#include "core/slot.hpp"
 #include "core/text_id.hpp"
 #include "domain/reservation.hpp"
 #include "http/public/shop_calls.hpp"
+#include "http/public/ticket_access.hpp"
 #include "http/session_lookup.hpp"
 
 #include <algorithm>
@@ -37,11 +37,7 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
             .source = domain::refund_source::shop,
             .reason = "refunded after the backup",
             .by = order.by};
-  for (const auto& part : parts->kept) {
-    auto& returned = refund->parts.emplace_back(domain::wanted_part{part.block, part.area, {}, part.quantity});
-    for (const auto& seat : part.seats)
-      returned.seats.push_back(seat.seat);
-  }
+  refund->parts = domain::wanted_of(parts->kept);
   return refund;
 }
 
@@ -98,13 +94,6 @@ void look_up_resent(bridge& b, const call_ptr& c, const resent_order& order) {
                        else
                          answer_done(b, c, reply);
                      });
-}
-
-/// An event that was applied again after the restore has another number, which is part of every id.
-reservation_id rerouted(const reservation_id& id, event_number event) {
-  std::array<std::uint8_t, 14> rest{};
-  std::copy(id.bytes.end() - rest.size(), id.bytes.end(), rest.begin());
-  return make_routed_id<reservation_id>(slot_of(event), event, rest);
 }
 
 } // namespace

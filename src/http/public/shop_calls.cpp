@@ -28,7 +28,7 @@ result<std::vector<domain::wanted_part>> read_order_parts(const plan_view& plan,
                                                           std::vector<codec::document_error>& mistakes) {
   codec::document selection;
   selection.is = body.is;
-  for (const char* name : {"seats", "area", "quantity"})
+  for (const char* name : {"seats", "area", "quantity", "items"})
     if (const auto* given = r.take(name))
       selection.fields.push_back({name, *given});
   if (selection.fields.empty())

@@ -1,0 +1,51 @@
+#include "auth/claim_groups.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+namespace sluice::http {
+
+namespace {
+
+const codec::document* claim_at(const codec::document& object, std::string_view path) {
+  if (const auto* exact = object.find(path))
+    return exact;
+  auto dot = path.find('.');
+  const auto* inner = dot == std::string_view::npos ? nullptr : object.find(path.substr(0, dot));
+  return inner == nullptr ? nullptr : claim_at(*inner, path.substr(dot + 1));
+}
+
+bool is_among(const codec::document& value, const std::vector<std::string>& values) {
+  using enum codec::document::kind;
+  auto has = [&](const std::string& text) { return std::ranges::find(values, text) != values.end(); };
+  switch (value.is) {
+  case string:
+  case real:
+    return has(value.text);
+  case integer:
+    return has(std::to_string(value.integer));
+  case boolean:
+    return has(value.boolean ? "true" : "false");
+  case array:
+    return std::ranges::any_of(value.items,
+                               [&](const auto& item) { return item.is != array && is_among(item, values); });
+  case null:
+  case object:
+    break;
+  }
+  return false;
+}
+
+} // namespace
+
+std::vector<std::string> groups_by_claims(const codec::document& claims,
+                                          std::span<const domain::buyer_group_definition> groups) {
+  std::vector<std::string> ids;
+  for (const auto& group : groups)
+    if (const auto* value = group.claim.empty() ? nullptr : claim_at(claims, group.claim);
+        value != nullptr && is_among(*value, group.values))
+      ids.push_back(group.id);
+  return ids;
+}
+
+} // namespace sluice::http

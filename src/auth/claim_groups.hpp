@@ -1,0 +1,18 @@
+// Buyer groups by the claims of a signed identity.
+#pragma once
+
+#include "codec/document.hpp"
+#include "domain/definition/sale_settings.hpp"
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace sluice::http {
+
+/// The ids of the groups whose claim has one of their values, or is a list that has one. A claim name with dots, such as
+/// "realm_access.roles", is a path into objects unless the token has a claim of exactly that name.
+std::vector<std::string> groups_by_claims(const codec::document& claims,
+                                          std::span<const domain::buyer_group_definition> groups);
+
+} // namespace sluice::http

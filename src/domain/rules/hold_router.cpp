@@ -1,0 +1,163 @@
+#include "domain/rules/hold_router.hpp"
+
+#include "core/planted.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/reservation.hpp"
+#include "domain/seating/seat_request.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+std::uint64_t hold_wish::count() const {
+  std::uint64_t count = best ? best->quantity : 0;
+  for (const auto& part : parts)
+    count += part.count();
+  return count;
+}
+
+std::uint64_t hold_wish::growth() const {
+  return count() - std::min<std::uint64_t>(count(), count_of(gives));
+}
+
+bool best_wish::is_well_formed() const {
+  return quantity > 0 && quantity <= best_quantity_max && wheelchair <= quantity &&
+         (types.empty() || types.size() == quantity);
+}
+
+void hold_router::prepare(const std::shared_ptr<const placed_event>& placed, log_index entry) {
+  if (std::exchange(entry_, entry) != entry)
+    granted_.clear();
+  if (placed == placed_)
+    return;
+  placed_ = placed;
+  rules_ = rules_of(*placed);
+  has_waiting_lists_ = domain::has_waiting_lists(placed->definition);
+  prices_ = price_list{*placed};
+  has_seats_.assign(placed->categories.size(), false);
+  for (const auto& block : placed->blocks)
+    for (const auto& seat : block.seats)
+      if (!seat.retired)
+        has_seats_[seat.category] = true;
+}
+
+buyer_position hold_router::position_of(const route_hold& t) const {
+  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups};
+  auto add = [&](const std::vector<line_item>& items) {
+    buyer.has.insert(buyer.has.end(), items.begin(), items.end());
+  };
+  if (is_planted(planted::rules_forget_pending))
+    return buyer;
+  for (const auto& part : t.asked)
+    if (auto items = items_in({part}))
+      add(*items);
+  for (const auto& hold : t.pending)
+    if (auto found = granted_.find(hold); found != granted_.end())
+      add(found->second.items);
+  if (!t.waits_since)
+    return buyer;
+  for (const auto& [hold, granted] : granted_) // later requests may have overtaken it
+    if (granted.number >= *t.waits_since && granted.user == t.user &&
+        std::find(t.pending.begin(), t.pending.end(), hold) == t.pending.end())
+      add(granted.items);
+  return buyer;
+}
+
+std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_terms& terms) const {
+  auto gives = live_count(rules_, items_of(t.wish.gives));
+  if (!t.total || t.wish.count() <= gives)
+    return std::nullopt;
+  auto total = t.total;
+  if (!t.is_shared) {
+    auto cancelled = count_of(t.has) - live_count(rules_, items_of(t.has));
+    auto cancelled_given = count_of(t.wish.gives) - gives;
+    total->seats -= std::min(total->seats, cancelled - std::min(cancelled, cancelled_given));
+  }
+  auto limit = limit_exceeded(terms, total);
+  if (!limit)
+    return std::nullopt;
+  const auto& d = placed_->definition;
+  return refusal{errc::limit_per_user,
+                 "at most " + std::to_string(*limit) + " per user",
+                 {},
+                 broken_rule{rule_kind::event, d.id, d.name, limit}};
+}
+
+std::optional<std::vector<line_item>> hold_router::items_in(const std::vector<wanted_part>& parts) const {
+  std::vector<line_item> items;
+  for (const auto& part : parts) {
+    if (!part.block || part.block.value > placed_->blocks.size())
+      return std::nullopt;
+    const auto& block = placed_->blocks[part.block.value - 1];
+    if (block.area != part.area)
+      return std::nullopt;
+    for (std::size_t i = 0; i < part.seats.size(); ++i) {
+      if (part.seats[i] >= block.seats.size())
+        return std::nullopt;
+      auto type = part.types.empty() ? std::string{} : part.types[i];
+      items.push_back({part.block, false, part.seats[i], 1, block.seats[part.seats[i]].category, std::move(type)});
+    }
+    if (!part.area)
+      continue;
+    if (part.types.empty())
+      items.push_back({part.block, true, 0, part.quantity, block.category});
+    for (const auto& type : part.types)
+      if (!items.empty() && items.back().block == part.block && items.back().type == type)
+        ++items.back().quantity;
+      else
+        items.push_back({part.block, true, 0, 1, block.category, type});
+  }
+  return items;
+}
+
+std::optional<refusal> hold_router::decide(const buyer_position& buyer, const type_counts& taken,
+                                           std::vector<line_item>& items) const {
+  if (auto why = check_rules(rules_, buyer, items))
+    return why;
+  return prices_.assign(rules_, buyer, taken, items);
+}
+
+std::variant<std::vector<bool>, refusal> hold_router::categories_for(const best_wish& best, const buyer_position& buyer,
+                                                                     const type_counts& taken,
+                                                                     const std::vector<line_item>& beside) const {
+  constexpr block_number unchosen{};
+  std::vector<bool> allowed(has_seats_.size());
+  std::optional<refusal> first;
+  for (std::uint32_t category = 0; category < allowed.size(); ++category) {
+    if (!has_seats_[category] || (!best.category.empty() && best.category != placed_->categories[category]))
+      continue;
+    auto trial = beside;
+    for (seat_index i = 0; i < best.quantity; ++i)
+      trial.push_back({unchosen, false, i, 1, category, best.types.empty() ? std::string{} : best.types[i]});
+    if (auto why = decide(buyer, taken, trial)) {
+      if (!first)
+        first = std::move(why);
+      continue;
+    }
+    allowed[category] = std::none_of(trial.begin(), trial.end(), [&](const line_item& item) {
+      return item.block == unchosen && best.max_price && item.price > *best.max_price;
+    });
+  }
+  if (!first || std::find(allowed.begin(), allowed.end(), true) != allowed.end())
+    return allowed;
+  if (first->rule)
+    for (auto* ref : {&first->rule->item, &first->rule->conflicts_with})
+      if (*ref && (*ref)->block == unchosen)
+        ref->reset();
+  return std::move(*first);
+}
+
+std::vector<priced_part> hold_router::price_sold(const std::vector<wanted_part>& parts) const {
+  auto items = items_in(parts).value_or(std::vector<line_item>{});
+  for (auto& item : items)
+    item.price = prices_.price_of_sold(rules_, item);
+  return parts_of(std::move(items));
+}
+
+void hold_router::note_granted(const route_hold& t, std::vector<line_item> items) {
+  auto number = granted_.size();
+  granted_.insert_or_assign(t.wish.hold, grant{t.user, number, std::move(items)});
+}
+
+} // namespace sluice::domain

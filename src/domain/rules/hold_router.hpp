@@ -1,0 +1,71 @@
+// The event's decisions about routed holds: rules, ticket types and prices.
+#pragma once
+
+#include "domain/publications.hpp"
+#include "domain/rules/price_list.hpp"
+#include "domain/stock_messages.hpp"
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace sluice::domain {
+
+/// Part of an event, but not of its state: it has only what follows from the definition, and the holds that it let through
+/// in the current entry. Deterministic.
+class hold_router {
+public:
+  /// Call before anything else, for each message.
+  void prepare(const std::shared_ptr<const placed_event>& placed, log_index entry);
+
+  const rule_set& rules() const { return rules_; }
+
+  bool has_waiting_lists() const { return has_waiting_lists_; }
+
+  /// What the session reported, and what the buyer was granted since.
+  buyer_position position_of(const route_hold& t) const;
+
+  /// The event's own `limitPerUser`.
+  std::optional<refusal> check_limit(const route_hold& t, const sale_terms& terms) const;
+
+  /// The items of these parts, without prices. Empty if the definition does not have all of them.
+  std::optional<std::vector<line_item>> items_in(const std::vector<wanted_part>& parts) const;
+
+  /// Checks the rules and gives the items their types and prices.
+  std::optional<refusal> decide(const buyer_position& buyer, const type_counts& taken,
+                                std::vector<line_item>& items) const;
+
+  /// By number: the categories in which the buyer may have all of the seats of `best`, together with `beside`. If rules
+  /// exclude all that the wish allows, the first refusal.
+  std::variant<std::vector<bool>, refusal> categories_for(const best_wish& best, const buyer_position& buyer,
+                                                          const type_counts& taken,
+                                                          const std::vector<line_item>& beside) const;
+
+  /// Parts that were sold before a restore, at today's prices. The definition must have them.
+  std::vector<priced_part> price_sold(const std::vector<wanted_part>& parts) const;
+
+  void note_granted(const route_hold& t, std::vector<line_item> items);
+
+  /// In this entry.
+  std::size_t granted_count() const { return granted_.size(); }
+
+private:
+  struct grant {
+    std::string user;
+    std::size_t number = 0; // in this entry
+    std::vector<line_item> items;
+  };
+
+  std::shared_ptr<const placed_event> placed_;
+  rule_set rules_;
+  price_list prices_;
+  std::vector<bool> has_seats_; // by category
+  bool has_waiting_lists_ = false;
+  log_index entry_ = 0;
+  std::map<hold_id, grant> granted_;
+};
+
+} // namespace sluice::domain

@@ -1,0 +1,116 @@
+// The routed hold: session -> event -> blocks -> session, within one log entry. Only the event has the current definition,
+// so it checks the rules, chooses seats and sets prices. Feature level 5.
+#pragma once
+
+#include "core/errc.hpp"
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "domain/parts.hpp"
+#include "domain/rules/type_counts.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+constexpr std::uint32_t rules_level = 5;
+
+struct refusal;
+
+enum class hold_purpose : std::uint8_t {
+  hold = 0,
+  exchange = 1, // the rules are checked without what the buyer gives up
+  offer = 2,    // from a waiting list: nobody waits for an answer, and the buyer needs no visit
+};
+
+constexpr bool is_known(hold_purpose purpose) {
+  return purpose <= hold_purpose::offer;
+}
+
+/// Seats for the event to choose.
+struct best_wish {
+  std::uint32_t quantity = 0;
+  std::string category = {};                            // id; empty: any
+  std::optional<std::int64_t> max_price = std::nullopt; // of each seat, at its ticket type
+  std::uint32_t wheelchair = 0;                         // how many of `quantity`
+  bool allow_split = false;
+  std::vector<std::string> types = {}; // of each seat; empty: the default
+
+  bool is_well_formed() const;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.quantity)(2, m.category)(3, m.max_price)(4, m.wheelchair)(5, m.allow_split)(6, m.types);
+  }
+
+  friend bool operator==(const best_wish&, const best_wish&) = default;
+};
+
+/// What the event checks of an exchange beside the rules.
+struct exchange_terms {
+  bool is_booking = false;   // the new items must not cost more
+  bool is_by_buyer = false;  // after `cancelUntil` they must not cost less either
+  bool has_no_visit = false; // which is enough only while nobody queues
+  bool after_close = false;  // the box office can exchange when the sale is over
+};
+
+/// What a buyer wants to hold, all of it or nothing.
+struct hold_wish {
+  hold_id hold;
+  hold_purpose purpose = hold_purpose::hold;
+  std::vector<wanted_part> parts = {};
+  std::optional<best_wish> best = std::nullopt;
+  std::vector<priced_part> gives = {}; // that the buyer has, and gives up for it
+  log_time deadline{};
+  exchange_terms terms = {};
+
+  /// Seats and places wanted.
+  std::uint64_t count() const;
+  /// How many more the buyer has afterwards; 0 if not more.
+  std::uint64_t growth() const;
+};
+
+/// What a user takes with a hold, for checking the limit.
+struct user_total {
+  std::uint64_t seats = 0;   // of this hold and everything else they have; in a party, of whoever ends up with most
+  std::uint32_t granted = 0; // the limit of their visit; counts until the event told `sale_terms`
+  std::uint32_t people = 1;  // who share `seats`, each with that limit; only in visits from feature level 4
+};
+
+/// Tell of a session to the event, which replies with `hold_routed`.
+struct route_hold {
+  std::string user;
+  hold_wish wish;
+  std::vector<priced_part> has = {};    // held, being paid for or booked, `wish.gives` included; a block may recur
+  std::vector<wanted_part> asked = {};  // in this entry, of the blocks directly
+  std::vector<hold_id> pending = {};    // in this entry, of the event
+  std::vector<std::string> groups = {}; // the buyer's
+  std::optional<user_total> total = {}; // for the event's own limit
+  bool is_shared = false;               // some of `has` is charged to the members of a party
+  /// Set while the request waits for the seat finder: how many holds the event had granted when it arrived.
+  std::optional<std::size_t> waits_since = std::nullopt;
+};
+
+/// Tell of the event. Unless it refused, it has asked the blocks, which reply to the session.
+struct hold_routed {
+  hold_id hold;
+  std::vector<priced_part> parts = {}; // by block
+  std::string currency = {};
+  std::size_t asked = 0; // blocks; see `net_parts`
+  std::shared_ptr<const refusal> refused = nullptr;
+};
+
+/// Tell of the event: the user joined with these buyer groups.
+struct groups_granted {
+  std::vector<std::string> groups;
+  bool adds = false; // to those of the same queue entry; otherwise they replace the user's groups
+};
+
+/// Tell of a session: it has so many more or fewer tickets than the event has counted for it.
+struct types_changed {
+  type_counts by;
+};
+
+} // namespace sluice::domain

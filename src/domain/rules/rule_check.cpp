@@ -1,0 +1,216 @@
+#include "domain/rules/rule_check.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+/// An item with the rules that apply to it today.
+struct ruled_item {
+  item_ref ref;
+  std::uint64_t count = 0;
+  const area_rules* area = nullptr; // null: a seat, or an area that the definition no longer has
+  const scope_rules* category = nullptr;
+
+  bool is_in(const scope_rules& group) const {
+    return area != nullptr && std::find(area->groups.begin(), area->groups.end(), group.id) != area->groups.end();
+  }
+};
+
+std::vector<ruled_item> with_rules(const rule_set& rules, const std::vector<line_item>& items) {
+  std::vector<ruled_item> ruled;
+  ruled.reserve(items.size());
+  for (const auto& item : items) {
+    const auto* area = item.area ? rules.area(item.block) : nullptr;
+    ruled.push_back(
+        {ref_to(item), item.quantity, area, rules.category(area != nullptr ? area->category : item.category)});
+  }
+  return ruled;
+}
+
+refusal refused_by(errc why, std::string detail, broken_rule rule) {
+  return {why, std::move(detail), {}, std::move(rule)};
+}
+
+class rule_checker {
+public:
+  rule_checker(const rule_set& rules, const buyer_position& buyer, const std::vector<line_item>& wants)
+      : rules_{rules}, groups_{buyer.groups}, kept_{with_rules(rules, buyer.has)}, wanted_{with_rules(rules, wants)} {
+    std::erase_if(kept_, [](const ruled_item& item) { return item.area != nullptr && item.area->cancelled; });
+    for (const auto& given : with_rules(rules, buyer.gives))
+      give_up(given);
+    std::erase_if(kept_, [](const ruled_item& item) { return item.count == 0; });
+  }
+
+  /// A refusal that no other choice of the buyer would avoid comes before one that it would.
+  std::optional<refusal> run() {
+    for (const auto& item : wanted_)
+      if (auto why = check_access(item))
+        return why;
+    for (const auto& item : wanted_)
+      if (auto why = check_limits(item))
+        return why;
+    if (auto why = check_slots())
+      return why;
+    return check_credits();
+  }
+
+private:
+  void give_up(ruled_item given) {
+    auto left = given.count;
+    for (auto& kept : kept_)
+      if (kept.ref == given.ref) {
+        auto count = std::min(left, kept.count);
+        kept.count -= count;
+        left -= count;
+      }
+    given.count -= left;
+    given_.push_back(given);
+  }
+
+  std::optional<refusal> check_access(const ruled_item& item) const {
+    auto not_eligible = [&](rule_kind kind, const scope_rules& scope) {
+      return refused_by(errc::not_eligible, scope.name + " is not open to this buyer",
+                        {kind, scope.id, scope.name, std::nullopt, item.ref});
+    };
+    if (item.area != nullptr && item.area->cancelled)
+      return refused_by(errc::event_closed, item.area->own.name + " is cancelled",
+                        {rule_kind::area, item.area->own.id, item.area->own.name, std::nullopt, item.ref});
+    if (item.area != nullptr && !is_eligible(item.area->own.eligible, groups_))
+      return not_eligible(rule_kind::area, item.area->own);
+    if (item.category != nullptr && !is_eligible(item.category->eligible, groups_))
+      return not_eligible(rule_kind::category, *item.category);
+    return std::nullopt;
+  }
+
+  std::optional<refusal> check_limits(const ruled_item& item) {
+    if (item.area != nullptr) {
+      if (auto why = check_limit(rule_kind::area, item.area->own, [&](const auto& i) { return i.area == item.area; }))
+        return why;
+      for (const auto& id : item.area->groups)
+        if (const auto* group = rules_.group(id))
+          if (auto why = check_limit(rule_kind::group, *group, [&](const auto& i) { return i.is_in(*group); }))
+            return why;
+    }
+    if (item.category == nullptr)
+      return std::nullopt;
+    return check_limit(rule_kind::category, *item.category, [&](const auto& i) { return i.category == item.category; });
+  }
+
+  template <class Covers>
+  std::optional<refusal> check_limit(rule_kind kind, const scope_rules& scope, Covers covers) {
+    if (scope.limit == 0 || !checked_.insert(&scope).second)
+      return std::nullopt;
+    broken_rule rule{kind};
+    if (!exceeds(
+            scope.limit, [&](const ruled_item& item) { return covers(item) ? item.count : 0; }, rule))
+      return std::nullopt;
+    rule.id = scope.id;
+    rule.name = scope.name;
+    return refused_by(errc::limit_per_user,
+                      "at most " + std::to_string(scope.limit) + " of " + scope.name + " per user", std::move(rule));
+  }
+
+  std::optional<refusal> check_credits() const {
+    broken_rule rule{rule_kind::credits};
+    auto credits = [](const ruled_item& item) { return item.area != nullptr ? item.count * item.area->credits : 0; };
+    if (rules_.credits == 0 || !exceeds(rules_.credits, credits, rule))
+      return std::nullopt;
+    rule.conflicts_with.reset(); // all items add up, and none is more to blame than another
+    return refused_by(errc::credits_exceeded, "at most " + std::to_string(rules_.credits) + " credits per user",
+                      std::move(rule));
+  }
+
+  /// Whether the buyer's sum of `weight` grows, and ends above the limit. If so, fills in `rule`.
+  template <class Weight>
+  bool exceeds(std::uint32_t limit, Weight weight, broken_rule& rule) const {
+    auto sum_of = [&](const std::vector<ruled_item>& items) {
+      std::uint64_t sum = 0;
+      for (const auto& item : items)
+        sum += weight(item);
+      return sum;
+    };
+    if (sum_of(wanted_) <= sum_of(given_))
+      return false;
+    auto sum = sum_of(kept_);
+    auto first = std::find_if(kept_.begin(), kept_.end(), [&](const auto& item) { return weight(item) > 0; });
+    const auto* other = first == kept_.end() ? nullptr : &*first;
+    for (const auto& item : wanted_) {
+      if (weight(item) == 0)
+        continue;
+      sum += weight(item);
+      if (sum <= limit) {
+        other = other != nullptr ? other : &item;
+        continue;
+      }
+      rule.limit = limit;
+      rule.item = item.ref;
+      if (other != nullptr)
+        rule.conflicts_with = other->ref;
+      return true;
+    }
+    return false;
+  }
+
+  std::optional<refusal> check_slots() const {
+    for (auto item = wanted_.begin(); item != wanted_.end(); ++item) {
+      if (item->area == nullptr || item->area->slots.empty())
+        continue;
+      for (const auto& other : kept_)
+        if (auto why = check_clash(*item, other))
+          return why;
+      for (auto other = wanted_.begin(); other != item; ++other)
+        if (auto why = check_clash(*item, *other))
+          return why;
+    }
+    return std::nullopt;
+  }
+
+  /// Several places of one area do not clash: its `limitPerUser` decides about them.
+  static std::optional<refusal> check_clash(const ruled_item& item, const ruled_item& other) {
+    if (other.area == nullptr || other.area == item.area)
+      return std::nullopt;
+    const auto* slot = first_clash(item.area->slots, other.area->slots);
+    if (slot == nullptr)
+      return std::nullopt;
+    auto when = text_of(*slot);
+    return refused_by(errc::time_clash, item.area->own.name + " (" + when + ") clashes with " + other.area->own.name,
+                      {rule_kind::slot, {}, when, std::nullopt, item.ref, other.ref});
+  }
+
+  const rule_set& rules_;
+  const std::vector<std::string>& groups_;
+  std::vector<ruled_item> kept_;
+  std::vector<ruled_item> wanted_;
+  std::vector<ruled_item> given_;
+  std::set<const scope_rules*> checked_; // looked up only
+};
+
+} // namespace
+
+bool is_eligible(const std::vector<std::string>& eligible, const std::vector<std::string>& groups) {
+  return eligible.empty() ||
+         std::find_first_of(eligible.begin(), eligible.end(), groups.begin(), groups.end()) != eligible.end();
+}
+
+item_ref ref_to(const line_item& item) {
+  return {item.block, item.area ? std::nullopt : std::optional{item.seat}};
+}
+
+std::uint64_t live_count(const rule_set& rules, const std::vector<line_item>& items) {
+  std::uint64_t count = 0;
+  for (const auto& item : items)
+    if (const auto* area = rules.area(item.block); area == nullptr || !area->cancelled)
+      count += item.quantity;
+  return count;
+}
+
+std::optional<refusal> check_rules(const rule_set& rules, const buyer_position& buyer,
+                                   const std::vector<line_item>& wants) {
+  return rule_checker{rules, buyer, wants}.run();
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,44 @@
+// Reads the `items` and `best` of a request. Mistakes in their form are added to `mistakes`; the result then says only that.
+#pragma once
+
+#include "codec/document.hpp"
+#include "core/result.hpp"
+#include "domain/rules/route_messages.hpp"
+#include "views/read_models.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sluice::http {
+
+/// An element of `items`, before its ids are looked up.
+struct named_item {
+  std::string seat = {};
+  std::string area = {};
+  std::uint32_t quantity = 1;
+  std::string type = {};
+};
+
+/// `pointer` is that of the array. At most 100 items, with at most 1000 seats and places.
+std::vector<named_item> read_items(const codec::document& array, const std::string& pointer,
+                                   std::vector<codec::document_error>& mistakes);
+
+/// The items by block. Whether their ticket types exist is for the event to say.
+result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const codec::document& array,
+                                                      const std::string& pointer,
+                                                      std::vector<codec::document_error>& mistakes);
+
+result<domain::best_wish> wanted_best(const plan_view& plan, const codec::document& object, const std::string& pointer,
+                                      std::vector<codec::document_error>& mistakes);
+
+struct wanted_hold {
+  std::vector<domain::wanted_part> parts;
+  std::optional<domain::best_wish> best = std::nullopt;
+  std::uint32_t level = 1; // the feature level that the request needs
+};
+
+/// The body of a hold, or an intent: {seats}, {area, quantity}, or {items} and {best}, alone or together.
+result<wanted_hold> wanted_hold_of(const plan_view& plan, const codec::document& body,
+                                   std::vector<codec::document_error>& mistakes);
+
+} // namespace sluice::http

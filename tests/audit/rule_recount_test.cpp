@@ -1,0 +1,89 @@
+// The recount of rules and quotas, on the machines' feeds and on the same feeds under stricter rules.
+#include "audit/rule_recount.hpp"
+#include "support/ruled_sale.hpp"
+
+#include <functional>
+
+namespace rule_recount_test {
+
+using namespace sluice;
+using namespace sluice::test;
+
+namespace {
+
+struct recounted_sale : ruled_sale {
+  std::vector<log_index> indexes; // of each feed record
+
+  recounted_sale() {
+    file.ticket_types = {{"adult"}, {"child", {}, {}, {}, 2}};
+    file.groups = {{"g", "G", 2}};
+    area_at(maths).groups = area_at(lab).groups = {"g"};
+    apply();
+    enter("ann");
+    enter("bob");
+    end_entry();
+  }
+
+  void end_entry() { indexes.resize(facts.size(), index); }
+
+  /// `tighten` rewrites the feed's rules, as if the machines had overlooked them.
+  std::vector<std::string> breaches(const std::function<void(rule_set&)>& tighten = [](rule_set&) {}) {
+    end_entry();
+    node::rule_recount recount;
+    for (std::size_t i = 0; i < facts.size(); ++i) {
+      auto f = facts[i];
+      if (auto* defined = std::get_if<rules_defined>(&f))
+        tighten(defined->rules);
+      recount.take(indexes[i], f);
+    }
+    recount.end_entry();
+    std::vector<std::string> found;
+    for (const auto& breach : recount.listed())
+      found.push_back(std::string{word_of(breach.kind)} + ' ' + breach.id);
+    return found;
+  }
+
+  hold_reply takes(const std::string& user, std::uint32_t area, std::vector<std::string> types) {
+    end_entry();
+    auto count = static_cast<std::uint32_t>(types.size());
+    auto h = holds(user, {typed(places(area, count), std::move(types))});
+    end_entry();
+    return h;
+  }
+};
+
+using texts = std::vector<std::string>;
+
+} // namespace
+
+TEST_CASE("rule recount: finds each kind of broken rule", "[audit]") {
+  recounted_sale g;
+  g.book("ann", g.takes("ann", g.maths, {"child"}));
+  g.takes("ann", g.lab, {"adult"});
+  g.takes("bob", g.art, {"child", "adult"});
+  CHECK(g.breaches().empty());
+  CHECK(g.breaches([](rule_set& r) { r.groups[0].limit = 1; }) == texts{"group g"});
+  CHECK(g.breaches([](rule_set& r) { r.areas[3].own.limit = 1; }) == texts{"area art"});
+  CHECK(g.breaches([](rule_set& r) { r.categories[1].limit = 1; }) == texts{"category free", "category free"});
+  CHECK(g.breaches([](rule_set& r) { r.types[1].quota = 1; }) == texts{"ticketType child"});
+  CHECK(g.breaches([](rule_set& r) { r.areas[1].own.eligible = {"club"}; }) == texts{"area maths"});
+  CHECK(g.breaches([](rule_set& r) { r.credits = r.areas[1].credits = r.areas[2].credits = 3; }) == texts{"credits "});
+  CHECK(g.breaches([](rule_set& r) { r.areas[1].slots = r.areas[2].slots = {ruled_sale::hours(9, 10)}; }) ==
+        texts{"slot lab"});
+}
+
+TEST_CASE("rule recount: follows releases and partial refunds, and accepts a rule that came later", "[audit]") {
+  recounted_sale g;
+  g.release("ann", g.takes("ann", g.maths, {"child", "child"}).hold);
+  auto booking = g.book("ann", g.takes("ann", g.lab, {"child", "child"}));
+  g.refund("ann", booking, {group::places(g.lab, 1)});
+  g.takes("ann", g.maths, {"child"});
+  g.file.groups[0].limit_per_user = 1;
+  g.file.ticket_types[1].quota = 0;
+  g.apply();
+  g.takes("ann", g.art, {"adult"});
+  CHECK(g.breaches().empty());
+  CHECK(g.breaches([](rule_set& r) { r.types[1].quota = 1; }).size() == 3);
+}
+
+} // namespace rule_recount_test
