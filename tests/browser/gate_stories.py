@@ -187,7 +187,7 @@ class OwnGate(PageTest):
         self.stop_site()
         for _ in range(2):
             self.browser.open(self.url + "/lamps")
-            self.browser.wait_text("You keep your place", "body")
+            self.browser.wait_text("You keep your position", "body")
         self.browser.screenshot(self.output("57-site-away"))
         self.browser.complaints()
 

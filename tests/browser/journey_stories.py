@@ -21,29 +21,28 @@ class Journey(PageTest):
         self.stack.put_event(**SMALL)
         self.browser.open(self.stack.url + "/")
         self.browser.wait_text("€35.00 – €89.00")
-        self.browser.wait_text("1,192 of 1,192 left")
+        self.browser.wait_text("1,192 of 1,192 available")
         self.look("01-events")
         self.browser.wait_text("Connected", "footer")
 
         self.browser.click(f'h2 a[href$="{self.event}"]')
         self.at_step("join")
         self.reload_at("join")
-        self.browser.wait_text("60 left")
+        self.browser.wait_text("60 available")
         self.look("02-join")
         self.browser.type("#name", "Ada")
         self.browser.press("button", "Join the line")
 
         self.at_step("seats")
-        self.browser.find(".seat-map .seat")
+        self.wait_seat_map("seats")
         self.reload_at("seats")
-        for seat in ("A-2-9", "A-2-10"):
-            self.browser.click(f'[data-seat="{seat}"]')
+        self.pick("A-2-9", "A-2-10")
         self.assertEqual(self.browser.text(".total .amount"), "€178.00")
         self.look("03-seats")
         self.reload_at("seats")
         self.browser.find('.seat.chosen[data-seat="A-2-10"]')
         self.assertEqual(self.browser.text(".total .amount"), "€178.00")
-        self.browser.press("button", "Hold these places")
+        self.browser.press(".basket button", "Continue")
 
         self.at_step("checkout")
         held = self.journey()["hold"]["holdId"]
@@ -128,9 +127,9 @@ class Journey(PageTest):
               return new Promise(() => {});
             };""")
         self.browser.reload()
-        self.browser.click('[data-seat="A-1-4"]')
+        self.pick("A-1-4")
         self.browser.run("window.lose = true")
-        self.browser.press("button", "Hold these places")
+        self.browser.press(".basket button", "Continue")
         self.browser.wait(lambda: self.journey().get("holding"), "the order to be stored")
         self.browser.wait(lambda: self.stack.stats(self.event)["held"] == 1, "the node to hold it")
         self.reload_at("checkout")
@@ -149,7 +148,7 @@ class Journey(PageTest):
     def test_a_reload_while_the_payment_runs(self):
         self.sell(CONCERT)
         self.join()
-        self.choose("B-5-5", block="Block B")
+        self.choose("B-5-5")
         self.stack.provider.send_signal(signal.SIGSTOP)  # the payment must outlast the reload
         try:
             self.pay()
@@ -171,7 +170,7 @@ class Journey(PageTest):
         self.browser.wait_text("12 to 19 digits")
         self.pay(POOR)
         self.browser.wait_text("not enough money")
-        self.browser.wait_text("You were not charged, and your places are still kept for you")
+        self.browser.wait_text("You were not charged, and your order is still held for you")
         self.browser.wait(lambda: "4:" in self.browser.text(".timer"), "the time that is left")
         self.look("07-declined")
         self.browser.press("a", "All events")
@@ -190,7 +189,7 @@ class Journey(PageTest):
         self.choose("A-3-5")
         self.pay(POOR)
         self.browser.wait_text("still kept for you")
-        self.browser.wait_text("your places went back on sale")
+        self.browser.wait_text("your selection went back on sale")
         self.browser.press("button", "Choose again")
         self.at_step("seats")
 
@@ -215,7 +214,7 @@ class Journey(PageTest):
         try:
             self.pay()
             self.browser.wait_text("The payment provider has not answered since", seconds=20)
-            self.browser.wait_text("Your places are kept")
+            self.browser.wait_text("Your order is held")
         finally:
             self.stack.provider_mode("normal")
         self.browser.wait_text("Your booking is confirmed", seconds=30)
@@ -226,13 +225,12 @@ class Journey(PageTest):
         self.at_step("seats")
         self.browser.press("button.step", "+")
         self.look("08-course")
-        self.browser.press("button", "Hold these places")
-        self.at_step("checkout")
-        self.browser.wait_text("free of charge")
-        self.look("09-free")
-        self.browser.press("button", "Confirm")
+        self.assertNotIn("Payment", self.browser.text("#steps"))
+        self.browser.press("button", "Book now")
         self.browser.wait_text("Your booking is confirmed")
-        self.browser.press("button", "Join again to book more")
+        self.assertNotRegex(self.browser.text(), "Total|Free")
+        self.look("09-free")
+        self.browser.press("button", "Book more")
         self.browser.wait_text("That is all one person may book.")
         self.browser.run("localStorage.removeItem('sluice.bookings')")  # of another device this one knows nothing
         self.browser.reload()
@@ -240,7 +238,7 @@ class Journey(PageTest):
         self.browser.press("button", "Join the line")
         self.at_step("seats")
         self.browser.press("button.step", "+")
-        self.browser.press("button", "Hold these places")
+        self.browser.press("button", "Book now")
         self.browser.wait_text("more than one person may book")
 
     def test_a_hold_that_lapses_is_explained(self):
@@ -257,47 +255,10 @@ class Journey(PageTest):
         self.look("19-lapsed")
         self.browser.press("button", "Choose again")
         self.choose()
-        self.browser.press("button", "Release these places")
+        self.browser.press("button", "Release this order")
         self.browser.press("button", "Yes, release")
         self.at_step("seats")
         self.browser.wait(lambda: self.stack.stats(self.event)["held"] == 0, "the seat to be free")
-
-    def test_the_block_chosen_last_is_shown_whatever_answer_comes_last(self):
-        self.sell(CONCERT)
-        self.addCleanup(self.browser.no_longer_before, self.browser.before_each_page("""
-            const real = window.fetch;
-            window.held = {};
-            window.fetch = async (path, o) => {
-              const answer = await real(path, o);
-              const name = /\\/(reservations|L|B)$/.exec(path)?.[1];
-              if (name && !held[name]) await new Promise((go) => (held[name] = go));
-              return answer;
-            };"""))
-        self.browser.reload()
-        self.join()
-        for name, tile in (("L", "Balcony left"), ("B", "Block B")):
-            self.browser.press("button.tile", tile)
-            self.browser.wait(lambda: self.browser.run(f"return 'reservations' in held && '{name}' in held"), "answers to be held")
-        self.browser.run("held.reservations(); held.B()")
-        self.browser.wait_text("Block B", ".panel-head")
-        self.browser.run("held.L(); return new Promise((done) => setTimeout(done, 300))")
-        self.assertIn("Block B", self.browser.text(".panel-head"))
-
-    def test_a_block_that_does_not_load_is_said_and_can_be_tried_again(self):
-        self.sell(CONCERT)
-        self.join()
-        self.wait_seat_map("seats")
-        self.browser.run("""
-            const real = window.fetch;
-            const failures = [['{"type":"urn:sluice:problem:INTERNAL","code":"INTERNAL"}', { status: 500 }], ['', { status: 502 }]];
-            window.fetch = async (path, o) =>
-              path.endsWith('/L') && failures.length ? new Response(...failures.shift()) : real(path, o);""")
-        self.browser.press("button.tile", "Balcony left")
-        self.browser.wait_text("Something went wrong", ".block-panel")
-        self.assertEqual(self.browser.all(".seat-map"), [])
-        self.look("03-block-failed")
-        self.browser.press("button", "Try again")  # the page itself repeats after the proxy's 502
-        self.browser.find('[data-seat="L-1-1"]')
 
     def test_standing_places(self):
         self.sell(CONCERT)
@@ -307,9 +268,9 @@ class Journey(PageTest):
             self.browser.press("button.step", "+")
         self.assertEqual(self.browser.text(".total .amount"), "€210.00")
         self.browser.press("button.step", "−")
-        self.browser.press("button", "Hold these places")
+        self.browser.press(".basket button", "Continue")
         self.at_step("checkout")
-        self.browser.wait_text("5 places")
+        self.browser.wait_text("Standing in front of the stage × 5")
         self.pay()
         self.browser.wait_text("Your booking is confirmed")
         self.assertEqual([(r["area"], r["quantity"]) for r in self.own_reservations()], [("pit", 5)])
@@ -322,12 +283,12 @@ class Journey(PageTest):
         self.choose("A-6-1")
         self.browser.run("history.back()")
         self.at_step("held")
-        self.browser.wait_text("These places are held for you")
+        self.browser.wait_text("This order is held for you")
         self.look("22-held")
         self.browser.press("button", "Continue to payment")
         self.at_step("checkout")
         self.browser.run("history.back()")
-        self.browser.press("button", "Release them and choose others")
+        self.browser.press("button", "Release it and choose again")
         self.at_step("seats")
         self.browser.wait(lambda: self.stack.stats(self.event)["held"] == 0, "the seat to be free")
         self.browser.run("history.back()")
@@ -335,26 +296,14 @@ class Journey(PageTest):
         self.browser.press("a", "Continue choosing")
         self.at_step("seats")
 
-    def test_what_was_chosen_before_comes_back_when_one_asks_for_it(self):
-        self.sell(CONCERT)
-        self.join()
-        self.wait_seat_map("seats")
-        self.browser.click('[data-seat="A-1-1"]')
-        self.browser.press("button.step", "+")
-        self.browser.wait_text("What you had chosen before was removed.")
-        self.assertEqual(self.browser.text(".total .amount"), "€35.00")
-        self.browser.press("button", "Undo")
-        self.browser.find('.seat.chosen[data-seat="A-1-1"]')
-        self.assertEqual(self.browser.text(".total .amount"), "€89.00")
-
     def test_before_joining_again_one_reads_what_one_has(self):
         self.sell(CONCERT, limitPerUser=1)
         self.join()
         self.choose("A-6-2")
         self.pay()
         self.browser.wait_text("Your booking is confirmed")
-        self.browser.press("button", "Join again to book more")
-        self.browser.wait_text("You already have 1 place for this event. That is all one person may book.")
+        self.browser.press("button", "Book more")
+        self.browser.wait_text("You already have 1 ticket for this event. That is all one person may book.")
 
     def test_a_booking_is_shown_without_a_connection(self):
         self.sell(CONCERT)
@@ -378,7 +327,7 @@ class Journey(PageTest):
     def test_cancelling_gives_the_money_back(self):
         self.sell(CONCERT)
         self.join()
-        self.choose("L-1-1", block="Balcony left")
+        self.choose("L-1-1")
         self.pay()
         self.browser.wait_text("Your booking is confirmed")
         self.browser.press("button", "Cancel this booking")
@@ -394,7 +343,7 @@ class Journey(PageTest):
     def test_no_cancelling_after_the_deadline(self):
         self.sell(CONCERT)
         self.join()
-        self.choose("L-1-1", block="Balcony left")
+        self.choose("L-1-1")
         self.browser.wait_text("You can cancel until", ".cancel-terms")  # before paying, too
         self.pay()
         self.browser.wait_text("Your booking is confirmed")
@@ -433,7 +382,7 @@ class Journey(PageTest):
         self.assertEqual(self.browser.use(seat, self.browser.label), "Row 2, seat 4, Front, €89.00, your choice")
         self.assertEqual(self.browser.use(seat, self.browser.role), "gridcell")
         self.look("11-keyboard")
-        self.tab_to(lambda: "Hold these" in self.focused()["text"])
+        self.tab_to(lambda: "Continue" in self.focused()["text"])
         self.browser.keys("enter")
         self.at_step("checkout")
         self.browser.find("#card")

@@ -172,7 +172,7 @@ class Line(PageTest):
         self.join()
         self.place(1)
         self.browser.open(self.stack.url + "/")
-        self.browser.wait_text("Back to your place in line")
+        self.browser.wait_text("Back to your position in line")
         self.stack.complete(self.event, inside)
         self.browser.wait_text("It is your turn", ".go-on")
         self.look("17-turn-in-the-list")
@@ -265,7 +265,7 @@ class Line(PageTest):
     def test_somebody_else_is_faster(self):
         self.sell(CONCERT)
         self.join()
-        self.browser.click('[data-seat="A-1-1"]')
+        self.pick("A-1-1")
         _, other = self.stack.enter(self.event, "faster")
         self.assertEqual(self.stack.hold(self.event, other, {"seats": ["A-1-1", "A-1-2"]})[0], 201)
         self.browser.wait_text("somebody else was faster")
@@ -292,7 +292,7 @@ class Line(PageTest):
         self.stack.kill_node()
         told = "return !document.getElementById('banner').hidden"
         self.browser.wait(lambda: self.browser.run(told), "a word about it", 20)
-        self.browser.wait_text("Reconnecting. You keep your place in line.", ".why")
+        self.browser.wait_text("Reconnecting. You keep your position in line.", ".why")
         self.assertEqual(self.browser.text(".place"), "…", "an old position is not shown as current")
         self.stack.start_node()
         self.browser.wait(lambda: self.browser.text(".place") == "3", "the unchanged place to be shown again", 60)

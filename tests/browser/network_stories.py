@@ -7,6 +7,7 @@ from page_case import PageTest
 from programs import wait_for
 
 REQUESTS_MAX, BYTES_MAX = 6, 50_000  # until the position shows
+OTHER_VERSION = relay.foreign(404, '{"type":"urn:sluice:problem:NOT_FOUND","code":"NOT_FOUND"}', "application/problem+json")
 REPORT_PARSED = """new MutationObserver((_, observer) => {
   if (document.querySelector('.loading + script')) observer.disconnect(), fetch('healthz?parsed');
 }).observe(document, { childList: true, subtree: true });"""
@@ -140,6 +141,27 @@ class Loading(RelayedTest):
         self.browser.wait(lambda: sum(e.path == "/" for e in self.relay.exchanges) > 1, "another try", 60)
         self.relay.fault = lambda _: None
         self.await_first_place()
+
+    def bundles(self):
+        return [e.status for e in self.relay.exchanges if e.path.startswith("/pages/purchase-")]
+
+    def test_the_purchase_bundle_arrives_while_one_waits_whatever_fails(self):
+        faults = [relay.CUT, relay.foreign(200, "<h1>Sign in</h1>"), OTHER_VERSION]
+        self.relay.fault = lambda e: faults.pop(0) if e.path.startswith("/pages/purchase-") and faults else None
+        self.wait_in_line()
+        self.browser.wait(lambda: self.browser.run("return 'sluicePurchase' in window"), "the bundle", 60)
+        self.turn_comes()
+        self.wait_seat_map("seats")
+        self.assertEqual((len(self.bundles()), sum(e.path == "/" for e in self.relay.exchanges)), (4, 1))
+
+    def test_a_page_whose_bundle_no_node_has_any_more_reloads_at_its_turn(self):
+        def pages():
+            return sum(e.path == "/" for e in self.relay.exchanges)
+        self.relay.fault = lambda e: OTHER_VERSION if e.path.startswith("/pages/purchase-") and pages() == 1 else None
+        self.wait_in_line()
+        self.turn_comes()
+        self.browser.find(".view-seats .seat-map[width]", 60)
+        self.assertEqual(pages(), 2)
 
     def test_scripts_that_fail_leave_the_line_without_javascript(self):
         self.put(SMALL)

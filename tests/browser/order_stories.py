@@ -25,7 +25,7 @@ class Order(PageTest):
 
         def holds():
             self.browser.press("button", "Check this receipt")
-            self.browser.wait(lambda: any(said in self.browser.text() for said in ("It holds", "this place yet")), "a verdict")
+            self.browser.wait(lambda: any(said in self.browser.text() for said in ("It holds", "this position yet")), "a verdict")
             return "It holds: you were number 2 of 2 to join" in self.browser.text()
         self.browser.wait(holds, "the receipt holds", 30)
         self.look("43-order")
@@ -38,7 +38,7 @@ class Order(PageTest):
 
     def test_places_by_lot_are_explained(self):
         self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, preQueueSeconds=600, raffle=True)
-        self.browser.wait_text("places are drawn by lot")
+        self.browser.wait_text("positions are drawn by lot")
         self.join()
         self.browser.wait_text("taking part in the draw")
         self.look("44-lots")

@@ -91,7 +91,7 @@ class PageSteps(unittest.TestCase):
         self.browser.find(".view-join .state:not(:empty)")
 
     def wait_seat_map(self, step):
-        """The map appears above the standing places and, on a phone, above the form to pay. It gets its size a frame later."""
+        """The map appears above the areas, and moves what follows it. It gets its size a frame later."""
         self.browser.find(f".view-{step} .seat-map[width]")
 
     def join(self, name="ada@example.org"):
@@ -103,13 +103,17 @@ class PageSteps(unittest.TestCase):
         self.browser.reload()
         self.at_step(step)
 
-    def choose(self, *seats, block=None):
+    def pick(self, *seats):
+        """Goes to each seat's block, unless the map shows the seat already."""
         self.wait_seat_map("seats")
-        if block:
-            self.browser.press("button.tile", block)
         for seat in seats:
+            if not self.browser.all(f'[data-seat="{seat}"]'):
+                self.browser.click(f'.block-picker option[value="{seat.split("-")[0]}"]')
             self.browser.click(f'[data-seat="{seat}"]')
-        self.browser.press("button", "Hold these places")
+
+    def choose(self, *seats):
+        self.pick(*seats)
+        self.browser.click(".basket button.main")
         self.at_step("checkout")
 
     def card(self, number):

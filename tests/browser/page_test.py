@@ -13,9 +13,11 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import webdriver  # noqa: E402
 from appearance_stories import Appearance  # noqa: E402,F401
+from choice_stories import Choosing  # noqa: E402,F401
 from docs_stories import Docs  # noqa: E402,F401
 from edge_stories import Limit, Widget, Work  # noqa: E402,F401
 from gate_stories import Embedded, Gate, OwnGate  # noqa: E402,F401
+from hall_stories import Hall  # noqa: E402,F401
 from identity_stories import Identity  # noqa: E402,F401
 from journey_stories import Journey  # noqa: E402,F401
 from line_stories import Line  # noqa: E402,F401
@@ -24,6 +26,7 @@ from order_stories import Order  # noqa: E402,F401
 from page_case import OUTPUT, World  # noqa: E402
 from payment_stories import Redirect, Refunds, Shop  # noqa: E402,F401
 from phone_stories import Phone  # noqa: E402,F401
+from sale_stories import FlashSale, Theatre, University  # noqa: E402,F401
 from state_stories import ServerState  # noqa: E402,F401
 
 if __name__ == "__main__":

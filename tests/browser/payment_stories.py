@@ -72,7 +72,7 @@ class Redirect(PaymentTest):
         self.browser.click("#back")
         self.browser.press("button", "Cancel payment")
         self.browser.press("button", "Yes, cancel")
-        self.browser.wait_text("your places are still kept for you")
+        self.browser.wait_text("your order is still held for you")
         self.look_in_both_languages("3-abandoned", "The payment was cancelled", "결제가 취소되었습니다")
         self.assertEqual(self.hosted.checkout(self.journey()["reservation"])["state"], "EXPIRED")
         self.browser.press("button", "Pay again")

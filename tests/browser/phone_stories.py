@@ -12,7 +12,7 @@ BLOCKED = """for (const name of ['localStorage', 'sessionStorage'])
 FULL = "Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); };"
 # What reaches beyond the screen, or beyond its own box, unless it is meant to scroll.
 STICKS_OUT = """return [...document.querySelectorAll('body *')]
-  .filter((e) => e.checkVisibility() && !e.closest('.seat-scroll, .unseen, .skip, svg, input, select'))
+  .filter((e) => e.checkVisibility() && !e.closest('.seat-window, .unseen, .skip, svg, input, select'))
   .filter((e) => e.getBoundingClientRect().right > 391 || e.getBoundingClientRect().left < -1 ||
                  (e.clientWidth && e.scrollWidth > e.clientWidth + 25))
   .map((e) => e.outerHTML.slice(0, 100));"""
@@ -112,7 +112,7 @@ class Phone(PageTest):
         def verdict():
             self.browser.press("button", "Check this receipt")
             self.browser.wait(lambda: not self.browser.all("button.busy"), "a verdict")
-            return "this place yet" not in self.browser.text() and self.browser.text(".join .notice")
+            return "this position yet" not in self.browser.text() and self.browser.text(".join .notice")
         self.assertIn("It holds", self.browser.wait(verdict, "the signed order", 30))
         self.browser.run("crypto.subtle.verify = async () => false")
         self.assertIn("the signature of the order is wrong", verdict())
@@ -147,7 +147,7 @@ class Phone(PageTest):
         fits("line")
         self.stack.complete(self.event, inside)
         self.wait_seat_map("seats")
-        self.browser.click('[data-seat="A-6-12"]')
+        self.pick("A-6-12")
         fits("seats")
         self.choose()
         fits("checkout")

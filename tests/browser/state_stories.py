@@ -28,7 +28,7 @@ class ServerState(PageTest):
         self.browser.wait_text("Your booking is confirmed")
         self.open_on_another_device(link)
         self.browser.wait_text("Your booking is confirmed")
-        self.browser.press("button", "Join again to book more")
+        self.browser.press("button", "Book more")
         self.join()
         self.at_step("seats")
         self.assertEqual([r["holdId"] for r in self.own_reservations()], [held])  # still Ann, with her limit

@@ -109,6 +109,10 @@ class Browser:
         with open(path, "wb") as file:
             file.write(base64.b64decode(data))
 
+    def element_screenshot(self, element, path):
+        with open(path, "wb") as file:
+            file.write(base64.b64decode(self.call("GET", f"/element/{element}/screenshot")))
+
     def complaints(self):
         """What the browser's console said since the last call."""
         return self.call("POST", "/se/log", {"type": "browser"})

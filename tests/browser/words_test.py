@@ -1,10 +1,9 @@
-"""Every sentence of the page is said in every language it speaks, with the same gaps."""
+"""Every sentence of the pages is translated, with the same gaps, in a file that is loaded when the sentence is shown."""
 import pathlib
 import re
 import unittest
 
-PAGES = pathlib.Path(__file__).resolve().parents[2] / "src" / "web" / "buyer"
-LANGUAGES = ("korean",)
+WEB = pathlib.Path(__file__).resolve().parents[2] / "src" / "web"
 
 
 def sentences(source):
@@ -25,31 +24,59 @@ def sentences(source):
         yield said
 
 
-def said_in_english():
+def modules(*entries):
+    """The files and all that they import."""
+    found, pending = set(), [WEB / entry for entry in entries]
+    while pending:
+        file = pending.pop().resolve()
+        if file not in found:
+            found.add(file)
+            pending += [file.parent / name for name in re.findall(r"^(?:import|export|})[^'\n=(]*'(\.[^']+)';", file.read_text(), re.M)]
+    return found
+
+
+def english_in(files):
     found = set()
-    for file in PAGES.glob("*.js"):
-        found |= set(sentences(file.read_text()))
-    return found | set(re.findall(r"data-t>([^<]+)<", (PAGES / "index.html").read_text()))
+    for file in files:
+        text = file.read_text()
+        found |= set(re.findall(r"data-t>([^<]+)<", text) if file.suffix == ".html" else sentences(text))
+    return found
 
 
-def said_in(language):
-    text = (PAGES / f"{language}.js").read_text()
+def korean_in(file):
     strings = r"""'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)\""""
-    pairs = re.findall(rf"^  (?:(\w+)|{strings}):\s*(?:{strings}),$", text, re.M)
+    pairs = re.findall(rf"^  (?:(\w+)|{strings}):\s*(?:{strings}),$", file.read_text(), re.M)
     return {(a or b or c).replace("\\'", "'"): d or e for a, b, c, d, e in pairs}
 
 
+def translations(files):
+    return {file: korean_in(file) for file in files if file.name == "korean.js"}
+
+
 class Words(unittest.TestCase):
-    def test_every_sentence_is_translated(self):
-        english = said_in_english()
-        self.assertGreater(len(english), 100)
-        for language in LANGUAGES:
-            known = said_in(language)
-            self.assertEqual(sorted(english - known.keys()), [], f"missing in {language}.js")
-            self.assertEqual(sorted(known.keys() - english), [], f"said nowhere any more, in {language}.js")
-            for sentence, translated in known.items():
-                gaps = set(re.findall(r"\{\d\}", translated))
-                self.assertLessEqual(gaps, set(re.findall(r"\{\d\}", sentence)), sentence)
+    maxDiff = None
+
+    def check(self, files, loaded_before=frozenset()):
+        english = english_in(files - loaded_before)
+        self.assertGreater(len(english), 10)
+        known = {}
+        for file, korean in translations(files | loaded_before).items():
+            for sentence, translated in korean.items():
+                self.assertEqual(known.setdefault(sentence, translated), translated, f"translated in two ways: {sentence}")
+                self.assertLessEqual(set(re.findall(r"\{\d\}", translated)), set(re.findall(r"\{\d\}", sentence)), sentence)
+            if file not in loaded_before:
+                with self.subTest(file=str(file.relative_to(WEB))):
+                    self.assertEqual(sorted(korean.keys() - english), [], "translated, but not used in this bundle")
+        self.assertEqual(sorted(english - known.keys()), [], "not translated")
+
+    def test_the_page(self):
+        self.check(modules("buyer/app.js", "buyer/index.html"))
+
+    def test_the_purchase_bundle(self):
+        self.check(modules("buyer/purchase/index.js"), modules("buyer/app.js"))
+
+    def test_the_door_page(self):
+        self.check(modules("door/door.js", "door/door.html"), modules("buyer/app.js"))
 
 
 if __name__ == "__main__":

@@ -151,7 +151,7 @@ class Limits(EdgeCase):
         self.assertEqual([claim(), page().status, claim()], [202, 200, 429])
         refused = page()
         self.assertEqual((refused.status, refused.headers["Refresh"]), (429, "5"))
-        self.assertIn(b"Your place is kept", refused.body)
+        self.assertIn(b"Your position is kept", refused.body)
         self.node.set_admission("early", maxActiveUsers=2)
         wait_for(lambda: claim() == 200, 10, "no limit keeps anybody from their turn")
 

@@ -40,7 +40,7 @@ TEST_CASE_METHOD(waiting_visitor, "cut off: reads of positions and seats get 503
   node.cut_off(true);
   node.pass(until_stale);
   for (const auto* path : {"/queue", "/queue?waitMs=5000", "/queue/stream", "/queue/ws", "/status", "/status/stream",
-                           "/availability", "/blocks/A", "/seats/stream"}) {
+                           "/availability", "/blocks/A", "/plan/state", "/plan/stream", "/seats/stream"}) {
     CAPTURE(path);
     auto refused = node.get(ann.base + path, ann.token);
     CHECK(refused.problem() == "503 NODE_NOT_READY");
@@ -157,7 +157,7 @@ TEST_CASE_METHOD(waiting_visitor, "cut off: the page without JavaScript keeps re
   CHECK_THAT(page_of(ann, "ko")->response().value().body, Contains("다시 연결하는 중입니다"));
   node.cut_off(false);
   node.pass(20ms);
-  CHECK_THAT(page_of(ann, "en")->response().value().body, Contains("<dt>Your place in line</dt><dd>1</dd>"));
+  CHECK_THAT(page_of(ann, "en")->response().value().body, Contains("<dt>Your position in line</dt><dd>1</dd>"));
 }
 
 } // namespace cut_off_test

@@ -119,10 +119,10 @@ TEST_CASE_METHOD(show, "queue state: entrants of a draw have no place yet, and l
   CHECK(ticket(entrant).number("/position") == 15);
   CHECK_THAT(ticket(entrant).body, Contains(R"("inDraw":true)"));
   CHECK(why_unknown(entrant) == "DRAW");
-  CHECK_THAT(plain(entrant), Contains("are drawn") && !Contains("Your place in line"));
+  CHECK_THAT(plain(entrant), Contains("are drawn") && !Contains("Your position in line"));
   CHECK(ticket(latecomer).number("/position") == 17);
   CHECK_THAT(ticket(latecomer).body, Contains(R"("inDraw":false)"));
-  CHECK_THAT(plain(latecomer), Contains("after entry to the draw had closed") && Contains("Your place in line"));
+  CHECK_THAT(plain(latecomer), Contains("after entry to the draw had closed") && Contains("Your position in line"));
 }
 
 TEST_CASE_METHOD(show, "queue state: a postponement reaches open streams, and the wait follows it", "[http][wait]") {

@@ -103,22 +103,32 @@ std::string literal(std::string_view bytes) {
   return text + "\", " + std::to_string(bytes.size()) + '}';
 }
 
+/// Empty if there is no such file.
+std::string content_of(const std::filesystem::path& path) {
+  std::ostringstream content;
+  content << std::ifstream{path, std::ios::binary}.rdbuf();
+  return content.str();
+}
+
+/// NAME.inserted has the scripts and styles that the page NAME inserts into itself later. It is not served.
+constexpr const char* inserted_extension = ".inserted";
+
 void write_file(std::ostream& out, const std::filesystem::path& path) {
   static const std::map<std::string, std::string> types{{".html", "text/html; charset=utf-8"},
                                                         {".css", "text/css; charset=utf-8"},
                                                         {".js", "text/javascript; charset=utf-8"},
                                                         {".json", "application/json"},
                                                         {".svg", "image/svg+xml"}};
-  std::ostringstream content;
+  auto bytes = content_of(path);
   auto type = types.find(path.extension());
-  if (type == types.end() || !(content << std::ifstream{path, std::ios::binary}.rdbuf()))
+  if (type == types.end() || bytes.empty())
     throw std::runtime_error{path.string() + " is empty, unreadable or of an unknown type"};
-  auto bytes = content.str();
   auto html = path.extension() == ".html" ? std::string_view{bytes} : std::string_view{};
   auto fixed = std::string_view{bytes}.substr(0, html.find(sluice::http::plain_link));
+  auto allowed = std::string{html} + content_of(path.string() + inserted_extension);
   out << "    {" << path.filename() << ", " << literal(bytes) << ", \"" << type->second << "\", \"" << digest_of(bytes)
-      << "\", \"" << hash_sources(html, "script") << "\", \"" << hash_sources(html, "style") << "\", " << fixed.size()
-      << ", " << crc32_z(0, bytes_of(fixed), fixed.size()) << "u, " << literal(open_gzip(fixed)) << ", "
+      << "\", \"" << hash_sources(allowed, "script") << "\", \"" << hash_sources(allowed, "style") << "\", "
+      << fixed.size() << ", " << crc32_z(0, bytes_of(fixed), fixed.size()) << "u, " << literal(open_gzip(fixed)) << ", "
       << literal(open_brotli(fixed)) << "},\n";
 }
 
@@ -129,7 +139,8 @@ int main(int count, char** arguments) try {
     throw std::runtime_error{"usage: embed-pages FOLDER OUTPUT"};
   std::set<std::filesystem::path> files;
   for (const auto& entry : std::filesystem::directory_iterator{arguments[1]})
-    files.insert(entry.path());
+    if (entry.path().extension() != inserted_extension)
+      files.insert(entry.path());
   std::ofstream out{arguments[2]};
   out << "// Generated from src/web; edit the files there.\n#include \"http/pages.hpp\"\n\n"
          "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n"

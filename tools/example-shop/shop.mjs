@@ -121,7 +121,10 @@ const backToSluice = (order) => ({ status: 303, headers: { Location: `${pages}/#
 function checkoutPage({ id, booking }) {
   const format = new Intl.NumberFormat('en', { style: 'currency', currency: booking.currency });
   const price = format.format(booking.amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 0));
-  const items = booking.area ? `${booking.quantity} × ${booking.area}` : booking.seats.map((seat) => seat.id).join(', ');
+  const released = booking.area ? [{ area: booking.area, quantity: booking.quantity }] : booking.seats.map((seat) => ({ seat: seat.id }));
+  /** @type {import('./sluice.mjs').Item[]} */
+  const ordered = booking.items ?? released;
+  const items = ordered.map((item) => item.seat ?? `${item.quantity} × ${item.name ?? item.area}`).join(', ');
   return page(200, `<p>${escaped(items)}: <strong id="amount">${escaped(price)}</strong></p><p>No money is charged.</p>
     <form method="post" action="/orders/${id}/pay"><button id="pay">Pay</button>
     <button id="cancel" formaction="/orders/${id}/cancel">Cancel</button></form>`);

@@ -1,8 +1,10 @@
 // The calls that a shop with external checkout makes to Sluice. Each is idempotent, so it is repeated until a node decides it.
 
 /** @typedef {{id: string, row: string, number: string, price: number}} Seat */
+/** @typedef {{seat?: string, area?: string, name?: string, quantity?: number, ticketType?: string}} Item */
 /**
  * @typedef {object} Reservation
+ * @property {Item[]} [items] where `seats` and `area` cannot describe the order
  * @property {string} reservationId
  * @property {string} [userId]
  * @property {string} state

@@ -20,6 +20,8 @@ const optional = {
   },
   'docs.css': { 'css.properties.overflow-wrap.anywhere': 'ignored: long paths scroll' },
   'seats.css': { 'css.selectors.has': 'a focus ring after a tap, too; less scroll padding' },
+  'choice.css': { 'css.selectors.has': 'less scroll padding, and a taller header' },
+  'checkout.css': { 'css.selectors.has': 'less scroll padding' },
   'calling.js': { 'api.Notification': 'tested for; the sound remains' },
   'embed.js': {
     'api.CSSStyleSheet.CSSStyleSheet': 'tested for; a style element instead',

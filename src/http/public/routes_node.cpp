@@ -38,6 +38,12 @@ std::string security_policy(bridge& b, const embedded_file& file) {
   return policy;
 }
 
+std::string_view cache_control_of(std::string_view name) {
+  if (name.starts_with("purchase-")) // named after its content
+    return "max-age=31536000, immutable";
+  return name == "icon.svg" ? "max-age=3600" : "no-cache"; // every page asks for the icon twice
+}
+
 void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   auto files = embedded_files();
   auto file = std::find_if(files.begin(), files.end(), [name](const auto& f) { return f.name == name; });
@@ -54,7 +60,7 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   if (is_waiting_page)
     r.field("X-Robots-Tag", "noindex");
   else
-    r.field("Cache-Control", name == "icon.svg" ? "max-age=3600" : "no-cache"); // every page asks for the icon twice
+    r.field("Cache-Control", cache_control_of(name));
   r.field("ETag", etag).field("Vary", "Accept-Encoding");
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
   if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
@@ -114,6 +120,10 @@ void docs(bridge& b, const call_ptr& c) {
   answer_file(b, c, "docs.html");
 }
 
+void door_page(bridge& b, const call_ptr& c) {
+  answer_file(b, c, "door.html");
+}
+
 void jwks(bridge& b, const call_ptr& c) {
   auto secrets = b.services().secrets();
   if (!secrets)
@@ -140,15 +150,11 @@ std::vector<route> node_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   return {
-      {get, "/healthz", kind::none, {}, healthz},
-      {get, "/readyz", kind::none, {}, readyz},
-      {get, "/metrics", kind::none, {}, metrics},
-      {get, "/openapi.json", kind::none, {}, openapi},
-      {get, "/embed.js", kind::none, {}, embed},
-      {get, "/docs", kind::none, {}, docs},
-      {get, "/.well-known/jwks.json", kind::none, {}, jwks},
-      {get, "/", kind::none, {}, page},
-      {get, "/pages/{file}", kind::none, {}, page},
+      {get, "/healthz", kind::none, {}, healthz}, {get, "/readyz", kind::none, {}, readyz},
+      {get, "/metrics", kind::none, {}, metrics}, {get, "/openapi.json", kind::none, {}, openapi},
+      {get, "/embed.js", kind::none, {}, embed},  {get, "/docs", kind::none, {}, docs},
+      {get, "/door", kind::none, {}, door_page},  {get, "/.well-known/jwks.json", kind::none, {}, jwks},
+      {get, "/", kind::none, {}, page},           {get, "/pages/{file}", kind::none, {}, page},
   };
 }
 

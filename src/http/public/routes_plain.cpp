@@ -75,7 +75,7 @@ void ask_for_script(bridge& b, const call_ptr& c) {
 void ask_for_cookies(bridge& b, const call_ptr& c) {
   plain_page page{c};
   page.paragraph(page.say(
-      "Your browser blocks cookies, so your place in line cannot be kept. Allow cookies for this site, then try again.",
+      "Your browser blocks cookies, so your position in line cannot be kept. Allow cookies for this site, then try again.",
       "브라우저가 쿠키를 차단하고 있어 대기 순서를 유지할 수 없습니다. 이 사이트의 쿠키를 허용한 뒤 다시 시도해 주세요."));
   page.add("<p><a class=\"button\" href=\"" + html_escaped(address_of(c)) + "\">")
       .add(page.say("Try again", "다시 시도"))
@@ -92,7 +92,7 @@ void tell_of_block(bridge& b, const call_ptr& c) {
 
 void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
   plain_page page{c};
-  page.paragraph(page.say("This page was loaded too often. Your place is kept, and the page refreshes itself.",
+  page.paragraph(page.say("This page was loaded too often. Your position is kept, and the page refreshes itself.",
                           "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
   page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 5, std::move(refused));
 }
@@ -101,7 +101,7 @@ void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
 void show_reconnecting(bridge& b, const call_ptr& c, response refused) {
   plain_page page{c};
   page.paragraph(
-      page.say("Your place in line cannot be shown just now. It is kept, and this page refreshes itself.",
+      page.say("Your position in line cannot be shown just now. It is kept, and this page refreshes itself.",
                "지금은 대기 순서를 확인할 수 없습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
   page.answer(b, page.say("Reconnecting", "다시 연결하는 중입니다"), 3, std::move(refused));
 }
@@ -134,17 +134,17 @@ std::string_view explain(const plain_page& page, const ticket_view& v, unknown_w
   switch (why) {
   case unknown_wait::draw:
     if (v.in_draw.value_or(false))
-      return page.say("Places are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
-    return page.say("You joined after entry to the draw had closed. Your place is behind everybody in the draw.",
+      return page.say("Positions are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
+    return page.say("You joined after entry to the draw had closed. Your position is behind everybody in the draw.",
                     "추첨 접수가 끝난 뒤에 줄을 섰습니다. 내 순서는 추첨 참여자 다음입니다.");
   case unknown_wait::paused:
-    return page.say("The sale is paused. You keep your place.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
+    return page.say("The sale is paused. You keep your position.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
   case unknown_wait::opening_delayed:
-    return page.say("The opening is delayed. You keep your place.",
+    return page.say("The opening is delayed. You keep your position.",
                     "판매 시작이 늦어지고 있습니다. 내 순서는 유지됩니다.");
   case unknown_wait::standby:
   case unknown_wait::sold_out:
-    return page.say("You are on stand-by: the places may be gone when your turn comes.",
+    return page.say("You are on stand-by: everything may be sold when your turn comes.",
                     "예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.");
   case unknown_wait::may_sell_out:
     return page.say("The event may sell out before your turn comes.", "차례가 오기 전에 매진될 수 있습니다.");
@@ -169,7 +169,7 @@ void tell_of_wait(plain_page& page, const domain::event_definition& d, const tic
     page.paragraph(page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다."));
   page.add("<dl class=\"facts\">");
   if (!v.in_draw.value_or(false))
-    page.fact(page.say("Your place in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
+    page.fact(page.say("Your position in line", "내 대기 순서"), std::to_string(v.users_ahead + 1));
   page.fact(page.say("People in line", "전체 대기 인원"), std::to_string(v.waiting));
   if (opens_later)
     page.fact(page.say("The sale opens", "판매 시작"), page.time(*v.opens_at, d.time_zone));
@@ -227,7 +227,7 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
   }
   if (domain::is_terminal(v.state)) {
     offer_to_join(page, c, page.say("Join again", "다시 줄 서기"));
-    return page.answer(b, page.say("Your place in this line has ended", "이 줄에서의 순서가 끝났습니다"));
+    return page.answer(b, page.say("Your position in this line has ended", "이 줄에서의 순서가 끝났습니다"));
   }
   tell_of_wait(page, d, v, b.clock().wall());
   page.paragraph(

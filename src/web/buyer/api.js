@@ -39,9 +39,11 @@ export async function call(method, path, options = {}) {
 /// The body of an answer that has the member `expect`.
 const bodyOf = (method, path, expect, options) => call(method, path, { ...options, expect }).then((a) => a.body);
 
-const at = (event) => `api/v1/events/${encodeURIComponent(event)}`;
+export const at = (event) => `api/v1/events/${encodeURIComponent(event)}`;
 
 export const events = (o) => bodyOf('GET', 'api/v1/events', 'events', o).then((body) => body.events);
+export const datesOf = (series, o) =>
+  bodyOf('GET', `api/v1/events?series=${encodeURIComponent(series)}`, 'events', o).then((body) => body.events.filter((e) => e.series?.id === series));
 export const event = (id, o) =>
   bodyOf('GET', at(id), 'categories', { hedge: true, ...o }).then((body) => {
     if (body.looksForRobots) device ??= deviceCode();
@@ -49,7 +51,6 @@ export const event = (id, o) =>
     return body;
   });
 export const availability = (id, o) => bodyOf('GET', `${at(id)}/availability`, 'categories', o);
-export const block = (id, block, o) => bodyOf('GET', `${at(id)}/blocks/${encodeURIComponent(block)}`, 'seats', o);
 export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 
 export const join = (id, body, o) => bodyOf('POST', `${at(id)}/queue`, 'token', { ...o, body });
@@ -57,11 +58,11 @@ export const claim = (id, token, o) => call('POST', `${at(id)}/queue/admission`,
 export const complete = (id, token, o) => call('POST', `${at(id)}/queue/complete`, { ...o, token });
 export const leave = (id, token, o) => call('DELETE', `${at(id)}/queue`, { ...o, token });
 export const ticketPath = (id) => `${at(id)}/queue`;
-export const seatsPath = (id) => `${at(id)}/seats/stream`;
 
 export const hold = (id, token, key, body, o) =>
   bodyOf('POST', `${at(id)}/holds`, 'holdId', { ...o, token, key, body });
-export const holds = (id, token, o) => bodyOf('GET', `${at(id)}/holds`, 'holds', { ...o, token }).then((body) => body.holds);
+export const holds = (id, token, o) => bodyOf('GET', `${at(id)}/holds`, 'holds', { ...o, token });
+export const waitingList = (id, token, o) => bodyOf('GET', `${at(id)}/waiting-list`, 'entries', { ...o, token }).then((body) => body.entries);
 export const ownHold = (id, hold, token, o) =>
   bodyOf('GET', `${at(id)}/holds/${hold}`, 'holdId', { ...o, token });
 export const extend = (id, hold, token, key, o) =>

@@ -1,31 +1,27 @@
-// Which view is on: told by the address (#/, #/event/<id>/<step>, #/booking/<id>, #/return/<id>) and by what is stored about that event.
+// Which view is on: told by the address (#/, #/event/<id>/<step>, #/<view>/<id>) and by what is stored about that event.
 import { onEvent, onTrouble, Problem } from './api.js';
 import { wear } from './appearance.js';
 import { el, say, setText } from './dom.js';
 import { language, t } from './format.js';
 import { takeOver } from './hand_over.js';
 import { watchHealth } from './health.js';
+import { isFree } from './items.js';
 import { offerOtherLanguage, restoreTyped } from './language_switch.js';
 import { takeReturn } from './pay_elsewhere.js';
 import { explain } from './problems.js';
+import { loadPurchase } from './purchase_loader.js';
 import * as store from './store.js';
-import * as viewBooking from './view_booking.js';
-import * as viewCheckout from './view_checkout.js';
 import * as viewEvents from './view_events.js';
-import * as viewHeld from './view_held.js';
 import * as viewInside from './view_inside.js';
 import * as viewJoin from './view_join.js';
 import * as viewLine from './view_line.js';
-import * as viewOrder from './view_order.js';
-import * as viewReceipt from './view_receipt.js';
-import * as viewReturned from './view_returned.js';
-import * as viewSeats from './view_seats.js';
+import * as viewSeries from './view_series.js';
 import { arriveFromGate, noteWayBack } from './way_back.js';
 
-const journeyViews = { join: viewJoin, line: viewLine, inside: viewInside, seats: viewSeats, checkout: viewCheckout, receipt: viewReceipt };
+const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
 const steps = [
   ['line', t`Line`],
-  ['seats', t`Places`],
+  ['seats', t`Selection`],
   ['checkout', t`Payment`],
   ['receipt', t`Done`],
 ];
@@ -34,6 +30,8 @@ const main = document.getElementById('main');
 const stepList = document.getElementById('steps');
 const fallback = document.getElementById('fallback'); // offers the line without JavaScript
 let dressedAs = null; // the event whose organiser the page looks like
+const freeEvents = new Set(); // they have no payment step
+let stepShown = null;
 let shown = '';
 let shownFor = ''; // whose data the view shows
 let leaving = new AbortController();
@@ -48,26 +46,37 @@ function place() {
 
 const addressOf = (id, step) => `#/event/${encodeURIComponent(id)}${step === 'join' ? '' : `/${step}`}`;
 
+/// A view of the purchase bundle. `group` is one of the bundle's exports.
+const purchaseView = (group, name) => ({
+  async mount(root, context) {
+    const views = (await loadPurchase(context.signal))[group];
+    if (!context.signal.aborted) await (Object.keys(views).includes(name) ? views[name] : viewEvents).mount(root, context);
+  },
+});
+
 function wanted() {
-  const [, kind, id, asked] = place();
+  const [, kind, id, ...rest] = place();
+  const [asked] = rest;
   if (kind === 'event' && id) {
     const step = store.stepOf(id);
     // Back from paying leads to the seats. Every other step is over once the next one has begun.
     if (asked === 'seats' && step === 'checkout' && !store.journey(id).paying)
-      return { view: viewHeld, step: asked, id, name: `held:${id}` };
-    return { view: journeyViews[step], step, id, name: `${step}:${id}`, address: addressOf(id, step) };
+      return { view: purchaseView('steps', 'held'), step: asked, id, name: `held:${id}` };
+    return { view: queueViews[step] ?? purchaseView('steps', step), step, id, name: `${step}:${id}`, address: addressOf(id, step) };
   }
-  if (kind === 'order' && id) return { view: viewOrder, id, name: `order:${id}` };
-  if (kind === 'booking' && id) return { view: viewBooking, id, name: `booking:${id}` };
-  if (kind === 'return' && id) return { view: viewReturned, id, name: `returned:${id}` };
+  if (kind === 'series' && id) return { view: viewSeries, id, name: `series:${id}` };
+  if (/^[a-z-]+$/.test(kind) && id) return { view: purchaseView('views', kind), id, rest, name: [kind, id, ...rest].join(':') };
   return { view: viewEvents, name: 'events' };
 }
 
 function showSteps(step) {
   stepList.hidden = !step;
-  const at = step === 'join' ? 0 : steps.findIndex(([name]) => name === step);
+  stepShown = step;
+  const listed = steps.filter(([name]) => name !== 'checkout' || !freeEvents.has(dressedAs));
+  const found = listed.findIndex(([name]) => name === step);
+  const at = found >= 0 ? found : step === 'checkout' ? 1 : 0;
   stepList.replaceChildren(
-    ...steps.map(([, title], i) =>
+    ...listed.map(([, title], i) =>
       el(
         'li',
         {
@@ -125,11 +134,12 @@ function show() {
   leaving = new AbortController();
   const root = el('div', { class: `view view-${next.name.split(':')[0]}`, 'data-loading': t`Loading…` });
   main.replaceChildren(root);
-  showSteps(next.step);
-  dressedAs = next.step || next.view === viewOrder ? next.id : null;
+  dressedAs = next.step || /^(order|waiting):/.test(next.name) ? next.id : null;
   if (!dressedAs) wear(null);
+  showSteps(next.step);
   const context = {
     id: next.id,
+    rest: next.rest,
     signal: leaving.signal,
     go,
     title: (text) => (document.title = `${text} · Sluice`),
@@ -160,7 +170,13 @@ function show() {
   });
 }
 
-onEvent((event) => event.id === dressedAs && wear(event.organiser));
+onEvent((event) => {
+  if (event.id !== dressedAs) return;
+  wear(event.organiser);
+  if (isFree(event)) freeEvents.add(event.id);
+  else freeEvents.delete(event.id);
+  showSteps(stepShown);
+});
 
 // One line for everything that passes by itself.
 const banner = document.getElementById('banner');
@@ -174,7 +190,7 @@ function tell(text) {
 
 const offline = () =>
   place()[1] === 'event' && store.journey(place()[2]).token
-    ? t`You are offline. Your place is kept; this page continues when the connection is back.`
+    ? t`You are offline. Your position is kept; this page continues when the connection is back.`
     : t`You are offline. This page continues when the connection is back.`;
 
 onTrouble((problem) => {

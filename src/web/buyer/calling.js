@@ -24,7 +24,7 @@ export function caller(event, signal) {
   let shown = null;
   const told = el('p', { class: 'small muted', hidden: true });
   const ask = button(
-    t`Alert me when it is my turn`,
+    t`Notify me when it is my turn`,
     async () => {
       // Browsers play sounds only on pages where somebody has pressed something.
       audio ??= new AudioContext();

@@ -1,7 +1,8 @@
 // Words, money, times and numbers as people read them.
 //
-// English stands where it is said, as t`${n} left`. Other languages say the same sentence by sentence, found by the English
-// one with its gaps numbered: '{0} left'.
+// English stands where it is said, as t`${n} available`. Other languages say the same sentence by sentence, found by the English
+// one with its gaps numbered: '{0} available'.
+import { byId, itemsOf, nameOf, pricesIn } from './items.js';
 import { korean } from './korean.js';
 import * as store from './store.js';
 
@@ -27,6 +28,9 @@ const locale = (chosen ? wished.find((l) => inWords(l) === language) : wished[0]
 
 const said = language === 'ko' ? korean : {};
 
+/// Adds the sentences of another bundle or page.
+export const addKorean = (more) => language === 'ko' && Object.assign(said, more);
+
 export function t(parts, ...values) {
   const english = parts.reduce((text, part, i) => `${text}{${i - 1}}${part}`);
   return (said[english] ?? english).replace(/\{(\d)\}/g, (_, i) => values[i]);
@@ -51,12 +55,14 @@ export function money(minor, currency) {
   return shape.format(minor / 10 ** decimals);
 }
 
-export function prices(categories, currency) {
-  const all = categories.map((c) => c.price);
+/// The lowest and the highest of some amounts.
+export function priceRange(all, currency) {
   if (!all.length) return '';
   const [low, high] = [Math.min(...all), Math.max(...all)];
   return low === high ? money(low, currency) : `${money(low, currency)} – ${money(high, currency)}`;
 }
+
+export const prices = (event) => priceRange(event.categories.flatMap((c) => pricesIn(event, c)), event.currency);
 
 /// Zones change, and browsers hear of it late: times of a zone that this one does not know are shown in UTC, and say so.
 function parts(time, timeZone, options) {
@@ -68,6 +74,7 @@ function parts(time, timeZone, options) {
   }
 }
 
+export const dateParts = (event, options) => parts(event.startsAt, event.timeZone, options);
 export const date = (event) => parts(event.startsAt, event.timeZone, { dateStyle: 'full' });
 export const clock = (event) => parts(event.startsAt, event.timeZone, { timeStyle: 'short' });
 /// The figure alone, where a language writes "21일".
@@ -135,25 +142,27 @@ export function wait({ min, max }) {
   return from === to ? t`about ${to} hours` : t`${from} to ${to} hours`;
 }
 
-export const places = (n) => (n === 1 ? t`1 place` : t`${count(n)} places`);
+export const tickets = (n) => (n === 1 ? t`1 ticket` : t`${count(n)} tickets`);
 
 export function seatName(seat) {
   return t`Row ${seat.row}, seat ${seat.number}`;
 }
 
-/// What a hold or reservation is for, one line per block and row or area.
+/// An item as a title and its details.
+export function itemText(item, event) {
+  const type = item.ticketType && (item.ticketTypeName ?? nameOf(event?.ticketTypes, item.ticketType));
+  const details = item.seat ? [nameOf(event?.blocks, item.block), nameOf(event?.categories, item.category), type] : [type];
+  const area = byId(event?.areas, item.area)?.name || item.name || item.area;
+  return {
+    what: item.seat ? seatName(item) : item.quantity > 1 ? `${area} × ${count(item.quantity)}` : area,
+    where: [...new Set(details)].filter(Boolean).join(' · '),
+  };
+}
+
+/// What a hold or reservation is for, one line per seat or area.
 export function orderLines(order, event) {
-  const lines = [];
-  const category = (id) => event?.categories?.find((c) => c.id === id)?.name ?? id;
-  for (const seat of order.seats ?? []) {
-    const block = event?.blocks?.find((b) => b.id === seat.block)?.name ?? seat.block;
-    lines.push({ what: seatName(seat), where: `${block} · ${category(seat.category)}`, amount: seat.price });
-  }
-  if (order.area) {
-    const area = event?.areas?.find((a) => a.id === order.area);
-    // The amount stays what was paid, so it is not the price of the places that remain after some were returned.
-    const isRest = order.refunds?.filter((refund) => refund.quantity).length > (order.state === 'CONFIRMED' ? 0 : 1);
-    lines.push({ what: places(order.quantity), where: area?.name ?? order.area, amount: isRest ? null : order.amount });
-  }
-  return lines;
+  // The amount stays what was paid, so it is not the price of what remains after a part was returned.
+  const isRest = order.refunds?.filter((refund) => refund.quantity).length > (order.state === 'CONFIRMED' ? 0 : 1);
+  const amountOf = (item) => (item.price !== undefined ? item.price * (item.seat ? 1 : item.quantity) : isRest ? null : order.amount);
+  return itemsOf(order).map((item) => ({ ...itemText(item, event), amount: amountOf(item) }));
 }

@@ -1,4 +1,4 @@
-// One place in line, on more than one device: a link that carries the ticket. It stands behind the #, which no server sees.
+// One queue entry on more than one device: a link that carries its token. It stands behind the #, which no server sees.
 import { button, el, say } from './dom.js';
 import { t } from './format.js';
 import { adoptToken } from './identity.js';
@@ -8,8 +8,8 @@ export function handOver(event) {
   const { token, ticket } = store.journey(event.id);
   const path = ['continue', event.id, ticket, token].map(encodeURIComponent).join('/');
   const link = `${location.origin}${location.pathname}#/${path}`;
-  const field = el('input', { type: 'text', readonly: true, value: link, 'aria-label': t`Link to your place`, hidden: true });
-  const told = el('p', { class: 'small muted', hidden: true, text: t`Whoever has this link has your place: send it to nobody but yourself.` });
+  const field = el('input', { type: 'text', readonly: true, value: link, 'aria-label': t`Link to your position`, hidden: true });
+  const told = el('p', { class: 'small muted', hidden: true, text: t`Whoever has this link has your position: send it to nobody but yourself.` });
   const share = button(
     t`Go on with another device`,
     async () => {
@@ -31,7 +31,7 @@ export function handOver(event) {
   return el('div', { class: 'hand-over' }, share, field, told);
 }
 
-/// Takes the place that such a link carries. The event's id, or nothing.
+/// Takes the queue entry that such a link carries. The event's id, or nothing.
 export function takeOver([, kind, event, ticket, token]) {
   if (kind !== 'continue' || !event || !token) return null;
   adoptToken(event, token, Number(ticket));

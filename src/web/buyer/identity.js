@@ -18,18 +18,19 @@ function claimsOf(token) {
 
 /**
  * @param {string} event
- * @returns {string | undefined} the user id of the current visit or, after it, of the latest booking
+ * @returns {string | undefined} the user id of the current visit or, after it, of the latest booking or waiting list
  */
-function currentUser(event) {
-  return claimsOf(store.journey(event).token ?? store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token).sub;
+export function currentUser(event) {
+  return claimsOf(store.journey(event).token ?? bookedAs(event)?.token).sub;
 }
 
 /**
  * @param {string} event
- * @returns {{token: string, user?: string} | undefined} who made the latest booking that this browser shows for the event
+ * @returns {{token: string, user?: string} | null} who made the latest booking that this browser shows for the event, or
+ *   joined a waiting list
  */
 export function bookedAs(event) {
-  const token = store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token;
+  const token = store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token ?? store.listToken(event);
   return token && { token, user: claimsOf(token).sub };
 }
 
@@ -48,6 +49,16 @@ export function switchUser(event, user) {
 }
 
 /**
+ * Shows the data of a link's owner, unless it is shown already.
+ * @param {string} event
+ * @param {string} token
+ */
+export function switchToOwner(event, token) {
+  const { sub } = claimsOf(token);
+  if (sub === undefined || sub !== currentUser(event)) switchUser(event, sub);
+}
+
+/**
  * Continues as the owner of a link's token.
  * @param {string} event
  * @param {string} token
@@ -55,7 +66,7 @@ export function switchUser(event, user) {
  */
 export function adoptToken(event, token, ticket) {
   const given = claimsOf(token);
-  if (given.sub === undefined || given.sub !== currentUser(event)) switchUser(event, given.sub);
+  switchToOwner(event, token);
   const kept = claimsOf(store.journey(event).token);
   const isSameQueue = kept.sub !== undefined && kept.evn === given.evn && kept.epoch === given.epoch;
   if (isSameQueue && Number(given.tkt) < Number(kept.tkt)) return; // an old link must not end the same person's later visit

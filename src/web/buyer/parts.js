@@ -82,14 +82,15 @@ export function askFirst(text, { question, keep, sure, act, danger }) {
   return ask;
 }
 
-/// What is paid for, as a table with a total.
+/// An order as a table, with prices and a total unless it is free.
 export function orderTable(order, event) {
+  const hasPrices = order.amount > 0;
   const rows = orderLines(order, event).map((line) =>
     el(
       'tr',
       {},
       el('th', { scope: 'row' }, line.what, el('small', { class: 'muted', text: line.where })),
-      el('td', { text: line.amount === null ? '' : money(line.amount, order.currency) }),
+      el('td', { text: line.amount === null || !hasPrices ? '' : money(line.amount, order.currency) }),
     ),
   );
   return el(
@@ -97,13 +98,13 @@ export function orderTable(order, event) {
     { class: 'order' },
     el('caption', { class: 'unseen', text: t`Your order` }),
     el('tbody', {}, rows),
-    el(
+    hasPrices && el(
       'tfoot',
       {},
       el(
         'tr',
         {},
-        el('th', { scope: 'row', text: order.refunds && order.amount ? t`Originally paid` : t`Total` }),
+        el('th', { scope: 'row', text: order.refunds ? t`Originally paid` : t`Total` }),
         el('td', { text: money(order.amount, order.currency) }),
       ),
     ),

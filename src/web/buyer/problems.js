@@ -19,13 +19,13 @@ const known = {
   AREA_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],
   TOO_MANY_SEATS: [t`These are too many seats for one order.`, t`Choose fewer.`],
   NOT_ADMITTED: [t`Your time to choose is over.`, t`Join the line again.`],
-  TICKET_UNKNOWN: [t`Your place in this line cannot be found.`, t`Join the line again.`],
+  TICKET_UNKNOWN: [t`Your position in this line cannot be found.`, t`Join the line again.`],
   TICKET_EXPIRED: [t`Your turn has passed.`, t`Join the line again.`],
   EVENT_NOT_OPEN: [t`The sale has not begun yet.`, t`Come back when it opens.`],
   EVENT_CLOSED: [t`The sale is closed.`, t`Look at the other events.`],
   SOLD_OUT: [t`Everything is sold.`, t`Somebody may still cancel: look again later.`],
-  ALREADY_QUEUED: [t`You already have a place in this line, and an access code cannot be added to it.`, t`Join without the code to return to your place. To use the code, leave the line first.`],
-  IN_A_PARTY: [t`You share the place of somebody who joined for you.`, t`They can book for all of you.`],
+  ALREADY_QUEUED: [t`You are already in this line, and an access code cannot be added to your position.`, t`Join without the code to return to your position. To use the code, leave the line first.`],
+  IN_A_PARTY: [t`You share the position of somebody who joined for you.`, t`They can book for all of you.`],
   QUEUE_CAPACITY_EXCEEDED: [t`The line is full for now.`, t`Try again in half a minute.`],
   TOO_MANY_REQUESTS: [t`Too many requests come from your network at once.`, t`Try again in a minute.`],
   CLIENT_BLOCKED: [t`The organiser has blocked you for a while.`, t`Ask the organiser.`],
@@ -45,15 +45,18 @@ const known = {
     t`This order was already sent with other details.`,
     t`Reload the page to see the result.`,
   ],
-  UNAUTHENTICATED: [t`Your place in line is no longer stored in this browser.`, t`Join the line again.`],
-  TOKEN_INVALID: [t`Your place in line is no longer valid.`, t`Join the line again.`],
-  TOKEN_EXPIRED: [t`Your place in line has expired.`, t`Join the line again.`],
+  UNAUTHENTICATED: [t`Your position in line is no longer stored in this browser.`, t`Join the line again.`],
+  TOKEN_INVALID: [t`Your position in line is no longer valid.`, t`Join the line again.`],
+  TOKEN_EXPIRED: [t`Your position in line has expired.`, t`Join the line again.`],
   EVENT_UNKNOWN: [t`This event no longer exists.`, t`Look at the other events.`],
   BLOCK_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page.`],
   NOT_FOUND: [t`This page does not exist.`, t`Go back to the events.`],
   INTERNAL: [t`Something went wrong on our side.`, t`Try again in a moment; nothing is booked twice.`],
   BAD_ID: [t`This name cannot be used.`, t`Use 1 to 128 ordinary characters.`],
 };
+
+/// Adds the codes of another bundle.
+export const addProblems = (more) => Object.assign(known, more);
 
 const declined = {
   INSUFFICIENT_FUNDS: [
@@ -116,13 +119,13 @@ const phases = {
   QUEUEING: [t`On sale`, t`People are let in one after another.`],
   PAUSED: [
     t`Paused`,
-    t`The sale is paused. Nobody is let in for now, and you keep your place.`,
+    t`The sale is paused. Nobody is let in for now, and you keep your position.`,
     t`Nobody is let in for now, but you can already join the line.`,
   ],
   DRAINING: [t`Line closed`, t`Nobody new can join the line; those already in it are still let in.`],
   SOLD_OUT: [
     t`Sold out`,
-    t`Everything is sold or being paid for. If somebody cancels, the line moves again. You keep your place.`,
+    t`Everything is sold or being paid for. If somebody cancels, the line moves again. You keep your position.`,
     t`Everything is sold or being paid for. Somebody may still cancel: look again later.`,
   ],
   CLOSED: [t`Closed`, t`The sale has ended. Nobody else is let in.`],

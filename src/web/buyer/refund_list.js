@@ -1,6 +1,7 @@
 // The refunds of a booking, below what it still has.
 import { el } from './dom.js';
-import { moment, money, places, seatName, t } from './format.js';
+import { moment, money, seatName, t, tickets } from './format.js';
+import { itemsOf } from './items.js';
 
 /** @type {Record<string, string>} */
 const states = {
@@ -16,7 +17,9 @@ const states = {
  * @param {string} currency
  */
 function row(refund, currency) {
-  const returned = [...refund.seats.map(seatName), ...(refund.quantity ? [places(refund.quantity)] : [])].join('; ');
+  const returned = itemsOf(refund)
+    .map((item) => (item.seat ? seatName(item) : item.name ? `${item.name}: ${tickets(item.quantity)}` : tickets(item.quantity)))
+    .join('; ');
   const paysOut = refund.amount > 0 && !refund.replacedBy;
   const note = (/** @type {string} */ text) => el('small', { class: 'muted', text });
   return el(

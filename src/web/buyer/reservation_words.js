@@ -3,7 +3,7 @@ import { money, t, timeOfDay } from './format.js';
 import { explain, explainDecline } from './problems.js';
 
 /**
- * @typedef {{amount: number, state: string, source: string, createdAt: string, seats: {row: string, number: string}[],
+ * @typedef {{amount: number, state: string, source: string, createdAt: string, seats: {id: string, row: string, number: string}[],
  *   quantity?: number, replacedBy?: number}} Refund
  * @typedef {{state: string, reason?: string, method?: string, amount: number, currency: string, redirectUrl?: string,
  *   payBefore?: string, providerSilentSince?: string, refunds?: Refund[], refundedAmount?: number}} Reservation
@@ -20,6 +20,7 @@ import { explain, explainDecline } from './problems.js';
  * @property {boolean} justPaid the buyer has just come back from there
  * @property {boolean} abandoning
  * @property {boolean} eventCancelled
+ * @property {boolean} [hasTickets] with QR codes
  */
 
 /** @type {Record<string, string>} */
@@ -74,18 +75,18 @@ function failure(r, { kept, ended }) {
   // Only the shop knows what it has charged.
   if (r.method === 'external')
     return kept
-      ? t`${reason} Nothing was booked. Your places are still kept for you until ${timeOfDay(kept.expiresAt)}.`
+      ? t`${reason} Nothing was booked. Your order is still held for you until ${timeOfDay(kept.expiresAt)}.`
       : t`${reason} Nothing was booked. If the shop has charged you, contact the shop.`;
   if (r.reason === 'EVENT_CANCELLED') return t`You were not charged.`;
   if (kept && r.method === 'redirect')
-    return t`${reason} You were not charged, and your places are still kept for you until ${timeOfDay(kept.expiresAt)}.`;
+    return t`${reason} You were not charged, and your order is still held for you until ${timeOfDay(kept.expiresAt)}.`;
   if (kept)
-    return t`${reason} You were not charged, and your places are still kept for you until ${timeOfDay(kept.expiresAt)}. Pay again, or use another card.`;
+    return t`${reason} You were not charged, and your order is still held for you until ${timeOfDay(kept.expiresAt)}. Pay again, or use another card.`;
   if (ended === 'CARDS_DECLINED') {
     const { text, next: todo } = explain({ code: ended });
     return t`${reason} You were not charged. ${text} ${todo}`;
   }
-  return t`${reason} You were not charged, and your places went back on sale. ${next}`;
+  return t`${reason} You were not charged, and your selection went back on sale. ${next}`;
 }
 
 /**
@@ -96,25 +97,26 @@ function failure(r, { kept, ended }) {
 function sentences(r, known) {
   const since = r.providerSilentSince ?? (known.slow ? known.away : null);
   const silent = since ? t`The payment provider has not answered since ${timeOfDay(since)}.` : '';
-  const backOnSale = !known.eventCancelled && t`The places went back on sale.`;
+  const backOnSale = !known.eventCancelled && t`What you had booked is on sale again.`;
   switch (stageOf(r, known)) {
     case 'OPENING':
-      return [t`Your places are kept. The payment page opens by itself.`, known.slow && (silent || t`This takes longer than usual.`)];
+      return [t`Your order is held. The payment page opens by itself.`, known.slow && (silent || t`This takes longer than usual.`)];
     case 'UNPAID':
       return [
-        Boolean(r.payBefore) && t`Your places are kept until ${timeOfDay(r.payBefore)}.`,
+        Boolean(r.payBefore) && t`Your order is held until ${timeOfDay(r.payBefore)}.`,
         t`If you have paid already, your booking will appear here. You will not be charged twice.`,
       ];
     case 'ABANDONING':
       return [t`We are closing the payment page. This takes a few seconds.`];
     case 'PAYING':
-      if (silent) return [t`${silent} Your places are kept, and we keep asking. You will not be charged twice.`];
+      if (silent) return [t`${silent} Your order is held, and we keep asking. You will not be charged twice.`];
       return [
-        t`Your places are kept while the payment is processed.`,
+        t`Your order is held while the payment is processed.`,
         known.slow &&
           t`This takes longer than usual, and we are asking the payment provider again. You may close this page; you will not be charged twice.`,
       ];
     case 'CONFIRMED':
+      if (known.hasTickets) return [t`Show your tickets below at the entrance.`];
       return [r.amount ? t`The payment is complete. Show the number at the entrance.` : t`Confirmed. Show the number at the entrance.`];
     case 'ABANDONED':
     case 'FAILED':
@@ -127,7 +129,7 @@ function sentences(r, known) {
     case 'STUCK':
       return [
         silent,
-        t`The payment provider has not confirmed yet whether you paid. Your places stay reserved while we keep asking. You do not need to do anything; please do not pay again.`,
+        t`The payment provider has not confirmed yet whether you paid. Your order stays reserved while we keep asking. You do not need to do anything; please do not pay again.`,
       ];
     case 'CANCELLING':
       return [r.amount > 0 && (r.method === 'external' ? t`Ask the shop about your refund.` : t`Your payment will be refunded. You do not need to do anything.`)];

@@ -1,14 +1,14 @@
 // Brings what this browser has stored in line with the server, which also knows what another device or an `intent` has done.
 import * as api from './api.js';
+import { itemsOf } from './items.js';
 import * as store from './store.js';
 
 /**
- * @typedef {{id: string, name: string}} Named
- * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string,
- *   categories: Named[], blocks: Named[], areas: Named[]}} Sale
- * @typedef {{holdId: string, expiresInSeconds: number}} Hold
- * @typedef {{reservationId: string, state: string, amount: number, currency: string, createdAt: string, area?: string,
- *   seats: {id: string, block: string, category: string}[]}} Reservation
+ * @typedef {import('./items.js').Named} Named
+ * @typedef {import('./items.js').Sale} Sale
+ * @typedef {{holdId: string, expiresInSeconds: number, offer?: boolean}} Hold
+ * @typedef {import('./items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
+ *   createdAt: string}} Reservation
  */
 
 /**
@@ -18,7 +18,7 @@ import * as store from './store.js';
  * @param {string} token
  */
 export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas }, order, token) {
-  const own = new Set([order.area, ...order.seats.flatMap((s) => [s.block, s.category])]);
+  const own = new Set(itemsOf(order).flatMap((item) => [item.area, item.block, item.category]));
   const used = (/** @type {Named[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.name }));
   store.keepBooking({
     id: order.reservationId,
@@ -46,17 +46,18 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold 
   if (!token || !event.categories.length) return false;
   const options = { signal, tries: 2 };
   // Holds first: one that is paid for in between then shows among the reservations.
-  /** @type {Hold[]} */
-  const holds = state !== 'ACTIVE' ? [] : await api.holds(event.id, token, options).catch(() => (intentHold ? [intentHold] : []));
+  /** @type {{holds?: Hold[], buyerGroups?: string[]}} */
+  const { holds = [], buyerGroups } = state !== 'ACTIVE' ? {} : await api.holds(event.id, token, options).catch(() => ({ holds: intentHold && [intentHold] }));
   /** @type {Reservation[]} */
   const orders = await api.reservations(token, options).catch(() => []);
   const journey = store.journey(event.id);
   if (signal.aborted || journey.token !== token) return false;
+  if (buyerGroups) store.update(event.id, { buyerGroups });
   for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
   if (journey.hold || journey.holding || journey.reservation) return false; // this browser's own order goes first
   const order =
     orders.find((r) => ['PAYING', 'STUCK'].includes(r.state)) ?? orders.find((r) => state === 'COMPLETED' && r.state === 'CONFIRMED');
-  const hold = holds.find((h) => h.holdId !== journey.givenUp);
+  const hold = holds.find((h) => h.holdId !== journey.givenUp && !h.offer);
   if (order) store.update(event.id, { reservation: order.reservationId, outcome: order.state });
   else if (hold) store.update(event.id, { hold });
   return Boolean(order ?? hold);

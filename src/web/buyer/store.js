@@ -1,5 +1,6 @@
 // What survives a reload: one journey per event, in this browser. Written before a request leaves, so that a repeat after
 // a reload is the same request to the node.
+import { countOf, itemsOf } from './items.js';
 
 const prefix = 'sluice.';
 // Storage may be blocked, full or cleared at any time. The page therefore keeps the text of every entry that it has seen, and works
@@ -86,6 +87,18 @@ export function visitorKey(event) {
 export const receipt = (event) => read(`receipt.${event}`);
 export const setReceipt = (event, text) => write(`receipt.${event}`, text);
 
+/// The token for a person's waiting lists at an event; kept when the visit is over.
+export const listToken = (event) => read(`lists.${event}`);
+export const setListToken = (event, token) => write(`lists.${event}`, token);
+
+/// An exchange or return that this tab is preparing, or has sent without an answer.
+export const change = (reservation) => read(`change.${reservation}`, () => sessionStorage) ?? {};
+export const setChange = (reservation, draft) => write(`change.${reservation}`, draft, () => sessionStorage);
+
+/// The e-mail address that was typed for an event, in this tab only.
+export const email = (event) => read(`email.${event}`, () => sessionStorage) ?? '';
+export const setEmail = (event, address) => write(`email.${event}`, address, () => sessionStorage);
+
 /// Where on the site behind the line somebody wanted to go.
 export const wayBack = (event) => read(`back.${event}`, () => sessionStorage);
 export const setWayBack = (event, address) => write(`back.${event}`, address, () => sessionStorage);
@@ -119,7 +132,7 @@ export const setUser = (name) => write('user', name);
 
 /**
  * What is stored about one person at one event, except their bookings.
- * @typedef {{user?: string, journey?: object, key?: string, receipt?: string, name?: string}} Visit
+ * @typedef {{user?: string, journey?: object, key?: string, receipt?: string, lists?: string, name?: string}} Visit
  */
 
 /**
@@ -141,9 +154,11 @@ export const setOtherVisits = (event, visits) => write(`others.${event}`, visits
  * @returns {Visit} the visit that was replaced
  */
 export function replaceVisit(event, next = {}) {
-  const before = { journey: journey(event), key: read(`visitor.${event}`), receipt: receipt(event), name: user() };
+  const before = { journey: journey(event), key: read(`visitor.${event}`), receipt: receipt(event), lists: listToken(event), name: user() };
   write(`visitor.${event}`, next.key ?? null);
   write(`receipt.${event}`, next.receipt ?? null);
+  setListToken(event, next.lists ?? null);
+  setEmail(event, null);
   write(`journey.${event}`, next.journey ?? null);
   setUser(next.name ?? '');
   return before;
@@ -183,11 +198,10 @@ export function forgetBooking(id) {
   );
 }
 
-/// How many places of an event this browser has, as far as it knows.
-export const placesAt = (event) =>
-  bookings()
-    .filter((b) => b.event?.id === event && ['CONFIRMED', 'PAYING', 'STUCK'].includes(b.state))
-    .reduce((sum, b) => sum + (b.order.seats.length || b.order.quantity || 0), 0);
+/// The bookings that this browser has at an event and that count towards its limits, as far as it knows.
+export const bookingsAt = (event) => bookings().filter((b) => b.event?.id === event && ['CONFIRMED', 'PAYING', 'STUCK'].includes(b.state));
+export const itemsAt = (event) => bookingsAt(event).flatMap((b) => itemsOf(b.order));
+export const ticketsAt = (event) => countOf(itemsAt(event));
 
 /// What became of it since, in the list and in its event's journey; nothing where it is not kept.
 export function noteBooking(order) {
@@ -196,6 +210,15 @@ export function noteBooking(order) {
     allBookings().map((b) => (b.id === order.reservationId ? { ...b, order, state: order.state } : b)),
   );
   if (journey(order.event).reservation === order.reservationId) update(order.event, { outcome: order.state });
+}
+
+/** What the node said last about a booking's tickets, for entrances without a connection. */
+export const storedTickets = (/** @type {string} */ id) => read('tickets')?.find((one) => one.id === id);
+
+/** Merges. QR codes are large, so only the latest bookings are kept. */
+export function storeTickets(/** @type {string} */ id, /** @type {object} */ patch) {
+  const others = (read('tickets') ?? []).filter((one) => one.id !== id);
+  write('tickets', [{ ...storedTickets(id), ...patch, id }, ...others].slice(0, 10));
 }
 
 // A card number is kept for the time of one payment, in this tab only.

@@ -1,9 +1,10 @@
 // The events, and where one stands in each.
 import * as api from './api.js';
 import { button, el, every, meter, say, setText, sleep } from './dom.js';
-import { clock, count, date, day, moment, money, month, prices, t } from './format.js';
+import { clock, count, date, dateParts, day, moment, money, month, prices, t } from './format.js';
 import { displacedGuest, switchUser } from './identity.js';
 import { phase } from './problems.js';
+import { preloadPurchase } from './purchase_loader.js';
 import * as store from './store.js';
 
 const shownAtOnce = 60;
@@ -18,12 +19,52 @@ const became = {
   REFUND_FAILED: t`Refund not completed`,
 };
 const goOn = {
-  line: t`Back to your place in line`,
+  line: t`Back to your position in line`,
   seats: t`Continue choosing`,
   checkout: t`Continue to payment`,
   paying: t`Check your payment`,
   receipt: t`See your booking`,
 };
+
+const dayOf = (event) =>
+  el(
+    'div',
+    { class: 'day', 'aria-hidden': 'true' },
+    el('span', { class: 'month', text: month(event) }),
+    el('span', { class: 'of-month', text: day(event) }),
+  );
+
+/// The events with each series once, as its first date with all `dates`. A date at which one has a visit or waits stays apart, too.
+function withSeries(events) {
+  const productions = new Map();
+  return events.flatMap((event) => {
+    if (!event.series) return [event];
+    const own = store.stepOf(event.id) !== 'join' || store.listToken(event.id) ? [event] : [];
+    const isFirst = !productions.has(event.series.id);
+    if (isFirst) productions.set(event.series.id, { ...event, dates: [] });
+    productions.get(event.series.id).dates.push(event);
+    return isFirst ? [...own, productions.get(event.series.id)] : own;
+  });
+}
+
+function seriesCard(event) {
+  const dates = [...event.dates].sort((a, b) => a.startsAt.localeCompare(b.startsAt));
+  const span = [...new Set([dates[0], dates[dates.length - 1]].map((e) => dateParts(e, { dateStyle: 'medium' })))].join(' – ');
+  const price = el('span', { class: 'price', text: '\u00a0' });
+  const node = el(
+    'li',
+    { class: 'event card' },
+    dayOf(event),
+    el(
+      'div',
+      { class: 'body' },
+      el('h2', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: event.series.name || event.name })),
+      el('p', { class: 'muted', text: [event.venue, span].filter(Boolean).join(' · ') }),
+      el('div', { class: 'figures' }, el('span', { class: 'chip', text: dates.length === 1 ? t`1 date` : t`${count(dates.length)} dates` }), price),
+    ),
+  );
+  return { node, full: (e) => setText(price, prices(e)) };
+}
 
 function card(event) {
   const at = store.stepOf(event.id);
@@ -39,12 +80,7 @@ function card(event) {
   const node = el(
     'li',
     { class: 'event card' },
-    el(
-      'div',
-      { class: 'day', 'aria-hidden': 'true' },
-      el('span', { class: 'month', text: month(event) }),
-      el('span', { class: 'of-month', text: day(event) }),
-    ),
+    dayOf(event),
     el(
       'div',
       { class: 'body' },
@@ -53,6 +89,7 @@ function card(event) {
       el('div', { class: 'figures' }, chip, price, left),
       event.capacity ? bar : null,
       onward ? el('p', { class: 'go-on' }, onward) : null,
+      store.listToken(event.id) && el('p', { class: 'go-on' }, el('a', { href: `#/waiting/${encodeURIComponent(event.id)}`, text: `${t`Your waiting lists`} →` })),
     ),
   );
   return {
@@ -72,10 +109,10 @@ function card(event) {
       say(t`It is your turn: ${event.name}`, true);
     },
     full(e) {
-      setText(price, prices(e.categories, e.currency));
+      setText(price, prices(e));
     },
     stock(a) {
-      if (event.capacity) setText(left, a.available ? t`${count(a.available)} of ${count(a.capacity)} left` : t`none left`);
+      if (event.capacity) setText(left, a.available ? t`${count(a.available)} of ${count(a.capacity)} available` : t`sold out`);
       bar.value = a.available;
       bar.max = Math.max(a.capacity, 1);
     },
@@ -94,6 +131,7 @@ export async function mount(root, { signal, title, placeInList }) {
   const own = store.bookings();
   const updates = []; // of bookings that change if their event is cancelled
   if (own.length) {
+    preloadPurchase().catch(() => {}); // a booking can then be opened without a connection
     root.append(
       el(
         'section',
@@ -120,7 +158,7 @@ export async function mount(root, { signal, title, placeInList }) {
               'li',
               {},
               el('a', { href: `#/booking/${encodeURIComponent(b.id)}`, text: b.name }),
-              el('span', { class: 'muted', text: `${money(b.amount, b.currency)} · ${moment(b.at)}` }),
+              el('span', { class: 'muted', text: b.amount ? `${money(b.amount, b.currency)} · ${moment(b.at)}` : moment(b.at) }),
               chip,
             );
           }),
@@ -160,9 +198,11 @@ export async function mount(root, { signal, title, placeInList }) {
     (a, b) =>
       isOver(a) - isOver(b) || phase(b.phase).open - phase(a.phase).open || a.startsAt.localeCompare(b.startsAt),
   );
+  events = withSeries(events);
   const place = placeInList?.(signal);
   const cards = [];
   const refresh = ([event, c]) =>
+    event.dates ||
     api
       .status(event.id, { signal, tries: 1 })
       .then((s) => {
@@ -172,7 +212,7 @@ export async function mount(root, { signal, title, placeInList }) {
       })
       .catch(() => {});
   const showMore = () => {
-    const added = events.slice(cards.length, cards.length + shownAtOnce).map((e) => [e, card(e)]);
+    const added = events.slice(cards.length, cards.length + shownAtOnce).map((e) => [e, e.dates ? seriesCard(e) : card(e)]);
     list.append(...added.map(([, c]) => c.node));
     for (const [event, c] of added)
       api

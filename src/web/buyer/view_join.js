@@ -1,46 +1,53 @@
 // One event, and the door to its line.
 import * as api from './api.js';
 import { busy, el, every, isBusy, setText } from './dom.js';
-import { count, lineOpening, money, opening, places, t } from './format.js';
+import { count, lineOpening, money, opening, priceRange, t, tickets } from './format.js';
 import { bookedAs } from './identity.js';
+import { hasWaitingLists, isFree, pricesIn } from './items.js';
 import { eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
+import { preparation, waitingListLink } from './preparation.js';
 import { phase } from './problems.js';
 import * as store from './store.js';
 import { keepsCookies } from './way_back.js';
 
 function categories(event) {
   const left = new Map();
+  const hasPrices = !isFree(event);
+  const heading = hasPrices ? t`Prices` : t`Availability`;
   const rows = event.categories.map((c) => {
     const cell = el('td', { class: 'muted', text: '…' });
     left.set(c.id, cell);
+    const types = (event.ticketTypes ?? []).filter((type) => type.prices[c.id] !== undefined);
+    const typePrices = types.map((type) => `${type.name || type.id}\u00a0${money(type.prices[c.id], event.currency)}`).join(' · ');
     return el(
       'tr',
       {},
-      el('th', { scope: 'row', text: c.name }),
-      el('td', { text: money(c.price, event.currency) }),
+      el('th', { scope: 'row' }, c.name, hasPrices && types.length > 1 && el('small', { class: 'muted', text: typePrices })),
+      hasPrices && el('td', { text: priceRange(types.length > 1 ? [] : pricesIn(event, c), event.currency) }),
       cell,
     );
   });
   const table = el(
     'table',
     { class: 'categories' },
-    el('caption', { class: 'unseen', text: t`Prices` }),
+    el('caption', { class: 'unseen', text: heading }),
     el(
       'thead',
       { class: 'unseen' },
       el(
         'tr',
         {},
-        [t`Category`, t`Price`, t`Left`].map((text) => el('th', { scope: 'col', text })),
+        [t`Category`, hasPrices && t`Price`, t`Available`].filter(Boolean).map((text) => el('th', { scope: 'col', text })),
       ),
     ),
     el('tbody', {}, rows),
   );
   return {
+    heading,
     table,
     show: (a) =>
       a.categories.forEach(
-        (c) => left.has(c.id) && setText(left.get(c.id), c.available ? t`${count(c.available)} left` : t`none left`),
+        (c) => left.has(c.id) && setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`),
       ),
   };
 }
@@ -67,6 +74,9 @@ export async function mount(root, { id, signal, go, title, step }) {
   const state = el('p', { class: 'state' });
   const opens = timer(t`The sale opens in`, signal);
   const who = joiner(event);
+  const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
+  const prepare = sells && !event.gate ? preparation(event, signal) : null;
+  let isForLists = false; // sold out: the queue entry only identifies the person for a waiting list
   const name = el('input', {
     id: 'name',
     name: 'name',
@@ -87,10 +97,10 @@ export async function mount(root, { id, signal, go, title, step }) {
     el('p', {
       id: 'name-help',
       class: 'muted small',
-      text: t`Only you can see it, and it stays on this device. Your place in line is stored in this browser.`,
+      text: t`Only you can see it, and it stays on this device. Your position in line is stored in this browser.`,
     }),
-    event.accessCodes ? el('label', { for: 'code', text: t`Access code (optional)` }) : null,
-    event.accessCodes ? code : null,
+    takesCodes ? el('label', { for: 'code', text: t`Access code (optional)` }) : null,
+    takesCodes ? code : null,
     event.looksForRobots
       ? el('p', { class: 'muted small', text: t`To tell people from robots, this page sends a code made of your browser's settings.` })
       : null,
@@ -98,12 +108,12 @@ export async function mount(root, { id, signal, go, title, step }) {
     submit,
   );
   if (store.journey(id).over) box.show({ code: 'NOT_ADMITTED' });
-  const mine = store.placesAt(id);
+  const mine = store.ticketsAt(id);
   const isMost = event.limitPerUser > 0 && mine >= event.limitPerUser;
   const booked = mine
     ? el('p', {
         class: 'notice small',
-        text: `${t`You already have ${places(mine)} for this event.`} ${isMost ? t`That is all one person may book.` : ''}`.trim(),
+        text: `${t`You already have ${tickets(mine)} for this event.`} ${isMost ? t`That is all one person may book.` : ''}`.trim(),
       })
     : null;
   const elsewhere = el('p', { text: t`Join this line on the organiser's own website.` });
@@ -123,9 +133,10 @@ export async function mount(root, { id, signal, go, title, step }) {
     try {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
       const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
-      store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, user });
+      store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user });
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
-      go();
+      if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
+      else go();
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');
@@ -135,6 +146,7 @@ export async function mount(root, { id, signal, go, title, step }) {
 
   root.append(
     eventHead(event),
+    ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), waitingListLink(id, signal)].filter(Boolean),
     note.node,
     el(
       'div',
@@ -142,7 +154,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       sells && el(
         'section',
         { class: 'card' },
-        el('h2', { text: t`Prices` }),
+        el('h2', { text: table.heading }),
         table.table,
         event.limitPerUser
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
@@ -184,17 +196,21 @@ export async function mount(root, { id, signal, go, title, step }) {
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
     setText(state, isFull ? t`Everybody inside still has time to choose: you may have to wait a little.` : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
-    const shut = ['SCHEDULED', 'DRAINING', 'CLOSED', 'SOLD_OUT'].includes(s.phase);
-    form.hidden = elsewhere.hidden = shut || isMost;
+    isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
+    if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
+    setText(submit, isForLists ? t`Go to the waiting list` : t`Join the line`);
+    const shut = !isForLists && ['SCHEDULED', 'DRAINING', 'CLOSED', 'SOLD_OUT'].includes(s.phase);
+    form.hidden = elsewhere.hidden = shut || (isMost && !isForLists && !store.journey(id).resume);
+    if (prepare && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
-    const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes;
+    const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
     if (comesToWait && !form.hidden && wasHidden) submit.click();
     wasHidden = form.hidden;
     table.show(a);
     note.show(s.message);
   };
   if (event.raffle)
-    opens.node.after(el('p', { class: 'muted small', text: t`Whoever joins before the sale opens has the same chance: places are drawn by lot.` }));
+    opens.node.after(el('p', { class: 'muted small', text: t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.` }));
   await refresh();
   every(3_000, () => document.visibilityState === 'visible' && refresh().catch(() => {}), signal);
 }

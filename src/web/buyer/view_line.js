@@ -1,12 +1,15 @@
-// The place in line, until it is one's turn.
+// The position in line, until it is one's turn.
 import { ticketSubject } from '../connection/ticket.js';
 import * as api from './api.js';
 import { busy, button, el, every, say, setText } from './dom.js';
 import { caller } from './calling.js';
-import { count, money, t, timeOfDay, wait } from './format.js';
+import { count, priceRange, t, timeOfDay, wait } from './format.js';
 import { handOver } from './hand_over.js';
+import { hasWaitingLists, isFree, pricesIn } from './items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
+import { preparation, waitingListLink } from './preparation.js';
 import { endsVisit, explain, phase } from './problems.js';
+import { preloadPurchase } from './purchase_loader.js';
 import { adoptOrders } from './server_state.js';
 import * as store from './store.js';
 import { follow } from './stream.js';
@@ -37,26 +40,26 @@ function leftNow(event, signal) {
     if (document.visibilityState !== 'visible') return;
     const { categories } = await api.availability(event.id, { signal, tries: 1 });
     for (const c of categories)
-      if (left.has(c.id)) setText(left.get(c.id), c.available ? t`${count(c.available)} left` : t`none left`);
+      if (left.has(c.id)) setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
   };
   look().catch(() => {});
   every(stockEvery, () => look().catch(() => {}), signal);
   const rows = event.categories.map((c) =>
-    el('div', {}, el('dt', { text: `${c.name} · ${money(c.price, event.currency)}` }), left.get(c.id)),
+    el('div', {}, el('dt', { text: isFree(event) ? c.name : `${c.name} · ${priceRange(pricesIn(event, c), event.currency)}` }), left.get(c.id)),
   );
-  return el('dl', { class: 'facts left', 'aria-label': t`Left now` }, rows);
+  return el('dl', { class: 'facts left', 'aria-label': t`Available now` }, rows);
 }
 
-/// Until lots are drawn there are no places, only people. Version 0.2 sends no `inDraw`.
+/// Until lots are drawn there are no positions, only people. Version 0.2 sends no `inDraw`.
 const drawsLots = (event, v) => v.inDraw ?? Boolean(event.raffle && v.phase === 'PREQUEUE');
 
 const isBeforeSale = (v) => ['SCHEDULED', 'PREQUEUE'].includes(v.phase);
 
 const special = {
-  DRAW: t`You joined after entry to the draw had closed. Your place is behind everybody in the draw.`,
+  DRAW: t`You joined after entry to the draw had closed. Your position is behind everybody in the draw.`,
   MAY_SELL_OUT: t`The event may sell out before your turn comes.`,
-  AWAY: t`You were away for a while. Your place in line was kept.`,
-  STANDBY: t`You are on stand-by: the places may be gone when your turn comes. Whatever is given back goes to this line.`,
+  AWAY: t`You were away for a while. Your position in line was kept.`,
+  STANDBY: t`You are on stand-by: everything may be sold when your turn comes. Whatever is given back goes to this line.`,
 };
 
 export async function mount(root, context) {
@@ -68,7 +71,7 @@ export async function mount(root, context) {
   const note = operatorMessage();
   const box = problemBox();
   const place = el('span', { class: 'place', text: '…' });
-  const label = el('span', { class: 'place-label', text: t`your place in line` });
+  const label = el('span', { class: 'place-label', text: t`your position in line` });
   const bar = el('progress', { max: 1, 'aria-label': t`Your progress in the line` });
   const ahead = el('dd', { text: '…' });
   const estimate = el('dd', { text: '…' });
@@ -79,16 +82,20 @@ export async function mount(root, context) {
   const calls = caller(event, signal);
   const fact = (name, value) => el('div', {}, el('dt', { text: name }), value);
   const leave = askFirst(t`Leave the line`, {
-    question: t`Leave the line? Your place goes to the next one.`,
+    question: t`Leave the line? Your position goes to the next person.`,
     keep: t`Stay in line`,
     sure: t`Yes, leave`,
     act: leaveLine,
   });
+  const sells = event.categories.length > 0 && !event.gate;
+  const prepare = sells ? preparation(event, signal) : null;
+  const lists = el('a', { class: 'button', href: `#/waiting/${encodeURIComponent(id)}`, text: t`Go to the waiting list`, hidden: true });
   const waiting = el(
     'section',
     { class: 'card waiting' },
     el('p', { class: 'big' }, place, label),
     why,
+    lists,
     bar,
     el(
       'dl',
@@ -122,13 +129,14 @@ export async function mount(root, context) {
   const over = el('section', { class: 'card notice', hidden: true });
   const head = eventHead(event, t`You are in line`);
   const heading = head.querySelector('h1');
-  root.append(head, note.node, box.node, waiting, turn, over);
+  root.append(...[head, note.node, waitingListLink(id, signal), box.node, waiting, turn, over].filter(Boolean));
 
   let seen = {};
   let spoke = 0;
   let welcomed = 0; // back after an absence
   let claiming = false;
   let isStale = false;
+  let preloading = 0;
   const following = new AbortController();
   signal.addEventListener('abort', () => following.abort());
 
@@ -142,6 +150,7 @@ export async function mount(root, context) {
         ? [t`The sale has ended`, t`Nobody else is let in.`]
         : (ends[state] ?? ends.EXPIRED);
     waiting.hidden = turn.hidden = true;
+    prepare?.remove();
     over.hidden = false;
     setText(heading, what);
     title(what);
@@ -164,18 +173,22 @@ export async function mount(root, context) {
     isStale = false;
     note.show(v.message);
     if (ends[v.state]) return end(v.state, v.phase);
+    // A little after the position shows, and not for everybody at once. A download that fails is repeated at the turn.
+    if (sells && !preloading) preloading = setTimeout(() => preloadPurchase().catch(() => {}), 1_000 + Math.random() * 2_000);
     if (v.opensAt) event.saleWindow = { ...event.saleWindow, opensAt: v.opensAt };
     const called = v.state === 'ADMITTED' || v.state === 'ACTIVE';
     waiting.hidden = called;
     turn.hidden = !called;
     setText(heading, called ? t`It is your turn` : t`You are in line`);
     if (called) return callIn(v);
+    if (prepare && !prepare.isConnected) root.append(prepare);
+    lists.hidden = v.phase !== 'SOLD_OUT' || !hasWaitingLists(event);
     const known = store.journey(id);
     const most = Math.max(known.ahead ?? 0, v.usersAhead);
     if (most !== known.ahead) store.update(id, { ahead: most });
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
-    setText(label, lots ? t`taking part in the draw` : t`your place in line`);
+    setText(label, lots ? t`taking part in the draw` : t`your position in line`);
     setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
     const stopped = ['PAUSED', 'SOLD_OUT'].includes(v.phase);
@@ -200,7 +213,7 @@ export async function mount(root, context) {
     title(lots ? t`In line` : t`${count(v.position)} in line`);
     if (api.now() - spoke > speakEvery) {
       spoke = api.now();
-      if (lots) say(t`You take part in the draw of places.`);
+      if (lots) say(t`You take part in the draw for positions.`);
       else say(reason || t`You are number ${v.position} in line. Estimated wait: ${estimate.textContent}.`);
     }
   }
@@ -208,7 +221,7 @@ export async function mount(root, context) {
   /** Hides the position, which may be outdated, until `show` has a new one. */
   function showStale() {
     if (waiting.hidden || isStale) return;
-    const reason = t`Reconnecting. You keep your place in line.`;
+    const reason = t`Reconnecting. You keep your position in line.`;
     isStale = true;
     for (const figure of [place, ahead, estimate, behind]) setText(figure, '…');
     why.hidden = false;
@@ -246,7 +259,7 @@ export async function mount(root, context) {
         if (body.intentRefused) store.update(id, { refused: body.intentRefused });
         const isHeld = body.hold && !event.gate && (await adoptOrders(event, { signal, intentHold: body.hold }));
         if (signal.aborted) return;
-        if (!event.gate) say(isHeld ? t`Your places are held.` : t`It is your turn. Choose your places.`, true);
+        if (!event.gate) say(isHeld ? t`Your order is held.` : t`It is your turn. Make your selection.`, true);
         return go();
       }
       show(body);
@@ -263,8 +276,8 @@ export async function mount(root, context) {
 
   function adviseOnReload() {
     const text = store.isPlaceStored(id)
-      ? t`Keep this page open. You may reload it: ticket ${own.ticket} stays yours.`
-      : t`Keep this page open and do not reload it: this browser cannot store ticket ${own.ticket}.`;
+      ? t`Keep this page open. You may reload it: queue number ${own.ticket} stays yours.`
+      : t`Keep this page open and do not reload it: this browser cannot store queue number ${own.ticket}.`;
     setText(advice, text);
   }
 

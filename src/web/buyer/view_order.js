@@ -24,10 +24,10 @@ function reportOf({ report, tickets, at }) {
 
 function verdict({ isListed, isSigned, entry, tickets }, drawn) {
   if (isSigned === false) return t`It does not hold: the signature of the order is wrong. Ask the organiser.`;
-  if (!isListed) return t`It does not hold: the signed order has somebody else at this place. Ask the organiser.`;
+  if (!isListed) return t`It does not hold: the signed order has somebody else at this position. Ask the organiser.`;
   if (!isSigned) return t`Your receipt is in the order, but the signature was not checked: this browser cannot do that. Check it in a newer browser.`;
   return drawn
-    ? t`It holds: you are one of ${count(tickets)} who joined, and nobody can change that any more. Places are drawn among them.`
+    ? t`It holds: you are one of ${count(tickets)} who joined, and nobody can change that any more. Positions are drawn among them.`
     : t`It holds: you were number ${count(entry)} of ${count(tickets)} to join, and nobody can change that any more.`;
 }
 
@@ -52,7 +52,7 @@ function receiptForm(id, drawn, signal) {
         told.hidden = false;
         say(told.textContent);
       } catch (problem) {
-        box.show(problem.code === 'NOT_FOUND' ? { text: t`The signed order does not have this place yet.`, next: t`There is a new one every ten seconds.` } : problem);
+        box.show(problem.code === 'NOT_FOUND' ? { text: t`The signed order does not have this position yet.`, next: t`There is a new one every ten seconds.` } : problem);
       } finally {
         busy(check, false);
       }
@@ -69,7 +69,7 @@ export async function mount(root, { id, signal, title }) {
   const { token, admission } = store.journey(id);
   root.append(
     eventHead(event, t`The order of the line`),
-    token && !admission ? el('p', {}, el('a', { href: `#/event/${encodeURIComponent(id)}/line`, text: t`Back to your place in line` })) : '',
+    token && !admission ? el('p', {}, el('a', { href: `#/event/${encodeURIComponent(id)}/line`, text: t`Back to your position in line` })) : '',
     el(
       'section',
       { class: 'card' },
@@ -77,7 +77,7 @@ export async function mount(root, { id, signal, title }) {
         text: t`Everybody who joins gets a receipt. The order is signed again and again, so that nobody can be put in front of others later.`,
       }),
       body.says ? reportOf(body.says) : el('p', { class: 'muted', text: t`Nothing is signed yet.` }),
-      body.raffle ? el('p', { text: t`Places of those who joined before the sale are drawn by lot.` }) : null,
+      body.raffle ? el('p', { text: t`The positions of those who joined before the sale are drawn by lot.` }) : null,
     ),
     el(
       'section',

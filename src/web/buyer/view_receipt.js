@@ -9,7 +9,11 @@ import * as store from './store.js';
 
 export async function mount(root, { id, signal, go, title, step }) {
   const own = store.journey(id);
-  const again = () => {
+  const again = async () => {
+    // Some events let a visit go on after a booking.
+    const entry = await api.call('GET', api.ticketPath(id), { token: own.token, signal, tries: 1 }).catch(() => {});
+    if (signal.aborted) return;
+    if (own.admission && entry && entry.body.state === 'ACTIVE') return choose();
     store.restart(id);
     go();
   };
@@ -65,7 +69,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       if (r.state === 'PAYING') return [];
       return [
         el('a', { class: 'button', href: '#/', text: t`All events` }),
-        r.state !== 'STUCK' && button(t`Join again to book more`, again, { class: 'quiet' }),
+        r.state !== 'STUCK' && button(t`Book more`, again, { class: 'quiet more-bookings' }),
       ].filter(Boolean);
     },
   });

@@ -34,6 +34,7 @@ export class Problem extends Error {
   constructor(status, body = {}) {
     super(body.detail || body.title || 'The server cannot be reached');
     this.status = status;
+    this.body = body;
     this.code = body.code ?? 'OFFLINE';
     this.detail = body.detail ?? '';
     this.seats = body.seats ?? [];

@@ -1,0 +1,162 @@
+// Changes a booking: returns some of its items, or exchanges them for others.
+import * as api from '../api.js';
+import { busy, button, el, isBusy, say, setText } from '../dom.js';
+import { itemText, money, t } from '../format.js';
+import { countOf, itemsOf } from '../items.js';
+import { askFirst, eventHead, problemBox } from '../parts.js';
+import { requestItems } from '../purchase/choice.js';
+import { chooser } from '../purchase/chooser.js';
+import { labelled, numbers, select, ticked } from '../purchase/fields.js';
+import { explainRefusal } from '../purchase/refusals.js';
+import { keepOrder } from '../server_state.js';
+import * as store from '../store.js';
+import { needsTurn, possibleChanges } from './changes.js';
+
+/** @typedef {import('../items.js').Item} Item */
+
+const keyOf = (/** @type {Item} */ item) => JSON.stringify([item.seat, item.area, item.ticketType, item.price]);
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
+ */
+export async function mount(root, { id, signal, title }) {
+  const token = store.bookings().find((/** @type {{id: string}} */ b) => b.id === id)?.token;
+  if (!token) throw new api.Problem(404, { code: 'RESERVATION_UNKNOWN' });
+  /** @type {import('./changes.js').Booking} */
+  const order = await api.reservation(id, token, { signal });
+  const event = await api.event(order.event, { signal });
+  const address = `#/booking/${encodeURIComponent(id)}`;
+  const may = possibleChanges(event, order);
+  const items = itemsOf(order);
+  const box = problemBox();
+  /** @type {{counts?: Record<string, number>, choosing?: boolean, choice?: object, sent?: {key: string, path: string, body: object}}} */
+  const draft = store.change(id);
+  const counts = draft.counts ?? (countOf(items) === 1 ? { [keyOf(items[0])]: 1 } : {});
+  const save = (/** @type {typeof draft} */ more = {}) => store.setChange(id, Object.assign(draft, { counts }, more));
+  const givenOf = (/** @type {Item} */ item) => Math.min(counts[keyOf(item)] ?? 0, countOf([item]));
+  const withCounts = (/** @type {(item: Item) => number} */ countFor) => items.filter(countFor).map((item) => ({ ...item, quantity: item.seat ? undefined : countFor(item) }));
+  const given = () => withCounts(givenOf);
+  const kept = () => withCounts((item) => countOf([item]) - givenOf(item));
+  let sending = false;
+  let choosing = new AbortController();
+  signal.addEventListener('abort', () => choosing.abort());
+
+  /**
+   * The request is stored first, so that a repeat after a lost answer or a reload is the same request.
+   * @param {string} path
+   * @param {object} body
+   * @param {(problem: any) => void} refused
+   */
+  async function send(path, body, refused = (problem) => box.show(explainRefusal(event, problem))) {
+    if (sending) return;
+    const isSame = JSON.stringify([draft.sent?.path, draft.sent?.body]) === JSON.stringify([path, body]);
+    save({ sent: isSame ? draft.sent : { key: store.newKey(), path, body } });
+    box.clear();
+    sending = true;
+    try {
+      const answer = await api.call('POST', `${api.reservationPath(id)}/${path}`, { signal, token, key: draft.sent.key, body, expect: 'reservationId' });
+      keepOrder(event, answer.body, token);
+      store.setChange(id, null);
+      location.replace(address);
+    } catch (problem) {
+      if (signal.aborted) return;
+      sending = false;
+      if (!problem.passing) save({ sent: undefined });
+      if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
+      else refused(problem);
+    }
+  }
+
+  /** @param {Item} item */
+  function line(item) {
+    const { what, where } = itemText(item, event);
+    const text = [what, where, item.price ? money(item.price, order.currency) : ''].filter(Boolean).join(' · ');
+    const set = (/** @type {number} */ n) => ((counts[keyOf(item)] = n), save(), showActions());
+    if (countOf([item]) > 1) return labelled(text, select(numbers(0, item.quantity), givenOf(item), (n) => set(Number(n))));
+    const tick = el('input', { type: 'checkbox', checked: givenOf(item) > 0, on: { change: () => set(tick.checked ? 1 : 0) } });
+    return ticked(text, tick);
+  }
+
+  const actions = el('div', { class: 'actions' });
+  const worth = el('p', { class: 'muted small' });
+  const picking = el('section', { class: 'card giving' }, el('h2', { text: t`What do you want to give back?` }), items.map(line), worth, actions);
+  const replacing = el('div', { class: 'view' });
+
+  function showActions() {
+    const isPriced = given().every((item) => item.price !== undefined);
+    const value = isPriced ? given().reduce((sum, item) => sum + item.price * countOf([item]), 0) : 0;
+    const isEmpty = !given().length;
+    const giveBack = askFirst(t`Return`, {
+      question: kept().length ? t`Return what you have ticked?` : t`Return everything, and cancel the booking?`,
+      keep: t`Keep it`,
+      sure: order.amount ? t`Yes, return and refund` : t`Yes, return`,
+      danger: true,
+      act: () => send('returns', { items: requestItems(given()) }),
+    });
+    giveBack.disabled = isEmpty;
+    setText(worth, value ? t`You paid ${money(value, order.currency)} for this. An exchange may cost the same or less, and any difference is refunded.` : '');
+    worth.hidden = !value || !may.exchange;
+    actions.replaceChildren(
+      ...(may.exchange ? [button(t`Choose a replacement`, choose, { class: 'main', disabled: isEmpty })] : []),
+      ...(may.partialReturn ? [giveBack] : []),
+      el('a', { class: 'button', href: address, text: t`Back to the booking` }),
+    );
+  }
+
+  function pickAgain() {
+    choosing.abort();
+    save({ choosing: false });
+    box.clear();
+    replacing.replaceWith(picking);
+    picking.querySelector('input, select').focus();
+  }
+
+  async function choose() {
+    choosing = new AbortController();
+    save({ choosing: true });
+    const elsewhere = store.bookingsAt(event.id).flatMap((/** @type {{id: string, order: import('../items.js').Order}} */ b) => (b.id === id ? [] : itemsOf(b.order)));
+    const action = button(t`Exchange`, exchange, { class: 'main' });
+    const replacement = chooser(event, {
+      signal: choosing.signal,
+      box,
+      action,
+      stored: draft.choice,
+      save: (choice) => save({ choice }),
+      booked: () => [...elsewhere, ...kept()],
+      given: given(),
+      groups: () => store.journey(event.id).buyerGroups,
+      mayWait: true,
+      isSending: () => Boolean(draft.sent),
+    });
+
+    async function exchange() {
+      const { choice } = replacement;
+      if (isBusy(action) || !replacement.isSettled()) return;
+      busy(action, true);
+      const take = choice.items.length ? requestItems(choice.items) : undefined;
+      await send('exchange', { give: requestItems(given()), take, best: choice.bestRequest() }, (problem) => {
+        replacement.refused(problem);
+        if (problem.final) say(t`Your booking has not changed.`);
+      });
+      busy(action, false);
+      replacement.show();
+    }
+
+    const names = given().map((item) => itemText(item, event).what).join('; ');
+    replacing.replaceChildren(
+      el('p', { class: 'message' }, t`You give back: ${names}. You keep it unless the exchange succeeds.`, ' ', button(t`Change`, pickAgain, { class: 'quiet' })),
+      replacement.node,
+    );
+    picking.replaceWith(replacing);
+    root.closest('main').focus();
+    await replacement.start().catch((problem) => choosing.signal.aborted || box.show(problem));
+  }
+
+  if (!draft.sent && !may.exchange && !may.partialReturn) return location.replace(address);
+  title(t`Change your booking`);
+  showActions();
+  root.append(eventHead(event, t`Change your booking`), box.node, picking);
+  if (draft.sent) await send(draft.sent.path, draft.sent.body);
+  if (draft.choosing && given().length && !sending) await choose();
+}

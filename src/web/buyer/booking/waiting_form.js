@@ -1,0 +1,109 @@
+// The form to join a waiting list.
+import * as api from '../api.js';
+import { busy, el, isBusy } from '../dom.js';
+import { itemText, t } from '../format.js';
+import { byId, itemsOf } from '../items.js';
+import { problemBox } from '../parts.js';
+import { isEligible, typesFor } from '../purchase/catalogue.js';
+import { requestItems } from '../purchase/choice.js';
+import { emailField, labelled, numbers, select } from '../purchase/fields.js';
+import { explainRefusal } from '../purchase/refusals.js';
+import * as store from '../store.js';
+import { needsTurn, possibleChanges } from './changes.js';
+
+/** @typedef {{kind: string, id: string, name: string, category: string, limits: number[]}} List `kind`: area or category */
+
+const quantityMax = 10;
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {{areas: {id: string, available: number}[]}} availability
+ * @param {string[]} asked the kind and id that the address names
+ * @returns {List[]} those of every category, of sold-out areas, and the one that was asked for
+ */
+export function listsOnOffer(event, availability, [kind, id]) {
+  const { buyerGroups } = store.journey(event.id);
+  const isOffered = (/** @type {{waitingList?: boolean, eligible?: string[]}} */ one) => one.waitingList && isEligible(one, buyerGroups);
+  const isNeeded = (/** @type {import('../items.js').Area} */ area) => (kind === 'area' && id === area.id) || byId(availability.areas, area.id)?.available === 0;
+  return [
+    ...event.categories.filter(isOffered).map((c) => ({ kind: 'category', id: c.id, name: c.name || c.id, category: c.id, limits: [c.limitPerUser] })),
+    ...event.areas
+      .filter((area) => isOffered(area) && !area.cancelled && isNeeded(area))
+      .map((area) => ({
+        kind: 'area',
+        id: area.id,
+        name: area.name || area.id,
+        category: area.category,
+        limits: [area, byId(event.categories, area.category), ...(area.groups ?? []).map((group) => byId(event.groups, group))].map((of) => of?.limitPerUser),
+      })),
+  ];
+}
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {{lists: List[], asked: string[], token: string, signal: AbortSignal, onJoined: () => void}} options
+ * @returns {HTMLElement}
+ */
+export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
+  const box = problemBox();
+  const email = emailField(event, t`An offer is sent to this address.`);
+  /** @type {{id: string, order: import('./changes.js').Booking}[]} */
+  const bookings = store.bookingsAt(event.id);
+  const owned = bookings
+    .filter((b) => possibleChanges(event, b.order).exchange)
+    .flatMap((b) => itemsOf(b.order).map((item) => ({ reservationId: b.id, item })));
+  const list = select(lists.map((one, i) => [i, one.name]), lists.findIndex((one) => one.kind === asked[0] && one.id === asked[1]), showDetails, { name: 'list' });
+  const give = select([['', t`Nothing`], ...owned.map(({ item }, i) => /** @type {[number, string]} */ ([i, itemText(item, event).what]))], '', undefined, { name: 'give' });
+  const details = el('div', { class: 'fields' });
+  const submit = el('button', { type: 'submit', class: 'main', text: t`Join the waiting list` });
+  const form = el(
+    'form',
+    { class: 'card', novalidate: true },
+    labelled(t`Waiting for`, list),
+    details,
+    owned.length > 0 && labelled(t`Give up in exchange`, give),
+    owned.length > 0 && el('p', { class: 'muted small', text: t`If you name something to give up, it is exchanged automatically at your turn.` }),
+    email?.node,
+    box.node,
+    submit,
+  );
+
+  function showDetails() {
+    const { category, limits } = lists[list.selectedIndex];
+    const most = Math.min(quantityMax, ...[event.limitPerUser, ...limits].filter(Boolean));
+    const types = typesFor(event, [category], store.journey(event.id).buyerGroups);
+    details.replaceChildren(
+      ...(most > 1 ? [labelled(t`Quantity`, select(numbers(1, most), 1, undefined, { name: 'quantity' }))] : []),
+      ...(types.length > 1 ? [labelled(t`Ticket type`, select(types.map((type) => [type.id, type.name || type.id]), types[0].id, undefined, { name: 'type' }))] : []),
+    );
+    details.hidden = !details.children.length;
+  }
+
+  form.addEventListener('submit', async (/** @type {Event} */ e) => {
+    e.preventDefault();
+    box.clear();
+    if (isBusy(submit) || email?.check(box) === false) return;
+    const { kind, id } = lists[list.selectedIndex];
+    const given = give.value ? owned[Number(give.value)] : undefined;
+    const body = {
+      [kind]: id,
+      quantity: Number(form.elements.quantity?.value ?? 1),
+      ticketType: form.elements.type?.value,
+      give: given && { reservationId: given.reservationId, items: requestItems([given.item]) },
+      email: email?.value(),
+    };
+    busy(submit, true);
+    store.setListToken(event.id, token); // first: the answer may be lost
+    try {
+      await api.call('POST', `${api.at(event.id)}/waiting-list`, { signal, token, body, expect: 'entryId' });
+      onJoined();
+    } catch (problem) {
+      if (signal.aborted) return;
+      if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
+      else if (email?.check(box, problem) !== false) box.show(explainRefusal(event, problem));
+    }
+    busy(submit, false);
+  });
+  showDetails();
+  return form;
+}

@@ -1,0 +1,64 @@
+// What an order consists of, and the parts of an event's public JSON that describe it.
+
+/**
+ * A seat, or a quantity of an area. `price` is that of one.
+ * @typedef {{seat?: string, block?: string, row?: string, number?: string, area?: string, quantity?: number, category?: string,
+ *   ticketType?: string, ticketTypeName?: string, name?: string, price?: number}} Item
+ * @typedef {{id: string, name?: string}} Named
+ * @typedef {Named & {name: string, price: number, limitPerUser?: number, eligible?: string[], waitingList?: boolean}} Category
+ * @typedef {Named & {prices: Record<string, number>, eligible?: string[]}} TicketType
+ * @typedef {{weekday: number, from: number, until: number, date?: string}} Slot minutes of the day; weekday 0 is Monday
+ * @typedef {Named & {category: string, capacity: number, limitPerUser?: number, groups?: string[], credits?: number, slots?: Slot[],
+ *   eligible?: string[], waitingList?: boolean, cancelled?: boolean, description?: string}} Area
+ * @typedef {Named & {limitPerUser?: number}} Group
+ * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string, limitPerUser?: number,
+ *   categories: Category[], blocks: Named[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
+ *   buyerGroups?: (Named & {byCode?: boolean})[], creditsPerUser?: number, contact?: string, series?: Named, identity?: string,
+ *   cancelled?: boolean, payment?: {method: string}}} Sale
+ * @typedef {{items?: Item[], seats?: (Item & {id: string})[], area?: string, quantity?: number}} Order a hold, reservation or refund
+ */
+
+/**
+ * A node lists `items` only where `seats` and `area` cannot describe the order. An area then has no price of its own.
+ * @param {Order} order
+ * @returns {Item[]}
+ */
+export const itemsOf = ({ items, seats = [], area, quantity }) =>
+  items ?? [...seats.map((seat) => ({ ...seat, seat: seat.id })), ...(area || quantity ? [{ area, quantity }] : [])];
+
+/** @param {Item[]} items */
+export const countOf = (items) => items.reduce((sum, item) => sum + (item.seat ? 1 : item.quantity), 0);
+
+/**
+ * @template {Named} T
+ * @param {T[] | undefined} all
+ * @param {string | undefined} id
+ * @returns {T | undefined}
+ */
+export const byId = (all, id) => all?.find((one) => one.id === id);
+
+/**
+ * @param {Named[] | undefined} all
+ * @param {string | undefined} id
+ */
+export const nameOf = (all, id) => byId(all, id)?.name || id;
+
+/**
+ * @param {Sale} event
+ * @param {Category} category
+ * @returns {number[]} the price of each ticket type that is sold there, or else the category's own
+ */
+export function pricesIn(event, category) {
+  const typed = (event.ticketTypes ?? []).flatMap((type) => type.prices[category.id] ?? []);
+  return typed.length ? typed : [category.price];
+}
+
+/**
+ * A registration: its pages show neither prices nor a payment step.
+ * @param {Sale} event
+ */
+export const isFree = (event) =>
+  event.categories.length > 0 && event.payment?.method !== 'external' && event.categories.every((c) => pricesIn(event, c).every((price) => !price));
+
+/** @param {Sale} event */
+export const hasWaitingLists = (event) => [...event.categories, ...event.areas].some((one) => one.waitingList);

@@ -1,0 +1,65 @@
+// What a person can do before their turn: prepare a selection, and look after their waiting lists.
+import * as api from './api.js';
+import { el, every, say, setText } from './dom.js';
+import { t } from './format.js';
+import { problemBox } from './parts.js';
+import { loadPurchase } from './purchase_loader.js';
+import * as store from './store.js';
+
+/**
+ * Nothing is loaded until the person opens it: most people in a long line need no updates of the stock.
+ * @param {import('./items.js').Sale} event
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement}
+ */
+export function preparation(event, signal) {
+  const body = el('div', { class: 'view', 'data-loading': t`Loading…` });
+  const node = el('details', { class: 'preparation' }, el('summary', { text: t`Prepare your selection while you wait` }), body);
+  let open = new AbortController();
+  signal.addEventListener('abort', () => open.abort());
+  node.addEventListener('toggle', async () => {
+    open.abort();
+    body.replaceChildren();
+    if (signal.aborted) return;
+    store.update(event.id, { preparing: node.open || undefined });
+    if (!node.open) return;
+    open = new AbortController();
+    const shown = open.signal;
+    try {
+      const purchase = await loadPurchase(shown);
+      if (!shown.aborted) await purchase.prepare(body, event, shown);
+    } catch (problem) {
+      if (shown.aborted) return;
+      const box = problemBox();
+      body.replaceChildren(box.node);
+      box.show(problem);
+    }
+  });
+  node.open = Boolean(store.journey(event.id).preparing);
+  return node;
+}
+
+/**
+ * A link to the person's waiting lists, which tells of an offer. Null if they have joined none.
+ * @param {string} event
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement | null}
+ */
+export function waitingListLink(event, signal) {
+  const token = store.listToken(event);
+  if (!token) return null;
+  const link = el('a', { href: `#/waiting/${encodeURIComponent(event)}`, text: t`Your waiting lists` });
+  const node = el('p', { class: 'list-link' }, link);
+  const look = async () => {
+    /** @type {{state: string}[]} */
+    const entries = await api.waitingList(event, token, { signal, tries: 1 });
+    const hasOffer = entries.some((entry) => entry.state === 'OFFERED');
+    const text = hasOffer ? t`You have an offer from a waiting list` : t`Your waiting lists`;
+    if (hasOffer && text !== link.textContent) say(text, true);
+    setText(link, text);
+    node.classList.toggle('message', hasOffer);
+  };
+  look().catch(() => {});
+  every(15_000, () => document.hidden || look().catch(() => {}), signal);
+  return node;
+}

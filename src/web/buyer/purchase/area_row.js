@@ -1,0 +1,210 @@
+// One entry of the list of areas: an area with its quantity, or a product with its sizes.
+import { button, el, setText } from '../dom.js';
+import { count, money, priceRange, t } from '../format.js';
+import { byId, countOf, isFree, nameOf } from '../items.js';
+import { priceOf, sizeName, typesFor, waitingListOf } from './catalogue.js';
+import { ruleWords } from './refusals.js';
+import { slotText } from './timetable.js';
+
+/**
+ * @typedef {import('./chooser.js').Selection} Selection
+ * @typedef {import('../items.js').Area} Area
+ * @typedef {{node: HTMLElement, show: () => void}} Row
+ */
+
+/**
+ * @param {Selection} selection
+ * @param {Area} area
+ * @param {string} [ticketType] by default the first that the buyer may use
+ * @returns {import('../items.js').Item}
+ */
+export function oneOf({ event, buyer }, area, ticketType) {
+  return { area: area.id, quantity: 1, category: area.category, ticketType: ticketType ?? typesFor(event, [area.category], buyer().groups)[0]?.id };
+}
+
+/**
+ * Whether a buyer can have only one, so that there is no quantity to choose.
+ * @param {import('../items.js').Sale} event
+ * @param {Area} area
+ */
+const isSingle = (event, area) =>
+  [area, byId(event.categories, area.category), ...(area.groups ?? []).map((id) => byId(event.groups, id))].some((of) => of?.limitPerUser === 1);
+
+/**
+ * @param {Selection} selection
+ * @param {Area} area
+ * @param {import('../items.js').TicketType} [type] named if there are several
+ * @returns {Row}
+ */
+function stepper(selection, area, type) {
+  const { event, choice } = selection;
+  const name = [area.name || area.id, type && (type.name || type.id)].filter(Boolean).join(', ');
+  const now = () => choice.quantityOf(area.id, type?.id);
+  const input = el('input', { type: 'number', min: 0, step: 1, inputmode: 'numeric', 'aria-label': name });
+  const set = (/** @type {number} */ quantity) => {
+    const by = Math.max(0, Math.min(Math.round(quantity) || 0, 1_000)) - now();
+    selection.add({ ...oneOf(selection, area, type?.id), quantity: by });
+  };
+  input.addEventListener('change', () => set(Number(input.value)));
+  const price = type && !isFree(event) ? ` ${money(type.prices[area.category], event.currency)}` : '';
+  return {
+    node: el(
+      'div',
+      { class: 'stepper' },
+      type && el('span', { text: `${type.name || type.id}${price}` }),
+      button('−', () => set(now() - 1), { class: 'step', 'aria-label': t`One fewer: ${name}` }),
+      input,
+      button('+', () => set(now() + 1), { class: 'step', 'aria-label': t`One more: ${name}` }),
+    ),
+    show: () => void (input.value = now()),
+  };
+}
+
+/**
+ * @param {Selection} selection
+ * @param {Area} area
+ * @returns {Row}
+ */
+function toggle(selection, area) {
+  const isChosen = () => selection.choice.quantityOf(area.id) > 0;
+  const node = button('', () => (isChosen() ? selection.drop((item) => item.area === area.id) : selection.add(oneOf(selection, area))), { class: 'pick' });
+  return {
+    node,
+    show() {
+      const name = area.name || area.id;
+      setText(node, isChosen() ? t`Remove` : t`Add`);
+      node.setAttribute('aria-label', isChosen() ? t`Remove ${name}` : t`Add ${name}`);
+      node.setAttribute('aria-disabled', String(!isChosen() && Boolean(selection.whyNot(oneOf(selection, area)))));
+    },
+  };
+}
+
+/**
+ * @param {Selection} selection
+ * @param {Area[]} areas
+ */
+function priceText({ event, buyer }, areas) {
+  const pricesOf = (/** @type {Area} */ { category }) => {
+    const types = typesFor(event, [category], buyer().groups);
+    return types.length ? types.map((type) => type.prices[category]) : [priceOf(event, { category })];
+  };
+  return isFree(event) ? '' : priceRange(areas.flatMap(pricesOf), event.currency);
+}
+
+/**
+ * @param {Selection} selection
+ * @param {Area} area
+ * @returns {Row}
+ */
+function areaRow(selection, area) {
+  const { event, choice } = selection;
+  const types = typesFor(event, [area.category], selection.buyer().groups);
+  const controls = isSingle(event, area) ? [toggle(selection, area)] : (types.length > 1 ? types : [undefined]).map((type) => stepper(selection, area, type));
+  const facts = [priceText(selection, [area]), area.credits && (area.credits === 1 ? t`1 credit` : t`${count(area.credits)} credits`), ...(area.slots ?? []).map(slotText)];
+  const list = waitingListOf(event, area);
+  const left = el('span', {});
+  const why = el('p', { class: 'small conflict' });
+  const wait = el('a', { class: 'button', href: list, text: t`Waiting list`, 'aria-label': t`Waiting list: ${area.name || area.id}` });
+  const choose = el('div', { class: 'quantities' }, controls.map((control) => control.node));
+  const node = el(
+    'div',
+    { class: 'area', 'data-area': area.id },
+    el(
+      'div',
+      { class: 'about' },
+      el('h3', { text: area.name || area.id }),
+      area.description && el('p', { class: 'muted small', text: area.description }),
+      el('p', { class: 'muted small' }, facts.filter(Boolean).flatMap((text) => [el('span', { text }), ' · ']), left),
+      why,
+    ),
+    choose,
+    wait,
+  );
+  return {
+    node,
+    show() {
+      const available = selection.available(area.id);
+      const isChosen = choice.quantityOf(area.id) > 0;
+      const booked = countOf(selection.buyer().booked.filter((item) => item.area === area.id));
+      const broken = isChosen ? null : selection.brokenRule(oneOf(selection, area));
+      const isDone = booked > 0 && Boolean(broken);
+      setText(left, available === undefined ? '…' : available ? t`${count(available)} available` : t`sold out`);
+      setText(why, isDone ? t`You have booked this.` : broken && broken.rule.kind !== 'event' ? ruleWords(event, broken).text : '');
+      why.hidden = !why.textContent;
+      choose.hidden = isDone || (available === 0 && !isChosen);
+      wait.hidden = !list || isDone || available !== 0 || !selection.mayWait;
+      node.classList.toggle('picked', isChosen);
+      controls.forEach((control) => control.show());
+    },
+  };
+}
+
+/**
+ * With a limit of one, pressing a size chooses it. Otherwise it opens that size's quantity.
+ * @param {Selection} selection
+ * @param {import('./catalogue.js').Entry} product
+ * @returns {Row}
+ */
+function productRow(selection, { group, areas }) {
+  const { event, choice } = selection;
+  const isOne = group.limitPerUser === 1;
+  const name = nameOf(event.groups, group.id);
+  const isOwn = (/** @type {import('../items.js').Item} */ item) => Boolean(byId(areas, item.area));
+  const description = areas.every((area) => area.description === areas[0].description) && areas[0].description;
+  const details = el('div', {});
+  const why = el('p', { class: 'small conflict' });
+  /** @type {{area: Area, row: Row} | null} */
+  let open = null;
+
+  /** @param {Area} area */
+  function press(area) {
+    const isDirect = isOne && (selection.available(area.id) !== 0 || choice.quantityOf(area.id));
+    open = isDirect ? null : { area, row: areaRow(selection, area) };
+    details.replaceChildren(...(open ? [open.row.node] : []));
+    if (!isDirect) show();
+    else if (choice.quantityOf(area.id)) selection.drop(isOwn);
+    else selection.add(oneOf(selection, area), isOwn);
+  }
+
+  const sizes = areas.map((area) => {
+    const note = el('small', {});
+    const node = button(sizeName(area, group), () => press(area), { class: 'size', 'data-area': area.id });
+    node.append(note);
+    return { area, node, note };
+  });
+
+  function show() {
+    for (const { area, node, note } of sizes) {
+      const [chosen, available] = [choice.quantityOf(area.id), selection.available(area.id)];
+      node.setAttribute('aria-pressed', String(chosen > 0 || (!isOne && open?.area === area)));
+      node.classList.toggle('out', available === 0);
+      setText(note, chosen && !isOne ? ` × ${count(chosen)}` : available === 0 ? ` ${t`sold out`}` : available ? ` ${t`${count(available)} available`}` : '');
+    }
+    const isBooked = isOne && selection.buyer().booked.some(isOwn);
+    setText(why, isBooked ? t`You have booked this.` : '');
+    why.hidden = !isBooked;
+    open?.row.show();
+  }
+
+  const limit = group.limitPerUser && t`At most ${count(group.limitPerUser)} per person.`;
+  return {
+    node: el(
+      'div',
+      { class: 'product', role: 'group', 'aria-label': name },
+      el('h3', { text: name }),
+      description && el('p', { class: 'muted small', text: description }),
+      el('p', { class: 'muted small', text: [priceText(selection, areas), limit].filter(Boolean).join(' · ') }),
+      el('div', { class: 'sizes' }, sizes.map((size) => size.node)),
+      why,
+      details,
+    ),
+    show,
+  };
+}
+
+/**
+ * @param {Selection} selection
+ * @param {import('./catalogue.js').Entry} entry
+ * @returns {Row}
+ */
+export const entryRow = (selection, entry) => (entry.group ? productRow(selection, entry) : areaRow(selection, entry.areas[0]));

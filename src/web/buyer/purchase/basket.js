@@ -1,0 +1,85 @@
+// The list of what is chosen, with its total and the button to go on.
+import { button, el, setText } from '../dom.js';
+import { count, itemText, money, priceRange, t } from '../format.js';
+import { countOf, isFree, nameOf } from '../items.js';
+import { priceOf, typesFor } from './catalogue.js';
+import { select } from './fields.js';
+import { creditsOf } from './rules.js';
+
+/**
+ * @param {import('./chooser.js').Selection} selection
+ * @param {HTMLElement | undefined} action
+ * @returns {{node: HTMLElement, show: (bestPrices: number[]) => void, summary: () => string}}
+ */
+export function basket(selection, action) {
+  const { event, choice } = selection;
+  const hasPrices = !isFree(event);
+  const list = el('ul', { class: 'chosen' });
+  const label = el('span', {});
+  const amount = el('span', { class: 'amount' });
+  const total = el('p', { class: 'total' }, label, amount);
+  const node = el('aside', { class: 'card basket', tabindex: -1, 'aria-label': t`Your selection` }, el('h2', { text: t`Your selection` }), list, el('div', { class: 'go' }, total, action));
+
+  /**
+   * @param {{what: string, where: string}} text
+   * @param {string} price
+   * @param {() => void} remove
+   * @param {HTMLElement} [type]
+   */
+  function line({ what, where }, price, remove, type) {
+    const removeLine = () => (remove(), node.focus({ preventScroll: true }));
+    return el(
+      'li',
+      {},
+      el('span', { class: 'what' }, what, el('small', { class: 'muted', text: where })),
+      type,
+      hasPrices && el('span', { class: 'amount', text: price }),
+      button('×', removeLine, { class: 'remove', 'aria-label': t`Remove ${[what, where].filter(Boolean).join(', ')}` }),
+    );
+  }
+
+  /**
+   * @param {import('../items.js').Item} item
+   * @param {number} i
+   */
+  function itemLine(item, i) {
+    const types = typesFor(event, [item.category], selection.buyer().groups);
+    const text = itemText({ ...item, ticketType: undefined }, event);
+    if (item.area && selection.available(item.area) < choice.quantityOf(item.area)) text.where = t`Not enough available`;
+    const retype = (/** @type {string} */ type) => {
+      selection.retype(item, type);
+      list.children[i]?.querySelector('select')?.focus();
+    };
+    const type = types.length > 1 ? select(types.map((one) => [one.id, one.name || one.id]), item.ticketType, retype, { 'aria-label': t`Ticket type: ${text.what}` }) : undefined;
+    return line(text, money(priceOf(event, item) * countOf([item]), event.currency), () => selection.drop((other) => other === item), type);
+  }
+
+  function bestLine() {
+    const { counts, category } = choice.best;
+    const types = Object.entries(counts).flatMap(([id, n]) => (id && n ? `${nameOf(event.ticketTypes, id)} ${count(n)}` : []));
+    const text = { what: `${t`Best seats`} × ${count(choice.bestCount())}`, where: [nameOf(event.categories, category), ...types].filter(Boolean).join(' · ') };
+    return line(text, '', () => selection.setBest({ ...choice.best, counts: {} }));
+  }
+
+  let shown = '';
+  return {
+    node,
+    summary: () => `${label.textContent} ${amount.textContent}`,
+    show(bestPrices) {
+      const { booked, chosen, groups } = selection.buyer();
+      const content = JSON.stringify([choice.stored(), groups, choice.items.map((item) => selection.available(item.area) < choice.quantityOf(item.area))]);
+      if (content !== shown) {
+        const isLonger = choice.items.length > list.children.length;
+        list.replaceChildren(...(choice.bestCount() ? [bestLine()] : []), ...choice.items.map(itemLine));
+        if (isLonger) list.scrollTop = list.scrollHeight;
+      }
+      shown = content;
+      const n = countOf(chosen);
+      const credits = event.creditsPerUser && t`${count(creditsOf(event, [...booked, ...chosen]))} of ${count(event.creditsPerUser)} credits`;
+      list.hidden = !n;
+      setText(label, credits || (!n ? t`Nothing selected` : hasPrices ? t`Total` : t`${count(n)} selected`));
+      setText(amount, n && hasPrices ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');
+      if (action && !action.classList.contains('busy')) action.setAttribute('aria-disabled', String(!n));
+    },
+  };
+}

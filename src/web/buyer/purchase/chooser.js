@@ -1,0 +1,243 @@
+// Everything to choose from, and the selection: used at a buyer's turn, while they wait, and in an exchange.
+import * as api from '../api.js';
+import { button, el, say } from '../dom.js';
+import { count, seatName, t } from '../format.js';
+import { byId, nameOf } from '../items.js';
+import { SeatMap } from '../seat_map.js';
+import { looks } from '../seat_shape.js';
+import { Stock } from '../stock.js';
+import { areaList } from './area_list.js';
+import { basket } from './basket.js';
+import { bestSeats } from './best_seats.js';
+import { typesFor, waitingAddress, waitingListOf } from './catalogue.js';
+import { Choice } from './choice.js';
+import { explainRefusal, ruleWords } from './refusals.js';
+import { brokenRule } from './rules.js';
+
+/**
+ * @typedef {import('../items.js').Item} Item
+ * @typedef {{id: string, block: string, row: string, number: string, category: string}} Seat
+ *
+ * @typedef {object} Selection what the chooser's parts read and change
+ * @property {import('../items.js').Sale} event
+ * @property {Choice} choice
+ * @property {boolean} mayWait whether the buyer has a token with which to join a waiting list
+ * @property {() => import('./rules.js').Buyer} buyer
+ * @property {(area: string) => number | undefined} available undefined until it is known
+ * @property {(item: Item) => import('./rules.js').Refusal | null} brokenRule
+ * @property {(item: Item) => {text: string, next: string} | null} whyNot a rule, or the stock
+ * @property {(item: Item, replaces?: (other: Item) => boolean) => void} add as many of `item` as are allowed; says why not all
+ * @property {(isDropped: (item: Item) => boolean) => void} drop
+ * @property {(item: Item, ticketType: string) => void} retype
+ * @property {(best: import('./choice.js').Best) => void} setBest
+ *
+ * @typedef {object} Options
+ * @property {AbortSignal} signal
+ * @property {{show: Function, clear: () => void}} box for problems
+ * @property {any} stored the choice so far
+ * @property {(choice: import('./choice.js').Stored) => void} save
+ * @property {() => Item[]} booked what the buyer has and keeps
+ * @property {() => import('./catalogue.js').BuyerGroups} groups
+ * @property {boolean} mayWait
+ * @property {HTMLElement} [action] the button to go on
+ * @property {() => boolean} [isSending] the chosen seats may be held for this buyer already
+ * @property {Item[]} [given] in an exchange; its seats can be chosen again, with another ticket type
+ */
+
+const settleFor = 1_500;
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {Options} options
+ */
+export function chooser(event, { signal, box, stored, save, booked, groups, mayWait, action, isSending, given = [] }) {
+  const choice = new Choice(event, stored);
+  const stock = new Stock(event, { signal, onSeats: dropTaken, onPlaces: showStock });
+  /** @type {SeatMap | null} */
+  let map = null;
+  /** @type {ReturnType<typeof bestSeats> | null} */
+  let best = null;
+  let known = { booked: booked(), groups: groups() }; // read once per change, not once per seat or row
+  let dropped = 0; // when somebody else took what was chosen
+
+  const isGiven = (/** @type {string} */ seat) => given.some((item) => item.seat === seat);
+
+  /** @type {Selection} */
+  const selection = {
+    event,
+    choice,
+    mayWait,
+    buyer: () => ({ ...known, chosen: choice.counted() }),
+    available(area) {
+      const left = stock.places.get(area)?.available;
+      return left === undefined ? left : given.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), left);
+    },
+    brokenRule: (item) => brokenRule(event, selection.buyer(), item),
+    whyNot(item) {
+      const broken = selection.brokenRule(item);
+      if (broken) return ruleWords(event, broken);
+      return item.area && choice.quantityOf(item.area) + item.quantity > selection.available(item.area) ? shortOf(item.area) : null;
+    },
+    add(item, replaces = () => false) {
+      const before = choice.items;
+      const one = item.seat ? item : { ...item, quantity: 1 };
+      let why = null;
+      choice.drop(replaces);
+      if (item.quantity < 0) choice.add(item);
+      for (let n = item.quantity ?? 1; n > 0 && !(why = selection.whyNot(one)); --n) choice.add(one);
+      if (why && before.some(replaces)) choice.items = before;
+      changed();
+      if (why) box.show(why);
+    },
+    drop(isDropped) {
+      choice.drop(isDropped);
+      changed();
+    },
+    retype(item, ticketType) {
+      choice.retype(item, ticketType);
+      changed();
+    },
+    setBest(wish) {
+      const before = choice.stored();
+      choice.best = wish;
+      const quantity = choice.bestCount();
+      if (quantity) choice.drop((item) => Boolean(item.seat));
+      const broken = quantity > 0 && brokenRule(event, { ...known, chosen: choice.items }, { quantity, category: wish.category });
+      const isMore = quantity > new Choice(event, before).bestCount() || wish.category !== before.best.category;
+      if (broken && isMore) Object.assign(choice, before);
+      changed();
+      if (broken) return box.show(ruleWords(event, broken));
+      if (before.items.length === choice.items.length) return;
+      const undo = button(t`Undo`, () => (Object.assign(choice, before), changed()));
+      box.show({ text: t`The best seats replace the seats that you chose on the map.`, next: '' }, undo);
+    },
+  };
+  const areas = areaList(selection);
+  const cart = basket(selection, action);
+  const hall = el('section', { class: 'card hall', 'aria-label': t`Seats`, 'data-loading': t`Loading…` });
+  const lists = el('p', { class: 'actions', hidden: true });
+
+  /** @param {string} area */
+  function shortOf(area) {
+    const [name, left] = [nameOf(event.areas, area), selection.available(area)];
+    return left ? { text: t`${name}: only ${count(left)} available.`, next: t`Choose fewer.` } : { text: t`${name} is sold out.`, next: t`Choose something else.` };
+  }
+
+  const showBasket = () => cart.show(best?.prices() ?? [0, 0]);
+
+  function showStock() {
+    areas?.showStock();
+    showBasket();
+  }
+
+  function show() {
+    known = { booked: booked(), groups: groups() };
+    choice.fitTypes(known.groups);
+    best?.show();
+    areas?.show();
+    map?.paint();
+    showBasket();
+  }
+
+  function changed() {
+    box.clear();
+    show();
+    save(choice.stored());
+    say(cart.summary());
+  }
+
+  /**
+   * @param {Seat} seat
+   * @param {keyof typeof looks} look
+   */
+  function toggle(seat, look) {
+    const { id, block, row, number, category } = seat;
+    if (look !== 'chosen' && look !== 'free' && !isGiven(id)) return say(t`${seatName(seat)} is ${looks[look]}`);
+    if (look === 'chosen') selection.drop((item) => item.seat === id);
+    else {
+      choice.best.counts = {}; // a seat of one's own choice replaces the request for the best
+      selection.add({ seat: id, block, row, number, category, ticketType: typesFor(event, [category], known.groups)[0]?.id });
+    }
+    if (choice.has(id) !== (look === 'chosen')) say(`${choice.has(id) ? t`${seatName(seat)} chosen.` : t`${seatName(seat)} removed.`} ${cart.summary()}`);
+  }
+
+  function dropTaken() {
+    if (!map || isSending?.()) return;
+    const taken = choice.seats().filter((item) => stock.live && stock.status({ id: item.seat }) !== 'AVAILABLE' && !isGiven(item.seat));
+    if (!taken.length) return;
+    selection.drop((item) => taken.includes(item));
+    dropped = api.now();
+    box.show({ text: t`${taken.map(seatName).join(', ')}: somebody else was faster.`, next: t`Choose another seat.` });
+  }
+
+  /** @param {import('../items.js').Category} category */
+  const listLink = (category) => el('a', { class: 'button', href: waitingAddress(event, 'category', category.id), text: t`Waiting list: ${category.name}` });
+
+  /** @param {string[]} seated the categories that have seats */
+  function offerLists(seated) {
+    const offered = mayWait ? event.categories.filter((c) => c.waitingList && seated.includes(c.id)) : [];
+    if (!offered.length) return;
+    const look = async () => {
+      /** @type {{categories: {id: string, available: number}[]}} */
+      const { categories } = await api.availability(event.id, { signal, tries: 1 });
+      lists.replaceChildren(...offered.filter((c) => byId(categories, c.id)?.available === 0).map(listLink));
+      lists.hidden = !lists.children.length;
+    };
+    look().catch(() => {});
+    const timer = setInterval(() => document.hidden || look().catch(() => {}), 10_000);
+    signal.addEventListener('abort', () => clearInterval(timer));
+  }
+
+  /**
+   * What helps after a refusal.
+   * @param {string} code
+   * @param {Item | undefined} short an area of which there is too little
+   */
+  function wayOut(code, short) {
+    if (code === 'NO_ADJACENT_SEATS')
+      return button(t`Accept separate seats`, () => (selection.setBest({ ...choice.best, allowSplit: true }), action?.click()));
+    if (!mayWait || !['NOT_ENOUGH_SEATS', 'RESERVED_FOR_WAITING_LIST', 'SEAT_NOT_AVAILABLE'].includes(code)) return undefined;
+    const reserved = code === 'RESERVED_FOR_WAITING_LIST' && choice.items.find((item) => item.area && waitingListOf(event, byId(event.areas, item.area)));
+    const area = byId(event.areas, (short || reserved || {}).area);
+    const categories = code === 'SEAT_NOT_AVAILABLE' ? [] : event.categories.filter((c) => c.waitingList);
+    const href = area ? waitingListOf(event, area) : categories.length && waitingAddress(event, 'category', (byId(categories, choice.best.category) ?? categories[0]).id);
+    return href ? el('a', { class: 'button', href, text: t`Waiting list` }) : undefined;
+  }
+
+  show();
+  return {
+    node: el('div', { class: 'choosing' }, el('div', { class: 'places' }, event.blocks.length > 0 && hall, areas?.node), cart.node),
+    choice,
+    /** Call it when `booked` or `groups` have changed. */
+    show,
+    /** Whether a press was meant for the selection as it is now: a finger may have been on its way when a seat was taken. */
+    isSettled: () => api.now() - dropped >= settleFor,
+
+    /** Resolves once the stock is known. */
+    async start() {
+      await stock.start();
+      if (signal.aborted || !stock.plan) return show();
+      const mark = (/** @type {Seat} */ seat) => (choice.has(seat.id) ? 'chosen' : isGiven(seat.id) || known.booked.some((item) => item.seat === seat.id) ? 'own' : null);
+      const price = (/** @type {string} */ id) => typesFor(event, [id], known.groups)[0]?.prices[id] ?? byId(event.categories, id)?.price;
+      best = bestSeats(selection, stock.plan);
+      map = new SeatMap(event, stock, { signal, mark, toggle, price, block: choice.seats()[0]?.block });
+      hall.append(best.node, el('h2', { class: 'or', text: t`Or choose on the map` }), map.node, lists);
+      offerLists(stock.plan.categories);
+      show();
+      dropTaken();
+    },
+
+    /**
+     * Explains why the node has refused the selection, and drops the seats that are gone.
+     * @param {{code: string, seats: string[], body?: object}} problem
+     */
+    refused(problem) {
+      const isStock = problem.code === 'SEAT_NOT_AVAILABLE';
+      const short = isStock && choice.items.find((item) => item.area && (problem.seats.includes(item.area) || choice.quantityOf(item.area) > selection.available(item.area)));
+      const extra = wayOut(problem.code, short || undefined);
+      // After SALE_STOPPED, the same block would be refused again.
+      selection.drop((item) => problem.code === 'SALE_STOPPED' || (isStock && problem.seats.includes(item.seat)));
+      box.show(short && choice.quantityOf(short.area) > selection.available(short.area) ? shortOf(short.area) : explainRefusal(event, problem), extra);
+    },
+  };
+}

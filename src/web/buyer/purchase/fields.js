@@ -1,0 +1,69 @@
+// Form controls that several views of the purchase share.
+import { el } from '../dom.js';
+import { count, t } from '../format.js';
+import * as store from '../store.js';
+
+/**
+ * @param {string} text
+ * @param {HTMLElement} control
+ */
+export const labelled = (text, control) => el('label', { class: 'field' }, el('span', { text }), control);
+
+/**
+ * @param {string} text
+ * @param {HTMLElement} box a checkbox
+ */
+export const ticked = (text, box) => el('label', { class: 'tick' }, box, el('span', { text }));
+
+/**
+ * @param {[string | number, string][]} options values with their texts
+ * @param {string | number | undefined} value
+ * @param {(value: string) => void} [onChange]
+ * @param {object} [props]
+ * @returns {HTMLSelectElement}
+ */
+export function select(options, value, onChange, props) {
+  const node = el('select', props, options.map(([one, text]) => el('option', { value: one, text, selected: String(one) === String(value ?? '') })));
+  node.addEventListener('change', () => onChange?.(node.value));
+  return node;
+}
+
+/**
+ * @param {number} first
+ * @param {number} last
+ * @returns {[number, string][]}
+ */
+export const numbers = (first, last) => Array.from({ length: last - first + 1 }, (_, i) => [first + i, count(first + i)]);
+
+/**
+ * The field for the buyer's e-mail address.
+ * @param {import('../items.js').Sale} event
+ * @param {string} purpose
+ * @returns {{node: HTMLElement, value: () => string | undefined, check: (box: {show: Function}, refused?: {body?: any}) => boolean} | null}
+ *   null if the event asks for none
+ */
+export function emailField(event, purpose) {
+  if (!['optional', 'required'].includes(event.contact)) return null;
+  const required = event.contact === 'required';
+  const input = el('input', { id: 'email', name: 'email', type: 'email', autocomplete: 'email', maxlength: 254, required, 'aria-describedby': 'email-help', value: store.email(event.id) });
+  input.addEventListener('input', () => store.setEmail(event.id, input.value));
+  return {
+    node: el(
+      'div',
+      { class: 'field' },
+      el('label', { for: 'email', text: required ? t`E-mail address` : t`E-mail address (optional)` }),
+      input,
+      el('p', { id: 'email-help', class: 'muted small', text: purpose }),
+    ),
+    value: () => input.value.trim() || undefined,
+    /** False, after saying so, if the address is missing or malformed, or if it is why the node `refused`. */
+    check(box, refused) {
+      const isValid = refused ? !JSON.stringify(refused.body?.errors ?? '').includes('"/email"') : input.checkValidity();
+      if (isValid) return input.removeAttribute('aria-invalid'), true;
+      input.setAttribute('aria-invalid', 'true');
+      box.show({ text: input.value ? t`This is not a valid e-mail address.` : t`An e-mail address is required.`, next: t`Enter one like name@example.org.` });
+      input.focus();
+      return false;
+    },
+  };
+}

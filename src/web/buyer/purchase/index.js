@@ -1,0 +1,28 @@
+// The purchase bundle: the views that the page loads while the buyer waits. See ../../README.md.
+import './translations.js'; // first, because modules translate while they load
+import './problems.js';
+import * as viewChange from '../booking/view_change.js';
+import * as viewWaiting from '../booking/view_waiting.js';
+import * as viewTickets from '../tickets/view_tickets.js';
+import * as viewBooking from '../view_booking.js';
+import * as viewOrder from '../view_order.js';
+import * as viewReceipt from '../view_receipt.js';
+import * as viewReturned from '../view_returned.js';
+import * as viewCheckout from './view_checkout.js';
+import * as viewChoose from './view_choose.js';
+import * as viewHeld from './view_held.js';
+
+export { prepare } from './visit_chooser.js';
+
+/** The steps of a visit, at `#/event/<id>/<step>`. */
+export const steps = { seats: viewChoose, held: viewHeld, checkout: viewCheckout, receipt: viewReceipt };
+
+/** The views at `#/<name>/<id>`. */
+export const views = {
+  booking: viewBooking,
+  change: viewChange,
+  order: viewOrder,
+  return: viewReturned,
+  tickets: viewTickets,
+  waiting: viewWaiting,
+};

@@ -1,0 +1,64 @@
+// A refused selection in words that name the rule and the items.
+import { count, seatName, t } from '../format.js';
+import { byId, nameOf } from '../items.js';
+import { explain } from '../problems.js';
+
+/**
+ * @typedef {import('../items.js').Sale} Sale
+ * @typedef {import('../items.js').Item} Item
+ */
+
+/**
+ * @param {Sale} event
+ * @param {Item | undefined} item
+ */
+const itemName = (event, item) => item && (item.area ? byId(event.areas, item.area)?.name || item.name || item.area : item.row ? seatName(item) : item.seat);
+
+/**
+ * @param {Sale} event
+ * @param {import('./rules.js').Refusal['rule']} rule
+ */
+function onlyFor(event, { kind, id, name }) {
+  /** @type {Record<string, {id: string, eligible?: string[]}[]>} */
+  const offers = { area: event.areas, category: event.categories, ticketType: event.ticketTypes };
+  const eligible = byId(offers[kind], id)?.eligible ?? [];
+  const groups = eligible.map((group) => nameOf(event.buyerGroups, group)).join(', ');
+  return {
+    text: groups ? t`${name || id} is only for: ${groups}.` : t`${name || id} is not available to you.`,
+    next: eligible.some((group) => byId(event.buyerGroups, group)?.byCode) ? t`Enter your access code, or choose something else.` : t`Choose something else.`,
+  };
+}
+
+/**
+ * @param {Sale} event
+ * @param {Partial<import('./rules.js').Refusal>} refusal of the page's own check, or the node's problem document
+ * @returns {{text: string, next: string} | null} null if it is about no rule
+ */
+export function ruleWords(event, { code, rule, item, conflictsWith }) {
+  if (!rule) return null;
+  const name = rule.name || rule.id;
+  const wanted = itemName(event, item) ?? t`Your selection`;
+  const other = itemName(event, conflictsWith);
+  switch (code) {
+    case 'NOT_ELIGIBLE':
+      return onlyFor(event, rule);
+    case 'TIME_CLASH':
+      return { text: t`${wanted} clashes with ${other}.`, next: t`You can have only one of the two.` };
+    case 'CREDITS_EXCEEDED':
+      return { text: t`${wanted} would exceed your limit of ${count(rule.limit)} credits.`, next: t`Remove something else first.` };
+    case 'TICKET_TYPE_SOLD_OUT':
+      return { text: t`There are not enough tickets of the type ${name}.`, next: t`Choose another ticket type.` };
+    case 'LIMIT_PER_USER':
+      if (rule.kind === 'event') return { text: t`The limit for this event is ${count(rule.limit)} per person.`, next: t`Remove something else first.` };
+      return { text: t`The limit for ${name} is ${count(rule.limit)} per person.`, next: other ? t`You already have ${other}.` : t`Choose fewer.` };
+    default:
+      return null;
+  }
+}
+
+/**
+ * @param {Sale} event
+ * @param {{code?: string, body?: object}} problem
+ * @returns {{text: string, next: string}}
+ */
+export const explainRefusal = (event, problem) => ruleWords(event, problem.body ?? {}) ?? explain(problem);

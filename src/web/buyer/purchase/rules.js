@@ -1,0 +1,84 @@
+// The event's rules per buyer, checked in the page to warn before a request. The node checks them again, and decides.
+import { byId, countOf } from '../items.js';
+import { isEligible } from './catalogue.js';
+
+/**
+ * @typedef {import('../items.js').Sale} Sale
+ * @typedef {import('../items.js').Item} Item
+ * @typedef {import('../items.js').Slot} Slot
+ * @typedef {{code: string, rule: {kind: string, id?: string, name?: string, limit?: number}, item?: Item, conflictsWith?: Item}} Refusal
+ *   as in the node's problem documents
+ * @typedef {{groups: import('./catalogue.js').BuyerGroups, booked: Item[], chosen: Item[]}} Buyer
+ */
+
+const day = 24 * 60;
+const week = 7 * day;
+
+/**
+ * A weekly slot clashes with a dated one on the same weekday, whatever the date.
+ * @param {Slot} a
+ * @param {Slot} b
+ */
+export function overlap(a, b) {
+  const areDated = a.date && b.date;
+  const startOf = (/** @type {Slot} */ slot) => (areDated ? Date.parse(slot.date) / 60_000 : slot.weekday * day) + slot.from;
+  const ahead = startOf(b) - startOf(a);
+  const overlapsAt = (/** @type {number} */ distance) => distance < a.until - a.from && -distance < b.until - b.from;
+  return (areDated ? [ahead] : [ahead - week, ahead, ahead + week]).some(overlapsAt);
+}
+
+/**
+ * @param {Sale} event
+ * @param {Item[]} items
+ * @returns {(Item & {of?: import('../items.js').Area})[]} those that count, each with its area and category
+ */
+export function counted(event, items) {
+  return items
+    .map((item) => {
+      const of = item.area ? byId(event.areas, item.area) : undefined;
+      return { ...item, of, category: of?.category ?? item.category };
+    })
+    .filter((item) => !item.of?.cancelled);
+}
+
+/**
+ * @param {Sale} event
+ * @param {Item[]} items
+ */
+export const creditsOf = (event, items) => counted(event, items).reduce((sum, item) => sum + (item.of?.credits ?? 0) * (item.quantity ?? 1), 0);
+
+/**
+ * @param {Sale} event
+ * @param {Buyer} buyer
+ * @param {Item} wanted
+ * @returns {Refusal | null} why the buyer may not have `wanted` as well
+ */
+export function brokenRule(event, { groups, booked, chosen }, wanted) {
+  const [item] = counted(event, [wanted]);
+  if (!item) return null;
+  const has = counted(event, [...booked, ...chosen]);
+  const area = item.of;
+  const category = byId(event.categories, item.category);
+  /** @type {{kind: string, of?: {id: string, name?: string, limitPerUser?: number, eligible?: string[]}, covers: (other: typeof item) => boolean}[]} */
+  const scopes = [
+    { kind: 'area', of: area, covers: (other) => other.of === area },
+    ...(area?.groups ?? []).map((id) => ({ kind: 'group', of: byId(event.groups, id), covers: (/** @type {typeof item} */ other) => other.of?.groups?.includes(id) })),
+    { kind: 'category', of: category, covers: (other) => other.category === item.category },
+  ];
+  for (const { kind, of } of scopes)
+    if (of && !isEligible(of, groups)) return { code: 'NOT_ELIGIBLE', rule: { kind, id: of.id, name: of.name }, item };
+  for (const { kind, of, covers } of scopes) {
+    const others = has.filter(covers);
+    if (of?.limitPerUser && countOf([...others, item]) > of.limitPerUser)
+      return { code: 'LIMIT_PER_USER', rule: { kind, id: of.id, name: of.name, limit: of.limitPerUser }, item, conflictsWith: others[0] };
+  }
+  const clash = has.find(({ of }) => of !== area && of?.slots?.some((one) => area?.slots?.some((other) => overlap(one, other))));
+  if (clash) return { code: 'TIME_CLASH', rule: { kind: 'slot' }, item, conflictsWith: clash };
+  if (event.creditsPerUser && area?.credits && creditsOf(event, [...has, item]) > event.creditsPerUser)
+    return { code: 'CREDITS_EXCEEDED', rule: { kind: 'credits', limit: event.creditsPerUser }, item };
+  // A party's leader may book the limit once for each member. Only the node knows of parties, so it judges a further order.
+  const earlier = countOf(counted(event, booked));
+  if (event.limitPerUser && countOf([...has, item]) - (earlier < event.limitPerUser ? 0 : earlier) > event.limitPerUser)
+    return { code: 'LIMIT_PER_USER', rule: { kind: 'event', limit: event.limitPerUser }, item };
+  return null;
+}

@@ -1,0 +1,316 @@
+// A held order: pay for it, keep it a little longer, or release it.
+import * as api from '../api.js';
+import { busy, button, el, every, isBusy, say, sleep } from '../dom.js';
+import { cancelTerms, money, t, timeOfDay } from '../format.js';
+import { askFirst, eventHead, orderTable, problemBox, timer } from '../parts.js';
+import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../pay_elsewhere.js';
+import { endsVisit, isGone } from '../problems.js';
+import { seatPictures } from '../seat_legend.js';
+import * as store from '../store.js';
+import { waitingAddress } from './catalogue.js';
+import { emailField } from './fields.js';
+import { rareTestCards, spaced, testCards } from './test_cards.js';
+
+function cardForm(isTest) {
+  const input = el('input', {
+    id: 'card',
+    name: 'card',
+    type: 'text',
+    inputmode: 'numeric',
+    autocomplete: isTest ? 'off' : 'cc-number',
+    spellcheck: 'false',
+    maxlength: 23,
+    placeholder: isTest && '4242 4242 4242 4242',
+    'aria-describedby': isTest && 'card-help',
+  });
+  const pick = (c) =>
+    button(
+      '',
+      () => {
+        input.value = spaced(c.number);
+        input.removeAttribute('aria-invalid');
+        say(t`Card ${spaced(c.number)}, ${c.what}`);
+      },
+      { class: 'test-card' },
+    );
+  const listed = (cards) =>
+    cards.map((c) => {
+      const b = pick(c);
+      b.append(el('code', { text: spaced(c.number) }), el('span', { text: c.what }));
+      return el('li', {}, b);
+    });
+  const node = el('div', { class: 'cards' }, el('label', { for: 'card', text: t`Card number` }), input);
+  if (isTest)
+    node.append(
+      el('p', { id: 'card-help', class: 'muted small', text: t`This is a test site: no money is charged. Choose a test card:` }),
+      el('ul', { class: 'test-cards' }, listed(testCards)),
+      el(
+        'details',
+        {},
+        el('summary', { text: t`Cards that test rare errors` }),
+        el('ul', { class: 'test-cards' }, listed(rareTestCards)),
+      ),
+    );
+  return { node, input, number: () => input.value.replace(/[\s-]/g, '') };
+}
+
+/// The form's heading, explanation and button, by the method of payment.
+function wording(method, held, shop) {
+  const pay = t`Pay ${money(held.amount, held.currency)}`;
+  if (method === 'free') return [t`Complete your booking`, t`There is no charge. Confirm to complete your booking.`, t`Confirm`];
+  if (method === 'card') return [t`Pay by card`, '', pay];
+  if (method === 'redirect')
+    return [t`Pay by card`, t`You enter your card on the payment provider's page, and then come back here. Your order is held meanwhile.`, pay];
+  return [
+    t`Finish in the shop`,
+    shop
+      ? t`You complete this order in the organiser's shop. Your booking appears here afterwards.`
+      : t`Go back to the organiser's shop to complete this order. Your booking appears here afterwards.`,
+    t`Continue to the shop`,
+  ];
+}
+
+export async function mount(root, context) {
+  const { id, signal, go, title } = context;
+  const event = await api.event(id, { signal });
+  const own = store.journey(id);
+  const isOffer = Boolean(own.hold.offer); // from a waiting list: it needs no visit, and its time is fixed
+  const token = (!isOffer && own.admission?.token) || own.token;
+  let held = own.hold;
+  const box = problemBox();
+  const offered = event.payment?.method ?? 'card';
+  const free = held.amount === 0;
+  const method = free && offered !== 'external' ? 'free' : offered;
+  title(free ? t`Confirm your booking` : t`Payment`);
+  const email = method === 'external' ? null : emailField(event, event.tickets ? t`Your tickets are sent to this address.` : t`Your confirmation is sent to this address.`);
+  const isTest = event.payment?.test === true;
+  const shop = method === 'external' ? shopUrl(event, held.holdId) : null;
+  // A shop may have pinned or booked the hold without this page's knowledge.
+  const left = timer(t`Held for you for`, signal, () => {
+    const isUndecided = store.journey(id).paying && !isBusy(pay); // its answer never came
+    return method === 'external' || isUndecided ? look() : lapsed({ code: 'HOLD_LAPSED' });
+  });
+  const card = method === 'card' ? cardForm(isTest) : null;
+  const [heading, explanation, payText] = wording(method, held, shop);
+  const pay = el('button', { type: 'submit', class: 'main', text: payText, hidden: method === 'external' && !shop });
+  const longer = button(t`More time`, extend, { class: 'quiet', hidden: isOffer });
+  const actions = el(
+    'p',
+    { class: 'actions' },
+    longer,
+    askFirst(t`Release this order`, {
+      question: t`Release this order?`,
+      keep: t`Keep them`,
+      sure: t`Yes, release`,
+      act: release,
+    }),
+  );
+  const rest = (is) => actions.querySelectorAll('button').forEach((b) => (b.disabled = is));
+  const away = el('p', { class: 'notice small', role: 'status', hidden: true });
+  const details = el(
+    'section',
+    { class: 'card' },
+    el('h2', { text: heading }),
+    email?.node,
+    card?.node ?? el('p', { class: 'muted', text: explanation }),
+    method === 'redirect' && isTest && el('p', { class: 'message small', text: t`This is a test site: no money is charged.` }),
+    away,
+  );
+  const order = el(
+    'section',
+    { class: 'card' },
+    el('div', { class: 'order-head' }, el('h2', { text: t`Your order` }), left.node),
+    orderTable(held, event),
+    el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
+    actions,
+  );
+  const form = el('form', { class: 'checkout', novalidate: true }, order, details, el('div', { class: 'pay-bar' }, box.node, pay));
+  root.append(eventHead(event, free ? t`Confirm your booking` : t`Pay for your order`), form);
+  if (held.seats.length)
+    seatPictures(held, event, signal)
+      .then((pictures) => pictures.length && form.append(el('section', { class: 'card pictures' }, pictures)))
+      .catch(() => {});
+
+  const lookAtProvider = async () => {
+    const since = !card ? null : await api.providerAwaySince({ signal });
+    away.hidden = !since;
+    if (since)
+      away.textContent = t`The payment provider has not answered since ${timeOfDay(since)}. A payment may fail for now; your order is held until its time runs out.`;
+  };
+  lookAtProvider();
+  every(10_000, lookAtProvider, signal);
+
+  form.addEventListener('submit', (e) => {
+    e.preventDefault();
+    if (isBusy(pay)) return;
+    if (shop) return leaveFor(shop);
+    if (email?.check(box) === false) return;
+    const number = card?.number() ?? '';
+    if (card && !/^\d{12,19}$/.test(number)) {
+      box.show({ text: t`A card number has 12 to 19 digits.`, next: isTest ? t`Check the number, or choose a test card.` : t`Check the number.` });
+      card.input.setAttribute('aria-invalid', 'true');
+      return card.input.focus();
+    }
+    card?.input.removeAttribute('aria-invalid');
+    // Stored before it is sent. A second click, another tab and a reload all send this very payment again.
+    const known = store.journey(id).paying;
+    const same = known?.hold === held.holdId && (!card || store.card(known.key) === number) && known.email === email?.value();
+    const paying = same ? known : { key: store.newKey(), hold: held.holdId, email: email?.value() };
+    if (card) store.setCard(paying.key, number);
+    if (method === 'redirect') store.setLeavingWith(id, held.holdId);
+    store.update(id, { paying });
+    send(paying);
+  });
+
+  async function send(paying) {
+    box.clear();
+    busy(pay, true);
+    rest(true);
+    pay.textContent = free ? t`Booking…` : t`Paying…`;
+    const number = card ? store.card(paying.key) : null;
+    const options = { signal, timeout: 20_000 };
+    try {
+      if (method === 'redirect') return taken(await payByRedirect(id, paying, token, options));
+      if (method !== 'free' && !number) return await findReservation(); // another tab has the card: see what became of it
+      taken(await api.pay(id, paying.hold, token, paying.key, { method, card: number ?? undefined, email: paying.email }, options));
+    } catch (problem) {
+      if (signal.aborted) return;
+      if (['PAYMENT_RUNNING', 'IDEMPOTENCY_KEY_REUSED', 'HOLD_UNKNOWN'].includes(problem.code))
+        return findReservation(problem);
+      unpaid(problem);
+    }
+  }
+
+  function unpaid(problem) {
+    busy(pay, false);
+    rest(false);
+    pay.textContent = payText;
+    if (!problem) return;
+    if (!problem.passing) store.update(id, { paying: undefined });
+    if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
+    if (endsVisit(problem)) return lapsed(problem, true);
+    if (email?.check(box, problem) !== false) box.show(problem);
+  }
+
+  /// The answer to a payment was lost: the list of one's reservations knows.
+  async function findReservation(problem) {
+    let all;
+    try {
+      all = await api.reservations(own.token, { signal });
+    } catch (failure) {
+      return signal.aborted || unpaid(failure);
+    }
+    const found = reservationOf(all, held.holdId);
+    if (found) return taken(found);
+    store.update(id, { paying: undefined });
+    unpaid(problem);
+    if (!problem) await look();
+  }
+
+  function taken(reservation) {
+    const { paying } = store.journey(id);
+    if (paying) store.setCard(paying.key, null);
+    store.update(id, { reservation: reservation.reservationId, outcome: reservation.state, hold: undefined, paying: undefined });
+    go();
+  }
+
+  async function extend() {
+    const before = held.expiresAt;
+    if (isBusy(longer)) return;
+    busy(longer, true);
+    box.clear();
+    const key = store.journey(id).extending ?? store.newKey();
+    store.update(id, { extending: key });
+    try {
+      held = await api.extend(id, held.holdId, token, key, { signal });
+      store.update(id, { hold: held, extending: undefined });
+      show();
+      if (held.expiresAt > before) return say(t`The time was extended.`);
+      longer.hidden = true; // the visit itself ends then
+      box.show({ code: 'EXTENSION_LIMIT' });
+    } catch (problem) {
+      if (signal.aborted) return;
+      if (!problem.passing) store.update(id, { extending: undefined });
+      if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
+      if (problem.code === 'EXTENSION_LIMIT') longer.hidden = true;
+      box.show(problem);
+    } finally {
+      busy(longer, false);
+    }
+  }
+
+  async function release() {
+    try {
+      await api.release(id, held.holdId, token, { signal });
+    } catch (problem) {
+      if (signal.aborted) return;
+      if (!isGone(problem)) return box.show(problem);
+    }
+    store.update(id, { hold: undefined, paying: undefined });
+    say(t`The order was released.`);
+    goBack();
+  }
+
+  function goBack() {
+    if (isOffer) location.replace(waitingAddress(event));
+    else go();
+  }
+
+  function lapsed(problem, visitOver) {
+    if (store.journey(id).paying && problem.code === 'HOLD_LAPSED' && isBusy(pay)) return; // the payment decides
+    busy(pay, true);
+    if (problem.code === 'SALE_STOPPED') store.update(id, { choice: undefined }); // it would be refused again
+    actions.hidden = true;
+    left.node.hidden = true;
+    box.show(
+      problem,
+      visitOver && !isOffer
+        ? button(t`Join again`, () => (store.restart(id), go()))
+        : button(isOffer ? t`Your waiting lists` : t`Choose again`, () => (store.update(id, { hold: undefined, givenUp: held.holdId, paying: undefined }), goBack())),
+    );
+  }
+
+  function show() {
+    left.until(api.now() + held.expiresInSeconds * 1000);
+  }
+
+  async function look() {
+    try {
+      held = await api.ownHold(id, held.holdId, token, { signal });
+      store.update(id, { hold: { ...held, offer: own.hold.offer } });
+      show();
+    } catch (problem) {
+      if (signal.aborted) return;
+      if (problem.code === 'PAYMENT_RUNNING' || problem.code === 'HOLD_UNKNOWN') return findReservation(problem);
+      if (problem.passing) return void sleep(5_000, signal).then(() => signal.aborted || look()); // the hold may well last
+      // The visit may have ended while the buyer was paying elsewhere. Reservations can still be read then.
+      const found = reservationOf(await api.reservations(own.token, { signal }).catch(() => []), held.holdId);
+      if (signal.aborted) return;
+      if (found && found.state !== 'FAILED') return taken(found);
+      lapsed(problem, endsVisit(problem));
+    }
+  }
+
+  /// Another device may have paid for the hold, or a payment whose answer never came may have succeeded.
+  async function catchUp() {
+    const isSending = () => store.journey(id).paying && isBusy(pay);
+    if (document.hidden || isSending()) return;
+    const found = reservationOf(await api.reservations(own.token, { signal, tries: 1 }).catch(() => []), held.holdId);
+    if (found && found.state !== 'FAILED' && !signal.aborted && !isSending()) taken(found);
+  }
+
+  every(15_000, catchUp, signal);
+  if (method !== 'external') document.addEventListener('visibilitychange', catchUp, { signal });
+  if (method === 'external') document.addEventListener('visibilitychange', () => document.hidden || look(), { signal });
+  if (own.expected !== undefined && own.expected !== held.amount)
+    box.show({
+      text: t`The price has changed since you chose.`,
+      next: t`The total is now ${money(held.amount, held.currency)}.`,
+    });
+  store.update(id, { expected: undefined });
+  if (own.paying) {
+    left.until(held.expiresAt);
+    return send(own.paying);
+  }
+  await look();
+}

@@ -1,0 +1,108 @@
+// The buyer's turn: they make a selection, and it is held for them.
+import * as api from '../api.js';
+import { busy, button, el, every, say } from '../dom.js';
+import { t } from '../format.js';
+import { isFree } from '../items.js';
+import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../parts.js';
+import { waitingListLink } from '../preparation.js';
+import { endsVisit } from '../problems.js';
+import { adoptOrders } from '../server_state.js';
+import * as store from '../store.js';
+import { visitChooser } from './visit_chooser.js';
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id: string, signal: AbortSignal, go: () => void, title: (text: string) => void}} context
+ */
+export async function mount(root, { id, signal, go, title }) {
+  const event = await api.event(id, { signal });
+  const { admission, token, resume } = store.journey(id);
+  if (Date.parse(admission.expiresAt) <= api.now()) {
+    store.restart(id);
+    store.update(id, { over: true });
+    return go();
+  }
+  if (resume) {
+    // The buyer has queued for an exchange or a waiting list.
+    store.update(id, { resume: undefined });
+    return location.replace(resume);
+  }
+  const heading = event.blocks.length ? t`Choose your seats` : t`Make your selection`;
+  title(heading);
+  const note = operatorMessage();
+  const box = problemBox();
+  const visit = timer(t`Your visit ends in`, signal, () => gone({ code: 'NOT_ADMITTED' }));
+  const booksAtOnce = isFree(event) && !event.contact; // there is nothing left to ask
+  let sending = false;
+  const action = button(booksAtOnce ? t`Book now` : isFree(event) ? t`Continue` : t`Continue to payment`, () => chooser.isSettled() && hold(chooser.choice.body()), { class: 'main' });
+  const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) });
+
+  /** @param {object | null} body */
+  async function hold(body) {
+    if (sending || !body) return;
+    box.clear();
+    sending = true;
+    busy(action, true);
+    let { holding } = store.journey(id);
+    if (JSON.stringify(holding?.body) !== JSON.stringify(body)) holding = { key: store.newKey(), body };
+    store.update(id, { holding });
+    try {
+      const held = await api.hold(id, admission.token, holding.key, body, { signal });
+      const paying = booksAtOnce && held.amount === 0 ? { key: store.newKey(), hold: held.holdId } : undefined;
+      store.update(id, { hold: held, holding: undefined, paying, expected: holding.body.best ? undefined : chooser.choice.amount() });
+      say(t`Your order is held.`, true);
+      go();
+    } catch (problem) {
+      if (signal.aborted) return;
+      sending = false;
+      busy(action, false);
+      if (!problem.passing) store.update(id, { holding: undefined });
+      if (endsVisit(problem)) return gone(problem);
+      chooser.refused(problem);
+    }
+  }
+
+  /** @param {{code: string}} problem */
+  function gone(problem) {
+    sending = true;
+    busy(action, true);
+    const { choice } = store.journey(id);
+    box.show(
+      problem,
+      button(t`Join again`, () => (store.restart(id), store.update(id, { choice }), go())),
+    );
+  }
+
+  async function finish() {
+    await api.complete(id, token, { signal, tries: 2 }).catch(() => {});
+    store.restart(id);
+    location.hash = '#/';
+  }
+
+  const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
+  const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
+  root.append(...[head, note.node, waitingListLink(id, signal), box.node, chooser.node].filter(Boolean));
+  visit.until(admission.expiresAt);
+  const { lapsed, refused } = store.journey(id);
+  if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });
+  store.update(id, { lapsed: undefined, refused: undefined });
+
+  const [, moved] = await Promise.all([chooser.start(), adoptOrders(event, { signal })]);
+  if (moved) return go();
+  chooser.show();
+  // The page was left while this order was on its way. It is sent again, as the same order.
+  hold(store.journey(id).holding?.body);
+
+  // Another device may have held something, paid for it, or ended the visit.
+  const catchUp = async () => {
+    if (document.hidden || sending) return;
+    const answer = await api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).catch(() => {});
+    const state = answer && answer.body.state;
+    if (state && (await adoptOrders(event, { signal, state }))) return go();
+    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
+  };
+  const showMessage = async () => note.show((await api.status(id, { signal, tries: 1 })).message);
+  every(15_000, catchUp, signal);
+  document.addEventListener('visibilitychange', catchUp, { signal });
+  every(8_000, () => document.hidden || showMessage().catch(() => {}), signal);
+}

@@ -1,0 +1,57 @@
+// The dates of one production, by month.
+import * as api from './api.js';
+import { el, every, setText } from './dom.js';
+import { clock, date, day, dateParts, t } from './format.js';
+import { phase } from './problems.js';
+
+/** @typedef {import('./items.js').Sale & {phase: string}} Performance */
+
+/** @param {Performance} event */
+function tile(event) {
+  const status = el('span', {});
+  const node = el(
+    'a',
+    { class: 'date', href: `#/event/${encodeURIComponent(event.id)}` },
+    el('span', { class: 'unseen', text: date(event) }),
+    el('span', { 'aria-hidden': 'true' }, el('b', { text: day(event) }), ' ', dateParts(event, { weekday: 'short' })),
+    el('span', { text: clock(event) }),
+    event.name === event.series.name ? null : el('small', { text: event.name }),
+    status,
+  );
+  /** @param {Performance} now */
+  const show = (now) => {
+    status.className = `chip phase-${now.phase.toLowerCase()}`;
+    setText(status, now.cancelled ? t`Cancelled` : phase(now.phase).name);
+  };
+  show(event);
+  return { node, show };
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
+ */
+export async function mount(root, { id, signal, title }) {
+  /** @type {(options: object) => Promise<Performance[]>} */
+  const read = (options) => api.datesOf(id, { signal, ...options });
+  const all = (await read({})).sort((a, b) => a.startsAt.localeCompare(b.startsAt));
+  if (!all.length) throw new api.Problem(404, { code: 'EVENT_UNKNOWN' });
+  const coming = all.filter((e) => e.phase !== 'CLOSED' || Date.parse(e.startsAt) > api.now());
+  const dates = coming.length ? coming : all;
+  const name = all[0].series.name || all[0].name;
+  title(name);
+  root.append(el('header', { class: 'head' }, el('p', { class: 'over', text: all[0].venue }), el('h1', { text: name }), el('p', { class: 'muted', text: t`Choose a date.` })));
+  const tiles = new Map(dates.map((e) => [e.id, tile(e)]));
+  /** @type {Map<string, HTMLElement>} */
+  const months = new Map();
+  for (const event of dates) {
+    const month = dateParts(event, { year: 'numeric', month: 'long' });
+    if (!months.has(month)) {
+      months.set(month, el('ul', { class: 'dates' }));
+      root.append(el('section', { class: 'card month-of-dates' }, el('h2', { text: month }), months.get(month)));
+    }
+    months.get(month).append(el('li', {}, tiles.get(event.id).node));
+  }
+  const refresh = async () => (await read({ tries: 1 })).forEach((e) => tiles.get(e.id)?.show(e));
+  every(10_000, () => document.hidden || refresh().catch(() => {}), signal);
+}
