@@ -18,6 +18,18 @@ std::vector<seat_ref> seats_among(const std::vector<wanted_part>& parts) {
   return seats;
 }
 
+/// Spares the other blocks of a hold that is bound to fail: they would keep stock from the entry's later holds.
+std::optional<refusal> why_area_is_full(const event_head& head, const std::vector<priced_part>& parts) {
+  if (parts.size() < 2 || !head.found.stopped.empty())
+    return std::nullopt;
+  for (const auto& part : parts)
+    if (auto known = head.stock.find(part.block);
+        part.area && known != head.stock.end() && known->second.available < part.quantity)
+      return refusal{
+          errc::seat_not_available, {}, {}, broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
+  return std::nullopt;
+}
+
 const char* why_not_found(errc why) {
   if (why == errc::sale_stopped)
     return sale_stopped_text;
@@ -44,8 +56,10 @@ void event::on(const moment& at, const route_hold& t, effects& out) {
   auto why = price_hold(at, t, routed.parts);
   if (!why) {
     net = net_parts(routed.parts, t.wish.gives);
-    why = needs_seats ? why_taken(at, net) : std::nullopt;
+    why = why_area_is_full(head_, net);
   }
+  if (!why && needs_seats)
+    why = why_taken(at, net);
   if (!why)
     why = why_reserved(at, t, routed.parts);
   if (why) {
