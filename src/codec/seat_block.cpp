@@ -28,6 +28,7 @@ std::string bytes_of(const domain::seat_block& machine) {
   written.sale_open = state.sale_open;
   written.terms = state.terms;
   written.stopped = state.stopped;
+  written.tracked = state.tracked;
   return wire::write(written);
 }
 
@@ -48,6 +49,7 @@ domain::seat_block load(const entity_ref& ref, const loaded_pieces& pieces, cons
   domain::seat_block_state state;
   state.sale_open = written.sale_open;
   state.stopped = written.stopped;
+  state.tracked = written.tracked;
   state.terms = std::move(written.terms);
   for (std::size_t s = 0; s < written.statuses.size(); ++s)
     state.seats.push_back(

@@ -301,7 +301,7 @@ private:
   bool was_there(block_number block, seat_index i) const {
     const auto* was = before(block, i);
     const auto& is = made_.blocks[block.value - 1].seats[i];
-    return was != nullptr && was->on_sale() && was->row == is.row && was->number == is.number;
+    return was != nullptr && !was->retired && !was->withheld && was->row == is.row && was->number == is.number;
   }
 
   const placed_event& before_;

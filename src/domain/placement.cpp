@@ -3,6 +3,7 @@
 #include "core/planted.hpp"
 #include "domain/kept_places.hpp"
 #include "domain/kept_seats.hpp"
+#include "domain/seating/off_sale.hpp"
 
 #include <algorithm>
 #include <string>
@@ -104,6 +105,7 @@ public:
     if (before_ && before_->definition.currency != definition.currency && in_sale)
       return error{errc::event_in_sale, "the currency cannot change once seats are held or sold"};
     made_.definition = definition;
+    place_off_sale(before_, made_);
     return std::move(made_);
   }
 

@@ -39,6 +39,7 @@ struct seat_block_state {
   bool sale_open = false;
   sale_terms terms;     // what holds are made under
   bool stopped = false; // see sale_stop
+  bool tracked = false; // see track_seats
 
   friend bool operator==(const seat_block_state&, const seat_block_state&) = default;
 };
@@ -86,11 +87,15 @@ private:
   void on(const moment& at, const release_hold_part& t, effects& out);
   void on(const moment& at, const confirm_hold_part& t, effects& out);
   void on(const moment& at, const give_back& t, effects& out);
+  void on(const moment& at, const replace_part& t, effects& out); // exchange/stock_exchange.cpp
   void on(const moment& at, const sale_stop& t, effects& out);
+  void on(const moment& at, const track_seats& t, effects& out);
   void on(const moment& at, const book_lost_sale& t, effects& out);
   void on(const moment& at, const hold_lost_sale& t, effects& out);
 
   void lapse(const moment& at, effects& out);
+  /// What the event has yet to learn of single seats; empty unless it tracks them.
+  std::optional<std::vector<seat_change>> seat_changes();
   /// The event is deciding about one of these seats.
   bool is_asked_about(const std::vector<seat_index>& seats) const;
   void mark(seat_index s, seat_status status);
@@ -107,6 +112,7 @@ private:
   stock_counts counts_;
   stock_counts recorded_;        // as the last stock_defined fact says
   std::set<seat_index> touched_; // since the last publication
+  bool reports_all_ = false;     // until `finish`
   bool stock_changed_ = false;
   bool changed_ = false; // since the last checkpoint
 };

@@ -50,14 +50,14 @@ std::string finish_brotli(const embedded_file& file, std::string_view rest) {
 
 } // namespace
 
-content_coding best_coding(std::string_view accept_encoding) {
+content_coding best_coding(std::string_view accept_encoding, content_coding most) {
   auto best = content_coding::identity;
   std::string item;
   auto take_item = [&] {
     auto weight = item.find(";q=");
     bool is_refused = weight != std::string::npos && item.find_first_not_of("0.", weight + 3) == std::string::npos;
     for (auto coding : {content_coding::gzip, content_coding::brotli})
-      if (!is_refused && std::string_view{item}.substr(0, weight) == coding_name(coding))
+      if (!is_refused && coding <= most && std::string_view{item}.substr(0, weight) == coding_name(coding))
         best = std::max(best, coding);
     item.clear();
   };

@@ -11,8 +11,8 @@ namespace sluice::http {
 
 enum class content_coding : std::uint8_t { identity, gzip, brotli };
 
-/// The smallest coding that an Accept-Encoding field names with a weight above zero.
-content_coding best_coding(std::string_view accept_encoding);
+/// The smallest coding that an Accept-Encoding field names with a weight above zero, up to `most`.
+content_coding best_coding(std::string_view accept_encoding, content_coding most = content_coding::brotli);
 
 /// The value of Content-Encoding; empty for `identity`.
 std::string_view coding_name(content_coding coding);

@@ -199,6 +199,7 @@ void add_in_process(CLI::App& app, chosen_run& chosen) {
   add_checkpoint(*sub, chosen);
   add_cluster(*sub, chosen);
   add_limits(*sub, chosen);
+  add_best(*sub, chosen);
 }
 
 } // namespace sluice::bench

@@ -1,8 +1,10 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
 #include "codec/times.hpp"
+#include "http/content_coding.hpp"
 #include "http/public/payment_request.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
+#include "views/hall_view.hpp"
 #include "views/views.hpp"
 
 #include "core/hash.hpp"
@@ -57,9 +59,12 @@ void list_events(bridge& b, const call_ptr& c) {
   std::string text;
   codec::json_writer w{text};
   auto missing = b.services().models.not_loaded(); // first: an event that loads meanwhile must be in one of the lists
+  auto series = c->req.parameter("series");
+  if (series)
+    std::erase_if(missing, [&](const auto& entry) { return entry.series != *series; });
   w.begin_object().key("events").begin_array();
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->plan()) {
+    if (auto plan = event->plan(); plan && (!series || plan->definition().series.id == *series)) {
       write_event(w, *event, *plan, false);
       std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
     }
@@ -94,6 +99,33 @@ void show_block(bridge& b, const call_ptr& c) {
 
 void seats_stream(bridge& b, const call_ptr& c) {
   b.services().pushes.add_seats_stream(b, c);
+}
+
+/// With the current tag in the URL, the response never changes and may be cached for long.
+void show_plan(bridge& b, const call_ptr& c) {
+  const auto& hall = c->plan->hall();
+  bool is_gzip = best_coding(c->req.accept_encoding, content_coding::gzip) == content_coding::gzip;
+  auto etag = "\"" + hall.tag + (is_gzip ? "-gzip\"" : "\"");
+  response r;
+  r.cacheable = true;
+  r.field("Cache-Control", c->req.parameter("tag") == hall.tag ? "public, max-age=86400" : "public, max-age=1");
+  r.field("ETag", etag).field("Vary", "Accept-Encoding");
+  if (names_tag(c->req.if_none_match, etag)) {
+    r.status = 304;
+  } else {
+    r.body = is_gzip ? hall.gzip : hall.json;
+    if (is_gzip)
+      r.field("Content-Encoding", "gzip");
+  }
+  b.answer(c, std::move(r));
+}
+
+void show_plan_state(bridge& b, const call_ptr& c) {
+  answer_shared(b, c, hall_state{*c->event, c->plan}.json());
+}
+
+void stream_plan_state(bridge& b, const call_ptr& c) {
+  b.services().pushes.add_plan_stream(b, c);
 }
 
 /// The events that sold out, by the time from their opening until everything was paid for.
@@ -202,6 +234,9 @@ std::vector<route> stock_routes() {
       {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, a_current_event},
       {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, a_current_event},
       {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream, a_current_event},
+      {get, "/api/v1/events/{event}/plan", kind::none, {}, show_plan, an_event},
+      {get, "/api/v1/events/{event}/plan/state", kind::none, {}, show_plan_state, a_current_event},
+      {get, "/api/v1/events/{event}/plan/stream", kind::none, {}, stream_plan_state, a_current_event},
       {get, "/api/v1/concerts/ranking", kind::none, {}, ranking},
       {get, "/api/v1/concerts/{date}/ranking", kind::none, {}, date_ranking},
   };

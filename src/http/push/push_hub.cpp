@@ -1,5 +1,6 @@
 #include "http/push/push_hub.hpp"
 
+#include "http/push/plan_stream.hpp"
 #include "http/push/push_stream.hpp"
 
 #include <boost/asio/post.hpp>
@@ -127,6 +128,17 @@ void push_hub::add_status_stream(bridge& b, const call_ptr& c) {
 
 void push_hub::add_seats_stream(bridge& b, const call_ptr& c) {
   add(b, c, [this, c](client_socket s) { return std::make_shared<seats_stream>(*this, std::move(s), c); });
+}
+
+void push_hub::add_plan_stream(bridge& b, const call_ptr& c) {
+  add(b, c, [this, c](client_socket s) {
+    auto broadcast = broadcasts_[c->event.get()].lock();
+    if (!broadcast) {
+      std::erase_if(broadcasts_, [](const auto& entry) { return entry.second.expired(); });
+      broadcasts_[c->event.get()] = broadcast = std::make_shared<plan_broadcast>(c->event);
+    }
+    return std::make_shared<plan_stream>(*this, std::move(s), c, std::move(broadcast));
+  });
 }
 
 void push_hub::add_reservation_stream(bridge& b, const call_ptr& c, const reservation_id& id) {

@@ -21,6 +21,7 @@ namespace sluice::http {
 
 /// One open stream. Owned by the hub and used only on its thread.
 class push_stream;
+class plan_broadcast;
 
 class push_hub final : public reservation_listener {
 public:
@@ -46,6 +47,7 @@ public:
   void add_ticket_socket(bridge& b, const call_ptr& c);
   void add_status_stream(bridge& b, const call_ptr& c);
   void add_seats_stream(bridge& b, const call_ptr& c);
+  void add_plan_stream(bridge& b, const call_ptr& c);
   void add_reservation_stream(bridge& b, const call_ptr& c, const reservation_id& id);
 
   using maker = std::function<std::shared_ptr<push_stream>(client_socket)>;
@@ -71,6 +73,7 @@ private:
   std::vector<std::shared_ptr<push_stream>> streams_;
   std::unordered_multimap<std::string, push_stream*> by_user_; // streams that receive reservation changes
   std::atomic<std::size_t> reservation_streams_{0};            // size of by_user_, for other threads
+  std::unordered_map<const event_view*, std::weak_ptr<plan_broadcast>> broadcasts_; // the streams own them
   bool looking_ = false;
   bool stopping_ = false;
   std::thread thread_;

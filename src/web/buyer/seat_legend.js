@@ -1,47 +1,66 @@
-// What shapes and signs of the seat map mean, and the picture of one's own seats.
-import * as api from './api.js';
+// What the map's shapes mean, and the picture of a buyer's own seats.
 import { el, svg } from './dom.js';
-import { money, t } from './format.js';
-import { SeatMap } from './seat_map.js';
-import { looks, seatPath } from './seat_shape.js';
+import { t } from './format.js';
+import { kinds, looks, seatPath } from './seat_shape.js';
+import { frontMark } from './seats/block_layer.js';
+import { boxOf, grown, overlap, pointText, seatSize } from './seats/geometry.js';
+import { outlineOf } from './seats/plan.js';
+import { loadPlan } from './stock.js';
 
-const sign = (look, category) =>
-  svg(
-    'svg',
-    { class: 'sign', viewBox: '-5 -5 10 10', width: 18, height: 18, 'aria-hidden': 'true' },
-    svg('path', { class: `seat ${look} c${category % 6}`, d: seatPath(look, category), 'fill-rule': 'evenodd' }),
-  );
+const wholeHallSeatsMax = 600; // a larger hall's picture shows only the buyer's blocks
 
-export function legend(event, used, own) {
-  const list = event.categories.map((c, i) => [c, i]).filter(([c]) => used.has(c.id));
+/**
+ * @param {string} text
+ * @param {string} look
+ * @param {number} colour
+ */
+function entry(text, look, colour, kind = '') {
+  const path = svg('path', { class: `seat ${look} c${colour % 6}`, d: seatPath(look, colour, kind) });
+  return el('li', {}, svg('svg', { class: 'sign', viewBox: '-5 -5 10 10', width: 18, height: 18, 'aria-hidden': 'true' }, path), text);
+}
+
+/**
+ * @param {{name: string, price: string, colour: number}[]} categories
+ * @param {Set<string>} usedKinds
+ */
+export function legend(categories, usedKinds) {
+  const colour = categories[0]?.colour ?? 0;
   return el(
     'ul',
     { class: 'legend', 'aria-label': t`What the symbols mean` },
-    list.map(([c, i]) => el('li', {}, sign('free', i), `${c.name} ${money(c.price, event.currency)}`)),
-    ['chosen', ...(own ? ['own'] : []), 'held', 'sold'].map((look) =>
-      el('li', {}, sign(look, list[0]?.[1] ?? 0), looks[look]),
-    ),
+    categories.map((c) => entry(`${c.name} ${c.price}`, 'free', c.colour)),
+    Object.keys(kinds).flatMap((kind) => (usedKinds.has(kind) ? entry(kinds[kind], 'free', colour, kind) : [])),
+    ['chosen', 'own', 'held', 'sold', 'blocked'].map((look) => entry(looks[look], look, colour)),
   );
 }
 
-/// Where somebody sits: the blocks of an order with its seats marked.
+/**
+ * Where a buyer sits: one figure, or none if the order has no seats of the present plan.
+ * @param {{seats?: {id: string}[]}} order
+ * @param {{id: string}} event
+ * @param {AbortSignal} signal
+ */
 export async function seatPictures(order, event, signal) {
-  const mine = new Set(order.seats.map((s) => s.id));
-  const blocks = [...new Set(order.seats.map((s) => s.block))].slice(0, 3);
-  return Promise.all(
-    blocks.map(async (id) => {
-      const block = await api.block(event.id, id, { signal });
-      const map = new SeatMap(block, {
-        categories: event.categories,
-        look: (seat) => (mine.has(seat.id) ? 'chosen' : 'blocked'),
-      });
-      return el(
-        'figure',
-        { class: 'where' },
-        el('p', { class: 'front', text: t`Front`, 'aria-hidden': 'true' }),
-        map.node,
-        el('figcaption', { class: 'muted small', text: block.name }),
-      );
-    }),
+  if (!order.seats?.length) return [];
+  const plan = await loadPlan(event.id, { signal });
+  const own = order.seats.flatMap(({ id }) => plan.byId.get(id) ?? []);
+  const blocks = plan.blocks.filter((block) => own.some((seat) => seat.block === block.id));
+  if (!blocks.length) return [];
+  const isWhole = plan.seats.length <= wholeHallSeatsMax;
+  const seats = isWhole ? plan.seats : blocks.flatMap((block) => block.seats);
+  const box = isWhole ? plan.box : grown(boxOf(seats), 4 * seatSize);
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const names = blocks.map((block) => block.name).join(', ');
+  const enlarged = Math.max(1, width / 300, height / 200);
+  const front = frontMark(plan);
+  front?.setAttribute('font-size', 12 * Math.max(width / 300, height / 200, 0.5));
+  const picture = svg(
+    'svg',
+    { class: 'seat-map near', viewBox: `${box.left} ${box.top} ${width} ${height}`, width: 2 * width, height: 2 * height, role: 'img', 'aria-label': t`${names}, your seats marked` },
+    plan.blocks.filter((block) => overlap(block.box, box)).map((block) => svg('path', { class: 'block', d: outlineOf(block) })),
+    front,
+    svg('path', { class: 'dots', d: seats.map((seat) => `M${pointText(seat)}h0`).join('') }),
+    own.map((seat) => svg('path', { class: 'seat chosen', transform: `translate(${pointText(seat)}) scale(${enlarged})`, d: seatPath('chosen', 0) })),
   );
+  return [el('figure', { class: 'where' }, picture, el('figcaption', { class: 'muted small', text: names }))];
 }

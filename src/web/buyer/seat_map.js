@@ -1,211 +1,351 @@
-// A block of seats as SVG: a grid to the keyboard and to those who listen, a picture to the rest.
-import { el, svg } from './dom.js';
-import { seatName, t } from './format.js';
-import { looks, seatPath } from './seat_shape.js';
+// One map of the whole hall: its blocks from afar, and its seats from near.
+import { button, el, say, setText, svg } from './dom.js';
+import { money, seatName, t } from './format.js';
+import { legend } from './seat_legend.js';
+import { kinds, lookOf, looks } from './seat_shape.js';
+import { BlockLayer, frontMark } from './seats/block_layer.js';
+import { boxOf, contains, distance, grown, nearest, nearestTowards, seatSize } from './seats/geometry.js';
+import { listenForGestures } from './seats/gestures.js';
+import { arrows, SeatLayer } from './seats/seat_layer.js';
+import { seatPixels, Viewport } from './seats/viewport.js';
 
-const cell = 10; // units
-const smallest = 24;
-const largest = 34;
+/**
+ * @typedef {import('./seats/plan.js').Block} Block
+ * @typedef {import('./seats/plan.js').Plan} Plan
+ * @typedef {import('./seats/plan.js').Seat} Seat
+ * @typedef {import('./seats/geometry.js').Point} Point
+ *
+ * @typedef {object} Options
+ * @property {AbortSignal} signal
+ * @property {(seat: Seat) => string | null | undefined | false} [mark] 'chosen' or 'own', instead of the seat's status
+ * @property {(seat: Seat, look: string) => void} [toggle] the buyer pressed a seat, whatever its status
+ * @property {(category: string) => number} [price] by default the category's
+ * @property {string} [block] to show first
+ * @property {(id: string) => void} [onBlock] the buyer went to a block
+ */
 
-export function rowsOf(seats) {
-  const rows = new Map();
-  for (const seat of seats) {
-    if (!rows.has(seat.row)) rows.set(seat.row, []);
-    rows.get(seat.row).push(seat);
-  }
-  return [...rows.values()];
-}
+const zoomStep = 1.6;
 
 export class SeatMap {
-  /// `describe(seat)`: category and price in words. `toggle(seat)`: chosen or given back. Without `toggle` it is a picture.
-  constructor(block, { categories, look, describe, toggle, inspect }) {
-    this.rows = rowsOf(block.seats);
-    this.columns = Math.max(1, ...this.rows.map((r) => r.length));
-    Object.assign(this, { look, describe, toggle, inspect });
-    this.categoryIndex = new Map(categories.map((c, i) => [c.id, i]));
-    this.paths = new Map();
-    this.at = [0, 0];
-    this.draw(block);
+  /**
+   * @param {{currency: string, categories: {id: string, name: string, price: number}[]}} event
+   * @param {import('./stock.js').Stock} stock has started, and has a plan
+   * @param {Options} options
+   */
+  constructor(event, stock, options) {
+    this.event = event;
+    this.stock = stock;
+    this.options = options;
+    this.frame = 0; // requested
+    /** @type {(() => void) | null} what to show once the map has a size */
+    this.opening = () => this.open();
+    this.svg = svg('svg', { class: 'seat-map', role: 'group', 'aria-label': t`Map of the hall` });
+    this.window = el('div', { class: 'seat-window' }, this.svg);
+    this.picker = el('select', { class: 'block-picker', 'aria-label': t`Go to a block` });
+    this.zoomOut = button('−', () => this.zoom(1 / zoomStep), { class: 'zoom', 'aria-label': t`Zoom out` });
+    this.zoomIn = button('+', () => this.zoom(zoomStep), { class: 'zoom', 'aria-label': t`Zoom in` });
+    this.inspector = el('p', { class: 'inspector muted', 'aria-hidden': 'true' });
+    this.legend = el('div');
+    const tools = el('div', { class: 'map-tools' }, this.picker, this.zoomOut, this.zoomIn);
+    this.node = el('div', { class: 'seat-plan' }, tools, this.window, this.inspector, this.legend);
+    this.build(stock.plan);
+    this.listen();
   }
 
-  draw(block) {
-    const width = (this.columns + 3) * cell;
-    const height = this.rows.length * cell + 4;
-    const label = this.toggle
-      ? t`${block.name}: ${this.rows.length} rows. Arrow keys move, space chooses.`
-      : t`${block.name}, your seats marked`;
-    this.ring = svg('rect', { class: 'ring', width: cell - 0.6, height: cell - 0.6, rx: 2.4 });
-    this.svg = svg('svg', {
-      class: 'seat-map',
-      viewBox: `0 0 ${width} ${height}`,
-      role: this.toggle ? 'grid' : 'img',
-      'aria-label': label,
-      'aria-multiselectable': this.toggle ? 'true' : undefined,
-    });
-    // Names of rows stay at the edges of what is shown, however far a wide block is scrolled.
-    this.names = [0, width - cell * 1.4].map((x) =>
-      svg(
-        'g',
-        { class: 'row-names', 'aria-hidden': 'true' },
-        svg('rect', { x, y: 0, width: cell * 1.4, height }),
-        ...this.rows.map((row, r) =>
-          svg('text', { class: 'row-name', x: x + cell * 0.7, y: r * cell + cell / 2 + 3.5, text: row[0].row }),
-        ),
-      ),
+  /** @param {Plan} plan */
+  build(plan) {
+    const before = this.view;
+    this.plan = plan;
+    /** @type {Seat | Block | null | undefined} */
+    this.inspected = null;
+    this.categories = new Map(
+      this.event.categories.map(({ id, name, price }, colour) => {
+        const amount = this.options.price?.(id) ?? price;
+        return [id, { name: name || id, colour, amount, price: money(amount, this.event.currency) }];
+      }),
     );
-    this.rows.forEach((row, r) => {
-      const line = svg('g', this.toggle ? { role: 'row', 'aria-label': t`Row ${row[0].row}` } : {});
-      const y = r * cell + cell / 2 + 2;
-      row.forEach((seat, i) => {
-        const path = svg('path', {
-          transform: `translate(${this.x(row, i)} ${y})`,
-          'fill-rule': 'evenodd',
-          'data-seat': seat.id,
-          ...(this.toggle ? { role: 'gridcell', tabindex: -1 } : {}),
-        });
-        this.paths.set(seat.id, { path, seat, r, i });
-        line.append(path);
-      });
-      this.svg.append(line);
+    /** @type {Viewport} */
+    this.view = new Viewport(plan.box);
+    this.blocks = new BlockLayer(plan, (block) => this.offerOf(block));
+    this.seats = new SeatLayer(plan, {
+      look: (seat) => this.look(seat),
+      label: (seat) => this.wordsFor(seat).join(', '),
+      colour: (id) => this.categories.get(id)?.colour ?? 0,
     });
-    this.svg.append(this.ring, ...this.names);
-    this.scroller = el('div', { class: 'seat-scroll' }, this.svg);
-    this.hint = el('p', { class: 'muted small sideways', text: t`Move the plan sideways to see all seats.`, hidden: true });
-    this.node = el('div', { class: 'seat-plan' }, this.scroller, this.hint);
-    this.scroller.addEventListener('scroll', () => this.keepNames(), { passive: true });
-    for (const id of this.paths.keys()) this.paint(id);
-    if (this.toggle) this.listen();
-    new ResizeObserver(() => this.fit(width, height)).observe(this.scroller);
-  }
-
-  x(row, i) {
-    return (1.5 + (this.columns - row.length) / 2 + i) * cell + cell / 2;
-  }
-
-  /// As wide as there is room for, but never too small to touch.
-  fit(width, height) {
-    const least = this.toggle ? smallest : 8;
-    const size = Math.min(largest, Math.max(least, this.scroller.clientWidth / (width / cell)));
-    this.svg.setAttribute('width', (width / cell) * size);
-    this.svg.setAttribute('height', (height / cell) * size);
-    this.unit = size / cell;
-    const hidden = this.scroller.scrollWidth - this.scroller.clientWidth;
-    this.hint.hidden = hidden <= 1;
-    if (!this.fitted) this.scroller.scrollLeft = hidden / 2;
-    this.fitted = true;
-    this.keepNames();
-  }
-
-  keepNames() {
-    const { scrollLeft, scrollWidth, clientWidth } = this.scroller;
-    const hidden = [scrollLeft, scrollLeft + clientWidth - scrollWidth];
-    this.names.forEach((names, i) => names.setAttribute('transform', `translate(${hidden[i] / this.unit} 0)`));
-  }
-
-  reveal(id) {
-    const path = this.paths.get(id)?.path;
-    if (!path) return;
-    const [seat, box] = [path.getBoundingClientRect(), this.scroller.getBoundingClientRect()];
-    this.scroller.scrollLeft += seat.left - box.left - box.width / 2;
-  }
-
-  paint(id) {
-    const known = this.paths.get(id);
-    if (!known) return;
-    const { path, seat, r, i } = known;
-    const look = this.look(seat);
-    if (known.look === look) return;
-    known.look = look;
-    const category = this.categoryIndex.get(seat.category) ?? 0;
-    path.setAttribute('d', seatPath(look, category));
-    path.setAttribute('class', `seat ${look} c${category % 6}`);
-    if (!this.toggle) return;
-    path.setAttribute('aria-label', `${seatName(seat)}, ${this.describe(seat)}, ${looks[look]}`);
-    path.setAttribute('aria-selected', look === 'chosen' ? 'true' : 'false');
-    path.setAttribute('aria-disabled', look === 'free' || look === 'chosen' ? 'false' : 'true');
-    path.setAttribute('tabindex', r === this.at[0] && i === this.at[1] ? 0 : -1);
-  }
-
-  paintAll() {
-    for (const id of this.paths.keys()) this.paint(id);
+    this.front = frontMark(plan);
+    const { blocks, seats } = this;
+    this.svg.replaceChildren(...[this.front, blocks.shapes, blocks.labels, seats.grid, seats.ring, seats.names].filter(Boolean));
+    this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), ...blocks.options);
+    const used = [...this.categories].filter(([id]) => plan.categories.includes(id)).map(([, category]) => category);
+    this.legend.replaceChildren(legend(used, plan.kinds));
+    const [width, height] = [plan.box.right - plan.box.left, plan.box.bottom - plan.box.top];
+    this.window.style.setProperty('--ratio', (width / height).toFixed(3));
+    this.window.style.setProperty('--natural-height', `${Math.ceil((height / seatSize) * seatPixels.comfortable)}px`);
+    if (before) {
+      this.view.resize(before.width, before.height);
+      if (!before.showsAll) this.view.set(before.centre, before.scale);
+    }
+    this.paint();
   }
 
   listen() {
-    this.svg.addEventListener('click', (e) => this.press(this.under(e)));
-    this.svg.addEventListener('pointermove', (e) => this.inspect(this.under(e)));
-    this.svg.addEventListener('pointerleave', () => this.inspect(null));
-    this.svg.addEventListener('focusin', (e) => this.focused(this.paths.get(e.target.dataset.seat)));
-    this.svg.addEventListener('focusout', () => this.inspect(null));
-    this.svg.addEventListener('keydown', (e) => this.key(e));
+    const { signal } = this.options;
+    const sizes = new ResizeObserver(() => this.resize());
+    sizes.observe(this.window);
+    signal.addEventListener('abort', () => (sizes.disconnect(), cancelAnimationFrame(this.frame)));
+    this.stock.watch(signal, () => {
+      if (this.stock.plan && this.stock.plan !== this.plan) this.build(this.stock.plan);
+      else this.paint();
+    });
+    listenForGestures(this.window, {
+      pan: (dx, dy) => (this.view.pan(dx, dy), this.drawSoon()),
+      zoom: (factor, at) => this.zoom(factor, this.view.pointAt(at)),
+      tap: (at, target, isTouch) => this.tap(at, target, isTouch),
+      hover: (at, target) => this.inspect(at && (this.seatAt(at, target) ?? this.blockOf(target))),
+    });
+    this.svg.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e) && e.preventDefault());
+    // On the window: Chromium makes an SVG element focusable once it has a focus listener.
+    this.window.addEventListener('focusin', (/** @type {Event} */ e) => this.focused(/** @type {Element} */ (e.target)));
+    this.picker.addEventListener('blur', () => this.blocks.paintOptions());
+    this.picker.addEventListener('change', () => {
+      const block = this.plan.blocks.find(({ id }) => id === this.picker.value);
+      if (block) this.goTo(block);
+      else this.showAll();
+      this.blocks.paintOptions();
+    });
   }
 
-  /// The seat of an event: what was hit, else whose cell it is. Names of rows may lie over seats, and are none.
-  under(e) {
-    if (e.target.closest?.('.row-names')) return null;
-    const hit = this.paths.get(e.target.dataset?.seat);
-    if (hit) return hit.seat;
-    const to = new DOMPoint(e.clientX, e.clientY).matrixTransform(this.svg.getScreenCTM().inverse());
-    const row = this.rows[Math.floor((to.y - 2) / cell)];
-    return row?.[Math.floor((to.x - this.x(row, 0) + cell / 2) / cell)] ?? null;
+  // ---- what a seat or block is ----
+
+  /** @param {Seat} seat */
+  look(seat) {
+    return this.options.mark?.(seat) || lookOf[this.stock.status(seat)];
   }
 
-  press(seat) {
-    if (!seat) return;
-    const { r, i, path } = this.paths.get(seat.id);
-    this.move(r, i);
-    path.focus({ preventScroll: true });
-    this.toggle(seat);
+  /** @param {Seat} seat */
+  wordsFor(seat) {
+    const category = this.categories.get(seat.category);
+    return [seatName(seat), kinds[seat.kind], category?.name, category?.price, looks[this.look(seat)]].filter(Boolean);
   }
 
-  move(r, i) {
-    const before = this.rows[this.at[0]][this.at[1]];
-    this.paths.get(before.id).path.setAttribute('tabindex', -1);
-    this.at = [r, i];
-    this.current().path.setAttribute('tabindex', 0);
+  /** @param {Block} block */
+  offerOf(block) {
+    const available = block.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
+    const offered = [...new Set(available.map((seat) => seat.category))].flatMap((id) => this.categories.get(id) ?? []);
+    offered.sort((a, b) => a.amount - b.amount);
+    const [cheapest] = offered;
+    const isOnePrice = offered.every(({ amount }) => amount === cheapest.amount);
+    const price = !cheapest ? '' : isOnePrice ? cheapest.price : t`from ${cheapest.price}`;
+    return { available: available.length, price, colour: cheapest?.colour ?? 0 };
   }
 
-  current() {
-    return this.paths.get(this.rows[this.at[0]][this.at[1]].id);
+  /**
+   * The seat that was hit, or else one that was just missed.
+   * @param {Point} pixel
+   * @param {Element} target
+   */
+  seatAt(pixel, target) {
+    const hit = this.plan.byId.get(target.getAttribute('data-seat') ?? '');
+    if (hit || target.closest('.row-names')) return hit;
+    const point = this.view.pointAt(pixel);
+    const seat = nearest(this.seats.cells.keys(), point);
+    return seat && distance(seat, point) < 0.7 * seatSize ? seat : undefined;
   }
 
-  focused(known) {
-    if (!known) return;
-    this.ring.setAttribute('x', this.x(this.rows[known.r], known.i) - (cell - 0.6) / 2);
-    this.ring.setAttribute('y', known.r * cell + 2.3);
-    this.inspect(known.seat);
+  /** @param {Element} target */
+  blockOf(target) {
+    const id = target.getAttribute('data-block');
+    return this.plan.blocks.find((block) => block.id === id);
   }
 
-  /// The seat of row `r` straight above or below where one is.
-  nearest(r) {
-    const x = this.x(this.rows[this.at[0]], this.at[1]);
-    const row = this.rows[r];
-    const i = Math.round((x - this.x(row, 0)) / cell);
-    return Math.min(row.length - 1, Math.max(0, i));
-  }
+  // ---- drawing ----
 
-  key(e) {
-    const [r, i] = this.at;
-    const row = this.rows[r];
-    const lastRow = this.rows.length - 1;
-    const to = {
-      ArrowLeft: () => [r, Math.max(0, i - 1)],
-      ArrowRight: () => [r, Math.min(row.length - 1, i + 1)],
-      ArrowUp: () => (r > 0 ? [r - 1, this.nearest(r - 1)] : [r, i]),
-      ArrowDown: () => (r < lastRow ? [r + 1, this.nearest(r + 1)] : [r, i]),
-      Home: () => (e.ctrlKey ? [0, 0] : [r, 0]),
-      End: () => (e.ctrlKey ? [lastRow, this.rows[lastRow].length - 1] : [r, row.length - 1]),
-      PageUp: () => [Math.max(0, r - 5), this.nearest(Math.max(0, r - 5))],
-      PageDown: () => [Math.min(lastRow, r + 5), this.nearest(Math.min(lastRow, r + 5))],
-    }[e.key];
-    if (to) {
-      e.preventDefault();
-      this.move(...to());
-      const { path } = this.current();
-      path.focus({ preventScroll: true });
-      path.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-    } else if (e.key === ' ' || e.key === 'Enter') {
-      e.preventDefault();
-      this.toggle(this.current().seat);
+  /** @param {string[]} [ids] the seats whose mark changed; without them, anything may have changed */
+  paint(ids) {
+    if (ids) {
+      for (const seat of ids.flatMap((id) => this.plan.byId.get(id) ?? [])) this.seats.paint(seat);
+    } else {
+      this.seats.paintAll();
+      this.blocks.paint();
+      if (document.activeElement !== this.picker) this.blocks.paintOptions(); // a phone closes a list that changes
+      this.drawSoon();
     }
+    this.inspect(this.inspected);
+  }
+
+  resize() {
+    const { clientWidth, clientHeight } = this.window;
+    if (!clientWidth || !clientHeight) return; // hidden
+    this.svg.setAttribute('width', clientWidth);
+    this.svg.setAttribute('height', clientHeight);
+    this.view.resize(clientWidth, clientHeight);
+    const { opening } = this;
+    this.opening = null;
+    opening?.();
+    this.draw();
+  }
+
+  drawSoon() {
+    this.frame ||= requestAnimationFrame(() => this.draw());
+  }
+
+  draw() {
+    cancelAnimationFrame(this.frame);
+    this.frame = 0;
+    if (this.opening) return;
+    const { view, seats, blocks, plan } = this;
+    const { box } = view;
+    const hadFocus = this.svg.contains(document.activeElement);
+    const changesLevel = view.showsSeats !== this.svg.classList.contains('near');
+    // The tab stop follows the view, unless the keyboard is using it.
+    if (view.showsSeats && (!hadFocus || changesLevel) && !contains(box, seats.current))
+      seats.setCurrent(nearest(plan.seats, view.centre) ?? seats.current);
+    this.svg.setAttribute('viewBox', `${box.left} ${box.top} ${box.right - box.left} ${box.bottom - box.top}`);
+    this.svg.classList.toggle('near', view.showsSeats);
+    this.window.classList.toggle('whole', view.showsAll);
+    this.front?.setAttribute('font-size', 13 / view.scale);
+    blocks.draw(view);
+    seats.draw(view);
+    this.zoomOut.setAttribute('aria-disabled', String(view.showsAll));
+    this.zoomIn.setAttribute('aria-disabled', String(view.isClosest));
+    if (!changesLevel) return;
+    if (hadFocus) (view.showsSeats ? seats : blocks).focus();
+    else this.inspect(null);
+  }
+
+  /** @param {Seat | Block | null | undefined} what */
+  inspect(what) {
+    this.inspected = what;
+    let text = this.view.showsSeats ? t`Choose a seat.` : t`Choose a block, or zoom in.`;
+    if (what) text = 'rows' in what ? this.blocks.describe(what) : this.wordsFor(what).join(' · ');
+    setText(this.inspector, text);
+  }
+
+  // ---- moving ----
+
+  /** The first view: the whole hall, unless that would show only one block's outline. */
+  open() {
+    const { blocks } = this.plan;
+    const wanted = blocks.find(({ id }) => id === this.options.block) ?? (blocks.length === 1 ? blocks[0] : undefined);
+    if (wanted && this.view.seatPixels < seatPixels.touchable) this.showBlock(wanted);
+  }
+
+  /**
+   * @param {number} factor
+   * @param {Point} [around] by default the middle of the view
+   */
+  zoom(factor, around) {
+    const before = this.view.scale;
+    this.view.zoom(factor, around);
+    if (this.view.scale === before) return false;
+    this.picker.value = '';
+    this.drawSoon();
+    return true;
+  }
+
+  showAll() {
+    this.view.fit(this.plan.box);
+    this.picker.value = '';
+    this.blocks.setCurrent(this.plan.rowOf[this.seats.current.index].block);
+    this.draw();
+  }
+
+  /**
+   * Shows the block's seats large enough to touch. If not all of them fit, it shows those around a point.
+   * @param {Block} block
+   * @param {Point} [around] by default the available seat nearest to the front
+   */
+  showBlock(block, around) {
+    const available = block.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
+    const seat = around ? nearest(block.seats, around) : nearest(available, this.plan.front ?? block);
+    this.view.fit(grown(block.box, 2 * seatSize), seatPixels.touchable);
+    this.view.include(seat ?? block.seats[0]);
+    this.seats.setCurrent(seat ?? block.seats[0]);
+    this.blocks.setCurrent(block);
+    this.picker.value = block.id;
+    this.draw();
+  }
+
+  /**
+   * @param {Block} block
+   * @param {Point} [around]
+   */
+  goTo(block, around) {
+    this.showBlock(block, around);
+    say(this.blocks.describe(block));
+    this.options.onBlock?.(block.id);
+  }
+
+  /**
+   * @param {string[]} ids seats to bring into view
+   * @returns {void}
+   */
+  reveal(ids) {
+    if (this.opening) return void (this.opening = () => this.reveal(ids));
+    const seats = ids.flatMap((id) => this.plan.byId.get(id) ?? []);
+    if (!seats.length) return;
+    if (!this.view.showsSeats || !seats.every((seat) => contains(this.view.box, seat))) {
+      this.view.fit(grown(boxOf(seats), 6 * seatSize), seatPixels.touchable);
+      this.view.include(seats[0]);
+      this.picker.value = seats[0].block;
+    }
+    this.seats.setCurrent(seats[0]);
+    this.draw();
+  }
+
+  // ---- input ----
+
+  /**
+   * @param {Point} pixel
+   * @param {Element} target
+   * @param {boolean} isTouch
+   */
+  tap(pixel, target, isTouch) {
+    const point = this.view.pointAt(pixel);
+    if (!this.view.showsSeats) {
+      const block = this.blockOf(target);
+      return block && this.goTo(block, contains(block.box, point) ? point : undefined);
+    }
+    const seat = this.seatAt(pixel, target);
+    if (!seat) return;
+    // A finger covers several small seats, so the first tap enlarges them.
+    if (isTouch && this.view.seatPixels < seatPixels.touchable - 0.01) return void this.zoom(seatPixels.comfortable / this.view.seatPixels, point);
+    this.seats.setCurrent(seat);
+    this.seats.focus();
+    this.options.toggle?.(seat, this.look(seat));
+  }
+
+  /** @param {Element} target */
+  focused(target) {
+    const seat = this.plan.byId.get(target.getAttribute('data-seat') ?? '');
+    const block = this.view.showsSeats ? undefined : this.blockOf(target);
+    if (seat) this.seats.setCurrent(seat);
+    if (block) this.blocks.setCurrent(block);
+    this.inspect(seat ?? block);
+  }
+
+  /**
+   * @param {KeyboardEvent} e
+   * @returns {boolean} whether the key was the map's
+   */
+  key(e) {
+    const { view, seats, blocks } = this;
+    if (e.altKey || e.metaKey || (e.ctrlKey && e.key !== 'Home' && e.key !== 'End')) return false;
+    const isPress = e.key === ' ' || e.key === 'Enter';
+    const current = view.showsSeats ? seats.current : blocks.current;
+    const arrow = arrows[e.key];
+    const to = view.showsSeats ? seats.destination(e) : arrow && (nearestTowards(this.plan.blocks, current, arrow) ?? current);
+    if (to) {
+      if ('rows' in to) blocks.setCurrent(to);
+      else seats.setCurrent(to);
+      view.include(to);
+      this.draw();
+      (view.showsSeats ? seats : blocks).focus();
+    } else if (isPress && 'rows' in current) this.goTo(current);
+    else if (isPress) this.options.toggle?.(seats.current, this.look(seats.current));
+    else if (e.key === 'Escape' && !view.showsAll) this.showAll();
+    else if (['+', '=', '-'].includes(e.key)) this.zoom(e.key === '-' ? 1 / zoomStep : zoomStep, current);
+    else return false;
+    return true;
   }
 }

@@ -19,18 +19,24 @@ const shapes = [
   (r) => polygon(3, r * 1.25),
   (r) => polygon(5, r * 1.12),
 ];
-export const shapeNames = ['circle', 'square', 'diamond', 'hexagon', 'triangle', 'pentagon'];
-export const shapeOf = (category) => category % shapes.length;
 
 const cross = 'M-3 -2L-2 -3L0 -1L2 -3L3 -2L1 0L3 2L2 3L0 1L-2 3L-3 2L-1 0Z';
 const check = 'M-2.6 0.1L-1.7 -0.8L-0.6 0.400L1.9 -2.100L2.8 -1.2L-0.6 2.2Z';
 
+/** @type {Record<string, string>} cut out of a square */
+const kindSigns = {
+  wheelchair:
+    'M-1.7 -2.8a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0 -1.6 0ZM-1.4 -1.7h1v1.6h2.3l1.4 2.8l-.9 .45l-1.1 -2.25h-2.7Z' +
+    'M-1.9 -.8A2.3 2.3 0 1 0 1.3 2.2L.6 1.8A1.5 1.5 0 1 1 -1.9 .15Z',
+  companion: 'M-.7 -2.6h1.4v1.9h1.9v1.4h-1.9v1.9h-1.4v-1.9h-1.9v-1.4h1.9Z',
+};
+
 /// The path of a seat within a box of 10 by 10 around the origin; drawn with the even-odd rule.
-export function seatPath(look, category) {
-  const shape = shapes[shapeOf(category)];
+export function seatPath(look, category, kind = '') {
+  const shape = shapes[category % shapes.length];
   switch (look) {
     case 'free':
-      return shape(3.9);
+      return kind ? square(4.3) + kindSigns[kind] : shape(3.9);
     case 'chosen':
       return circle(4.7) + check;
     case 'own':
@@ -44,8 +50,12 @@ export function seatPath(look, category) {
   }
 }
 
+/** @type {Record<string, string>} */
+export const kinds = { wheelchair: t`wheelchair space`, companion: t`companion seat` };
+
+/** @type {Record<string, string>} */
 export const looks = {
-  free: t`free`,
+  free: t`available`,
   chosen: t`your choice`,
   own: t`yours`,
   held: t`held by somebody else`,
@@ -53,4 +63,5 @@ export const looks = {
   blocked: t`not on sale`,
 };
 
+/** @type {Record<string, string>} */
 export const lookOf = { AVAILABLE: 'free', HELD: 'held', CONFIRMED: 'sold', BLOCKED: 'blocked' };

@@ -1,91 +1,166 @@
-// What is free, kept up to date: by the event's seat stream, or by looking again every few seconds.
+// The status of every seat and the counts of blocks and areas, kept up to date by a stream or by polling.
 import * as api from './api.js';
+import { sleep } from './dom.js';
+import { Plan, statusCodes } from './seats/plan.js';
 import { follow } from './stream.js';
 
-const lookEvery = 3_000;
+/** @typedef {{id: string, capacity: number, available: number, held: number, confirmed: number, blocked: number}} Counts */
 
-export class Stock {
-  /// `onSeats(ids)`: those seats changed, all of them without ids. `onPlaces()`: counts of blocks or areas changed.
-  constructor(event, { signal, onSeats, onPlaces }) {
-    this.event = event;
-    this.statuses = new Map();
-    this.places = new Map();
-    this.live = false;
-    this.onSeats = onSeats;
-    this.onPlaces = onPlaces;
-    this.signal = signal;
-    this.block = null;
-  }
+const pollEvery = 3_000;
+const statuses = ['AVAILABLE', 'HELD', 'CONFIRMED', 'BLOCKED']; // by code
 
-  /// Resolves once the counts are known.
-  start() {
-    return new Promise((resolve, reject) => {
-      const subject = {
-        stream: api.seatsPath(this.event.id),
-        events: ['seats'],
-        pollEvery: lookEvery,
-        ask: async (how) => {
-          const block = this.block && (await api.block(this.event.id, this.block, how));
-          return { block, availability: await api.availability(this.event.id, how) };
-        },
-        onAnswer: ({ block, availability }) => {
-          this.live = false;
-          for (const seat of block?.seats ?? []) this.statuses.set(seat.id, seat.status);
-          this.take(availability);
-          if (block) this.onSeats();
-          resolve();
-        },
-        onEvent: (_, data, isFirst) => this.hear(data, isFirst),
-        onEnd: reject,
-      };
-      follow(subject, this.signal);
-    });
-  }
+/** @type {Plan | null} the last one that was loaded; the views of a purchase share it */
+let lastPlan = null;
 
-  /// The seats of a block, as they are now.
-  async open(id) {
-    this.block = id;
-    const block = await api.block(this.event.id, id, { signal: this.signal });
-    // The stream is ahead of a cached answer.
-    if (!this.live) for (const seat of block.seats) this.statuses.set(seat.id, seat.status);
-    this.onSeats();
-    return block;
-  }
-
-  status(seat) {
-    return this.statuses.get(seat.id) ?? (this.live ? 'AVAILABLE' : seat.status);
-  }
-
-  take(availability) {
-    for (const place of [...availability.blocks, ...availability.areas]) this.places.set(place.id, place);
-    this.onPlaces();
-  }
-
-  hear(data, fresh) {
-    if (fresh) {
-      // The first event of a connection names every seat that is not free.
-      this.statuses = new Map();
-      this.live = true;
-    }
-    for (const seat of data.seats) this.statuses.set(seat.id, seat.status);
-    for (const place of data.places) this.places.set(place.id, place);
-    if (fresh) this.onSeats();
-    else if (data.seats.length) this.onSeats(data.seats.map((s) => s.id));
-    if (data.places.length) this.onPlaces();
+/**
+ * During an upgrade, a request can reach a node that lacks the route. That counts as no answer, since the next node may have it.
+ * @param {string} path
+ * @param {object} how
+ */
+async function read(path, how) {
+  try {
+    return (await api.call('GET', path, how)).body;
+  } catch (problem) {
+    throw problem instanceof api.Problem && problem.code === 'NOT_FOUND' ? new api.Problem(0) : problem;
   }
 }
 
-/// `n` free seats side by side: the nearest to the front, and there the nearest to the middle. Null if there are none.
-export function together(rows, n, isFree) {
-  for (const row of rows) {
-    let best = null;
-    for (let from = 0; from + n <= row.length; ++from) {
-      const run = row.slice(from, from + n);
-      if (!run.every(isFree)) continue;
-      const off = Math.abs(from + n / 2 - row.length / 2);
-      if (!best || off < best.off) best = { run, off };
-    }
-    if (best) return best.run;
+/**
+ * @param {string} event its id
+ * @param {object} how
+ * @param {string} [tag] of the plan that is wanted; a node that lags behind may answer with another
+ */
+export async function loadPlan(event, how, tag) {
+  if (lastPlan && lastPlan.tag === tag) return lastPlan;
+  const written = await read(`${api.at(event)}/plan${tag ? `?tag=${tag}` : ''}`, { ...how, expect: 'blocks' });
+  return (lastPlan = lastPlan && lastPlan.tag === written.tag ? lastPlan : new Plan(written));
+}
+
+export class Stock {
+  /**
+   * @param {{id: string}} event
+   * @param {object} options
+   * @param {AbortSignal} options.signal
+   * @param {(ids?: string[]) => void} [options.onSeats] these seats changed; without ids, any may have
+   * @param {() => void} [options.onPlaces] the counts of blocks or areas changed
+   */
+  constructor(event, options) {
+    this.event = event;
+    this.options = options;
+    /** @type {Plan | null} null: the event has no seats */
+    this.plan = null;
+    this.codes = new Uint8Array(); // of the seats of `plan`
+    /** The newest state. Its plan may still be loading. */
+    this.latest = { tag: '', codes: this.codes };
+    /** @type {Map<string, Counts>} */
+    this.places = new Map();
+    this.live = false; // by the stream, so never seconds behind
+    /** @type {Set<() => void>} */
+    this.watchers = new Set();
   }
-  return null;
+
+  /** Resolves once the plan and the state are known. */
+  start() {
+    const { id } = this.event;
+    return new Promise((resolve, reject) =>
+      follow(
+        {
+          stream: `${api.at(id)}/plan/stream`,
+          events: ['state', 'changes'],
+          pollEvery,
+          ask: async (how) => {
+            const state = await read(`${api.at(id)}/plan/state`, { ...how, expect: 'places' });
+            const plan = state.statuses ? await loadPlan(id, how, state.plan) : null;
+            if (plan && plan.tag !== state.plan) throw new api.Problem(0);
+            return { state, plan };
+          },
+          onAnswer: ({ state, plan }) => {
+            this.live = false;
+            this.takeState(state, plan);
+            resolve(undefined);
+          },
+          onEvent: (name, data) => {
+            this.live = true;
+            if (name === 'changes') this.takeChanges(data);
+            else this.takeState(data, this.plan);
+          },
+          onEnd: reject,
+        },
+        this.options.signal,
+      ),
+    );
+  }
+
+  /** @param {string} id */
+  seat(id) {
+    return this.plan?.byId.get(id);
+  }
+
+  /** @param {{id: string}} seat */
+  status({ id }) {
+    const seat = this.seat(id);
+    return seat ? statuses[this.codes[seat.index]] : 'BLOCKED';
+  }
+
+  /** @param {number} index of a seat in the plan */
+  isAvailableAt(index) {
+    return this.codes[index] === 0;
+  }
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {() => void} watcher called when seats or the plan changed
+   */
+  watch(signal, watcher) {
+    this.watchers.add(watcher);
+    signal.addEventListener('abort', () => this.watchers.delete(watcher));
+  }
+
+  /**
+   * @param {{plan: string, statuses: string, places: Counts[]}} state
+   * @param {Plan | null} plan
+   */
+  takeState(state, plan) {
+    this.latest = { tag: state.plan, codes: statusCodes(state.statuses) };
+    this.places = new Map(state.places.map((place) => [place.id, place]));
+    if (!state.statuses) this.usePlan(null);
+    else if (plan?.tag === state.plan) this.usePlan(plan);
+    else this.awaitPlan(this.latest).catch(() => {}); // it ends only with the view
+    this.options.onPlaces?.();
+  }
+
+  /** @param {{tag: string}} state */
+  async awaitPlan(state) {
+    const { signal } = this.options;
+    while (this.latest === state) {
+      const plan = await loadPlan(this.event.id, { signal, tries: 1 }, state.tag).catch(() => null);
+      if (this.latest === state && plan?.tag === state.tag) return this.usePlan(plan);
+      await sleep(pollEvery, signal);
+    }
+  }
+
+  /** @param {Plan | null} plan that of the newest state */
+  usePlan(plan) {
+    this.plan = plan;
+    this.codes = this.latest.codes;
+    this.tell();
+  }
+
+  /** @param {{places: Counts[]} & Record<string, any>} changes */
+  takeChanges(changes) {
+    /** @type {number[][]} */
+    const byCode = statuses.map((status) => changes[status.toLowerCase()]);
+    byCode.forEach((indexes, code) => indexes.forEach((index) => (this.latest.codes[index] = code)));
+    for (const place of changes.places) this.places.set(place.id, place);
+    const { plan } = this;
+    const changed = byCode.flat();
+    if (changed.length && plan?.tag === this.latest.tag) this.tell(changed.map((index) => plan.seats[index].id));
+    if (changes.places.length) this.options.onPlaces?.();
+  }
+
+  /** @param {string[]} [ids] */
+  tell(ids) {
+    this.options.onSeats?.(ids);
+    this.watchers.forEach((watcher) => watcher());
+  }
 }

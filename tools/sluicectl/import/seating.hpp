@@ -2,6 +2,7 @@
 #pragma once
 
 #include "codec/document.hpp"
+#include "domain/definition/sale_settings.hpp"
 
 #include <cstdint>
 #include <map>
@@ -17,6 +18,9 @@ struct seating_seat {
   std::string number;
   std::string category; // empty: none
   std::optional<std::pair<std::int32_t, std::int32_t>> at{};
+  domain::seat_kind kind = domain::seat_kind::standard;
+  bool aisle_after = false;
+  std::string off_sale{}; // the name of its group; empty: on sale
 };
 
 struct seating_row {
@@ -35,9 +39,10 @@ struct seating {
   std::vector<std::string> categories;
   std::map<std::string, std::int64_t> prices; // by category, in minor units
   std::vector<seating_zone> zones;            // no zone or row is empty
-  bool has_seat_ids = false;                  // the keys of seats come from the file, not from rows and numbers
-  std::vector<codec::document_error> errors;  // if there are any, the rest must not be used
-  std::vector<std::string> notes;             // decisions that the user should know of
+  std::optional<domain::plan_point> focal_point;
+  bool has_seat_ids = false;                 // the keys of seats come from the file, not from rows and numbers
+  std::vector<codec::document_error> errors; // if there are any, the rest must not be used
+  std::vector<std::string> notes;            // decisions that the user should know of
 };
 
 } // namespace sluice::ctl

@@ -1,0 +1,251 @@
+#include "domain/seating/hall_layout.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <span>
+#include <string_view>
+#include <unordered_map>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::int64_t default_seat_size = 10;
+
+std::int32_t within_hall(std::int64_t value) {
+  return static_cast<std::int32_t>(std::clamp<std::int64_t>(value, -hall_extent, hall_extent));
+}
+
+std::int64_t square_root(std::int64_t value) {
+  std::int64_t root = 0;
+  for (std::int64_t bit = std::int64_t{1} << 30; bit > 0; bit >>= 1)
+    if ((root + bit) * (root + bit) <= value)
+      root += bit;
+  return root;
+}
+
+std::int64_t lower_median(std::vector<std::int64_t> values) {
+  auto middle = values.begin() + static_cast<std::ptrdiff_t>((values.size() - 1) / 2);
+  std::nth_element(values.begin(), middle, values.end());
+  return *middle;
+}
+
+struct bounding_box {
+  std::int64_t left = std::numeric_limits<std::int64_t>::max();
+  std::int64_t right = std::numeric_limits<std::int64_t>::min();
+  std::int64_t front = std::numeric_limits<std::int64_t>::max();
+  std::int64_t back = std::numeric_limits<std::int64_t>::min();
+
+  bool empty() const { return left > right; }
+
+  std::int64_t centre() const { return (left + right) / 2; }
+
+  void add(std::span<const hall_seat> seats) {
+    for (const auto& seat : seats) {
+      left = std::min<std::int64_t>(left, seat.x);
+      right = std::max<std::int64_t>(right, seat.x);
+      front = std::min<std::int64_t>(front, seat.y);
+      back = std::max<std::int64_t>(back, seat.y);
+    }
+  }
+};
+
+struct hall_row {
+  const row_definition* written = nullptr;
+  std::span<hall_seat> seats; // never empty
+
+  bool has_positions() const { return !written->at.empty(); }
+
+  /// From the first seat to the last, in seat sizes, if an aisle is as wide as a seat.
+  std::int64_t span() const {
+    auto aisles = std::count_if(seats.begin() + 1, seats.end(), [](const auto& s) { return s.starts_segment; });
+    return static_cast<std::int64_t>(seats.size()) - 1 + aisles;
+  }
+
+  /// The squared distances between neighbours.
+  std::vector<std::int64_t> gaps() const {
+    std::vector<std::int64_t> all;
+    for (std::size_t i = 1; i < seats.size(); ++i) {
+      std::int64_t dx = seats[i].x - seats[i - 1].x;
+      std::int64_t dy = seats[i].y - seats[i - 1].y;
+      all.push_back(dx * dx + dy * dy);
+    }
+    return all;
+  }
+};
+
+using hall_block = std::vector<hall_row>;
+
+class hall_builder {
+public:
+  explicit hall_builder(const placed_event& placed) {
+    list_seats(placed);
+    measure_seats();
+    bounding_box hall;
+    std::vector<std::vector<const hall_block*>> unplaced(sections_.size());
+    for (std::size_t s = 0; s < sections_.size(); ++s)
+      for (const auto& block : sections_[s]) {
+        if (!complete_positions(block))
+          unplaced[s].push_back(&block);
+        else
+          for (const auto& row : block)
+            hall.add(row.seats);
+      }
+    auto centre = hall.empty() ? 0 : hall.centre();
+    auto front = hall.empty() ? 0 : hall.back + block_gap();
+    for (const auto& blocks : unplaced)
+      front = place_section(blocks, centre, front);
+    hall.add(made_.seats);
+    if (const auto& point = placed.definition.focal_point)
+      made_.focal_point = {within_hall(point->x), within_hall(point->y)};
+    else if (!hall.empty())
+      made_.focal_point = {within_hall(hall.centre()), within_hall(hall.front - block_gap())};
+    made_.seat_size = within_hall(size_);
+  }
+
+  hall_layout take() { return std::move(made_); }
+
+private:
+  std::int64_t row_depth() const { return size_ + size_ / 5; }
+
+  std::int64_t block_gap() const { return 4 * size_; }
+
+  void list_seats(const placed_event& placed) {
+    std::unordered_map<std::string_view, seat_ref> refs; // looked up only
+    for (const auto& block : placed.blocks)
+      for (seat_index s = 0; s < block.seats.size(); ++s)
+        if (!block.seats[s].retired)
+          refs.emplace(block.seats[s].id, seat_ref{block.number, s});
+    std::size_t count = 0;
+    for (const auto& section : placed.definition.sections)
+      for (const auto& block : section.blocks)
+        count += block.seat_count();
+    made_.seats.reserve(count); // the rows point into it
+    for (const auto& section : placed.definition.sections) {
+      auto& blocks = sections_.emplace_back();
+      for (const auto& block : section.blocks) {
+        auto& rows = blocks.emplace_back();
+        for (const auto& row : block.rows) {
+          for (std::size_t i = 0; i < row.seats.size(); ++i) {
+            auto ref = refs.at(row.seats[i].id);
+            hall_seat seat{ref, 0, 0, placed.blocks[ref.block.value - 1].seats[ref.seat].category, row.seats[i].kind};
+            seat.starts_segment = i == 0 || row.seats[i - 1].aisle_after;
+            if (!row.at.empty()) {
+              seat.x = within_hall(row.at.at(2 * i));
+              seat.y = within_hall(row.at.at(2 * i + 1));
+            }
+            made_.seats.push_back(seat);
+          }
+          if (!row.seats.empty())
+            rows.push_back({&row, std::span{made_.seats}.last(row.seats.size())});
+        }
+      }
+    }
+  }
+
+  void measure_seats() {
+    std::vector<std::int64_t> gaps;
+    for (const auto& section : sections_)
+      for (const auto& block : section)
+        for (const auto& row : block)
+          if (row.has_positions())
+            for (auto gap : row.gaps())
+              if (gap > 0)
+                gaps.push_back(gap);
+    if (!gaps.empty())
+      size_ = square_root(lower_median(std::move(gaps)));
+  }
+
+  /// A gap of more than 1.6 times the row's usual one is an aisle.
+  void infer_aisles(const hall_row& row) const {
+    const auto& written = row.written->seats;
+    if (row.seats.size() < 2 ||
+        std::any_of(written.begin(), written.end(), [](const auto& s) { return s.aisle_after; }))
+      return;
+    auto gaps = row.gaps();
+    auto usual = gaps.size() > 1 ? lower_median(gaps) : size_ * size_;
+    for (std::size_t i = 0; i < gaps.size(); ++i)
+      row.seats[i + 1].starts_segment = gaps[i] * 25 > usual * 64;
+  }
+
+  /// Puts rows without positions behind the block's other rows. False: the block has no positions at all.
+  bool complete_positions(const hall_block& block) const {
+    bounding_box box;
+    for (const auto& row : block)
+      if (row.has_positions()) {
+        infer_aisles(row);
+        box.add(row.seats);
+      }
+    if (box.empty())
+      return false;
+    for (const auto& row : block)
+      if (!row.has_positions())
+        place_row(row, box.centre(), box.back += row_depth());
+    return true;
+  }
+
+  void place_row(const hall_row& row, std::int64_t centre, std::int64_t y) const {
+    auto x = centre - row.span() * size_ / 2 - 2 * size_;
+    for (auto& seat : row.seats) {
+      x += seat.starts_segment ? 2 * size_ : size_;
+      seat.x = within_hall(x);
+      seat.y = within_hall(y);
+    }
+  }
+
+  std::int64_t width_of(const hall_block& block) const {
+    std::int64_t span = 0;
+    for (const auto& row : block)
+      span = std::max(span, row.span());
+    return span * size_;
+  }
+
+  /// Puts the blocks side by side, in several lines if one would be much wider than the hall is deep. Returns the front of
+  /// whatever follows.
+  std::int64_t place_section(std::span<const hall_block* const> blocks, std::int64_t centre, std::int64_t front) const {
+    if (blocks.empty())
+      return front;
+    auto width_max =
+        std::max<std::int64_t>(100, square_root(3 * static_cast<std::int64_t>(made_.seats.size()))) * size_;
+    auto lines = static_cast<std::size_t>(line_width(blocks) / width_max + 1);
+    auto each = std::max<std::size_t>((blocks.size() + lines - 1) / lines, 3);
+    for (; !blocks.empty(); blocks = blocks.subspan(std::min(each, blocks.size())))
+      front = place_line(blocks.first(std::min(each, blocks.size())), centre, front);
+    return front;
+  }
+
+  std::int64_t line_width(std::span<const hall_block* const> blocks) const {
+    auto width = -block_gap();
+    for (const auto* block : blocks)
+      width += width_of(*block) + block_gap();
+    return width;
+  }
+
+  std::int64_t place_line(std::span<const hall_block* const> blocks, std::int64_t centre, std::int64_t front) const {
+    auto left = centre - line_width(blocks) / 2;
+    auto back = front;
+    for (const auto* block : blocks) {
+      auto width = width_of(*block);
+      auto y = front;
+      for (const auto& row : *block) {
+        place_row(row, left + width / 2, y);
+        back = std::max(back, y);
+        y += row_depth();
+      }
+      left += width + block_gap();
+    }
+    return back + block_gap();
+  }
+
+  hall_layout made_;
+  std::vector<std::vector<hall_block>> sections_;
+  std::int64_t size_ = default_seat_size;
+};
+
+} // namespace
+
+hall_layout lay_out(const placed_event& placed) {
+  return hall_builder{placed}.take();
+}
+
+} // namespace sluice::domain

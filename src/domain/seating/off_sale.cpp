@@ -1,0 +1,83 @@
+#include "domain/seating/off_sale.hpp"
+
+#include "core/planted.hpp"
+#include "domain/definition/lookups.hpp"
+
+#include <set>
+#include <string_view>
+
+namespace sluice::domain {
+
+namespace {
+
+using seat_id_set = std::set<std::string_view>;
+
+/// The seats that the file lists in this group, counted from 1, or with 0 in any group.
+seat_id_set listed_off_sale(const event_definition& definition, std::uint32_t group = 0) {
+  seat_id_set ids;
+  for (const auto& section : definition.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats)
+          if (seat.off_sale != 0 && (group == 0 || seat.off_sale == group))
+            ids.insert(seat.id);
+  return ids;
+}
+
+seat_id_set now_off_sale(const placed_event* placed) {
+  seat_id_set ids;
+  if (placed != nullptr)
+    for (const auto& block : placed->blocks)
+      for (const auto& seat : block.seats)
+        if (seat.off_sale && !seat.retired)
+          ids.insert(seat.id);
+  return ids;
+}
+
+} // namespace
+
+void place_off_sale(const placed_event* before, placed_event& made) {
+  auto listed = listed_off_sale(made.definition);
+  auto were_listed = before != nullptr ? listed_off_sale(before->definition) : seat_id_set{};
+  auto were_off_sale = now_off_sale(before);
+  for (auto& block : made.blocks)
+    for (auto& seat : block.seats) {
+      bool is_listed = listed.contains(seat.id);
+      bool follows_file = is_listed != were_listed.contains(seat.id) || is_planted(planted::file_withholds_again);
+      seat.off_sale = !seat.retired && (follows_file ? is_listed : were_off_sale.contains(seat.id));
+    }
+}
+
+result<std::vector<seat_ref>> seats_named_by(const placed_event& placed, const set_off_sale& command) {
+  seat_id_set ids;
+  if (!command.group.empty()) {
+    const auto& groups = placed.definition.off_sale;
+    const auto* group = find_by_id(groups, command.group);
+    if (group == nullptr)
+      return error{errc::bad_value, "the event file has no offSale group '" + command.group + "'"};
+    ids = listed_off_sale(placed.definition, static_cast<std::uint32_t>(group - groups.data()) + 1);
+  }
+  ids.insert(command.seats.begin(), command.seats.end());
+  std::vector<seat_ref> seats;
+  for (const auto& block : placed.blocks)
+    for (seat_index s = 0; s < block.seats.size(); ++s)
+      if (!block.seats[s].retired && ids.erase(block.seats[s].id) == 1)
+        seats.push_back({block.number, s});
+  if (!ids.empty())
+    return error{errc::seat_unknown, "the event has no seat '" + std::string{*ids.begin()} + "'"};
+  return seats;
+}
+
+std::vector<off_sale_changed> off_sale_changes(const placed_event* before, const placed_event& after,
+                                               const std::string& by) {
+  auto were_off_sale = now_off_sale(before);
+  std::vector<off_sale_changed> records{{true, {}, by}, {false, {}, by}};
+  for (const auto& block : after.blocks)
+    for (const auto& seat : block.seats)
+      if (!seat.retired && seat.off_sale != were_off_sale.contains(seat.id))
+        records[seat.off_sale ? 0 : 1].seats.push_back(seat.id);
+  std::erase_if(records, [](const auto& record) { return record.seats.empty(); });
+  return records;
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,238 @@
+#include "views/hall_view.hpp"
+
+#include "core/assert.hpp"
+#include "core/hash.hpp"
+#include "core/text_id.hpp"
+#include "domain/seating/hall_layout.hpp"
+#include "views/views.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include <zlib.h>
+
+namespace sluice::http {
+
+namespace {
+
+constexpr std::string_view seat_code_words[] = {"available", "held", "confirmed", "blocked"};
+constexpr std::uint8_t blocked_code = 3;
+
+std::uint8_t seat_code_of(domain::seat_status status) {
+  switch (status) {
+  case domain::seat_status::available:
+    return 0;
+  case domain::seat_status::held:
+  case domain::seat_status::pinned:
+    return 1;
+  case domain::seat_status::confirmed:
+    return 2;
+  case domain::seat_status::blocked:
+    break;
+  }
+  return blocked_code;
+}
+
+std::string gzipped(std::string_view text) {
+  constexpr int gzip_window = 15 + 16;
+  constexpr int memory_level = 8;
+  z_stream z{};
+  int status = deflateInit2(&z, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzip_window, memory_level, Z_DEFAULT_STRATEGY);
+  SLUICE_ASSERT(status == Z_OK, "zlib has no memory");
+  std::string out(deflateBound(&z, text.size()), '\0');
+  z.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
+  z.avail_in = static_cast<uInt>(text.size());
+  z.next_out = reinterpret_cast<Bytef*>(out.data());
+  z.avail_out = static_cast<uInt>(out.size());
+  status = deflate(&z, Z_FINISH);
+  out.resize(z.total_out);
+  deflateEnd(&z);
+  SLUICE_ASSERT(status == Z_STREAM_END, "zlib needed more than its bound");
+  out.shrink_to_fit();
+  return out;
+}
+
+template <class Text>
+void write_seat_texts(codec::json_writer& w, std::string_view name, const domain::row_definition& row, Text text_of) {
+  w.key(name).begin_array();
+  for (const auto& seat : row.seats)
+    w.string(text_of(seat));
+  w.end_array();
+}
+
+void write_seat_ids(codec::json_writer& w, const domain::row_definition& row) {
+  const auto& first = row.seats.front();
+  auto prefix = first.id.substr(0, first.id.size() - std::min(first.id.size(), first.number.size()));
+  if (std::all_of(row.seats.begin(), row.seats.end(), [&](const auto& s) { return s.id == prefix + s.number; }))
+    w.field("idPrefix", prefix);
+  else
+    write_seat_texts(w, "ids", row, [](const auto& s) -> std::string_view { return s.id; });
+}
+
+void write_seats_of_kind(codec::json_writer& w, const domain::row_definition& row, domain::seat_kind kind) {
+  if (std::none_of(row.seats.begin(), row.seats.end(), [kind](const auto& s) { return s.kind == kind; }))
+    return;
+  w.key(domain::seat_kind_words[static_cast<std::size_t>(kind)]).begin_array();
+  for (std::size_t i = 0; i < row.seats.size(); ++i)
+    if (row.seats[i].kind == kind)
+      w.number(i);
+  w.end_array();
+}
+
+/// Positions are differences from the seat before, which repeat and so compress well.
+void write_plan_row(codec::json_writer& w, const domain::event_definition& d, const domain::row_definition& row,
+                    std::span<const domain::hall_seat> seats) {
+  w.begin_object().field("id", row.id);
+  write_seat_texts(w, "numbers", row, [](const auto& s) -> std::string_view { return s.number; });
+  write_seat_ids(w, row);
+  auto category = row.seats.front().category;
+  if (std::all_of(row.seats.begin(), row.seats.end(), [&](const auto& s) { return s.category == category; }))
+    w.field("category", d.categories[category].id);
+  else
+    write_seat_texts(w, "categories", row,
+                     [&](const auto& s) -> std::string_view { return d.categories[s.category].id; });
+  w.key("steps").begin_array();
+  domain::plan_point before;
+  for (const auto& seat : seats) {
+    w.integer(seat.x - before.x).integer(seat.y - before.y);
+    before = {seat.x, seat.y};
+  }
+  w.end_array();
+  write_seats_of_kind(w, row, domain::seat_kind::wheelchair);
+  write_seats_of_kind(w, row, domain::seat_kind::companion);
+  w.end_object();
+}
+
+} // namespace
+
+hall_view::hall_view(const domain::placed_event& placed) {
+  auto layout = domain::lay_out(placed);
+  seats.reserve(layout.seats.size());
+  for (const auto& seat : layout.seats)
+    seats.push_back(seat.ref);
+  std::string rest;
+  codec::json_writer w{rest};
+  w.begin_object().field("seatSize", layout.seat_size).field("seats", seats.size());
+  w.key("focalPoint").begin_array().integer(layout.focal_point.x).integer(layout.focal_point.y).end_array();
+  w.key("blocks").begin_array();
+  std::span<const domain::hall_seat> unwritten{layout.seats};
+  for (const auto& section : placed.definition.sections)
+    for (const auto& block : section.blocks) {
+      w.begin_object().field("id", block.id).field("name", label_of(block)).field("section", section.id);
+      w.key("rows").begin_array();
+      for (const auto& row : block.rows)
+        if (!row.seats.empty()) {
+          write_plan_row(w, placed.definition, row, unwritten.first(row.seats.size()));
+          unwritten = unwritten.subspan(row.seats.size());
+        }
+      w.end_array().end_object();
+    }
+  w.end_array().end_object();
+  tag = std::to_string(hash_of(rest));
+  json = R"({"tag":")" + tag + "\"," + rest.substr(1);
+  gzip = gzipped(json);
+}
+
+hall_state::hall_state(const event_view& event, std::shared_ptr<const plan_view> plan) : plan_{std::move(plan)} {
+  const auto& blocks = plan_->placed().blocks;
+  std::vector<std::vector<domain::seat_status>> statuses(blocks.size());
+  counts_.resize(blocks.size());
+  for (std::size_t i = 0; i < blocks.size(); ++i)
+    event.with_block(blocks[i].number, [&](const block_view& b) {
+      version_ = std::max(version_, b.version);
+      counts_[i] = plan_->listed(blocks[i].number, b.counts);
+      statuses[i] = b.seats;
+    });
+  const auto& seats = plan_->hall().seats;
+  codes_.reserve(seats.size());
+  for (auto seat : seats) {
+    const auto& of_block = statuses[seat.block.value - 1];
+    codes_.push_back(seat.seat < of_block.size() ? seat_code_of(of_block[seat.seat]) : blocked_code);
+  }
+}
+
+std::string hall_state::json() const {
+  std::vector<std::uint8_t> packed((codes_.size() + 3) / 4);
+  for (std::size_t i = 0; i < codes_.size(); ++i)
+    packed[i / 4] |= static_cast<std::uint8_t>(codes_[i] << (6 - i % 4 * 2));
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("plan", plan_->hall().tag).field("version", version_).field("statuses", hex(packed));
+  write_places(w, nullptr);
+  w.end_object();
+  return text;
+}
+
+std::string hall_state::changes_since(const hall_state& before) const {
+  std::vector<std::size_t> changed[std::size(seat_code_words)];
+  for (std::size_t i = 0; i < codes_.size(); ++i)
+    if (codes_[i] != before.codes_[i])
+      changed[codes_[i]].push_back(i);
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("version", version_);
+  bool has_news = write_places(w, &before);
+  for (std::size_t code = 0; code < std::size(changed); ++code) {
+    w.key(seat_code_words[code]).begin_array();
+    for (auto seat : changed[code])
+      w.number(seat);
+    w.end_array();
+    has_news = has_news || !changed[code].empty();
+  }
+  w.end_object();
+  return has_news ? text : std::string{};
+}
+
+bool hall_state::write_places(codec::json_writer& w, const hall_state* before) const {
+  const auto& blocks = plan_->placed().blocks;
+  bool wrote_any = false;
+  w.key("places").begin_array();
+  for (std::size_t i = 0; i < blocks.size(); ++i) {
+    if (blocks[i].retired || (before != nullptr && before->counts_[i] == counts_[i]))
+      continue;
+    w.begin_object().field("id", blocks[i].id);
+    write_counts(w, counts_[i]);
+    w.end_object();
+    wrote_any = true;
+  }
+  w.end_array();
+  return wrote_any;
+}
+
+std::string off_sale_json(const event_view& event, const plan_view& plan) {
+  const auto& d = plan.definition();
+  std::vector<std::uint32_t> listed(d.off_sale.size());
+  std::vector<std::uint32_t> off_sale(d.off_sale.size());
+  std::string text;
+  codec::json_writer w{text};
+  auto write_seat = [&](const domain::seat_definition& seat) {
+    auto [block, index] = plan.find_seat(seat.id).value();
+    bool is_off_sale = plan.block(block).seats[index].off_sale;
+    if (!is_off_sale && seat.off_sale == 0)
+      return;
+    auto status = domain::seat_status::blocked;
+    event.with_block(block, [&, i = index](const block_view& b) { status = i < b.seats.size() ? b.seats[i] : status; });
+    w.begin_object().field("id", seat.id).field("block", plan.block(block).id);
+    w.field("offSale", is_off_sale).field("status", word_of(status));
+    if (seat.off_sale != 0 && seat.off_sale <= listed.size()) {
+      w.field("group", d.off_sale[seat.off_sale - 1].id);
+      ++listed[seat.off_sale - 1];
+      off_sale[seat.off_sale - 1] += is_off_sale ? 1 : 0;
+    }
+    w.end_object();
+  };
+  w.begin_object().key("seats").begin_array();
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        std::for_each(row.seats.begin(), row.seats.end(), write_seat);
+  w.end_array().key("groups").begin_array();
+  for (std::size_t g = 0; g < d.off_sale.size(); ++g) {
+    w.begin_object().field("id", d.off_sale[g].id).field("name", d.off_sale[g].name);
+    w.field("seats", listed[g]).field("offSale", off_sale[g]).end_object();
+  }
+  w.end_array().end_object();
+  return text;
+}
+
+} // namespace sluice::http

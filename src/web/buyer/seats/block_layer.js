@@ -1,0 +1,133 @@
+// The blocks of the hall, where they stand, with their price and how many seats are available.
+import { el, setText, svg } from '../dom.js';
+import { count, t } from '../format.js';
+import { seatSize } from './geometry.js';
+import { outlineOf } from './plan.js';
+
+/**
+ * @typedef {import('./plan.js').Block} Block
+ * @typedef {import('./plan.js').Plan} Plan
+ * @typedef {import('./viewport.js').Viewport} Viewport
+ * @typedef {{available: number, price: string, colour: number}} Offer `price` is empty if nothing is available
+ */
+
+const textPixels = { least: 10, most: 15 };
+const lineHeight = 1.25;
+
+/** In ems. Hangul and other wide scripts take a whole one for each letter. */
+const widthOf = (/** @type {string} */ text) => [...text].reduce((sum, c) => sum + (c > '\u1100' && c !== '€' ? 1 : 0.58), 0);
+
+/** @param {Plan} plan */
+export function frontMark({ front }) {
+  if (!front) return null;
+  return svg(
+    'g',
+    { class: 'front-mark', transform: `translate(${front.x} ${front.y})`, 'aria-hidden': 'true' },
+    svg('text', { text: t`Front` }),
+  );
+}
+
+export class BlockLayer {
+  /**
+   * @param {Plan} plan
+   * @param {(block: Block) => Offer} offerOf
+   */
+  constructor(plan, offerOf) {
+    this.offerOf = offerOf;
+    this.drawn = new Map(
+      plan.blocks.map((block) => {
+        const shape = svg('path', { d: outlineOf(block), 'data-block': block.id, role: 'button', tabindex: -1 });
+        const label = svg('text', {}, [0, 1, 2].map(() => svg('tspan', { x: block.x })));
+        return [block, { shape, label, option: el('option', { value: block.id }), lines: [block.name] }];
+      }),
+    );
+    const all = [...this.drawn.values()];
+    this.shapes = svg('g', { class: 'blocks' }, all.map((one) => one.shape));
+    this.labels = svg('g', { class: 'block-labels', 'aria-hidden': 'true' }, all.map((one) => one.label));
+    this.options = all.map((one) => one.option);
+    this.current = plan.blocks[0];
+    this.scale = 0; // that the labels were laid out for
+  }
+
+  /** @param {Block} block */
+  describe(block) {
+    return this.drawn.get(block).lines.join(' · ');
+  }
+
+  /** Shows the present counts and prices. */
+  paint() {
+    for (const [block, one] of this.drawn) {
+      const { available, price, colour } = this.offerOf(block);
+      const lines = available ? [block.name, price, t`${count(available)} available`] : [block.name, t`Sold out`];
+      if (lines.join() === one.lines.join()) continue;
+      one.lines = lines;
+      one.shape.setAttribute('aria-label', lines.join(', '));
+      one.shape.setAttribute('class', available ? `block c${colour % 6}` : 'block full');
+      one.shape.style.setProperty('--share', (available / block.seats.length).toFixed(2));
+      one.label.setAttribute('class', available ? '' : 'full');
+      this.scale = 0;
+    }
+  }
+
+  paintOptions() {
+    for (const [block, one] of this.drawn) setText(one.option, this.describe(block));
+  }
+
+  /** @param {Block} block becomes the blocks' one tab stop */
+  setCurrent(block, isReachable = true) {
+    this.drawn.get(this.current).shape.setAttribute('tabindex', -1);
+    this.current = block;
+    this.drawn.get(block).shape.setAttribute('tabindex', isReachable ? 0 : -1);
+  }
+
+  focus() {
+    this.drawn.get(this.current).shape.focus({ preventScroll: true });
+  }
+
+  /** @param {Viewport} view */
+  draw(view) {
+    this.shapes.setAttribute('aria-hidden', String(view.showsSeats));
+    this.setCurrent(this.current, !view.showsSeats);
+    if (this.scale === view.scale) return;
+    this.scale = view.scale;
+    for (const [block, one] of this.drawn) {
+      const [shown, size] = view.showsSeats ? this.heading(block) : this.fitting(block, one.lines);
+      const top = view.showsSeats ? block.box.top - 1.4 * seatSize : block.y - (((shown.length - 1) / 2) * lineHeight * size) / view.scale;
+      one.label.setAttribute('font-size', size / view.scale);
+      [...one.label.children].forEach((span, i) => {
+        setText(span, shown[i] ?? '');
+        span.setAttribute('y', top + (i * lineHeight * size) / view.scale);
+      });
+    }
+  }
+
+  /**
+   * One line above the block's seats, and its size in pixels.
+   * @param {Block} block
+   * @returns {[string[], number]}
+   */
+  heading(block) {
+    const size = 12;
+    const whole = this.describe(block);
+    const fits = widthOf(whole) * size <= (block.box.right - block.box.left + 4 * seatSize) * this.scale;
+    return [[fits ? whole : block.name], size];
+  }
+
+  /**
+   * As many of the lines as fit into the block, and their size in pixels.
+   * @param {Block} block
+   * @param {string[]} lines
+   * @returns {[string[], number]}
+   */
+  fitting({ box }, lines) {
+    const [width, height] = [box.right - box.left, box.bottom - box.top].map((units) => (units + seatSize) * this.scale);
+    for (let n = lines.length; n > 0; --n) {
+      const shown = lines.slice(0, n);
+      const size = Math.min(textPixels.most, height / (n * lineHeight), ...shown.map((line) => width / widthOf(line)));
+      if (size >= textPixels.least) return [shown, size];
+    }
+    const letters = [...lines[0]];
+    while (letters.length && widthOf(`${letters.join('')}…`) * textPixels.least > width) letters.pop();
+    return [letters.length && height >= textPixels.least ? [`${letters.join('')}…`] : [], textPixels.least];
+  }
+}

@@ -1,0 +1,97 @@
+// inprocess best: the time that choosing the best available seats takes, without a node around it.
+#include "domain/placement.hpp"
+#include "domain/seating/seat_finder.hpp"
+#include "sluice-bench/report.hpp"
+#include "sluice-bench/scenarios.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <chrono>
+#include <random>
+
+namespace sluice::bench {
+
+namespace {
+
+struct best_options {
+  std::uint32_t seats = 20'000;
+  std::string json_file;
+};
+
+constexpr std::uint32_t arena_row_seats = 25;
+constexpr std::uint32_t arena_block_rows = 20;
+
+/// Blocks of 20 rows of 25 seats. Each block's last row begins with a wheelchair space and a companion seat.
+domain::placed_event arena_of(std::uint32_t seats) {
+  domain::event_definition d;
+  d.categories = {{"all", "All", 5'000}};
+  auto& blocks = d.sections.emplace_back().blocks;
+  for (std::uint32_t i = 0; i < seats; ++i) {
+    if (i % (arena_row_seats * arena_block_rows) == 0)
+      blocks.emplace_back().id = "B" + std::to_string(i);
+    auto& rows = blocks.back().rows;
+    if (i % arena_row_seats == 0)
+      rows.emplace_back().id = std::to_string(i / arena_row_seats);
+    auto& seat = rows.back().seats.emplace_back();
+    seat.id = seat.number = std::to_string(i);
+    if (rows.size() == arena_block_rows && i % arena_row_seats < 2)
+      seat.kind = i % arena_row_seats == 0 ? domain::seat_kind::wheelchair : domain::seat_kind::companion;
+  }
+  return *domain::place(event_number{1}, nullptr, {}, d, nullptr, false);
+}
+
+template <class Work>
+double median_microseconds(int times, Work work) {
+  std::vector<double> taken;
+  for (int i = 0; i < times; ++i) {
+    auto began = std::chrono::steady_clock::now();
+    work();
+    taken.push_back(std::chrono::duration<double, std::micro>(std::chrono::steady_clock::now() - began).count());
+  }
+  return median(std::move(taken));
+}
+
+int measure_best(const best_options& o) {
+  report r{"inprocess best", o.json_file};
+  auto placed = arena_of(o.seats);
+  auto layout = domain::lay_out(placed);
+  domain::seat_finder finder{layout};
+  auto sell = [&](auto is_sold) {
+    for (std::size_t i = 0; i < layout.seats.size(); ++i)
+      finder.set_free(layout.seats[i].ref, !is_sold(i));
+  };
+  auto measure = [&](const std::string& name, const domain::seat_request& request, errc expected) {
+    auto why = errc::ok;
+    r.add(name + "Microseconds", median_microseconds(201, [&] { why = finder.find(request).why; }), "us");
+    if (why != expected)
+      r.set_failed(name + " ended with " + std::string{code_of(why)});
+  };
+  sell([&](std::size_t i) { return i < layout.seats.size() / 2; });
+  measure("frontHalfSoldPair", {2}, errc::ok);
+  std::mt19937 random{1}; // every run measures the same hall
+  sell([&](std::size_t) { return random() % 2 == 0; });
+  measure("randomHalfSoldPair", {2}, errc::ok);
+  measure("randomHalfSoldSix", {6}, errc::ok);
+  measure("randomHalfSoldWheelchair", {2, 1, true}, errc::ok);
+  measure("randomHalfSoldTwentySplit", {20, 0, true}, errc::ok);
+  sell([&](std::size_t i) { return i % 4 == 0 || (i % 4 == 2 && random() % 2 == 0) || random() % 5 == 0; });
+  measure("irregularNothingFits", {4}, errc::no_adjacent_seats);
+  sell([](std::size_t i) { return i % 2 == 0; });
+  measure("alternateSoldNothingFits", {2}, errc::no_adjacent_seats);
+  measure("alternateSoldEightSplit", {8, 0, true}, errc::ok);
+  r.add("indexMicroseconds", median_microseconds(9, [&] { finder = domain::seat_finder{domain::lay_out(placed)}; }),
+        "us");
+  return r.finish();
+}
+
+} // namespace
+
+void add_best(CLI::App& in_process, chosen_run& chosen) {
+  auto* s = in_process.add_subcommand("best", "median time to choose the best available seats in a half-sold hall");
+  auto o = std::make_shared<best_options>();
+  s->add_option("--seats", o->seats, "in the hall")->capture_default_str()->check(CLI::Range(5'000u, 200'000u));
+  s->add_option("--json", o->json_file, "write all figures to this file as JSON; - for standard output");
+  s->callback([o, &chosen] { chosen = [o] { return measure_best(*o); }; });
+}
+
+} // namespace sluice::bench
