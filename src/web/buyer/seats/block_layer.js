@@ -11,7 +11,7 @@ import { outlineOf } from './plan.js';
  * @typedef {{available: number, price: string, colour: number}} Offer `price` is empty if nothing is available
  */
 
-const textPixels = { least: 10, most: 15 };
+const textPixels = { least: 10, most: 14 };
 const lineHeight = 1.25;
 
 /** In ems. Hangul and other wide scripts take a whole one for each letter. */
@@ -119,8 +119,10 @@ export class BlockLayer {
    * @param {string[]} lines
    * @returns {[string[], number]}
    */
-  fitting({ box }, lines) {
-    const [width, height] = [box.right - box.left, box.bottom - box.top].map((units) => (units + seatSize) * this.scale);
+  fitting({ box, seats }, lines) {
+    const sides = [box.right - box.left + seatSize, box.bottom - box.top + seatSize];
+    const filled = Math.min(1, (seats.length * 1.3 * seatSize ** 2) / (sides[0] * sides[1])); // less for a slanted or curved block
+    const [width, height] = sides.map((units) => units * this.scale * Math.sqrt(filled));
     for (let n = lines.length; n > 0; --n) {
       const shown = lines.slice(0, n);
       const size = Math.min(textPixels.most, height / (n * lineHeight), ...shown.map((line) => width / widthOf(line)));

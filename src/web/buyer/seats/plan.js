@@ -1,5 +1,5 @@
 // The hall's plan, decoded from `GET …/plan`. It does not change; a changed event file gives a new one.
-import { boxOf, centreOf, contains, distance, grown, hull, padded, pointText, seatSize } from './geometry.js';
+import { boxOf, centreOf, contains, distance, grown, hull, nearest, padded, pointText, seatSize } from './geometry.js';
 
 /**
  * @typedef {import('./geometry.js').Box} Box
@@ -20,6 +20,17 @@ import { boxOf, centreOf, contains, distance, grown, hull, padded, pointText, se
  * @typedef {{id: string, name: string, section: string, rows: Row[], seats: Seat[], box: Box, x: number, y: number}} Block
  */
 
+/**
+ * The centre of a block's box, or if the block curves away from that, a seat of its middle row.
+ * @param {Block} block
+ * @returns {Point}
+ */
+function middleOf({ box, rows }) {
+  const centre = centreOf(box);
+  const seat = nearest(rows[rows.length >> 1].seats, centre);
+  return seat && distance(seat, centre) > 1.5 * seatSize ? { x: seat.x, y: seat.y } : centre;
+}
+
 export class Plan {
   /** @param {any} written */
   constructor(written) {
@@ -38,10 +49,13 @@ export class Plan {
     this.hasWheelchair = this.kinds.has('wheelchair');
     const focal = { x: written.focalPoint[0] * this.unit, y: written.focalPoint[1] * this.unit };
     const seated = boxOf(this.seats);
-    const isNear = contains(grown(seated, Math.max(seated.right - seated.left, 10 * seatSize) / 2), focal);
+    const extent = Math.max(seated.right - seated.left, seated.bottom - seated.top, 10 * seatSize);
+    const margin = Math.max(2 * seatSize, extent / 36); // room for a line of text when the whole hall is shown
+    const isNear = contains(grown(seated, extent / 2), focal);
+    const isStage = isNear && !this.seats.some((seat) => distance(seat, focal) < 2.5 * seatSize);
     /** Where the front is marked. A focal point among the seats, or far from them, is no stage. */
-    this.front = isNear && !this.seats.some((seat) => distance(seat, focal) < 2.5 * seatSize) ? focal : null;
-    this.box = grown(boxOf(this.front ? [this.front, ...this.seats] : this.seats), 2 * seatSize);
+    this.front = isStage ? { x: focal.x, y: focal.y < seated.top ? Math.min(focal.y, seated.top - 1.5 * margin) : focal.y } : null;
+    this.box = grown(boxOf(this.front ? [this.front, ...this.seats] : this.seats), margin);
   }
 
   /**
@@ -54,7 +68,7 @@ export class Plan {
     block.rows = written.rows.map((/** @type {any} */ row) => this.readRow(row, block));
     block.seats = this.seats.slice(first);
     block.box = boxOf(block.seats);
-    return Object.assign(block, centreOf(block.box));
+    return Object.assign(block, middleOf(block));
   }
 
   /**
