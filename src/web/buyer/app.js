@@ -21,7 +21,7 @@ import { arriveFromGate, noteWayBack } from './way_back.js';
 const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
 const steps = [
   ['line', t`Line`],
-  ['seats', t`Selection`],
+  ['seats', t`Choose`],
   ['checkout', t`Payment`],
   ['receipt', t`Done`],
 ];

@@ -3,7 +3,7 @@ import { el } from '../dom.js';
 import { priceRange, t } from '../format.js';
 import { byId, isFree, pricesIn } from '../items.js';
 import { isEligible, typesFor } from './catalogue.js';
-import { labelled, numbers, select, ticked } from './fields.js';
+import { labelled, numbers, select, setOptions, ticked } from './fields.js';
 
 const quantityMax = 20;
 
@@ -15,7 +15,7 @@ const quantityMax = 20;
 export function bestSeats(selection, hall) {
   const { event, choice } = selection;
   const fields = el('div', { class: 'fields' });
-  const wishes = el('div', { class: 'fields' });
+  const wishes = el('div', { class: 'fields wishes' });
   const heading = el('h2', { id: 'best-seats', text: t`Best seats` });
   const node = el('section', { class: 'best', 'aria-labelledby': 'best-seats' }, heading, fields, wishes);
   let built = '';
@@ -68,8 +68,8 @@ export function bestSeats(selection, hall) {
       built = offer;
       const total = choice.bestCount();
       for (const field of fields.querySelectorAll('select')) field.value = String(choice.best.counts[field.dataset.type] ?? 0);
-      category.replaceChildren(...select([['', t`Any category`], ...allCategories().map(option)], choice.best.category).children);
-      wheelchair.replaceChildren(...select(numbers(0, total), Math.min(choice.best.wheelchair ?? 0, total)).children);
+      setOptions(category, [['', t`Any category`], ...allCategories().map(option)], choice.best.category);
+      setOptions(wheelchair, numbers(0, total), Math.min(choice.best.wheelchair ?? 0, total));
       split.checked = Boolean(choice.best.allowSplit);
       categoryField.hidden = allCategories().length < 2;
       wheelchairField.hidden = !hall.hasWheelchair;

@@ -16,14 +16,27 @@ export const labelled = (text, control) => el('label', { class: 'field' }, el('s
 export const ticked = (text, box) => el('label', { class: 'tick' }, box, el('span', { text }));
 
 /**
+ * @param {HTMLSelectElement} node
  * @param {[string | number, string][]} options values with their texts
+ * @param {string | number | undefined} value the first option if there is no such value
+ */
+export function setOptions(node, options, value) {
+  // A phone closes a list that is replaced while it is open.
+  const isSame = options.length === node.length && options.every(([, text], i) => node.options[i].textContent === text);
+  if (!isSame) node.replaceChildren(...options.map(([one, text]) => el('option', { value: one, text })));
+  node.selectedIndex = Math.max(0, options.findIndex(([one]) => String(one) === String(value)));
+}
+
+/**
+ * @param {[string | number, string][]} options
  * @param {string | number | undefined} value
  * @param {(value: string) => void} [onChange]
  * @param {object} [props]
  * @returns {HTMLSelectElement}
  */
 export function select(options, value, onChange, props) {
-  const node = el('select', props, options.map(([one, text]) => el('option', { value: one, text, selected: String(one) === String(value ?? '') })));
+  const node = el('select', props);
+  setOptions(node, options, value);
   node.addEventListener('change', () => onChange?.(node.value));
   return node;
 }

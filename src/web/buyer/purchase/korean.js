@@ -237,7 +237,7 @@ export const korean = {
   'Your selection is saved for your turn. Nothing is reserved until then.': '담아 둔 항목은 차례가 되면 그대로 불러옵니다. 그 전에는 확보되지 않습니다.',
   'Your tickets are sent to this address.': '티켓을 이 주소로 보내 드립니다.',
   'Your timetable': '내 시간표',
-  'Your visit ends in': '좌석 선택 남은 시간',
+  'Your visit ends in': '남은 선택 시간',
   'fails once, then is accepted': '한 번 실패한 뒤 승인됨',
   'gets a server error and is not charged': '서버 오류, 결제되지 않음',
   'gets no answer and is not charged': '응답이 없고 결제되지 않음',

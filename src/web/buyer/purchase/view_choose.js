@@ -34,7 +34,7 @@ export async function mount(root, { id, signal, go, title }) {
   const visit = timer(t`Your visit ends in`, signal, () => gone({ code: 'NOT_ADMITTED' }));
   const booksAtOnce = isFree(event) && !event.contact; // there is nothing left to ask
   let sending = false;
-  const action = button(booksAtOnce ? t`Book now` : isFree(event) ? t`Continue` : t`Continue to payment`, () => chooser.isSettled() && hold(chooser.choice.body()), { class: 'main' });
+  const action = button(booksAtOnce ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(chooser.choice.body()), { class: 'main' });
   const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) });
 
   /** @param {object | null} body */
