@@ -2,6 +2,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "actors/log_guard.hpp"
+#include "actors/request_scope.hpp"
 #include "cluster/partition/wire.hpp"
 #include "codec/message.hpp"
 #include "codec/reply.hpp"
@@ -105,6 +106,8 @@ void cluster_router::propose(partition_id to, std::vector<partition::proposal> b
     out.set_partition(to.value);
     for (const auto& p : batch)
       partition::encode(p, *out.add_commands());
+    for (const auto& id : request_scope::ids())
+      out.add_request_ids(id);
     sent = send(leader, item.SerializeAsString());
   }
   if (sent)
@@ -127,6 +130,8 @@ void cluster_router::ask(partition_id to, std::vector<partition::query> batch) {
       encode_origin(q.from, *question.mutable_origin());
       question.set_question(q.body);
     }
+    for (const auto& id : request_scope::ids())
+      out.add_request_ids(id);
     sent = send(leader, item.SerializeAsString());
   }
   if (sent)
@@ -178,6 +183,8 @@ bool cluster_router::take(node_id from, const proto::ForwardedCommands& in) {
   partition_id to{in.partition()};
   if (to.value >= ways_.size())
     return false;
+  for (const auto& id : in.request_ids())
+    log_forwarded_request(id, from, "kind=command partition=" + std::to_string(to.value));
   std::vector<partition::proposal> batch;
   std::vector<partition::refusal_out> refusals;
   bool is_here = static_cast<bool>(local_.handle_of(to));
@@ -223,6 +230,8 @@ bool cluster_router::take(node_id from, const proto::ForwardedQuestions& in) {
   partition_id to{in.partition()};
   if (to.value >= ways_.size())
     return false;
+  for (const auto& id : in.request_ids())
+    log_forwarded_request(id, from, "kind=query partition=" + std::to_string(to.value));
   std::vector<partition::query> batch;
   std::vector<partition::refusal_out> refusals;
   bool is_here = static_cast<bool>(local_.handle_of(to));

@@ -3,6 +3,7 @@
 #include "actors/entity_shell.hpp"
 #include "actors/log_guard.hpp"
 #include "actors/partition.hpp"
+#include "actors/request_scope.hpp"
 #include "actors/slot_source.hpp"
 #include "cluster/link/frame.hpp"
 #include "cluster/wire.hpp"
@@ -348,6 +349,9 @@ void peer_desk::asked_to_join(const link::join_request& request, on_joined done)
 // ---- called by the node ----------------------------------------------------------------------------------------------
 
 void peer_desk::answer(node_id from, const proto::NodeQuestion& question) {
+  if (!question.request_id().empty())
+    log_forwarded_request(question.request_id(), from, "kind=call call=" + question.what());
+  request_scope scope{question.request_id()};
   how_.answer(question.what(), question.argument(), [this, from, id = question.id()](std::string text) {
     proto::PeerItem item;
     item.mutable_node_answer()->set_id(id);
@@ -362,6 +366,7 @@ void peer_desk::ask(node_id to, const std::string& what, const std::string& argu
   auto& q = *item.mutable_node_question();
   q.set_what(what);
   q.set_argument(argument);
+  q.set_request_id(std::string{request_scope::id()});
   {
     std::lock_guard lock{lock_};
     q.set_id(next_question_++);

@@ -91,7 +91,7 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
     return "it has no leader";
   file.index = begun->index;
   file.term = begun->term;
-  backup_file out{folder / file.name};
+  backup_file out{folder / file.name, request.recipients};
   proto::PullPart pull;
   pull.set_partition(file.partition);
   pull.set_checkpoint(begun->checkpoint);
@@ -143,7 +143,12 @@ std::string manifest_text(const backup_request& request, const std::string& id, 
                           const std::vector<partition_file>& files) {
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().field("format", 1).field("id", id).field("createdAt", at).field("clusterId", request.cluster);
+  w.begin_object().field("format", request.recipients.empty() ? 1 : 2).field("id", id).field("createdAt", at);
+  if (request.is_scheduled)
+    w.field("scheduled", true);
+  if (!request.recipients.empty())
+    w.field("encryption", "age");
+  w.field("clusterId", request.cluster);
   w.field("epoch", request.epoch).field("version", request.version).key("partitions").begin_array();
   std::uint64_t bytes = 0;
   for (const auto& f : files) {
@@ -160,6 +165,33 @@ std::string read_whole(const fs::path& file) {
   std::ostringstream text;
   text << in.rdbuf();
   return text.str();
+}
+
+struct found_backup {
+  fs::file_time_type made;
+  std::string name; // of its folder
+  std::string manifest;
+};
+
+/// Oldest first.
+std::vector<found_backup> find_backups(const fs::path& folder) {
+  std::vector<found_backup> found;
+  std::error_code failed;
+  // Skip what cannot be read, such as another user's folder or a backup that is being deleted.
+  for (fs::directory_iterator at{folder, failed}, end; !failed && at != end; at.increment(failed)) {
+    std::error_code hidden;
+    auto made = fs::last_write_time(at->path() / "manifest.json", hidden);
+    if (hidden || at->path().extension() == ".partial")
+      continue;
+    auto manifest = read_whole(at->path() / "manifest.json");
+    if (codec::parse_json(manifest))
+      found.push_back({made, at->path().filename().string(), std::move(manifest)});
+  }
+  if (failed && failed != std::errc::no_such_file_or_directory) // the first backup creates the folder
+    throw backup_storage_error{"read", folder, failed};
+  std::sort(found.begin(), found.end(),
+            [](const auto& a, const auto& b) { return std::tie(a.made, a.manifest) < std::tie(b.made, b.manifest); });
+  return found;
 }
 
 } // namespace
@@ -181,7 +213,7 @@ std::string make_backup(const backup_request& request) {
       // copies. It may list events that those copies do not have yet.
       auto p = next % request.partitions;
       files[p].partition = p;
-      files[p].name = "p-" + std::to_string(p) + ".parts";
+      files[p].name = "p-" + std::to_string(p) + (request.recipients.empty() ? ".parts" : ".parts.age");
       int tries = 1;
       for (std::string why; !(why = copy_partition(request, partial, files[p])).empty();) {
         if (++tries > 5)
@@ -212,31 +244,53 @@ std::string make_backup(const backup_request& request) {
 }
 
 std::string list_backups(const fs::path& folder) {
-  std::vector<std::pair<fs::file_time_type, std::string>> found; // oldest first
-  std::error_code failed;
-  // Skip what cannot be read, such as another user's folder or a backup that is being deleted.
-  for (fs::directory_iterator at{folder, failed}, end; !failed && at != end; at.increment(failed)) {
-    std::error_code hidden;
-    auto made = fs::last_write_time(at->path() / "manifest.json", hidden);
-    if (hidden || at->path().extension() == ".partial")
-      continue;
-    auto manifest = read_whole(at->path() / "manifest.json");
-    if (codec::parse_json(manifest))
-      found.emplace_back(made, std::move(manifest));
-  }
-  if (failed && failed != std::errc::no_such_file_or_directory) // the first backup creates the folder
-    throw backup_storage_error{"read", folder, failed};
-  std::sort(found.begin(), found.end());
+  auto found = find_backups(folder);
   std::string text;
   codec::json_writer w{text};
   w.begin_object().field("folder", folder.string()).key("backups").begin_array();
-  for (auto& [made, manifest] : found) {
+  for (auto& [made, name, manifest] : found) {
     while (!manifest.empty() && manifest.back() == '\n')
       manifest.pop_back();
     w.raw(manifest);
   }
   w.end_array().end_object();
   return text;
+}
+
+std::vector<control::stored_backup> stored_backups(const fs::path& folder, const std::string& cluster,
+                                                   std::uint32_t epoch) {
+  std::vector<control::stored_backup> all;
+  for (const auto& b : find_backups(folder)) {
+    auto m = *codec::parse_json(b.manifest);
+    auto at = codec::time_from(m.text_of("createdAt"), "UTC");
+    const auto* its_epoch = m.find("epoch");
+    // A backup whose folder an operator has renamed is theirs to delete.
+    if (at && m.text_of("clusterId") == cluster && its_epoch != nullptr && its_epoch->integer == epoch)
+      all.push_back({b.name, *at, m.find("scheduled") != nullptr && m.text_of("id") == b.name});
+  }
+  return all;
+}
+
+void delete_backups(const fs::path& folder, const std::vector<std::string>& ids) {
+  std::error_code failed;
+  for (const auto& id : ids) {
+    auto doomed = folder / (id + ".partial"); // so that half a backup is never listed
+    fs::rename(folder / id, doomed, failed);
+    if (!failed)
+      fs::remove_all(doomed, failed);
+    if (failed)
+      spdlog::warn("backup.not-deleted id={} folder={}: {}", id, folder.string(), failed.message());
+    else
+      spdlog::info("backup.deleted id={} folder={}", id, folder.string());
+  }
+  auto long_ago = fs::file_time_type::clock::now() - std::chrono::days{1};
+  for (fs::directory_iterator at{folder, failed}, end; !failed && at != end; at.increment(failed)) {
+    std::error_code ignored;
+    const auto& path = at->path();
+    if (path.filename().string().starts_with("backup-") && path.extension() == ".partial" &&
+        at->last_write_time(ignored) < long_ago && !ignored)
+      fs::remove_all(path, ignored);
+  }
 }
 
 } // namespace sluice::node

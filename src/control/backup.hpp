@@ -2,6 +2,7 @@
 // from its leader into files with checksums. A restore fills an empty data folder, which then founds a new cluster.
 #pragma once
 
+#include "control/policy/backup_schedule.hpp"
 #include "core/ids.hpp"
 #include "rpc/questions.hpp"
 #include "storage/log_store.hpp"
@@ -24,7 +25,8 @@ constexpr const char* unlisted_fact = "unlisted-payments";
 
 // A backup is a folder with one file p-<number>.parts per partition and manifest.json. A .parts file is a sequence of
 // SnapshotPart messages, each preceded by its length (4 bytes, big endian). The manifest lists each file's size,
-// SHA-256, log index and term; it is written last.
+// SHA-256, log index and term; it is written last. An encrypted backup has format 2 and files p-<number>.parts.age.
+// Its manifest is not encrypted and describes the encrypted files, so a copy can be checked without the key.
 
 struct backup_request {
   std::filesystem::path folder; // contains all backups, one subfolder each
@@ -34,6 +36,8 @@ struct backup_request {
   std::string version;
   std::uint64_t reader = 0; // identifies this run to the leaders, which pin a checkpoint for each reader
   questions* leaders = nullptr;
+  std::vector<std::string> recipients = {}; // age's public keys; empty: no encryption
+  bool is_scheduled = false;
 };
 
 /// Makes a backup and returns its manifest; blocks. On failure it leaves no files, and throws backup_storage_error or,
@@ -43,9 +47,17 @@ std::string make_backup(const backup_request& request);
 /// JSON: {"folder":"…","backups":[manifest, …]}, newest last. Throws backup_storage_error.
 std::string list_backups(const std::filesystem::path& folder);
 
+/// The backups of one cluster. Throws backup_storage_error.
+std::vector<control::stored_backup> stored_backups(const std::filesystem::path& folder, const std::string& cluster,
+                                                   std::uint32_t epoch);
+/// Also deletes what interrupted backups have left more than a day ago. Logs its failures.
+void delete_backups(const std::filesystem::path& folder, const std::vector<std::string>& ids);
+
 /// Verifies the whole backup, then copies it into the store of an empty data folder, which becomes the first node of a
 /// cluster with a new id and a higher epoch. Throws std::runtime_error with the reason; the restore can be repeated.
-void restore_backup(storage::log_store& store, const std::filesystem::path& backup, const std::string& name);
+/// An encrypted backup needs `identity`, a file with age's private key.
+void restore_backup(storage::log_store& store, const std::filesystem::path& backup, const std::string& name,
+                    const std::filesystem::path& identity = {});
 
 /// Thrown when a one-off task such as a recovery is done: the process exits with success instead of serving.
 struct finished : std::runtime_error {

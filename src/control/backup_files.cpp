@@ -48,11 +48,25 @@ backup_storage_error::backup_storage_error(std::string_view action, const std::f
     : std::runtime_error{"cannot " + std::string{action} + ' ' + path.string() + ": " + why.message() + "; " +
                          fix_for_backup_folder(why)} {}
 
-backup_file::backup_file(std::filesystem::path path)
+backup_storage_error::backup_storage_error(const std::filesystem::path& path, const age_error& why)
+    : std::runtime_error{"cannot write the encrypted file " + path.string() + ": " + why.what()} {}
+
+backup_file::backup_file(std::filesystem::path path, const std::vector<std::string>& recipients)
     : path_{std::move(path)}, descriptor_{::open(path_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600)} {
   if (descriptor_ < 0) {
     auto why = last_file_error();
     throw backup_storage_error{"create", path_, why};
+  }
+  if (recipients.empty())
+    return;
+  std::vector<std::string> arguments{"--encrypt"};
+  for (const auto& recipient : recipients)
+    arguments.push_back("--recipient=" + recipient);
+  try {
+    encryption_.emplace(std::move(arguments), descriptor_, age_process::direction::to_file);
+  } catch (const age_error& e) {
+    ::close(descriptor_);
+    throw backup_storage_error{path_, e};
   }
 }
 
@@ -62,19 +76,70 @@ backup_file::~backup_file() {
 
 void backup_file::append(std::string_view bytes) {
   while (!bytes.empty()) {
-    auto written = ::write(descriptor_, bytes.data(), bytes.size());
+    auto written = ::write(encryption_ ? encryption_->pipe() : descriptor_, bytes.data(), bytes.size());
     if (written >= 0)
       bytes.remove_prefix(static_cast<std::size_t>(written));
-    else if (auto why = last_file_error(); why != std::errc::interrupted)
+    else if (auto why = last_file_error(); why != std::errc::interrupted) {
+      if (encryption_)
+        sync(); // age has ended, and its message has the cause
       throw backup_storage_error{"write", path_, why};
+    }
   }
 }
 
 void backup_file::sync() {
+  try {
+    if (encryption_)
+      encryption_->finish();
+  } catch (const age_error& e) {
+    throw backup_storage_error{path_, e};
+  }
   if (::fsync(descriptor_) != 0) {
     auto why = last_file_error();
     throw backup_storage_error{"write", path_, why};
   }
+}
+
+backup_reader::backup_reader(std::filesystem::path path, const std::filesystem::path& identity)
+    : path_{std::move(path)}, descriptor_{::open(path_.c_str(), O_RDONLY | O_CLOEXEC)} {
+  if (descriptor_ < 0)
+    throw std::runtime_error{path_.string() + ": " + last_file_error().message()};
+  if (identity.empty())
+    return;
+  try {
+    decryption_.emplace(
+        std::vector<std::string>{"--decrypt", "--identity=" + std::filesystem::absolute(identity).string()},
+        descriptor_, age_process::direction::from_file);
+  } catch (const age_error&) {
+    ::close(descriptor_);
+    throw;
+  }
+}
+
+backup_reader::~backup_reader() {
+  ::close(descriptor_);
+}
+
+bool backup_reader::read(char* to, std::size_t size) {
+  while (size > 0) {
+    auto got = ::read(decryption_ ? decryption_->pipe() : descriptor_, to, size);
+    if (got == 0)
+      break;
+    if (got > 0) {
+      to += got;
+      size -= static_cast<std::size_t>(got);
+    } else if (auto why = last_file_error(); why != std::errc::interrupted) {
+      throw std::runtime_error{path_.string() + ": " + why.message()};
+    }
+  }
+  try {
+    if (size > 0 && decryption_)
+      decryption_->finish();
+  } catch (const age_error& e) {
+    throw std::runtime_error{path_.string() + ": cannot be decrypted (" + e.what() +
+                             "); --restore-identity must name a readable file with the private key of a recipient"};
+  }
+  return size == 0;
 }
 
 void sync_backup_folder(const std::filesystem::path& folder) {

@@ -1,6 +1,7 @@
 #include "cluster/partition/wire.hpp"
 #include "codec/document.hpp"
 #include "control/backup.hpp"
+#include "control/backup_files.hpp"
 #include "control/identity.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
@@ -33,6 +34,7 @@ struct backed_up {
 struct manifest {
   std::string id;
   std::uint32_t epoch = 0;
+  bool is_encrypted = false;
   std::vector<backed_up> partitions;
 };
 
@@ -67,6 +69,7 @@ manifest read_manifest(const fs::path& backup) {
     refuse(file, "is damaged");
   manifest m;
   m.id = need(file, *parsed, "id", codec::document::kind::string).text;
+  m.is_encrypted = parsed->find("encryption") != nullptr;
   m.epoch = static_cast<std::uint32_t>(number(file, *parsed, "epoch"));
   for (const auto& p : need(file, *parsed, "partitions", codec::document::kind::array).items) {
     backed_up b;
@@ -103,14 +106,14 @@ void check_file(const backed_up& b) {
 
 /// Copies a partition's pieces and facts into the store, as a checkpoint with a number that no earlier try has used.
 /// Returns the partition's own record.
-proto::PartitionRecord copy_in(storage::log_store& store, backed_up& b) {
+proto::PartitionRecord copy_in(storage::log_store& store, backed_up& b, const fs::path& identity) {
   partition_id partition{b.partition};
   b.own_checkpoint = store.recover(partition).attempts + 1;
   storage::log_batch attempt;
   attempt.partition = partition;
   attempt.checkpoint_attempt = b.own_checkpoint;
   store.write({attempt});
-  std::ifstream in{b.file, std::ios::binary};
+  backup_reader in{b.file, identity};
   proto::PartitionRecord record;
   bool have_record = false;
   std::string position;
@@ -119,8 +122,7 @@ proto::PartitionRecord copy_in(storage::log_store& store, backed_up& b) {
     std::string bytes(
         std::uint32_t{head[0]} << 24 | std::uint32_t{head[1]} << 16 | std::uint32_t{head[2]} << 8 | head[3], '\0');
     proto::SnapshotPart part;
-    if (!in.read(bytes.data(), static_cast<std::streamsize>(bytes.size())) || !part.ParseFromString(bytes) ||
-        part.position() != position)
+    if (!in.read(bytes.data(), bytes.size()) || !part.ParseFromString(bytes) || part.position() != position)
       refuse(b.file, "is damaged: its parts do not fit together");
     storage::chunk_place place{partition, part.checkpoint(), position};
     if (!storage::apply_chunk(store, place, b.own_checkpoint, {part.next(), part.bytes(), part.checksum()}))
@@ -147,16 +149,23 @@ void put_in_force(storage::log_store& store, const backed_up& b, const proto::Pa
 
 } // namespace
 
-void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name) {
+void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name,
+                    const fs::path& identity) {
   if (store.get_fact("node") || (store.get_fact("partitions") && !store.get_fact("restoring")))
     throw std::runtime_error{"the data folder is not empty; restore into a new one"};
   auto m = read_manifest(backup);
-  for (const auto& b : m.partitions)
+  if (m.is_encrypted && identity.empty())
+    refuse(backup, "is encrypted; name the file with its private key: --restore-identity FILE");
+  auto key = m.is_encrypted ? identity : fs::path{};
+  for (const auto& b : m.partitions) {
     check_file(b);
+    char first = 0;
+    backup_reader{b.file, key}.read(&first, 1); // a wrong key fails here, before the store changes
+  }
   store.put_fact("restoring", "1");
   std::vector<proto::PartitionRecord> records;
   for (auto& b : m.partitions)
-    records.push_back(copy_in(store, b));
+    records.push_back(copy_in(store, b, key));
   store.flush();
   for (std::size_t p = 0; p < records.size(); ++p)
     put_in_force(store, m.partitions[p], records[p]);

@@ -1,6 +1,8 @@
 #include "delivery/consumer_watch.hpp"
 
+#include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
+#include "diagnosis/observation.hpp"
 #include "domain/consumers.hpp"
 
 #include <spdlog/spdlog.h>
@@ -10,6 +12,18 @@
 namespace sluice::node {
 
 namespace {
+
+/// A notice of somebody's turn is of no use after the claim window. Records that are being retried are behind the offset,
+/// so `lag` does not cover them.
+bool has_late_notices(const domain::consumer& c, milliseconds lag) {
+  const auto& types = c.terms.types;
+  bool sends_notices = c.terms.is_mail() || std::find(types.begin(), types.end(), "notice") != types.end();
+  auto is_late = [now = wall_now()](const domain::letter& l) {
+    return !l.is_dead() && now - l.since > diagnosis::notice_delay_max;
+  };
+  return c.terms.is_webhook() && sends_notices &&
+         (lag > diagnosis::notice_delay_max || std::any_of(c.letters.begin(), c.letters.end(), is_late));
+}
 
 /// Anybody reads /readyz: names and counts only, no address and no reason.
 void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
@@ -22,6 +36,8 @@ void warn_of(const consumer_figures& f, std::vector<std::string>& to) {
     add(" is " + f.standing + ", and its records are queued", noun);
   else if (f.lag > far_behind)
     add(" is more than ten minutes behind", noun);
+  if (f.has_late_notices)
+    add(std::string{diagnosis::late_notices_text}, noun);
   if (f.dead > 0)
     add(" has dead letters", "deadletter");
 }
@@ -107,6 +123,7 @@ void consumer_watch::measure(const std::vector<domain::consumer>& all) {
         c.name, (*lags)[i], dead, c.letters.size() - dead, c.members.size(), c.delivered, c.skipped, {}});
     if (c.terms.is_webhook())
       f.standing = domain::standing_of(c, http::unseal(parts_.sending.seal_key, c.terms.sealed_secret).has_value());
+    f.has_late_notices = has_late_notices(c, f.lag);
     warn_of(f, doubts);
   }
   std::lock_guard lock{lock_};

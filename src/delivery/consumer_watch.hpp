@@ -20,6 +20,7 @@ struct consumer_figures {
   std::uint64_t delivered = 0;
   std::uint64_t skipped = 0;
   std::string standing; // of a webhook, else empty
+  bool has_late_notices = false;
 };
 
 /// Thread-safe.

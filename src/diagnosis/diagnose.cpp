@@ -125,6 +125,15 @@ void check_connections(const connection_observation& c, findings& out) {
         "raise --max-connections and restart the node, or add a bridge");
 }
 
+void check_backups(const backup_observation& b, findings& out) {
+  if (b.is_overdue)
+    add(out, code::backup_overdue,
+        "this node's scheduled backup is overdue, and " +
+            (b.latest ? "its latest is of " + codec::to_text(*b.latest) : "it has none"),
+        "find the cause with: sluicectl backup create")
+        .detail = b.failure;
+}
+
 findings diagnose_node(const node_observation& o) {
   findings out;
   if (!o.rolled_back_partitions.empty())
@@ -154,10 +163,19 @@ findings diagnose_node(const node_observation& o) {
   for (const auto& certificate : o.certificates)
     check_certificate(certificate, o.now, out);
   check_connections(o.connections, out);
+  check_backups(o.backups, out);
   return out;
 }
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
+
+std::string fix_for_queue(const sale_observation& sale) {
+  if (sale.queue.awaits_draw)
+    return "its raffle waits for the draw; see: sluicectl event draw " + sale.id + " --help";
+  if (sale.queue.is_at_cap)
+    return "it is at its limit of active users; raise that with: sluicectl event set " + sale.id + " --max-active N";
+  return "see: sluicectl event show " + sale.id;
+}
 
 void check_sale(const sale_observation& sale, findings& out) {
   auto report = [&](code id, const std::string& what, std::string fix) {
@@ -181,6 +199,12 @@ void check_sale(const sale_observation& sale, findings& out) {
     report(code::sale_inconsistent,
            sale.has_stopped_blocks ? " failed reconciliation, and blocks are off sale" : " failed reconciliation",
            "see the mismatches with: sluicectl reconcile " + sale.id);
+  if (auto seconds = static_cast<std::uint64_t>(sale.queue.stalled_for / std::chrono::seconds{1}); seconds > 0)
+    report(code::queue_stalled,
+           " has admitted nobody for " +
+               (seconds < 120 ? counted(seconds, "second") : counted(seconds / 60, "minute")) + ", with " +
+               std::to_string(sale.queue.waiting) + " waiting",
+           fix_for_queue(sale));
   if (sale.is_before_opening && !sale.warm_up_failure.empty())
     report(code::warm_up_failed, " failed its warm-up: " + sale.warm_up_failure,
            sale.requires_warm_up ? "it opens once the cause is removed, or with: sluicectl event open " + sale.id
@@ -188,7 +212,8 @@ void check_sale(const sale_observation& sale, findings& out) {
 }
 
 void check_consumer(const std::string& warning, findings& out) {
-  add(out, code::consumer_failing, warning).subject = warning.substr(0, warning.find(' ', warning.find(' ') + 1));
+  auto id = warning.find(late_notices_text) != std::string::npos ? code::notices_late : code::consumer_failing;
+  add(out, id, warning).subject = warning.substr(0, warning.find(' ', warning.find(' ') + 1));
 }
 
 void append(findings& to, findings more) {
@@ -249,6 +274,12 @@ findings diagnose(const observation& o) {
     check_sale(sale, out);
   for (const auto& warning : o.consumer_warnings)
     check_consumer(warning, out);
+  for (const auto& d : o.alert_destinations) {
+    auto& f = add(out, code::alert_delivery_failing, "alerts do not reach the destination " + d.name,
+                  "find the cause with: sluicectl alerts test");
+    f.subject = "destination " + d.name;
+    f.detail = d.error;
+  }
   return out;
 }
 

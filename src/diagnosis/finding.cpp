@@ -69,6 +69,10 @@ constexpr std::array code_table{
     entry(code::sale_restored, "SALE_RESTORED", severity::warning, scope::sale),
     entry(code::warm_up_failed, "WARM_UP_FAILED", severity::warning, scope::sale),
     entry(code::consumer_failing, "CONSUMER_FAILING", severity::warning, scope::sale),
+    entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it
+    entry(code::notices_late, "NOTICES_LATE", severity::warning, scope::sale),
+    entry(code::backup_overdue, "BACKUP_OVERDUE", severity::warning, scope::node),
+    entry(code::alert_delivery_failing, "ALERT_DELIVERY_FAILING", severity::warning, scope::sale),
     entry(code::node_draining, "NODE_DRAINING", severity::notice, scope::cluster),
     entry(code::versions_differ, "VERSIONS_DIFFER", severity::notice, scope::cluster),
     entry(code::feature_level_available, "FEATURE_LEVEL_AVAILABLE", severity::notice, scope::cluster),

@@ -56,6 +56,17 @@ struct connection_observation {
   bool lacked_descriptors = false;  // recently, when accepting a connection
 };
 
+struct backup_observation {
+  bool is_overdue = false;
+  std::optional<wall_time> latest{};
+  std::string failure{}; // of the last scheduled backup
+};
+
+struct failing_destination {
+  std::string name{};
+  std::string error{};
+};
+
 struct node_observation {
   wall_time now{};
   milliseconds clock_jump{0}; // of the machine's clock, which the node has not followed yet; 0: none
@@ -67,9 +78,23 @@ struct node_observation {
   connection_observation connections{};
   std::vector<std::string> rejected_peers{};           // each with the reason
   std::vector<std::uint32_t> rolled_back_partitions{}; // that have not caught up yet
+  backup_observation backups{};
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
+
+struct queue_observation {
+  std::uint64_t waiting = 0; // who could be admitted: 0 before the opening, during a pause, and without stock for them
+  std::uint64_t admitted = 0;
+  bool is_stale = false;
+  bool is_at_cap = false; // of active users
+  bool awaits_draw = false;
+  milliseconds stalled_for{0}; // set by queue_watch; 0: it moves
+};
+
+constexpr std::chrono::minutes notice_delay_max{1};
+/// The part of a consumer's warning that makes it NOTICES_LATE. Warnings travel between nodes as text.
+constexpr std::string_view late_notices_text = " has notices that are more than a minute late";
 
 struct sale_observation {
   std::string id{};
@@ -82,6 +107,7 @@ struct sale_observation {
   bool is_before_opening = false;
   std::string warm_up_failure{}; // empty: none
   bool requires_warm_up = false;
+  queue_observation queue{};
 };
 
 // ---- the cluster ----------------------------------------------------------------------------------------------------
@@ -162,6 +188,7 @@ struct observation {
   cluster_observation cluster{};
   std::vector<sale_observation> sales{};
   std::vector<std::string> consumer_warnings{}; // each begins with the consumer's kind and name
+  std::vector<failing_destination> alert_destinations{};
 };
 
 } // namespace sluice::diagnosis

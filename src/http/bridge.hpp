@@ -9,6 +9,7 @@
 #include "http/call.hpp"
 #include "http/long_polls.hpp"
 #include "http/request_parsing.hpp"
+#include "http/request_recorder.hpp"
 #include "http/router.hpp"
 #include "rpc/requester.hpp"
 
@@ -45,6 +46,8 @@ public:
   abuse_filter& filter() { return filter_; }
 
   long_polls& polls() { return polls_; }
+
+  const request_recorder& recorder() const { return recorder_; }
 
   asio::io_context& context() { return context_; }
 
@@ -113,6 +116,7 @@ private:
   asio::io_context& context_;
   bridge_services& services_;
   router router_;
+  request_recorder recorder_{all_routes()};
   requester requester_;
   authenticator auth_;
   abuse_filter filter_;

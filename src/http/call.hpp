@@ -21,6 +21,9 @@ struct call {
   exchange reply;
   std::vector<std::string> parameters; // of the path, decoded
   std::string request_id;
+  const route* matched = nullptr;        // null: the request has no route
+  steady_time began{};                   // set with `matched`
+  bool is_logged = false;                // see request_recorder
   std::shared_ptr<event_view> event;     // set on routes about an event
   std::shared_ptr<const plan_view> plan; // likewise
   claims who;                            // set on routes that need a token
@@ -32,7 +35,7 @@ struct call {
   std::optional<domain::limited_call> counted; // the kind of rate limit that counted it
   std::string counted_as;                      // the identity
   std::uint64_t counted_by = 0;                // call_limits::verdict::counted
-  const route* read_by = nullptr;              // set on a GET that needs a key, for bridge::repeats
+  const route* read_by = nullptr;              // set on an operator's call that bridge::repeats may repeat
   std::optional<steady_time> failed_at;        // when such a call first found no leader
 };
 

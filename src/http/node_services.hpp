@@ -5,6 +5,7 @@
 #include "rpc/cluster_admin.hpp"
 #include "rpc/health.hpp"
 #include "rpc/inspection.hpp"
+#include "rpc/monitoring.hpp"
 #include "rpc/sale_reports.hpp"
 
 #include <string>
@@ -32,6 +33,8 @@ struct node_services {
   rpc::sale_reports* reports = nullptr;
   rpc::backups* backups = nullptr;
   rpc::inspection* inspection = nullptr;
+  rpc::alerting* alerts = nullptr;
+  rpc::log_levels* log_levels = nullptr;
   feed_port* feed = nullptr;
   actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
   payments::account_directory* accounts = nullptr; // null: only the default account, as a test account

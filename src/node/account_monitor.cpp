@@ -150,6 +150,7 @@ void account_monitor::write_metrics(metrics::scrape& out) const {
   for (const auto& source : sources_) {
     auto s = parts_.gateway.state_of(source.settings.name);
     timeouts += s.timeouts;
+    parts_.gateway.client_of(source.settings.name)->write_latencies(out);
     std::pair<std::string, std::string> account{"account", payments::label_of_account(source.settings.name)};
     out.gauge("sluice_payment_account_unreachable", "1 while the account's provider does not answer this node",
               s.unreachable_since ? 1 : 0, {account});

@@ -4,6 +4,7 @@
 #include "core/host_port.hpp"
 #include "net/health_call.hpp"
 #include "node/config_file.hpp"
+#include "node/config_monitoring.hpp"
 #include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
@@ -196,6 +197,7 @@ config read_command_line(int argc, char** argv) {
   challenge_options challenges;
   gate_options gate;
   written_payments payment;
+  monitoring_options monitoring;
   std::vector<std::string> account_flags;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
@@ -306,6 +308,10 @@ config read_command_line(int argc, char** argv) {
                "Only fill the data directory from the backup, then exit; the next ordinary start runs the new cluster")
       ->needs(restore)
       ->configurable(false);
+  app.add_option("--restore-identity", c.restore_identity, "File with the age private key of an encrypted backup")
+      ->needs(restore)
+      ->configurable(false);
+  monitoring.add_to(app);
   app.add_option("--cluster-ca", c.cluster_tls.ca, "Certificate of the cluster's CA (PEM); enables TLS between nodes");
   app.add_option("--cluster-cert", c.cluster_tls.certificate,
                  "Certificate that this node presents to other nodes (PEM)");
@@ -318,6 +324,9 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--log-level", c.log_level, "Log level: trace, debug, info, warn or error")
       ->capture_default_str()
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error"}));
+  app.add_option("--log-format", c.log_format, "Log format: text, or json with one object per line")
+      ->capture_default_str()
+      ->check(CLI::IsMember({"text", "json"}));
   app.add_option("--checkpoint-log-mib", c.checkpoint_log_mib,
                  "Log growth in MiB after which a partition writes a checkpoint")
       ->capture_default_str()
@@ -369,6 +378,7 @@ config read_command_line(int argc, char** argv) {
     for (const auto& flag : account_flags)
       payment.accounts.push_back(parse_account_flag(flag));
     c.payment = read_payments(payment);
+    monitoring.read(c);
   } catch (const option_error& e) {
     std::exit(app.exit(CLI::ValidationError{e.what()}));
   } catch (const CLI::ParseError& e) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "abuse/challenge_provider.hpp"
+#include "alerts/alert_settings.hpp"
 #include "control/cluster_options.hpp"
 #include "delivery/receiver_address.hpp"
 #include "gate/settings.hpp"
@@ -26,11 +27,18 @@ struct config : cluster_options {
   std::string backup_folder;        // empty: backups/ in the data folder
   std::string restore;              // a backup to found a cluster from; needs an empty data folder
   std::string restore_in_file;      // `restore` of the configuration file, which never restores
+  std::string restore_identity;     // age's private key, for an encrypted backup
   bool exit_after_restore = false;
+  std::chrono::seconds backup_every{0}; // 0: no scheduled backups
+  std::size_t backups_kept = 0;
+  std::vector<std::string> backup_recipients; // age's public keys; empty: no encryption
+  alerts::alert_settings alerting;
+  std::chrono::seconds queue_stall{300}; // see diagnosis::queue_watch
 
   unsigned io_threads = 0; // for HTTP; 0: half the cores
   unsigned workers = 0;    // threads that run actors; 0: one less than there are cores
   std::string log_level = "info";
+  std::string log_format = "text";
   std::size_t checkpoint_log_mib = 24;        // a partition takes a checkpoint after this much new log
   std::size_t active_sessions_max = 50'000;   // per partition; beyond, idle ones are passivated
   std::size_t checkpoint_mib_per_second = 48; // limit for writing checkpoints

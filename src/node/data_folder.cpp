@@ -92,7 +92,7 @@ void data_folder::restore() {
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
   std::ofstream{settings_.data / restore_begun} << settings_.restore << '\n';
   try {
-    restore_backup(*store_, settings_.restore, settings_.name);
+    restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
   } catch (const std::runtime_error& e) {
     throw start_failure{"cannot restore: " + std::string{e.what()}};
   }

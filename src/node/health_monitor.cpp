@@ -42,6 +42,17 @@ void describe_replica(const partition::status& s, std::uint32_t partition, proto
     out.mutable_members()->add_learners(l.value);
 }
 
+diagnosis::queue_observation observe_queue(const http::serving_board& board, bool is_stale) {
+  const auto& f = board.figures();
+  bool admits = (f.phase == domain::event_phase::queueing || f.phase == domain::event_phase::draining) &&
+                f.servable != 1; // 1: the stock can serve nobody
+  return {.waiting = admits ? f.waiting - std::min(f.waiting, board.away()) : 0,
+          .admitted = f.admitted_total,
+          .is_stale = is_stale,
+          .is_at_cap = f.active >= f.admission.max_active_users,
+          .awaits_draw = f.raffle.at == domain::raffle_state::stage::closed};
+}
+
 diagnosis::sale_observation observe_sale(const http::event_view& event, const domain::event_definition& definition) {
   return event.with_board([&](const http::serving_board& board) {
     const auto& f = board.figures();
@@ -55,7 +66,8 @@ diagnosis::sale_observation observe_sale(const http::event_view& event, const do
                                        .is_before_opening = f.phase == domain::event_phase::scheduled ||
                                                             f.phase == domain::event_phase::prequeue,
                                        .warm_up_failure = f.warm.failure,
-                                       .requires_warm_up = definition.warm_up == domain::warm_up_policy::require};
+                                       .requires_warm_up = definition.warm_up == domain::warm_up_policy::require,
+                                       .queue = observe_queue(board, event.is_stale())};
   });
 }
 
@@ -77,7 +89,7 @@ void log_findings(const diagnosis::finding_tracker::changes& changes) {
 } // namespace
 
 health_monitor::health_monitor(const parts& p)
-    : parts_{p}, shared_settings_{shared_settings(p.settings)}, tracker_{p.who.name} {
+    : parts_{p}, shared_settings_{shared_settings(p.settings)}, queues_{p.settings.queue_stall}, tracker_{p.who.name} {
   p.jobs.every(milliseconds{500}, "findings", [this](auto now) { track(now); });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
@@ -131,6 +143,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   }
   o.certificates = parts_.resources.certificates();
   o.connections = parts_.server.observe_connections();
+  o.backups = parts_.backups();
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {
@@ -167,7 +180,8 @@ diagnosis::observation health_monitor::observe() const {
   diagnosis::observation o{.readiness = observe_readiness(),
                            .node = observe_node(),
                            .cluster = observe_peers(),
-                           .consumer_warnings = parts_.consumers.warnings()};
+                           .consumer_warnings = parts_.consumers.warnings(),
+                           .alert_destinations = parts_.alerts.failing_destinations()};
   for (const auto& event : parts_.models.all())
     if (auto plan = event->plan())
       o.sales.push_back(observe_sale(*event, plan->definition()));
@@ -188,6 +202,7 @@ diagnosis::findings health_monitor::findings(rpc::audience readers) const {
   {
     std::lock_guard lock{lock_};
     progress_.annotate(seen.cluster);
+    queues_.annotate(seen.sales);
   }
   auto present = diagnosis::diagnose(seen);
   std::lock_guard lock{lock_};
@@ -205,9 +220,18 @@ void health_monitor::track(actors::job_scheduler::time_point now) {
   std::unique_lock lock{lock_};
   progress_.step(seen.cluster, elapsed);
   progress_.annotate(seen.cluster);
-  auto changes = tracker_.step(diagnosis::diagnose(seen), elapsed);
+  queues_.step(seen.sales, elapsed);
+  queues_.annotate(seen.sales);
+  auto present = diagnosis::diagnose(seen);
+  auto changes = tracker_.step(present, elapsed);
+  latest_ = tracker_.for_operators(std::move(present));
   lock.unlock();
   log_findings(changes);
+}
+
+diagnosis::findings health_monitor::latest_findings() const {
+  std::lock_guard lock{lock_};
+  return latest_;
 }
 
 /// The reasons not to be ready that follow from the other nodes' statuses.
@@ -260,6 +284,7 @@ proto::NodeStatus health_monitor::status() const {
   status.set_disk_used(usage.disk.used);
   status.set_reports_health(true);
   parts_.payments.report(status);
+  parts_.alerts.report(status);
   auto fresh = parts_.peers.observer().fresh_statuses();
   for (auto peer : parts_.peers.connected_nodes())
     if (fresh.contains(peer))

@@ -8,9 +8,11 @@
 #include "diagnosis/diagnose.hpp"
 #include "diagnosis/finding_tracker.hpp"
 #include "diagnosis/progress_watch.hpp"
+#include "diagnosis/queue_watch.hpp"
 #include "node/clock_service.hpp"
 #include "node/data_folder.hpp"
 #include "node/http_server.hpp"
+#include "node/monitoring/alert_service.hpp"
 #include "node/news_monitor.hpp"
 #include "node/payment_service.hpp"
 #include "node/resource_monitor.hpp"
@@ -39,6 +41,8 @@ public:
     const resource_monitor& resources;
     const payment_service& payments;
     const consumer_watch& consumers;
+    const alert_service& alerts;
+    std::function<diagnosis::backup_observation()> backups;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };
@@ -61,6 +65,8 @@ public:
 
   diagnosis::readiness_observation observe_readiness() const;
   proto::NodeStatus status() const;
+  /// What operators were shown at the job's last step; much cheaper than `findings`.
+  diagnosis::findings latest_findings() const;
 
   bool has_served() const { return has_served_; }
 
@@ -71,7 +77,7 @@ public:
 private:
   diagnosis::node_observation observe_node() const;
   diagnosis::cluster_observation observe_peers() const;
-  /// Without the durations of stalls, which `progress_` adds.
+  /// Without the durations of stalls, which `progress_` and `queues_` add.
   diagnosis::observation observe() const;
   void track(actors::job_scheduler::time_point now);
   void track_obstacles(milliseconds elapsed);
@@ -92,7 +98,9 @@ private:
   mutable std::mutex lock_;
   std::vector<std::uint32_t> behind_broken_links_; // partitions
   diagnosis::progress_watch progress_;
+  diagnosis::queue_watch queues_;
   diagnosis::finding_tracker tracker_;
+  diagnosis::findings latest_;
 };
 
 } // namespace sluice::node

@@ -138,6 +138,11 @@ void http_server::write_metrics(metrics::scrape& out) const {
               edge_.figures.accept_errors);
   out.gauge("sluice_http_requests_in_flight", "requests waiting for a partition", services_->in_flight);
   write_abuse_metrics(out, *services_);
+  std::vector<const http::request_recorder*> recorders;
+  recorders.reserve(bridges_.size());
+  for (const auto& bridge : bridges_)
+    recorders.push_back(&bridge->recorder());
+  http::request_recorder::write_metrics(recorders, out);
 }
 
 } // namespace sluice::node

@@ -12,6 +12,6 @@ namespace sluice::node {
 std::unique_ptr<spdlog::formatter> log_lines(const std::string& node_name);
 
 /// Call once, before anything is logged.
-void log_to_stderr(const std::string& node_name, const std::string& level);
+void log_to_stderr(const std::string& node_name, const std::string& level, bool as_json);
 
 } // namespace sluice::node

@@ -74,7 +74,7 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
 int main(int argc, char** argv) {
   auto settings = sluice::node::read_command_line(argc, argv);
   sluice::node::make_files_private();
-  sluice::node::log_to_stderr(settings.name, settings.log_level);
+  sluice::node::log_to_stderr(settings.name, settings.log_level, settings.log_format == "json");
 
   sluice::name_for_fail_stop(settings.name);
 

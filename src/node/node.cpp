@@ -8,7 +8,7 @@
 #include "delivery/feed_server.hpp"
 #include "diagnosis/diagnose.hpp"
 #include "domain/feature_level.hpp"
-#include "node/backup_service.hpp"
+#include "node/backups/backup_scheduler.hpp"
 #include "node/clock_service.hpp"
 #include "node/cluster_admin_service.hpp"
 #include "node/config.hpp"
@@ -16,6 +16,7 @@
 #include "node/health_monitor.hpp"
 #include "node/http_server.hpp"
 #include "node/inspection_service.hpp"
+#include "node/monitoring/log_level_service.hpp"
 #include "node/news_monitor.hpp"
 #include "node/payment_service.hpp"
 #include "node/replica_host.hpp"
@@ -79,7 +80,7 @@ struct node::components {
   actors::read_pools pools;
   command_port commands{routes};
   delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
-  feed_reader feed{{&models, &calls, &routes, feed_retention}, job_actors.system()};
+  feed_reader feed{{&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system()};
   consumer_watch consumers{{{&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
                             &calls,
                             &routes,
@@ -97,10 +98,15 @@ struct node::components {
 
   news_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
+  alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, metrics}};
+  log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
   health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
-                         resources, payments, consumers, jobs, metrics}};
+                         resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); }, jobs,
+                         metrics}};
   startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, routes}};
-  backup_service backups{{backup_folder_of(settings), who, peers, routes, replicas.statuses(), calls, pools}};
+  backup_service backups{
+      {backup_folder_of(settings), settings.backup_recipients, who, peers, routes, replicas.statuses(), calls, pools}};
+  backup_scheduler scheduled_backups{{settings, peers, backups, [this] { return health.has_served(); }, jobs, metrics}};
   cluster_admin_service admin{{who, peers, backups, health, metrics}};
   sale_report_service reports{{models, routes, calls, event_feeds, audits, queues.order(), leads, secrets, metrics}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
@@ -148,6 +154,8 @@ void node::components::start() {
                  .reports = &reports,
                  .backups = &backups,
                  .inspection = &inspection,
+                 .alerts = &alerting,
+                 .log_levels = &log_levels,
                  .feed = &feed,
                  .cards = &payments.cards(),
                  .accounts = &payments.accounts()});
@@ -181,7 +189,9 @@ void node::components::stop() {
   commands.stop();
   audits.stop();
   feed.stop();
+  scheduled_backups.stop();
   backups.stop();
+  alerting.stop();
   pools.stop();
   resources.stop();
   replicas.take_checkpoints();

@@ -11,6 +11,12 @@ startup_job::startup_job(const parts& p)
     : parts_{p}, key_recovery_{{p.settings.data, p.who.name, p.folder.store(), p.models, p.routes}} {
   p.jobs.add(
       "startup", [this](time_point now) { return step(now); }, &pool_);
+  p.jobs.add("moved events", [this](time_point) -> std::optional<milliseconds> {
+    if (parts_.health.has_served())
+      return std::nullopt;
+    locate_missing_events();
+    return std::chrono::seconds{1};
+  });
   p.jobs.every(
       milliseconds{250}, "admin key recovery", [this](time_point) { recover_key(); }, &pool_);
 }
@@ -20,6 +26,19 @@ startup_job::startup_job(const parts& p)
 void startup_job::recover_key() {
   if (auto catalogue = parts_.models.catalogue(); catalogue->founded && catalogue->epoch >= parts_.who.founding_epoch)
     key_recovery_.step();
+}
+
+/// A node does not wait for the events of a leaderless partition. After a restart it may not know that an event has moved
+/// to one; asking the partition that the event came from corrects its router.
+void startup_job::locate_missing_events() {
+  constexpr std::size_t calls_max = 256;
+  auto leaderless = parts_.peers.leaderless();
+  if (leaderless.empty())
+    return;
+  std::size_t calls = 0;
+  for (const auto& event : parts_.models.not_loaded())
+    if (!leaderless.contains(parts_.routes.partition_of(event.number).value) && ++calls <= calls_max)
+      parts_.peers.place(event.number, [](const auto&) {});
 }
 
 milliseconds startup_job::step(time_point now) {

@@ -18,7 +18,7 @@ public:
     const config& settings;
     const identity& who;
     data_folder& folder;
-    const cluster& peers;
+    cluster& peers;
     const http::read_models& models;
     http_server& server;
     health_monitor& health;
@@ -36,6 +36,7 @@ private:
   using time_point = actors::job_scheduler::time_point;
 
   milliseconds step(time_point now);
+  void locate_missing_events();
   void install_keys();
   bool awaits_comparison();
   void recover_key();

@@ -197,9 +197,19 @@ void account_client::end(const exchange& e, const call_result& result) {
     parts_.gate.note_rate_limited(e.used->settings);
   {
     std::lock_guard lock{lock_};
-    watch_.on_result(parts_.clock().steady, result);
+    auto now = parts_.clock().steady;
+    watch_.on_result(now, result);
+    if (was_attempted(result.failure))
+      latencies_[e.call.endpoint].observe(now - e.began - e.queued);
   }
   e.finish(e, result);
+}
+
+void account_client::write_latencies(metrics::scrape& out) const {
+  std::lock_guard lock{lock_};
+  for (const auto& [endpoint, latencies] : latencies_)
+    latencies.write(out, "sluice_payment_call_duration_seconds", "time until a call to the provider ended or failed",
+                    {{"account", std::string{label_of_account(parts_.settings.name)}}, {"call", endpoint}});
 }
 
 void account_client::release_held(host_time now, bool is_suspended) {

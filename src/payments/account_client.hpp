@@ -2,6 +2,7 @@
 // sends it, and the account's watch learns from its outcome.
 #pragma once
 
+#include "core/latency_histogram.hpp"
 #include "payments/account_directory.hpp"
 #include "payments/account_watch.hpp"
 #include "payments/call_gate.hpp"
@@ -9,6 +10,7 @@
 
 #include <atomic>
 #include <deque>
+#include <map>
 #include <memory>
 #include <mutex>
 
@@ -56,6 +58,7 @@ public:
   std::shared_ptr<const account> current() const;
   account_state state() const;
   bool is_key_refused() const;
+  void write_latencies(metrics::scrape& out) const;
 
 private:
   struct exchange {
@@ -90,7 +93,8 @@ private:
   mutable std::mutex lock_;
   std::shared_ptr<const account> current_;
   account_watch watch_;
-  std::deque<exchange_ptr> held_;                      // while suspended
+  std::map<std::string, metrics::latency_histogram> latencies_; // by endpoint, of which an adapter has a fixed few
+  std::deque<exchange_ptr> held_;                               // while suspended
   std::optional<host_time> identity_at_ = host_time{}; // when to ask; empty: the provider has answered for this key
 };
 

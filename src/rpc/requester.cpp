@@ -1,6 +1,7 @@
 #include "rpc/requester.hpp"
 
 #include "actors/entity_shell.hpp"
+#include "actors/request_scope.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -14,6 +15,12 @@ constexpr unsigned index_bits = 20;
 // The requester reads no clock: all its times come from `tick`.
 constexpr auto next_tick = std::chrono::steady_clock::time_point::min();
 constexpr auto never = std::chrono::steady_clock::time_point::max();
+
+std::span<const std::string> ids_for(const std::map<partition_id, std::vector<std::string>>& all,
+                                     partition_id partition) {
+  auto found = all.find(partition);
+  return found == all.end() ? std::span<const std::string>{} : found->second;
+}
 
 } // namespace
 
@@ -41,6 +48,7 @@ requester::waiting* requester::enter(const entity_ref& to, on_reply done) {
   w.deadline = never; // until the next tick starts the timeout
   w.retry_at = never;
   w.to = to;
+  w.request_id = actors::request_scope::id();
   return &w;
 }
 
@@ -55,6 +63,8 @@ requester::waiting* requester::find(std::uint64_t number) {
 
 void requester::finish(waiting& w, const domain::reply& reply, log_index version) {
   auto done = std::move(w.done);
+  auto request_id = std::move(w.request_id);
+  actors::request_scope scope{request_id};
   auto index = static_cast<std::uint32_t>(w.number & ((1u << index_bits) - 1));
   w.number = 0;
   w.done = nullptr;
@@ -84,6 +94,8 @@ void requester::send(waiting& w) {
     p.body = w.body;
     proposals_[partition].push_back(std::move(p));
   }
+  if (!w.request_id.empty())
+    (w.is_query ? query_ids_ : proposal_ids_)[partition].push_back(w.request_id);
   if (!flush_posted_) {
     // Runs after all handlers that are ready, so that their requests leave as one message per partition.
     flush_posted_ = true;
@@ -93,12 +105,18 @@ void requester::send(waiting& w) {
 
 void requester::flush() {
   flush_posted_ = false;
-  for (auto& [partition, batch] : proposals_)
+  for (auto& [partition, batch] : proposals_) {
+    actors::request_scope scope{ids_for(proposal_ids_, partition)};
     routes_.propose(partition, std::move(batch));
+  }
   proposals_.clear();
-  for (auto& [partition, batch] : queries_)
+  proposal_ids_.clear();
+  for (auto& [partition, batch] : queries_) {
+    actors::request_scope scope{ids_for(query_ids_, partition)};
     routes_.ask(partition, std::move(batch));
+  }
   queries_.clear();
+  query_ids_.clear();
 }
 
 void requester::take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) {

@@ -68,6 +68,7 @@ private:
     std::uint64_t route = 0; // the router's `route_version(partition)` at that time
     std::string body;
     bool is_query = false;
+    std::string request_id; // see actors::request_scope
   };
 
   waiting* enter(const entity_ref& to, on_reply done);
@@ -90,6 +91,9 @@ private:
   bool flush_posted_ = false;
   std::map<partition_id, std::vector<partition::proposal>> proposals_; // of this loop turn, until `flush`
   std::map<partition_id, std::vector<partition::query>> queries_;
+  using request_ids = std::map<partition_id, std::vector<std::string>>;
+  request_ids proposal_ids_; // of the logged requests among them
+  request_ids query_ids_;
   std::vector<std::uint64_t> routes_seen_; // by partition: the router's `route_version`, refreshed by `tick`
 
   std::mutex lock_;

@@ -168,7 +168,8 @@ class Examples(Running):
         self.left.discard("commitOffset")  # an offset is of one cluster; the walk commits one
         # These need a reservation in a certain state, or another kind of event; the walk has both.
         self.left -= {"beginCheckout", "bookHold", "resendOrder", "refundOrder", "refundReservation", "resolveRefund",
-                      "assignReservation", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
+                      "assignReservation", "resendOwnMail", "resendMail", "checkIn", "undoCheckIn",
+                      "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -193,13 +194,14 @@ class Walk(Running):
         self.customers()
         self.redirects()
         self.shops()
+        self.tickets()
         self.mistakes()
         self.readers()
         self.reports()
         left = {f"{m.upper()} {p}" for p, item in self.specification.document["paths"].items() for m in item}
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
-        text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|openapi.json|/logo$|/order/log$|embed.js| /plain"
+        text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|/calendar$|openapi.json|/logo$|/order/log$|embed.js| /plain"
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 
@@ -214,7 +216,16 @@ class Walk(Running):
         self.ask("DELETE", "/admin/v1/blocklist/203.0.113.9", 204, token=key)
         self.ask("GET", "/admin/v1/edge", 200, token=key)
         self.ask("POST", "/admin/v1/events/concert/plan", 200, {**file, "name": "Another name"}, key)
+        series = {"id": "tour", "name": "Tour", "dates": ["2030-04-12T20:00"], "categories": file["categories"],
+                  "areas": file["areas"]}
+        self.ask("POST", "/admin/v1/series/tour/plan", 200, series, key)
+        self.ask("PUT", "/admin/v1/series/tour", 200, series, key)
+        self.ask("DELETE", "/admin/v1/events/tour-2030-04-12", 204, None, key)
         self.ask("PATCH", "/admin/v1/events/concert/admission", 200, {"usersPerMinute": 59000}, key)
+        self.ask("POST", "/admin/v1/events/concert/seats/withhold", 200, {"seats": ["A-1-1"]}, key)
+        self.ask("GET", "/admin/v1/events/concert/seats/off-sale", 200, token=key)
+        self.ask("POST", "/admin/v1/events/concert/seats/release", 422, {"seats": ["nowhere"]}, key)
+        self.ask("POST", "/admin/v1/events/concert/seats/release", 200, {"seats": ["A-1-1"]}, key)
         self.ask("POST", "/admin/v1/events/concert/actions/message", 204, {"message": "Hello"}, key)
         self.ask("POST", "/admin/v1/keys", 201, {"name": "door", "role": "viewer"}, key)
         for path in ("keys", "cluster", "cluster/audit", "events/concert/stats", "events/concert/verify", "events/concert/fairness", "events/concert/audit",
@@ -237,6 +248,10 @@ class Walk(Running):
         self.ask("POST", actions + "remove", 404, {"node": "nobody"}, key)
         self.ask("POST", "/admin/v1/backups", 201, {}, key)
         self.ask("GET", "/admin/v1/backups", 200, token=key)
+        self.ask("GET", "/admin/v1/alerts", 200, token=key)
+        self.ask("POST", "/admin/v1/alerts/test", 409, {}, key)
+        self.ask("PUT", "/admin/v1/log-level", 200, {"level": "info", "durationSeconds": 60}, key)
+        self.ask("GET", "/admin/v1/log-level", 200, token=key)
         self.ask("POST", actions + "replication", 204, {"factor": 1}, key)
         self.ask("POST", actions + "replication", 409, {"factor": 3}, key)
         self.ask("POST", actions + "activate-feature", 409, {"level": 4_000_000_000}, key)
@@ -251,7 +266,8 @@ class Walk(Running):
         self.ask("GET", "/api/v1/events/open/order/proof?ticket=1", 404)
         self.ask("GET", "/api/v1/events/open/gate", 401)
         event = "/api/v1/events/concert"
-        for path in ("/api/v1/events", event, f"{event}/availability", f"{event}/blocks/A", f"{event}/status"):
+        for path in ("/api/v1/events", event, f"{event}/availability", f"{event}/blocks/A", f"{event}/status",
+                     f"{event}/plan", f"{event}/plan/state"):
             self.ask("GET", path, 200)
         token = self.ask("POST", f"{event}/queue", 200, {"userId": "ada"})["token"]
         self.ask("GET", f"{event}/queue", 200, token=token)
@@ -338,6 +354,24 @@ class Walk(Running):
         booked = self.send_example(hold + "/book", 200, key)["reservationId"]
         self.send_example(event + "/orders", 200, key, reservationId=booked, seats=seats)
         self.send_example(f"{event}/orders/{booked}/refunds", 200, key, seats=seats[1:])
+
+    def tickets(self):
+        key = self.stack.key
+        self.stack.put_event(**{**CONCERT, "id": "gala", "payment": "external", "tickets": True, "contact": "optional"})
+        token, admission = self.stack.enter("gala", "ada")
+        hold = self.stack.hold("gala", admission, {"seats": ["A-1-1"]})[1]["holdId"]
+        booked = self.send_example(f"/api/v1/events/gala/holds/{hold}/book", 200, key, amount=8900, email="ada@example.org")["reservationId"]
+        self.ask("GET", f"/api/v1/events/gala/orders/{booked}/tickets", 200, token=key)
+        self.send_example(f"/api/v1/reservations/{booked}/mail", 204, token)
+        self.send_example(f"/admin/v1/reservations/{booked}/mail", 204, key)
+        code = self.ask("GET", f"/api/v1/reservations/{booked}/tickets", 200, token=token)["tickets"][0]["qr"]
+        door = "/api/v1/door/events"
+        self.send_example(door + "/gala/check-ins", 404, key)
+        self.send_example(door + "/gala/check-ins", 200, key, code=code)
+        self.send_example(door + "/gala/check-ins", 409, key, code=code, scanId="second")
+        for path in (door, door + "/gala", f"/admin/v1/reservations/{booked}/tickets", "/admin/v1/events/gala/stats"):
+            self.ask("GET", path, 200, token=key)
+        self.send_example(door + "/gala/check-ins/undo", 200, key, code=code)
 
     def lines(self, path):
         self.specification.operation("GET", path.split("?")[0])

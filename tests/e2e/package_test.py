@@ -23,7 +23,9 @@ FILES = {"usr/bin/sluiced": 0o755, "usr/bin/sluicectl": 0o755, "usr/bin/sandbox-
          "usr/share/doc/sluice/README.Debian": 0o644, "usr/share/doc/sluice/copyright": 0o644,
          "usr/share/doc/sluice/changelog.gz": 0o644, "usr/share/doc/sluice/examples/nginx.conf": 0o644,
          "usr/share/doc/sluice/examples/README.md": 0o644, "usr/share/doc/sluice/examples/three-nodes/n1.toml": 0o644,
-         "usr/share/doc/sluice/examples/five-nodes/n5.toml": 0o644, "usr/share/doc/sluice/going-live.md": 0o644}
+         "usr/share/doc/sluice/examples/five-nodes/n5.toml": 0o644, "usr/share/doc/sluice/going-live.md": 0o644,
+         "usr/share/doc/sluice/runbook.md": 0o644, "usr/share/sluice/monitoring/rules.yml": 0o644,
+         "usr/share/sluice/monitoring/dashboard.json": 0o644}
 FILES_MAX = resource.getrlimit(resource.RLIMIT_NOFILE)[1]  # more is not to be had where even root may not raise it
 EXPOSURE_MAX = 2.0  # of systemd-analyze security; 0 is best, 10 worst
 

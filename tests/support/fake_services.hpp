@@ -61,7 +61,7 @@ struct fake_cluster final : rpc::cluster_admin {
 };
 
 /// The services that reply with a document.
-struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection {
+struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, rpc::alerting, rpc::log_levels {
   result<std::string> reply{std::string{"{}"}};
 
   void verify(event_number, const std::optional<facts_seal>&, rpc::on_text done) override { done(reply); }
@@ -81,6 +81,12 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection {
   void list(rpc::on_text done) override { done(reply); }
 
   bool is_running() const override { return false; }
+
+  std::string describe() const override { return *reply; }
+
+  void send_test(const std::string&, rpc::on_text done) override { done(reply); }
+
+  void set(const std::string&, std::chrono::seconds, rpc::on_text done) override { done(reply); }
 
   void list_entities(bool, rpc::on_text done) override { done(reply); }
 
@@ -106,6 +112,8 @@ struct fake_services {
     services.reports = &documents;
     services.backups = &documents;
     services.inspection = &documents;
+    services.alerts = &documents;
+    services.log_levels = &documents;
     services.accounts = &accounts;
     return services;
   }

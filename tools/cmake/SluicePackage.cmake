@@ -19,7 +19,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, ca-certificates, tzdata") # and the libraries, found by shlibdeps
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "nginx")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "age, nginx, prometheus")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "${made}/conffiles;${packaging}/postinst;${packaging}/prerm;${packaging}/postrm")
 
@@ -49,8 +49,12 @@ endif()
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
 install(FILES "${packaging}/completion" DESTINATION share/bash-completion/completions RENAME sluicectl COMPONENT programs)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs)
-install(FILES "${PROJECT_SOURCE_DIR}/tools/demo/concert.yaml" DESTINATION ${documents}/examples COMPONENT programs)
-install(FILES "${PROJECT_SOURCE_DIR}/docs/going-live.md" DESTINATION ${documents} COMPONENT programs)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo/" DESTINATION ${documents}/examples COMPONENT programs
+        PATTERN festival.yaml EXCLUDE) # it needs the payment account that tools/run sets up
+foreach(page going-live monitoring runbook)
+  install(FILES "${PROJECT_SOURCE_DIR}/docs/${page}.md" DESTINATION ${documents} COMPONENT programs)
+endforeach()
+install(DIRECTORY "${packaging}/monitoring" DESTINATION share/sluice COMPONENT programs)
 
 install(FILES "${PROJECT_SOURCE_DIR}/cluster/sluiced.service" "${packaging}/sandbox-provider.service"
         DESTINATION usr/lib/systemd/system COMPONENT daemon EXCLUDE_FROM_ALL)

@@ -26,13 +26,15 @@ USES: dict[str, str] = {
     "rpc": "crypto actors feed diagnosis",
     "payments": "crypto views reconciliation",
     "abuse": "views rpc",
-    "delivery": "views rpc",
+    "tickets": "crypto codec",
+    "delivery": "views rpc tickets",
+    "alerts": "delivery",
     "audit": "auth payments delivery history",
     "admission": "audit",
     "control": "auth views rpc version",
     "http": "auth abuse delivery payments",
     "gate": "crypto net",
-    "node": "admission control http gate",
+    "node": "admission alerts control http gate",
 }
 # Single headers that a module may include beyond that.
 EXCEPTIONS: set[tuple[str, str]] = {("gate", "views/unchecked_passes.hpp")}

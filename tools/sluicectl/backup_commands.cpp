@@ -10,7 +10,8 @@ namespace {
 
 void add_row(table& t, const codec::document& b) {
   t.add({printable(text_in(b, "id")), printable(text_in(b, "createdAt")), figure_in(b, "epoch"),
-         std::to_string(list_in(b, "partitions").size()), figure_in(b, "bytes")});
+         std::to_string(list_in(b, "partitions").size()), figure_in(b, "bytes"), flag_in(b, "scheduled") ? "yes" : "no",
+         b.find("encryption") != nullptr ? "yes" : "no"});
 }
 
 } // namespace
@@ -31,7 +32,7 @@ void list_backups(const settings& s) {
   auto told = api.get("/admin/v1/backups");
   if (s.json)
     return put_line(told.text);
-  table t{{"BACKUP", "CREATED", "EPOCH", "PARTITIONS", "BYTES"}};
+  table t{{"BACKUP", "CREATED", "EPOCH", "PARTITIONS", "BYTES", "SCHEDULED", "ENCRYPTED"}};
   for (const auto& b : list_in(told.body, "backups"))
     add_row(t, b);
   if (t.size() == 0)

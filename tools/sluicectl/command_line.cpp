@@ -5,8 +5,12 @@
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "domain/event_definition.hpp"
+#include "event_series.hpp"
 #include "feed_options.hpp"
+#include "monitoring_commands.hpp"
 #include "refund_options.hpp"
+#include "seat_commands.hpp"
+#include "ticket_commands.hpp"
 #include "version/version.hpp"
 
 #include <CLI/CLI.hpp>
@@ -109,6 +113,7 @@ struct arguments {
   std::uint32_t ttl_seconds = 3600;
   cluster_watch cluster;
   client_block block;
+  bool with_resolved = false;
   std::uint32_t limit = 20;
 };
 
@@ -137,10 +142,49 @@ void add_seal(CLI::App* command, arguments& a) {
       ->type_name("SEAL");
 }
 
+void add_event_or_series(CLI::App* command, arguments& a) {
+  command->add_option("event", a.event, "Event ID, or a series ID for all its dates")
+      ->required()
+      ->check(is_id)
+      ->type_name("");
+}
+
+void add_seat_import_options(CLI::App* plan, arguments& a) {
+  auto& marks = a.plan.marks;
+  for (auto [option, categories, what] :
+       {std::tuple{"--off-sale", &marks.off_sale, "Keep the seats of this category off sale; repeatable"},
+        {"--wheelchair", &marks.wheelchair, "The seats of this category are wheelchair spaces; repeatable"},
+        {"--companion", &marks.companion,
+         "The seats of this category are for companions of wheelchair users; repeatable"}})
+    plan->add_option(option, *categories, what)->allow_extra_args(false)->type_name("CATEGORY");
+  if (plan->get_name() == "import-plan") // a seat list has no coordinates
+    plan->add_option("--focal-point", a.plan.focal_point,
+                     "Point of the plan to which the best seats are nearest (default: the centre of a drawn stage)")
+        ->type_name("X,Y");
+  plan->add_option("--block-seats", a.plan.options.block_seats, "Maximum number of seats per block")
+      ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
+      ->type_name("N")
+      ->capture_default_str();
+}
+
+void add_area_import_options(CLI::App* plan, arguments& a) {
+  auto& rules = a.plan.rules;
+  plan->add_option("--limit-per-user", rules.limit_per_user,
+                   "Places that one user can have of each course or product, in all its sections or sizes; 0 means no "
+                   "limit (default: 1 if the table has credits or times)")
+      ->check(CLI::Range(0U, 10'000U))
+      ->type_name("N");
+  plan->add_option("--group-limit", rules.group_limit,
+                   "Places that one user can have in each group of the Groups column")
+      ->check(CLI::Range(0U, 10'000U))
+      ->type_name("N");
+  plan->add_flag("--waiting-list", rules.waiting_list, "Give every area a waiting list, unless the table says no");
+}
+
 void add_import(CLI::App& event, arguments& a, const std::string& word, const std::string& what,
-                const std::string& wants, bool is_list) {
-  auto* plan = add(event, a, word, what, [&a, is_list] {
-    a.plan.is_list = is_list;
+                const std::string& wants, import_kind kind) {
+  auto* plan = add(event, a, word, what, [&a, kind] {
+    a.plan.kind = kind;
     import_plan_file(a.common, a.plan);
   });
   auto& o = a.plan.options;
@@ -168,22 +212,25 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
                                     "node, or else in the output file)")
                        ->type_name("FILE");
   plan->add_flag("--new-ids", a.plan.new_ids, "Derive all ids and blocks anew, and ask no node")->excludes(ids_from);
-  if (is_list) {
-    plan->add_option("--column", a.plan.columns,
-                     "Read section, block, row, seat, category or price from the column with this heading or "
-                     "number: 'price=Adult'; repeatable")
-        ->allow_extra_args(false)
-        ->type_name("ROLE=HEADING");
+  if (kind == import_kind::seats)
     plan->add_flag("--verbatim", a.plan.verbatim,
                    "Take rows and seats as written, even if they look like ranges, dates or placeholders");
+  if (kind != import_kind::plan) {
+    plan->add_option("--column", a.plan.columns,
+                     "Read a role from the column with this heading or number: 'price=Adult'; repeatable. Roles: " +
+                         (kind == import_kind::areas
+                              ? area_column_names()
+                              : "section, block, row, seat, category, price, accessibility, offSale, aisleAfter"))
+        ->allow_extra_args(false)
+        ->type_name("ROLE=HEADING");
     plan->add_option("--encoding", a.plan.encoding,
                      "Character encoding of the CSV file, such as windows-1250 (default: detected)")
         ->type_name("NAME");
   }
-  plan->add_option("--block-seats", o.block_seats, "Maximum number of seats per block")
-      ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
-      ->type_name("N")
-      ->capture_default_str();
+  if (kind == import_kind::areas)
+    add_area_import_options(plan, a);
+  else
+    add_seat_import_options(plan, a);
 }
 
 void add_event_commands(CLI::App& app, arguments& a) {
@@ -201,7 +248,10 @@ void add_event_commands(CLI::App& app, arguments& a) {
   add_files(add(event, a, "check", "Validate event files; contacts a node only to check a named payment account",
                 [&a] { check_events(a.common, a.files); }),
             a);
-  add(event, a, "list", "List all events", [&a] { list_events(a.common); });
+  add(event, a, "list", "List all events, or the dates of a series", [&a] { list_events(a.common, a.event); })
+      ->add_option("series", a.event, "Series ID")
+      ->check(is_id)
+      ->type_name("");
   add_event(
       add(event, a, "show", "Print an event's definition as an event file", [&a] { show_event(a.common, a.event); }),
       a);
@@ -210,16 +260,18 @@ void add_event_commands(CLI::App& app, arguments& a) {
                                    {"resume", "Resume a paused event; if it is not paused, stop draining it"},
                                    {"drain", "Reject new joins; buyers already in the queue are still admitted"},
                                    {"close", "Close the sale; it reopens at opensAt if that time is in the future"}})
-    add_event(add(event, a, word, what, [&a, action = std::string{word}] { act_on_event(a.common, a.event, action); }),
-              a);
+    add_event_or_series(add(event, a, word, what,
+                            [&a, action = std::string{word}] { act_on_event_or_series(a.common, a.event, action); }),
+                        a);
   auto* remove = add(event, a, "delete", "Delete an event with its queue, seats and reservations",
-                     [&a] { delete_event(a.common, a.event, a.force, a.yes); });
-  add_event(remove, a);
+                     [&a] { delete_event_or_series(a.common, a.event, a.force, a.yes); });
+  add_event_or_series(remove, a);
   remove->add_flag("--force", a.force, "Delete the event even if seats are held or sold");
   remove->add_flag("--yes", a.yes, "Do not ask for confirmation");
-  auto* message = add(event, a, "message", "Show a message to everyone in the queue; an empty message removes it",
-                      [&a] { tell_event(a.common, a.event, a.text); });
-  add_event(message, a);
+  auto* message =
+      add(event, a, "message", "Show a message to everyone in the queue; an empty message removes it",
+          [&a] { for_event_or_series(a.common, a.event, [&a](const auto& id) { tell_event(a.common, id, a.text); }); });
+  add_event_or_series(message, a);
   message->add_option("text", a.text, "Message text")->required()->check(is_text)->type_name("");
 
   auto* draw = add(event, a, "draw", "Submit the public random value for the event's raffle and run the draw",
@@ -234,9 +286,9 @@ void add_event_commands(CLI::App& app, arguments& a) {
     for (const auto& [field, value] : a.admission)
       if (value)
         change.emplace_back(field, *value);
-    set_admission(a.common, a.event, change);
+    for_event_or_series(a.common, a.event, [&](const auto& id) { set_admission(a.common, id, change); });
   });
-  add_event(set, a);
+  add_event_or_series(set, a);
 
   for (const auto& row : domain::admission_table)
     a.admission.emplace_back(row.name, std::nullopt);
@@ -260,9 +312,13 @@ void add_event_commands(CLI::App& app, arguments& a) {
       ->capture_default_str();
 
   add_import(event, a, "import-plan", "Convert a pretix seating plan to an event file",
-             "Seating plan in JSON; - reads standard input", false);
+             "Seating plan in JSON; - reads standard input", import_kind::plan);
   add_import(event, a, "import-seats", "Convert a spreadsheet of seats to an event file",
-             "CSV or XLSX file with one row per seat and the columns Seat, Row, Block, Category and Price", true);
+             "CSV or XLSX file with one row per seat and the columns Seat, Row, Block, Category and Price",
+             import_kind::seats);
+  add_import(event, a, "import-areas", "Convert a spreadsheet of courses or products to an event file",
+             "CSV or XLSX file with one row per area and columns such as Code, Name, Capacity, Credits and Times",
+             import_kind::areas);
 }
 
 void add_node_commands(CLI::App& app, arguments& a) {
@@ -294,10 +350,11 @@ void add_node_commands(CLI::App& app, arguments& a) {
                      [&a] { create_key(a.common, a.name, a.role, a.output); });
   create->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
   create
-      ->add_option("--role", a.role,
-                   "Role: caller (can only join queues on behalf of buyers), viewer, operator or admin")
+      ->add_option(
+          "--role", a.role,
+          "Role: caller (can only join queues on behalf of buyers), door (can only check tickets in), viewer, operator or admin")
       ->required()
-      ->check(CLI::IsMember({"caller", "viewer", "operator", "admin"}))
+      ->check(CLI::IsMember({"caller", "door", "viewer", "operator", "admin"}))
       ->type_name("ROLE");
   create->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
       ->type_name("FILE");
@@ -535,7 +592,29 @@ void add_backup_commands(CLI::App& app, arguments& a) {
       ->required()
       ->type_name("DIR");
   add_node_options(restore, a,
-                   {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow"});
+                   {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow",
+                    "--restore-identity"});
+}
+
+void add_monitoring_commands(CLI::App& app, arguments& a) {
+  auto& alerts = *app.add_subcommand("alerts", "List the firing alerts, and where the node at --url sends them");
+  alerts.add_flag("--all", a.with_resolved, "Also list the alerts that were resolved within the last day");
+  auto* test = add(alerts, a, "test", "Send a test alert to each destination of the node at --url",
+                   [&a] { send_test_alert(a.common); });
+  alerts.callback([&a, test] {
+    if (!test->parsed())
+      a.run = [&a] { list_alerts(a.common, a.with_resolved); };
+  });
+  auto* log = add(app, a, "log-level", "Show or change the log level of all nodes",
+                  [&a] { change_log_level(a.common, a.text, a.number); });
+  auto* level = log->add_option("level", a.text, "New level: trace, debug, info, warn or error")
+                    ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error"}).description(""))
+                    ->type_name("");
+  log->add_option("--for", a.number,
+                  "Return to the configured level after this time, such as 10m (default: at a restart)")
+      ->transform(is_duration)
+      ->type_name("")
+      ->needs(level);
 }
 
 /// KIND[/EVENT[/BLOCK or USER]] into its parts.
@@ -623,10 +702,13 @@ exit_code run_command_line(int argc, const char* const* argv) {
   feed.add_to(app);
   refund_options refunds{a.common, a.run, is_id, is_text};
   refunds.add_to(app);
+  add_ticket_commands(app, a.common, a.run, is_id);
+  add_seat_commands(app, a.common, a.run, is_id);
   add_cluster_commands(app, a);
   add_edge_commands(app, a);
   add_payment_commands(app, a);
   add_backup_commands(app, a);
+  add_monitoring_commands(app, a);
   add_inspect_commands(app, a);
   try {
     app.parse(argc, argv);

@@ -1,6 +1,7 @@
 // feed, consumer, webhook and deadletter.
 #include "feed_commands.hpp"
 
+#include "election_wait.hpp"
 #include "fields.hpp"
 
 #include <algorithm>
@@ -23,7 +24,7 @@ std::string age_text(std::int64_t seconds) {
 admin_api::answer next_facts(admin_api& api, const std::string& target, bool follows) {
   for (bool has_said = false;; has_said = true)
     try {
-      return api.get_text(target);
+      return outlasting_elections([&] { return api.get_text(target); });
     } catch (const failure& why) {
       if (!follows || why.code() == exit_code::refused)
         throw;
@@ -102,6 +103,7 @@ std::string api_fields::query() const {
 
 void print_feed(const settings& s, api_fields f, bool follows, std::uint64_t limit) {
   admin_api api{s};
+  election_wait wait;
   for (auto left = limit == 0 ? UINT64_MAX : limit; left > 0;) {
     f.texts["limit"] = std::to_string(std::min<std::uint64_t>(left, 10'000));
     auto got = next_facts(api, "/api/v1/feed" + f.query(), follows && !f.texts["after"].empty());
@@ -111,12 +113,14 @@ void print_feed(const settings& s, api_fields f, bool follows, std::uint64_t lim
     f.texts["waitMs"] = follows ? "10000" : "";
     if (follows || got.fields["feed-more"] == "true")
       continue;
-    if (const auto& missing = got.fields["feed-missing"]; !missing.empty())
+    const auto& missing = got.fields["feed-missing"];
+    if (missing.empty())
+      return;
+    if (!wait.pause())
       throw failure{exit_code::not_ready,
                     "partitions " + printable(missing) +
                         " have no leader, so their records are missing; continue later with --from " +
                         f.texts["after"]};
-    return;
   }
 }
 

@@ -1,4 +1,5 @@
 // reservations, replay, certificate, reconcile, event warm-up and event rehearse.
+#include "election_wait.hpp"
 #include "feed_commands.hpp"
 #include "fields.hpp"
 
@@ -61,7 +62,11 @@ std::string provider_text(const codec::document& told) {
 /// Runs the check, prints its report, and fails unless it is ok.
 void run_check(const settings& s, const std::string& event, const std::string& action, const api_fields& f,
                void (*print)(const codec::document&), const std::string& otherwise) {
-  auto told = admin_api{s}.send(verb::post, sale_path(event, "actions/" + action), f.json(), action, true);
+  admin_api api{s};
+  auto request = [&] { return api.send(verb::post, sale_path(event, "actions/" + action), f.json(), action, true); };
+  // An acceptance is not repeated: the first one may have been recorded.
+  bool may_repeat = action == "reconcile" && (!f.lists.contains("accept") || f.lists.at("accept").empty());
+  auto told = may_repeat ? outlasting_elections(request) : request();
   s.json ? put_line(told.text) : print(told.body);
   if (!flag_in(told.body, "ok"))
     throw failure{exit_code::refused,

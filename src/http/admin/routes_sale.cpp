@@ -115,6 +115,8 @@ void check_sale(bridge& b, const call_ptr& c) {
       r.fail("reason", "must give the reason for accepting a mismatch, for the audit log, in at most 500 bytes");
   }
   r.finish();
+  if (Task == sale_task::reconcile && request->accepted.empty()) // each run starts from what it finds
+    c->read_by = c->matched;
   if (b.accept(c, mistakes))
     pass_to_leader(b, c, *request);
 }

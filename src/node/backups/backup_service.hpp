@@ -16,6 +16,7 @@ class backup_service final : public rpc::backups {
 public:
   struct parts {
     std::filesystem::path folder;
+    std::vector<std::string> recipients; // see backup_request
     const identity& who;
     cluster& peers;
     actors::cluster_router& routes;
@@ -26,7 +27,11 @@ public:
 
   explicit backup_service(parts p);
 
-  void make(rpc::on_text done) override;
+  void make(rpc::on_text done) override { begin(false, std::move(done)); }
+
+  /// Marks the backup as one that may be pruned.
+  void make_scheduled(rpc::on_text done) { begin(true, std::move(done)); }
+
   void list(rpc::on_text done) override;
 
   bool is_running() const override { return is_running_; }
@@ -37,7 +42,8 @@ public:
 private:
   using on_checkpoint = questions::on_answer<question::begin_backup>;
 
-  result<std::string> run();
+  void begin(bool is_scheduled, rpc::on_text done);
+  result<std::string> run(bool is_scheduled);
   result<std::string> read_list() const;
   error storage_failure(const std::exception& e) const;
   void take_checkpoint(partition_id partition, const on_checkpoint& done) const;

@@ -1,4 +1,4 @@
-#include "node/backup_service.hpp"
+#include "node/backups/backup_service.hpp"
 
 #include "control/backup.hpp"
 #include "control/backup_files.hpp"
@@ -21,17 +21,17 @@ backup_service::backup_service(parts p) : parts_{std::move(p)} {
   });
 }
 
-void backup_service::make(rpc::on_text done) {
+void backup_service::begin(bool is_scheduled, rpc::on_text done) {
   if (is_running_.exchange(true))
     return done(error{errc::node_not_ready, "this node is already making a backup; try again when it is done"});
-  pool_.run([this, done = std::move(done)] {
-    auto manifest = run();
+  pool_.run([this, is_scheduled, done = std::move(done)] {
+    auto manifest = run(is_scheduled);
     is_running_ = false;
     done(std::move(manifest));
   });
 }
 
-result<std::string> backup_service::run() {
+result<std::string> backup_service::run(bool is_scheduled) {
   auto founding = parts_.peers.stored_founding();
   try {
     return make_backup({.folder = parts_.folder,
@@ -40,7 +40,9 @@ result<std::string> backup_service::run() {
                         .partitions = parts_.who.partitions,
                         .version = program_version(),
                         .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
-                        .leaders = &parts_.calls});
+                        .leaders = &parts_.calls,
+                        .recipients = parts_.recipients,
+                        .is_scheduled = is_scheduled});
   } catch (const backup_storage_error& e) {
     spdlog::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
     return storage_failure(e);

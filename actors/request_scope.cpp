@@ -1,0 +1,14 @@
+#include "actors/request_scope.hpp"
+
+#include "core/text_id.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace sluice::actors {
+
+void log_forwarded_request(std::string_view id, node_id from, std::string_view what) {
+  if (is_valid_name(id))
+    spdlog::info("request.forwarded request-id={} from-node={} {}", id, from.value, what);
+}
+
+} // namespace sluice::actors

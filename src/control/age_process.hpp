@@ -1,0 +1,41 @@
+// Encrypts and decrypts through the program age (https://age-encryption.org). The plain text passes through a pipe, and
+// never reaches a disk.
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include <sys/types.h>
+
+namespace sluice::node {
+
+struct age_error : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// The constructor and `finish` throw age_error. The process that uses it must ignore SIGPIPE.
+class age_process {
+public:
+  enum class direction : bool { to_file, from_file };
+
+  /// Runs age between the open `file` and a pipe.
+  age_process(std::vector<std::string> arguments, int file, direction way);
+  /// Kills an unfinished process.
+  ~age_process();
+  age_process(const age_process&) = delete;
+  age_process& operator=(const age_process&) = delete;
+
+  /// To write the plain text to, or to read it from.
+  int pipe() const { return pipe_; }
+
+  /// Closes the pipe and waits. Throws with age's message unless it succeeded.
+  void finish();
+
+private:
+  pid_t child_ = 0;
+  int pipe_ = -1;
+  int messages_ = -1;
+};
+
+} // namespace sluice::node

@@ -1,0 +1,49 @@
+// Makes the scheduled backups and deletes the expired ones. control/policy/backup_schedule decides.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "control/policy/backup_schedule.hpp"
+#include "core/metrics.hpp"
+#include "diagnosis/observation.hpp"
+#include "node/backups/backup_service.hpp"
+#include "node/config.hpp"
+
+#include <mutex>
+
+namespace sluice::node {
+
+/// Thread-safe.
+class backup_scheduler {
+public:
+  struct parts {
+    const config& settings;
+    const cluster& peers;
+    backup_service& backups;
+    std::function<bool()> has_started;
+    actors::job_scheduler& jobs;
+    metrics::registry& metrics;
+  };
+
+  explicit backup_scheduler(const parts& p);
+
+  void stop() { pool_.stop(); }
+
+  diagnosis::backup_observation observe() const;
+
+private:
+  void step();
+  std::vector<control::stored_backup> read_folder();
+  void finish(const result<std::string>& manifest);
+
+  parts parts_;
+  const std::filesystem::path folder_;
+  mutable std::mutex lock_;
+  control::backup_schedule schedule_;
+  std::optional<wall_time> latest_;
+  bool has_looked_ = false;
+  std::string failure_;
+  std::uint64_t failures_ = 0;
+  actors::worker pool_{"backup-plan", 5};
+};
+
+} // namespace sluice::node

@@ -1,0 +1,41 @@
+// Changes the log level of all reachable nodes while they run.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "control/cluster.hpp"
+#include "rpc/monitoring.hpp"
+#include "rpc/questions.hpp"
+
+#include <mutex>
+
+namespace sluice::node {
+
+class log_level_service final : public rpc::log_levels {
+public:
+  struct parts {
+    std::string configured_level;
+    const identity& who;
+    const cluster& peers;
+    questions& calls;
+    actors::job_scheduler& jobs;
+  };
+
+  explicit log_level_service(parts p);
+
+  void list(rpc::on_text done) override { set({}, {}, std::move(done)); }
+
+  void set(const std::string& level, std::chrono::seconds duration, rpc::on_text done) override;
+
+private:
+  /// Returns this node's level as JSON.
+  std::string apply(const proto::LogLevel& change);
+  /// Call with the lock held.
+  void switch_to(const std::string& level);
+
+  parts parts_;
+  std::mutex lock_;
+  std::string level_;
+  std::optional<actors::job_scheduler::time_point> until_;
+};
+
+} // namespace sluice::node
