@@ -14,10 +14,12 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-/// Fields of this name, in any message: whoever reads them could pass for somebody, or guess what they were made from.
-constexpr std::array<std::string_view, 13> secret{
-    "admin_key_hash", "card",       "disk",         "hash",          "index_seed",    "request_high", "request_low",
-    "spent_by",       "token_hash", "wrapped_keys", "replaced_keys", "sealed_secret", "sale_seed"};
+/// Fields of this name, in any message: whoever reads them could pass for somebody, guess what they were made from, or
+/// write to a buyer.
+constexpr std::array<std::string_view, 15> secret{"admin_key_hash", "card",          "disk",          "hash",
+                                                  "index_seed",     "request_high",  "request_low",   "spent_by",
+                                                  "token_hash",     "wrapped_keys",  "replaced_keys", "sealed_secret",
+                                                  "sale_seed",      "ticket_secret", "email"};
 
 void leave_out_secrets(Message& m) {
   const auto& look = *m.GetReflection();

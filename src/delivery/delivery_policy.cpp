@@ -27,17 +27,18 @@ bool is_selected_by_type(const http::feed_line& line, const domain::consumer_ter
                                             [&](const auto& word) { return http::names_type(word, line.type); });
 }
 
-disposition mail_disposition(const http::notice& n) {
+} // namespace
+
+disposition disposition_of_user_id(const http::notice& n) {
   if (!n.is_vouched)
-    return {handling::unaddressed, "mail needs an event with identity keyed or signed"};
+    return {handling::unaddressed,
+            "mail needs an address from the checkout, or an event with identity keyed or signed"};
   if (n.user.find('@') == std::string::npos)
     return {handling::unaddressed, "the user's id is not an e-mail address"};
   if (!http::is_mail_address(n.user))
     return {handling::undeliverable, "the user's id is not an ASCII e-mail address; notify the user another way"};
   return {};
 }
-
-} // namespace
 
 std::uint32_t concurrency_of(const domain::consumer_terms& terms) {
   if (terms.concurrency != 0)
@@ -66,8 +67,10 @@ disposition disposition_of(const http::feed_line& line, const domain::consumer_t
     return {handling::ignore};
   if (line.turn && (has_turn_ended || line.has_lost_notice || now >= line.claim_before))
     return {handling::outdated, "the turn ended before the notice could be sent"};
-  if (line.for_customer)
-    return terms.is_mail() ? mail_disposition(*line.for_customer) : disposition{};
+  if (line.offer_ends && now >= *line.offer_ends)
+    return {handling::outdated, "the offer ended before the notice could be sent"};
+  if (const auto& n = line.for_customer)
+    return terms.is_mail() && !n->asks_contact ? disposition_of_user_id(*n) : disposition{};
   bool has_no_address = terms.is_mail() && line.user.find('@') == std::string::npos;
   return {has_no_address ? handling::unaddressed : handling::orphaned,
           "the event was deleted before the notice was sent; notify the user another way"};

@@ -32,6 +32,9 @@ struct disposition {
   std::string_view reason = {}; // why it is not sent; static text
 };
 
+/// Whether mail can go to the user's id.
+disposition disposition_of_user_id(const http::notice& n);
+
 /// `has_turn_ended`: the feed has shown the end of the turn that the line announces.
 disposition disposition_of(const http::feed_line& line, const domain::consumer_terms& terms, wall_time now,
                            bool has_turn_ended);

@@ -5,6 +5,7 @@
 #include "codec/times.hpp"
 #include "core/wall_clock.hpp"
 #include "delivery/feed_text.hpp"
+#include "tickets/ticket_codes.hpp"
 #include "views/fact_view.hpp"
 
 #include <algorithm>
@@ -33,13 +34,24 @@ void describe_recipient(http::feed_line& line, event_number event, const domain:
   } else if (const auto* ended = std::get_if<domain::ticket_ended>(&what)) {
     line.turn = http::turn_id{event, ended->ticket};
     line.is_turn_end = true;
+  } else if (const auto* listed = std::get_if<domain::waiting_entry_moved>(&what)) {
+    if (listed->state == domain::waiting_state::offered)
+      line.offer_ends = listed->expires;
   }
 }
 
 } // namespace
 
-feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to)
-    : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {}
+feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to,
+                       const std::string& public_url)
+    : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {
+  if (catalogue_->ticket_secret.empty()) // its leader runs an older version
+    return;
+  links_ = {public_url, [public_url, catalogue = catalogue_](const reservation_id& id) {
+              auto key = tickets::ticket_signer{catalogue->ticket_secret}.booking_key_of(id);
+              return tickets::booking_link(public_url, id, key);
+            }};
+}
 
 const feed_lines::event_names& feed_lines::names_of(event_number event) {
   auto [known, is_new] = names_.try_emplace(event);
@@ -83,13 +95,16 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   if (is_rehearsal(f.event) || (is_another && !names.id.empty()))
     return feed::verdict::go_on;
   auto what = codec::decode_fact(f.bytes);
+  if (what && std::holds_alternative<domain::contact_noted>(*what))
+    return feed::verdict::go_on;
   if (is_early(f, names, what)) {
     awaits_names_ = true;
     return feed::verdict::not_yet;
   }
   http::feed_line line{f.id, names.id, what ? http::type_of(*what) : std::string{http::unreadable_type}, {}, {}, {}};
+  line.number = f.event;
   if (what && names.plan)
-    line.for_customer = http::notice_of(*what, names.plan->placed());
+    line.for_customer = http::notice_of(*what, names.plan->placed(), links_);
   if (what) {
     describe_recipient(line, f.event, *what);
     line.has_lost_notice = !names.plan && http::has_notice(*what);
@@ -125,7 +140,7 @@ void feed_lines::write(http::feed_line& line, const feed::found_fact& f, const s
   if (const auto& n = line.for_customer)
     w.key("notice")
         .begin_object()
-        .field("userId", n->user)
+        .field("userId", http::buyer_of(n->user))
         .field("subject", n->subject)
         .field("text", n->text)
         .end_object();

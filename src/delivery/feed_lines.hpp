@@ -11,7 +11,8 @@ namespace sluice::node {
 /// Lives for one read, on one thread.
 class feed_lines {
 public:
-  feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to);
+  feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to,
+             const std::string& public_url);
 
   /// Adds the fact to the batch if it is asked for; the batch's offset must be just behind it.
   feed::verdict take(const feed::found_fact& f);
@@ -37,6 +38,7 @@ private:
   const http::feed_request& request_;
   http::feed_batch& batch_;
   wall_time now_;
+  http::notice_links links_;
   std::map<event_number, event_names> names_;
   std::size_t bytes_ = 0;
   bool awaits_names_ = false;

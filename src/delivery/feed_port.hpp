@@ -43,7 +43,9 @@ struct feed_line {
   std::optional<turn_id> turn = {}; // that the record announces or ends
   wall_time claim_before{};         // of an announced turn
   bool is_turn_end = false;
-  bool has_lost_notice = false; // this kind of record has a notice, but its event is deleted
+  bool has_lost_notice = false;             // this kind of record has a notice, but its event is deleted
+  event_number number = {};                 // of `event`
+  std::optional<wall_time> offer_ends = {}; // of an offer from a waiting list
 };
 
 struct feed_batch {

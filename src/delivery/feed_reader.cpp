@@ -98,7 +98,7 @@ void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
                         "the records after this offset are older than --feed-retention: read again with from=start"});
   http::feed_batch batch;
   batch.offset = r->request.after;
-  feed_lines lines{*parts_.models, r->request, batch};
+  feed_lines lines{*parts_.models, r->request, batch, parts_.public_url};
   batch.has_more = feed::merge(pages, batch.offset, r->request.mine, [&](const auto& f) { return lines.take(f); });
   for (std::uint32_t p = 0; p < partitions(); ++p)
     if (!pages.contains({p}))
@@ -132,7 +132,7 @@ void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::
     http::feed_request any;
     any.with_offsets = false;
     http::feed_batch batch;
-    feed_lines lines{*parts_.models, any, batch};
+    feed_lines lines{*parts_.models, any, batch, parts_.public_url};
     for (const auto& [partition, p] : pages)
       for (const auto& record : p.records)
         feed::visit_one(record, id, [&](const auto& f) { lines.take(f); });

@@ -20,9 +20,11 @@ public:
     questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     std::chrono::seconds retention{}; // 0: facts never expire
+    std::string public_url = {};      // for the links in notices
   };
 
-  feed_reader(parts p, caf::actor_system& system) : parts_{p}, listener_{system, *p.asked, *p.routes} {}
+  feed_reader(parts p, caf::actor_system& system)
+      : parts_{std::move(p)}, listener_{system, *parts_.asked, *parts_.routes} {}
 
   ~feed_reader() override { stop(); }
 

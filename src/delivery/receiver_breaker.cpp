@@ -30,6 +30,10 @@ bool receiver_breaker::record(host_time now, const std::string& recipient, bool 
     close();
     return false;
   }
+  if (result.status == attempt_status::skipped || result.status == attempt_status::postponed) {
+    rests_until_[is_retry ? 1 : 0] = {}; // the next record takes its turn
+    return false;
+  }
   held_until_ = std::max<host_time>(held_until_, now + result.retry_after);
   if (is_retry || result.status == attempt_status::refused)
     return false;

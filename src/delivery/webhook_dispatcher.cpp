@@ -4,6 +4,7 @@
 #include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
 #include "delivery/feed_text.hpp"
+#include "delivery/notice_recipient.hpp"
 #include "delivery/receiver_client.hpp"
 #include "delivery/webhook_sender.hpp"
 #include "rpc/request_id.hpp"
@@ -20,6 +21,8 @@ struct hosted_sender {
   std::string name;
   webhook_sender machine;
   receiver_secrets secrets = {};
+  mail_budget budget = {};
+  std::uint64_t cancellations = 0; // an address that arrives after one is not used
 };
 
 struct keep_webhooks {
@@ -164,17 +167,44 @@ private:
     if (is_draining_)
       hosted.machine.drain();
     auto actions = hosted.machine.step(time, share_);
-    if (actions.cancels)
+    if (actions.cancels) {
       client_->cancel(sender);
+      ++hosted.cancellations;
+    }
     for (const auto& order : actions.sends)
-      client_->send(hosted.machine.terms(), hosted.secrets, *order.line, sender,
-                    answer_to<attempt>(sender, [number = order.number](auto& s, const auto& at, const attempt& a) {
-                      s.machine.on_sent(at, number, a);
-                    }));
+      if (needs_contact(*order.line, hosted.machine.terms()))
+        send_to_contact(sender, hosted, order);
+      else
+        send_line(sender, hosted, order.number, *order.line);
     call_entity(sender, actions);
     call_feed(sender, actions);
     for (const auto& skipped : actions.skipped)
       spdlog::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
+  }
+
+  void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const http::feed_line& line) {
+    client_->send(hosted.machine.terms(), hosted.secrets, line, sender,
+                  answer_to<attempt>(sender, [number](auto& s, const auto& at, const attempt& a) {
+                    s.machine.on_sent(at, number, a);
+                  }));
+  }
+
+  /// Asks for each attempt, so that a corrected address counts for retries, too.
+  void send_to_contact(std::uint64_t sender, const hosted_sender& hosted, const send_order& order) {
+    auto on_contact = [this, sender, order, cancellations = hosted.cancellations](
+                          hosted_sender& s, const sender_time& at, const domain::reply& reply) {
+      if (s.cancellations != cancellations)
+        return;
+      auto addressed = address_notice(*order.line, s.machine.terms().is_mail(), reply, s.budget, at.steady);
+      if (const auto* line = std::get_if<http::feed_line>(&addressed))
+        send_line(sender, s, order.number, *line);
+      else
+        s.machine.on_sent(at, order.number, std::get<attempt>(addressed));
+    };
+    const auto& notice = *order.line->for_customer;
+    parts_.commands->post(entity_ref::of_session(order.line->number, notice.user),
+                          domain::ask_contact{notice.reservation},
+                          answer_to<const domain::reply&>(sender, std::move(on_contact)));
   }
 
   void call_entity(std::uint64_t sender, const sender_actions& actions) {

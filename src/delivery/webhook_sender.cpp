@@ -179,7 +179,11 @@ void webhook_sender::on_sent(const sender_time& now, std::uint64_t number, const
   auto& job = backlog_.at(*rank);
   job.outcome.reason = result.reason;
   job.outcome.wait = result.retry_after;
-  job.outcome.is_final = result.status == attempt_status::refused;
+  job.outcome.is_final = result.status == attempt_status::refused || result.status == attempt_status::skipped;
+  if (result.status == attempt_status::skipped) {
+    job.outcome.kind = domain::outcome_kind::skipped;
+    actions_.skipped.push_back(job.outcome);
+  }
   job.streak = counts ? breaker_.streak() : 0;
   backlog_.settle(*rank, now.steady);
 }

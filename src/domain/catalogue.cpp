@@ -19,6 +19,8 @@ std::string_view word_of(key_role role) {
     return "operator";
   case key_role::caller:
     return "caller";
+  case key_role::door:
+    return "door";
   case key_role::admin:
     break;
   }
@@ -66,6 +68,7 @@ void catalogue::publish_all(const entry_time&, effects& out) {
     update.bans.push_back(ban);
   update.former_events = state_.former_events;
   update.sale_seed = sale_seed();
+  update.ticket_secret = ticket_secret();
   update.restored_at = state_.restored_at;
   update.lost_events = state_.lost_events;
   out.push_back(publish{std::move(update)});
@@ -80,6 +83,19 @@ std::uint64_t catalogue::sale_seed() const {
   return seed;
 }
 
+/// Likewise. Tickets must stay valid when the keys are renewed, and after a restore, which loses the keys.
+std::string catalogue::ticket_secret() const {
+  if (!state_.founded || !state_.ticket_secret.empty())
+    return state_.ticket_secret;
+  auto digest = sha256("tickets " + state_.wrapped_keys);
+  return {digest.begin(), digest.end()};
+}
+
+void catalogue::keep_lasting_secrets() {
+  state_.sale_seed = sale_seed();
+  state_.ticket_secret = ticket_secret();
+}
+
 void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
   if (!state_.founded || c.epoch > state_.epoch) {
     bool is_restored = state_.founded && c.first && c.first->feature_level >= accounts_level;
@@ -88,7 +104,7 @@ void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
     state_.epoch = c.epoch;
     state_.last_event = std::max(state_.last_event, c.last_event.value);
     if (is_restored) {
-      state_.sale_seed = sale_seed();
+      keep_lasting_secrets();
       state_.restored_at = at.now.wall;
       state_.last_event += event_numbers_skipped;
     }
@@ -191,6 +207,7 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
   entry.venue = n.venue;
   entry.starts_at = n.starts_at;
   entry.time_zone = n.time_zone;
+  entry.series = n.series.id;
 }
 
 void catalogue::on(const moment&, const add_key& c, effects& out) {
@@ -232,7 +249,7 @@ void catalogue::on(const moment&, const renew_keys& c, effects& out) {
     return;
   }
   if (state_.feature_level >= accounts_level)
-    state_.sale_seed = sale_seed();
+    keep_lasting_secrets();
   state_.wrapped_keys = c.wrapped_keys;
   changed_ = true;
   audit(cluster_changed{"signing keys renewed", {}, {}, c.by}, out);

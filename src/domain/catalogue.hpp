@@ -45,6 +45,7 @@ struct catalogue_state {
   std::uint64_t sale_seed = 0;           // 0: it still follows from `wrapped_keys`
   wall_time restored_at{};               // of the last restore or recovery; zero: there was none
   std::vector<former_event> lost_events; // the numbers that current events had in a lost cluster
+  std::string ticket_secret; // signs tickets and links to bookings; empty: it still follows from `wrapped_keys`
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -54,6 +55,7 @@ struct catalogue_state {
     f(9, m.last_node).values(10, m.join_tokens, &join_token::hash)(11, m.replication)(12, m.feature_level);
     f.unless(request_memory{}, 13, m.requests).values(14, m.bans, &ban::client)(15, m.former_events);
     f.fixed(16, m.sale_seed)(17, m.restored_at)(18, m.lost_events);
+    f.bytes(160, m.ticket_secret);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -107,6 +109,9 @@ private:
   void on(const moment& at, const activate_feature& c, effects& out);
 
   std::uint64_t sale_seed() const;
+  std::string ticket_secret() const;
+  /// Stores what follows from `wrapped_keys` and must outlast them.
+  void keep_lasting_secrets();
   void add_lost_number(const register_event& c, effects& out);
   /// Says what that ended, for the audit.
   std::string settle_keys(const found_cluster& c);

@@ -19,18 +19,27 @@ enum class key_role : std::uint8_t {
   operator_ = 2,
   admin = 3,
   caller = 4, // joins lines for buyers, and nothing else
+  door = 5,   // checks tickets in, and nothing else
 };
 
 constexpr bool is_known(key_role r) {
-  return r >= key_role::viewer && r <= key_role::caller;
+  return r >= key_role::viewer && r <= key_role::door;
 }
 
 /// Whether a key with the role `has` may do what `needed` may. The numbers are in logs and give no order: a caller acts as
 /// any buyer, which a viewer must not.
 constexpr bool covers(key_role has, key_role needed) {
-  if (needed == key_role::caller)
-    return has != key_role::viewer;
-  return has != key_role::caller && has >= needed;
+  switch (has) {
+  case key_role::admin:
+    return true;
+  case key_role::operator_:
+    return needed != key_role::admin;
+  case key_role::viewer:
+  case key_role::caller:
+  case key_role::door:
+    return needed == has;
+  }
+  return false;
 }
 
 /// Command.
@@ -45,7 +54,7 @@ struct add_key {
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.hash)(3, m.role)(4, m.request_id)(5, m.by); }
 
-  std::uint32_t level() const { return role == key_role::caller ? 4 : 1; }
+  std::uint32_t level() const { return role == key_role::door ? 5 : role == key_role::caller ? 4 : 1; }
 };
 
 /// Command.

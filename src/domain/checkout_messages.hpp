@@ -3,6 +3,7 @@
 #pragma once
 
 #include "domain/payment_types.hpp"
+#include "domain/tickets/contact.hpp"
 
 namespace sluice::domain {
 
@@ -62,10 +63,14 @@ struct book_external {
   std::string order_id;
   std::int64_t amount = 0;   // must be the hold's
   std::string currency = {}; // if given, must be the hold's
+  buyer_contact contact = {};
 
   static constexpr std::uint32_t wire_number = 76;
 
-  static void fields(auto& m, auto& f) { f(1, m.hold)(2, m.reservation)(3, m.order_id)(4, m.amount)(5, m.currency); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.hold)(2, m.reservation)(3, m.order_id)(4, m.amount)(5, m.currency);
+    f.unless(buyer_contact{}, 160, m.contact);
+  }
 
   static std::uint32_t level() { return accounts_level; }
 };

@@ -3,6 +3,8 @@
 
 #include "domain/payment_types.hpp"
 #include "domain/states.hpp"
+#include "domain/tickets/contact.hpp"
+#include "domain/tickets/ticket_ledger.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -139,6 +141,9 @@ struct reservation {
   std::vector<priced_part> bought = {}; // `parts` as they were paid for; empty until the first partial return
   dispute_state dispute{};
   bool restored = false;
+  ticket_ledger tickets = {};
+  buyer_contact contact = {};
+  std::vector<std::string> resends = {}; // the request ids of the latest `send_tickets`
 
   std::uint32_t count() const;
 
@@ -147,6 +152,11 @@ struct reservation {
 
   /// The bank has taken the money back, or may do so: a refund would pay the buyer twice.
   bool is_disputed() const { return dispute == dispute_state::open || dispute == dispute_state::lost; }
+
+  /// Its payment has neither succeeded nor failed.
+  bool is_being_paid() const {
+    return state == reservation_state::paying || (state == reservation_state::stuck && pay.step != charge_step::refund);
+  }
 
   /// Cancelled below feature level 5, and so refunded in full without a record.
   bool is_cancelled_without_record() const;
@@ -171,6 +181,7 @@ struct reservation {
     f(10, m.changed);
     payment::fields(m.pay, f);
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
+    f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;
@@ -189,5 +200,11 @@ struct divided_parts {
 
 /// Takes `wanted` out of `parts`. Empty if it is not well formed, or names something that `parts` lacks.
 std::optional<divided_parts> divide(const std::vector<priced_part>& parts, const std::vector<wanted_part>& wanted);
+
+/// Returns all that `parts` has in one block.
+divided_parts split_off(const std::vector<priced_part>& parts, block_number block);
+
+/// For a refund that nobody can refuse: a lost dispute has taken the money already, and during an open one it is only owed.
+void withhold_if_disputed(const reservation& r, refund_record& refund);
 
 } // namespace sluice::domain

@@ -90,7 +90,9 @@ void session::execute(const moment& at, const book_external& c, effects& out) {
     auto why = why_not_pin_for_shop(c.hold, c.reservation);
     if (!why)
       why = why_not_amount(c, state_.holds.at(c.hold).amount, state_.holds.at(c.hold).currency);
-    return why ? say(std::move(*why)) : pin(shop_payment(c.hold, c.reservation, {}), c.order_id, out);
+    auto request = shop_payment(c.hold, c.reservation, {});
+    request.contact = c.contact;
+    return why ? say(std::move(*why)) : pin(std::move(request), c.order_id, out);
   }
   auto& r = state_.reservations.at(*id);
   if (r.pay.method != payment_method::external)
@@ -103,6 +105,7 @@ void session::execute(const moment& at, const book_external& c, effects& out) {
     return say(std::move(*why));
   if (!is_booked) {
     r.order_id = c.order_id;
+    r.contact = {clipped(c.contact.email, email_bytes_max), c.contact.muted};
     r.pay.checkout.reset();
     count({.checkouts = -1}, out);
     confirm_parts(r, out);

@@ -138,7 +138,7 @@ std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c)
   auto found = state_.holds.find(c.hold);
   if (found == state_.holds.end())
     return unknown_hold(c.hold);
-  if (!is_admitted(at, c.admission))
+  if (!is_admitted(at, c.admission) && !state_.offers.contains(c.hold))
     return refusal{errc::not_admitted, "the visit ended or never began", {}};
   if (pinning_.contains(c.hold))
     return refusal{errc::payment_running, "the hold is being paid for", {}};
@@ -206,6 +206,7 @@ void session::settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterato
   r.pay.card = std::move(a.request.card);
   r.pay.account = std::move(a.request.account);
   r.order_id = std::move(a.order_id);
+  r.contact = {clipped(a.request.contact.email, email_bytes_max), a.request.contact.muted};
   if (at.now.level >= 4)
     r.pay.hold = kept_hold{found->second.deadline, found->second.expires, std::move(found->second.extended_by),
                            found->second.declined};
@@ -481,10 +482,11 @@ void session::retry_later(const moment& at, const reservation_id& id, reservatio
 
 void session::confirm(const moment& at, const reservation_id& id, reservation& r, effects& out) {
   r.pay.card.clear();
+  note_contact(id, r, out);
   move_to(at, id, r, reservation_state::confirmed, out);
   auto people = state_.admission && at.now.level >= queue_rules_level ? 1 + state_.admission->terms.others : 1;
   out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount, user_, people}});
-  if (state_.admission)
+  if (state_.admission && !state_.offers.contains(r.hold))
     state_.admission->booked = true;
   end_visit_if_done(out);
 }
@@ -499,7 +501,9 @@ void session::fail(const moment& at, const reservation_id& id, reservation& r, s
 }
 
 milliseconds session::payment_window() const {
-  return state_.admission ? state_.admission->terms.payment_window : milliseconds{120'000};
+  if (state_.admission)
+    return state_.admission->terms.payment_window;
+  return state_.offers.empty() ? milliseconds{120'000} : state_.offers.begin()->second.payment_window;
 }
 
 void session::count_decline(reservation& r) {
@@ -509,12 +513,14 @@ void session::count_decline(reservation& r) {
 
 bool session::can_keep_hold(const moment& at, const reservation& r) const {
   const auto& kept = r.pay.hold;
-  return kept && state_.admission && kept->declined < declines_max && at.now.log < kept->deadline;
+  return kept && (state_.admission || state_.offers.contains(r.hold)) && kept->declined < declines_max &&
+         at.now.log < kept->deadline;
 }
 
 bool session::keep_hold(const moment& at, reservation& r, effects& out) {
   auto kept = std::exchange(r.pay.hold, std::nullopt);
-  if (!kept || !state_.admission || kept->declined >= declines_max || is_planted(planted::decline_lets_go))
+  bool may_hold = state_.admission || state_.offers.contains(r.hold);
+  if (!kept || !may_hold || kept->declined >= declines_max || is_planted(planted::decline_lets_go))
     return false;
   if (kept->deadline <= at.now.log) {
     remember_lapsed(r.hold);
@@ -575,6 +581,8 @@ void session::move_to(const moment& at, const reservation_id& id, reservation& r
       moved.refund->parts.clear();
     }
   }
+  if (state == reservation_state::failed)
+    r.contact = {};
   r.state = state;
   r.changed = at.now.wall;
   out.push_back(fact{std::move(moved)});
@@ -582,8 +590,11 @@ void session::move_to(const moment& at, const reservation_id& id, reservation& r
 }
 
 void session::end_visit_if_done(effects& out) {
-  if (!state_.admission || !state_.admission->booked || state_.admission->terms.keep_active || !state_.holds.empty())
+  if (!state_.admission || !state_.admission->booked || state_.admission->terms.keep_active)
     return;
+  for (const auto& [id, h] : state_.holds)
+    if (!state_.offers.contains(id))
+      return;
   for (const auto& [id, r] : state_.reservations)
     if (r.state == reservation_state::paying || r.state == reservation_state::stuck)
       return;

@@ -6,6 +6,7 @@
 #include "core/planted.hpp"
 #include "core/wire_format.hpp"
 #include "domain/cancel_policy.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 #include "domain/money.hpp"
 
 #include <algorithm>
@@ -45,8 +46,28 @@ std::optional<refusal> why_malformed(const refund_reservation& c) {
     return refusal{errc::bad_value, "amount must not be below 0", {}};
   if (c.all_seats && !c.parts.empty())
     return refusal{errc::bad_value, "name either all seats or some of them", {}};
-  if (c.source != refund_source::admin && c.source != refund_source::shop)
+  bool is_return = c.source == refund_source::buyer && !c.parts.empty() && !c.amount;
+  if (c.source != refund_source::admin && c.source != refund_source::shop && !is_return)
     return refusal{errc::bad_value, "only an operator or the shop can request a refund", {}};
+  return std::nullopt;
+}
+
+std::optional<refusal> why_buyer_cannot_return(const reservation& r, const refund_reservation& c) {
+  if (r.pay.method == payment_method::external)
+    return refusal{
+        errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
+  if (r.state != reservation_state::confirmed)
+    return refusal{errc::not_cancellable,
+                   "only items of a confirmed reservation can be returned; this one is " +
+                       std::string{word_of(r.state)},
+                   {}};
+  if (r.is_disputed())
+    return refusal{errc::not_cancellable, "the payment is disputed; contact the organiser", {}};
+  auto parts = divide(r.parts, c.parts);
+  if (!parts)
+    return refusal{errc::item_not_owned, "the reservation does not have all of these items any more", {}};
+  if (r.tickets.would_void_used(r.parts, parts->kept))
+    return refusal{errc::already_checked_in, "a ticket that is checked in cannot be returned", {}};
   return std::nullopt;
 }
 
@@ -120,11 +141,13 @@ void session::on(const moment& at, const cancel_deadline_is& t, effects& out) {
   if (r == nullptr)
     return;
   if (r->state == reservation_state::confirmed) { // or cancelled it
-    bool is_in_time = t.deadline && (at.now.wall < *t.deadline || is_planted(planted::cancels_late));
-    if (!is_in_time) {
-      const char* why = t.deadline ? "the cancellation deadline (cancelUntil) has passed; contact the organiser"
-                                   : "this event does not allow buyers to cancel; contact the organiser";
-      out.push_back(answer{refusal{errc::cancellation_closed, why, {}}});
+    if (auto why = why_too_late(t.deadline, at.now.wall); why && !(t.deadline && is_planted(planted::cancels_late))) {
+      out.push_back(answer{std::move(*why)});
+      return;
+    }
+    if (r->tickets.would_void_used(r->parts, {})) {
+      out.push_back(
+          answer{refusal{errc::already_checked_in, "a ticket of this booking was used; contact the organiser", {}}});
       return;
     }
     cancel(at, t.reservation, *r, refund_by(refund_source::buyer), out);
@@ -133,6 +156,14 @@ void session::on(const moment& at, const cancel_deadline_is& t, effects& out) {
 }
 
 void session::on(const moment& at, const refund_reservation& c, effects& out) {
+  execute(at, c, nullptr, out);
+}
+
+void session::on(const moment& at, const return_deadline_is& t, effects& out) {
+  execute(at, t.wish, &t, out);
+}
+
+void session::execute(const moment& at, const refund_reservation& c, const return_deadline_is* told, effects& out) {
   auto* found = find_or_refuse(c.reservation, out);
   if (found == nullptr)
     return;
@@ -147,6 +178,14 @@ void session::on(const moment& at, const refund_reservation& c, effects& out) {
                  ? say(describe(c.reservation, r))
                  : say(refusal{
                        errc::idempotency_key_reused, "the key was used for another refund of this reservation", {}});
+  if (c.source == refund_source::buyer) {
+    if (auto why = why_buyer_cannot_return(r, c))
+      return say(std::move(*why));
+    if (told == nullptr) // answered when the event has replied, in this entry
+      return out.push_back(tell{entity_ref::of_event(event_), ask_return_deadline{user_, c}});
+    if (auto why = why_too_late(told->deadline, at.now.wall))
+      return say(std::move(*why));
+  }
   auto planned = plan_refund(r, c);
   if (auto* why = std::get_if<refusal>(&planned))
     return say(std::move(*why));
@@ -227,11 +266,8 @@ void session::on(const moment& at, const event_cancelled& t, effects& out) {
 
 void session::cancel(const moment& at, const reservation_id& id, reservation& r, refund_record refund, effects& out) {
   if (at.now.level >= accounts_level) {
-    refund.amount = r.dispute == dispute_state::lost ? 0 : r.left();
-    if (r.dispute == dispute_state::open && refund.amount > 0) { // owed if the dispute is won
-      refund.state = refund_state::failed;
-      refund.failure = "DISPUTED";
-    }
+    refund.amount = r.left();
+    withhold_if_disputed(r, refund);
     return make_refund(at, id, r, std::move(refund), {r.parts, {}}, out);
   }
   return_parts(r, r.parts, {}, out);
@@ -254,6 +290,7 @@ void session::make_refund(const moment& at, const reservation_id& id, reservatio
   } else if (!parts.returned.empty()) {
     if (r.bought.empty())
       r.bought = r.parts;
+    r.tickets.replace(r.parts, parts.kept, ticket_status::refunded);
     r.parts = std::move(parts.kept);
   }
   refund.parts = std::move(parts.returned);

@@ -11,11 +11,12 @@ namespace sluice::gate {
 namespace {
 
 constexpr auto public_files = std::to_array<std::string_view>(
-    {"/", "/healthz", "/readyz", "/docs", "/openapi.json", "/embed.js", "/.well-known/jwks.json"});
+    {"/", "/healthz", "/readyz", "/docs", "/door", "/openapi.json", "/embed.js", "/.well-known/jwks.json"});
 
 /// Each with everything below it.
-constexpr auto public_folders = std::to_array<std::string_view>(
-    {"/pages", "/plain", "/api/v1/events", "/api/v1/reservations", "/api/v1/payments", "/api/v1/concerts"});
+constexpr auto public_folders =
+    std::to_array<std::string_view>({"/pages", "/plain", "/api/v1/events", "/api/v1/reservations", "/api/v1/payments",
+                                     "/api/v1/door", "/api/v1/concerts"});
 
 bool is_public_path(std::string_view path) {
   auto contains_path = [path](std::string_view folder) { return is_within(folder, path); };

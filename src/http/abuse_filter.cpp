@@ -129,6 +129,20 @@ std::optional<response> abuse_filter::check(call& c, domain::limited_call what, 
                  c.request_id, c.req.path, {}, wait);
 }
 
+bool abuse_filter::may_cause_mail(const call& c) {
+  using domain::identity_mode;
+  constexpr std::uint32_t mails_per_hour = 60;
+  if (!call_limits_)
+    return true;
+  // Users whom the organiser's site names count one by one, even if a whole campus shares an address.
+  auto identity = c.plan->definition().identity;
+  bool is_vouched = identity == identity_mode::keyed || identity == identity_mode::signed_;
+  auto who = caller_of(c, c.who.user, domain::limited_call::pay);
+  who.event = {};
+  auto per = is_vouched ? domain::limit_scope::identity : domain::limit_scope::address;
+  return call_limits_->sense({domain::limited_call::pay, per, mails_per_hour, 3'600}, who, true);
+}
+
 void abuse_filter::uncount(call& c) {
   if (auto what = std::exchange(c.counted, std::nullopt))
     call_limits_->give_back(limits_for(c, *what), caller_of(c, c.counted_as, *what), c.counted_by);

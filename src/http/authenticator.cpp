@@ -1,6 +1,7 @@
 #include "http/authenticator.hpp"
 
 #include "domain/catalogue.hpp"
+#include "domain/definition/lookups.hpp"
 #include "http/request_parsing.hpp"
 
 #include <utility>
@@ -17,6 +18,12 @@ bool may_be_live(const event_view& event, const claims& who) {
       return board.is_inside(ticket);
     return board.users_ahead(ticket) || board.figures().active > 0 || ticket > board.figures().last_ticket;
   });
+}
+
+/// An offer stands even if its list has left the event file.
+bool may_have_offers(const call& c) {
+  return domain::has_waiting_lists(c.plan->definition()) ||
+         c.event->with_board([](const serving_board& board) { return board.figures().list_offered > 0; });
 }
 
 claims claims_for(const call& c, claims::kind kind, const token_times& times, wall_time now) {
@@ -41,11 +48,15 @@ void authenticator::set_secrets(const credentials& secrets) {
 }
 
 result<domain::key_entry> authenticator::key_of(const request& r, domain::key_role needed) const {
-  // Over plain HTTP, accept only `caller` keys: they come with visitors' tokens, through the same proxy.
+  // Over plain HTTP, accept only `caller` and `door` keys: they come with visitors' tokens, through the same proxy.
+  auto is_public = [](domain::key_role role) {
+    return role == domain::key_role::caller || role == domain::key_role::door;
+  };
   bool in_the_clear = !r.secure && !r.local && !services_.shared.insecure_admin;
-  error wants_tls{errc::tls_required, "keys of any role but caller are accepted only over TLS or from this machine; "
-                                      "see --tls-cert and --insecure-admin"};
-  if (in_the_clear && needed != domain::key_role::caller)
+  error wants_tls{errc::tls_required,
+                  "keys of any role but caller and door are accepted only over TLS or from this machine; "
+                  "see --tls-cert and --insecure-admin"};
+  if (in_the_clear && !is_public(needed))
     return wants_tls;
   if (services_.node.health->is_removed())
     return error{errc::node_removed,
@@ -61,7 +72,7 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
     if (!domain::covers(key.role, needed))
       return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key.role)} +
                                         "; this call needs " + std::string{domain::word_of(needed)}};
-    if (in_the_clear && key.role != domain::key_role::caller)
+    if (in_the_clear && !is_public(key.role))
       return wants_tls;
     return key;
   }
@@ -95,11 +106,12 @@ std::optional<error> authenticator::authenticate(call& c, const preconditions& n
   if (!who)
     return who.why();
   auto is_live = [&] { return c.event && c.event->number() == who->event && may_be_live(*c.event, *who); };
-  if (!needs.may_be_expired && has_expired(who->expires, services_.clock.wall(), is_live))
+  auto is_for_offer = [&] { return needs.for_offers && may_have_offers(c); };
+  if (!needs.may_be_expired && has_expired(who->expires, services_.clock.wall(), is_live) && !is_for_offer())
     return error{errc::token_expired, "the token has expired"};
   if (is_outdated(c, *who))
     return error{errc::token_expired, "the event has changed how people join; join again"};
-  if (needs.token == token_need::admission && who->is != claims::kind::admission)
+  if (needs.token == token_need::admission && who->is != claims::kind::admission && !is_for_offer())
     return error{errc::not_admitted, "this needs the admission token: claim your turn first"};
   if (needs.token == token_need::queue && who->is != claims::kind::queue)
     return error{errc::token_invalid, "this needs the queue token"};

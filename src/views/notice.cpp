@@ -2,10 +2,11 @@
 
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/refund_messages.hpp"
 
-#include <span>
+#include <algorithm>
 
 namespace sluice::http {
 
@@ -21,6 +22,8 @@ struct notice_wording {
   notice_phrase amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
   notice_phrase event_cancelled, event_refunded, event_unbooked;
   notice_phrase postponed, brought_forward, rescheduled, sale_postponed, sale_rescheduled;
+  notice_phrase resent, exchanged, offered, area_cancelled, area_refunded;
+  std::string_view booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, previous_start, sale_opens;
   std::string_view event, begins, enter_before, seats, cancelled_seats, amount, refund, booking;
   std::string (*seat)(const domain::placed_seat&);
@@ -68,8 +71,25 @@ constexpr notice_wording in_english{
     .rescheduled = {"The schedule has changed", "The schedule has changed. The current date and time are below."},
     .sale_postponed = {"The ticket sale is postponed", "The ticket sale is postponed. The new opening time is below."},
     .sale_rescheduled = {"The ticket sale's opening has changed", "The opening time of the ticket sale has changed."},
+    .resent = {"Your booking", "Here is your booking again."},
+    .exchanged =
+        {"Your booking has changed",
+         "Your tickets were exchanged. The tickets below are yours now; those that you gave back are no longer valid."},
+    .offered =
+        {"Tickets from the waiting list",
+         "The tickets below are held for you. To accept them, open the page in the browser in which you joined the waiting list."},
+    .area_cancelled =
+        {"Part of the event is cancelled",
+         "We are sorry: the part of the event below is cancelled, and your tickets for it are no longer valid."},
+    .area_refunded =
+        {"Part of the event is cancelled",
+         "We are sorry: the part of the event below is cancelled, and your tickets for it are no longer valid. The amount below is being refunded. Your bank may take a few days to show the money."},
+    .booking_link = "Your booking",
+    .tickets_link = "Booking and tickets",
+    .offer_link = "Your offer",
+    .accept_before = "Accept before",
     .booking_stays = "Your booking stays valid.",
-    .place_stays = "You keep your place in line.",
+    .place_stays = "You keep your position in line.",
     .previous_start = "Previously",
     .sale_opens = "Sale opens",
     .event = "Event",
@@ -119,6 +139,20 @@ constexpr notice_wording in_korean{
     .rescheduled = {"일정이 변경되었습니다", "일정이 변경되었습니다. 아래 일시를 확인해 주세요."},
     .sale_postponed = {"예매 오픈이 연기되었습니다", "예매 오픈이 연기되었습니다. 변경된 오픈 일시를 확인해 주세요."},
     .sale_rescheduled = {"예매 오픈 일정이 변경되었습니다", "예매 오픈 일정이 변경되었습니다."},
+    .resent = {"예매 내역 안내", "예매 내역을 다시 보내 드립니다."},
+    .exchanged = {"예매가 변경되었습니다",
+                  "티켓이 아래와 같이 변경되었습니다. 반납하신 티켓은 더 이상 사용할 수 없습니다."},
+    .offered = {"취소표가 배정되었습니다",
+                "아래 티켓이 배정되었습니다. 예매하시려면 취소표 대기를 신청하신 브라우저에서 페이지를 열어 주세요."},
+    .area_cancelled = {"행사 일부가 취소되었습니다",
+                       "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다."},
+    .area_refunded =
+        {"행사 일부가 취소되었습니다",
+         "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다. 아래 금액이 환불되며, 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .booking_link = "예매 내역",
+    .tickets_link = "예매 내역 및 티켓",
+    .offer_link = "배정 내역",
+    .accept_before = "예매 기한",
     .booking_stays = "기존 예매는 그대로 유효합니다.",
     .place_stays = "대기 순서는 그대로 유지됩니다.",
     .previous_start = "변경 전 일시",
@@ -139,14 +173,22 @@ constexpr notice_wording in_korean{
 struct notice_content {
   notice_phrase notice_wording::*phrase = nullptr; // null: nothing
   std::string_view user = {};
-  const reservation_id* reservation = nullptr; // null: the buyer's turn has come, or `moved` is set
+  const reservation_id* reservation = nullptr; // null: a turn or an offer has come, or `moved` is set
   wall_time claim_before{};
   std::span<const domain::priced_part> parts = {};
   std::int64_t amount = 0;
   std::string_view currency = {};
   bool is_refund = false;
   const domain::user_rescheduled* moved = nullptr;
+  bool is_booked = true; // `reservation` is or was confirmed
+  notice_cause cause = notice_cause::organiser;
 };
+
+notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
+  if (source != domain::refund_source::buyer)
+    return notice_cause::organiser;
+  return amount > 0 ? notice_cause::payment : notice_cause::buyer;
+}
 
 notice_content content_of(const domain::user_called& f) {
   return {&notice_wording::called, f.user, nullptr, f.claim_before};
@@ -157,7 +199,9 @@ notice_content content_of(const domain::reservation_moved& f) {
   notice_content told{nullptr, f.user, &f.reservation, {}, f.parts, f.amount, f.currency};
   if (f.state == state::confirmed) {
     told.phrase = &notice_wording::confirmed;
+    told.cause = f.amount > 0 ? notice_cause::payment : notice_cause::buyer;
   } else if (f.state == state::failed) {
+    told.is_booked = false;
     told.phrase = f.reason == "PAYMENT_TIMED_OUT"   ? &notice_wording::timed_out
                   : f.reason == "PAYMENT_ABANDONED" ? &notice_wording::abandoned
                   : f.reason == "EVENT_CANCELLED"   ? &notice_wording::event_unbooked
@@ -168,6 +212,7 @@ notice_content content_of(const domain::reservation_moved& f) {
     if (refund && refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)
       return {};
     told.amount = refund ? refund->amount : f.amount;
+    told.cause = cause_of(refund ? refund->source : domain::refund_source::buyer, told.amount);
     told.phrase = told.amount > 0 ? &notice_wording::refunded : &notice_wording::cancelled;
   }
   return told;
@@ -177,6 +222,7 @@ notice_content content_of(const domain::reservation_moved& f) {
 notice_content content_of(const domain::refund_moved& f) {
   const auto& r = f.refund;
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
+  told.cause = cause_of(r.source, r.amount);
   if (f.is_new && r.source == domain::refund_source::event) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
@@ -194,10 +240,33 @@ notice_content content_of(const domain::user_rescheduled& f) {
   const auto& c = f.change;
   notice_content told{&notice_wording::rescheduled, f.user};
   told.moved = &f;
+  told.reservation = f.reservation ? &*f.reservation : nullptr;
   if (c.start_moved())
     told.phrase = c.starts_at > c.starts_before ? &notice_wording::postponed : &notice_wording::brought_forward;
   else if (c.opening_moved() && f.ticket)
     told.phrase = c.opens_at > c.opens_before ? &notice_wording::sale_postponed : &notice_wording::sale_rescheduled;
+  return told;
+}
+
+notice_content content_of(const domain::tickets_requested& f) {
+  notice_content told{&notice_wording::resent, f.user, &f.reservation, {}, f.parts};
+  told.cause = f.by.empty() ? notice_cause::buyer : notice_cause::organiser;
+  return told;
+}
+
+notice_content content_of(const domain::items_exchanged& f) {
+  if (!f.reservation)
+    return {};
+  notice_content told{&notice_wording::exchanged, f.user, &*f.reservation, {}, f.parts};
+  told.cause = cause_of(f.source, 0);
+  return told;
+}
+
+notice_content content_of(const domain::waiting_entry_moved& f) {
+  if (f.state != domain::waiting_state::offered || f.skipped_for != errc::ok)
+    return {};
+  notice_content told{&notice_wording::offered, f.user, nullptr, f.expires, f.parts};
+  told.cause = notice_cause::buyer;
   return told;
 }
 
@@ -209,21 +278,40 @@ notice_content content_of(const Fact&) {
 std::string tickets_text(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                          const notice_wording& words) {
   std::string text;
-  for (const auto& part : parts) {
-    if (!part.block || part.block.value > event.blocks.size())
+  for (const auto& item : domain::items_of({parts.begin(), parts.end()})) {
+    if (!item.block || item.block.value > event.blocks.size())
       continue;
-    const auto& block = event.blocks[part.block.value - 1];
-    const auto& name = block.name.empty() ? block.id : block.name;
-    if (part.area)
-      text.append(text.empty() ? "" : "; ").append(name).append(" × ").append(std::to_string(part.quantity));
-    for (const auto& seat : part.seats)
-      if (seat.seat < block.seats.size())
-        text.append(text.empty() ? "" : "; ").append(name).append(", ").append(words.seat(block.seats[seat.seat]));
+    const auto& block = event.blocks[item.block.value - 1];
+    if (!item.area && item.seat >= block.seats.size())
+      continue;
+    text.append(text.empty() ? "" : "; ").append(block.name.empty() ? block.id : block.name);
+    text.append(item.area ? " × " + std::to_string(item.quantity) : ", " + words.seat(block.seats[item.seat]));
+    if (const auto* type = domain::find_by_id(event.definition.ticket_types, item.type))
+      text.append(" (").append(type->name.empty() ? type->id : type->name).append(")");
   }
   return text;
 }
 
-void add_language(notice& to, const notice_content& told, const domain::placed_event& event,
+/// A refund for a cancelled area has the same source as one for a cancelled event.
+bool are_cancelled_areas(std::span<const domain::priced_part> parts, const domain::placed_event& event) {
+  return !parts.empty() && std::ranges::all_of(parts, [&](const domain::priced_part& part) {
+    bool is_known = part.area && part.block && part.block.value <= event.blocks.size();
+    const auto* area =
+        is_known ? domain::find_by_id(event.definition.areas, event.blocks[part.block.value - 1].id) : nullptr;
+    return area != nullptr && area->cancelled;
+  });
+}
+
+std::string link_of(const notice_content& told, const domain::event_definition& d, const notice_links& links) {
+  if (links.public_url.empty())
+    return {};
+  if (told.phrase == &notice_wording::offered)
+    return links.public_url + "/#/waiting/" + d.id;
+  bool has_links = d.tickets || d.contact != domain::contact_policy::off;
+  return has_links && told.reservation != nullptr && told.is_booked ? links.booking(*told.reservation) : std::string{};
+}
+
+void add_language(notice& to, const notice_content& told, const domain::placed_event& event, const std::string& link,
                   const notice_wording& words) {
   const auto& d = event.definition;
   const auto& phrase = words.*told.phrase;
@@ -243,7 +331,14 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     line(words.begins, when(change.starts_at));
     line(words.previous_start, change.start_moved() ? when(change.starts_before) : "");
     line(words.sale_opens, moved->ticket && change.opens_at ? when(*change.opens_at) : "");
-    return line(words.booking, moved->reservation ? to_text(*moved->reservation) : "");
+    line(words.booking, moved->reservation ? to_text(*moved->reservation) : "");
+    return line(d.tickets ? words.tickets_link : words.booking_link, link);
+  }
+  if (told.phrase == &notice_wording::offered) {
+    line(words.begins, when(d.starts_at));
+    line(words.seats, tickets_text(told.parts, event, words));
+    line(words.accept_before, when(told.claim_before));
+    return line(words.offer_link, link);
   }
   if (told.reservation == nullptr)
     return line(words.enter_before, when(told.claim_before));
@@ -253,11 +348,14 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   if (told.amount > 0)
     line(told.is_refund ? words.refund : words.amount, domain::amount_text(told.amount, currency) + " " + currency);
   line(words.booking, to_text(*told.reservation));
+  line(d.tickets ? words.tickets_link : words.booking_link, link);
 }
 
 notice_content addressed_content_of(const domain::fact& f) {
   auto told = std::visit([](const auto& m) { return content_of(m); }, f);
-  return told.user.empty() || domain::is_restored_owner(told.user) ? notice_content{} : told;
+  // An operator can send a restored booking to an address without assigning it.
+  bool has_no_buyer = domain::is_restored_owner(told.user) && told.phrase != &notice_wording::resent;
+  return told.user.empty() || has_no_buyer ? notice_content{} : told;
 }
 
 } // namespace
@@ -266,20 +364,36 @@ bool has_notice(const domain::fact& f) {
   return addressed_content_of(f).phrase != nullptr;
 }
 
-std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event) {
+std::string parts_text(std::span<const domain::priced_part> parts, const domain::placed_event& event) {
+  return tickets_text(parts, event,
+                      event.definition.notices == domain::notice_languages::korean ? in_korean : in_english);
+}
+
+std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event, const notice_links& links) {
   const auto& d = event.definition;
   if (d.notices == domain::notice_languages::off)
     return std::nullopt;
   auto told = addressed_content_of(f);
   if (told.phrase == nullptr)
     return std::nullopt;
+  bool is_cancelled = told.phrase == &notice_wording::event_cancelled || told.phrase == &notice_wording::event_refunded;
+  if (is_cancelled && (!std::get<domain::refund_moved>(f).cancels || are_cancelled_areas(told.parts, event)))
+    told.phrase = told.amount > 0 ? &notice_wording::area_refunded : &notice_wording::area_cancelled;
+  auto link = link_of(told, d, links);
   notice made;
+  made.cause = told.cause;
+  if (told.reservation != nullptr)
+    made.reservation = *told.reservation;
+  // An operator can give a booking an address even if the checkout asks for none.
+  made.asks_contact = told.phrase == &notice_wording::resent ||
+                      (d.contact != domain::contact_policy::off &&
+                       (told.phrase == &notice_wording::offered || (told.reservation != nullptr && told.is_booked)));
   made.user = told.user;
   made.is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
   if (d.notices != domain::notice_languages::english)
-    add_language(made, told, event, in_korean);
+    add_language(made, told, event, link, in_korean);
   if (d.notices != domain::notice_languages::korean)
-    add_language(made, told, event, in_english);
+    add_language(made, told, event, link, in_english);
   made.subject += ": " + d.name;
   if (!d.organiser.name.empty())
     made.text += "\n" + d.organiser.name + "\n";

@@ -4,20 +4,39 @@
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
 
+#include <cstdint>
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 
 namespace sluice::http {
+
+/// Who can cause a notice, and at what cost. Each cause has its own limit of mails to one address.
+enum class notice_cause : std::uint8_t { buyer, payment, organiser };
 
 struct notice {
   std::string user;
   bool is_vouched = false; // the organiser's own site named the user
   std::string subject;
   std::string text;
+  /// The user may have given an address for it, which only their session knows: see `ask_contact`.
+  bool asks_contact = false;
+  std::optional<reservation_id> reservation = std::nullopt;
+  notice_cause cause = notice_cause::organiser;
+};
+
+struct notice_links {
+  std::string public_url = {};                                    // empty: notices have no links
+  std::function<std::string(const reservation_id&)> booking = {}; // set with it
 };
 
 /// Empty: the event sends no notices, or this fact is nothing to tell a customer.
-std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event);
+std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event,
+                                const notice_links& links = {});
+
+/// The seats and places in the language of the event's notices, as in "Stalls, row A, seat 1 (Child); Parking × 1".
+std::string parts_text(std::span<const domain::priced_part> parts, const domain::placed_event& event);
 
 /// Whether the record has a notice in an event that sends notices.
 bool has_notice(const domain::fact& f);

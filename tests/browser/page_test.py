@@ -28,6 +28,7 @@ from payment_stories import Redirect, Refunds, Shop  # noqa: E402,F401
 from phone_stories import Phone  # noqa: E402,F401
 from sale_stories import FlashSale, Theatre, University  # noqa: E402,F401
 from state_stories import ServerState  # noqa: E402,F401
+from ticket_stories import Tickets  # noqa: E402,F401
 
 if __name__ == "__main__":
     reason = webdriver.missing()

@@ -489,6 +489,15 @@ TEST_CASE("repeat: a payment by redirect, and its refunds", "[domain][repeat]") 
   }
 }
 
+TEST_CASE("repeat: a repeated withholding does not undo a later release", "[domain][repeat]") {
+  test::paid_sale g{"external"};
+  set_off_sale withhold{true, {"A-10"}, {}, "root", "r1"};
+  CHECK(thrice_as<event_reply>(g, the_event, withhold).changed);
+  CHECK(thrice_as<event_reply>(g, the_event, set_off_sale{false, {"A-10"}, {}, "root", "r2"}).changed);
+  g.run(the_event, withhold);
+  CHECK(g.block(1).counts().blocked == 0);
+}
+
 TEST_CASE("repeat: the shop's checkout", "[domain][repeat]") {
   test::paid_sale g{"external"};
   auto hold = group::hold_named(1);
@@ -510,6 +519,19 @@ TEST_CASE("repeat: a payment is restored and assigned once", "[domain][repeat]")
   thrice_as<reservation_reply>(g, keeper, found);
   CHECK(g.the_area(3).counts().confirmed == 2);
   CHECK(g.times("assigned") == 1);
+}
+
+TEST_CASE("repeat: scans at the door, and a booking's mail", "[domain][repeat]") {
+  test::paid_sale g;
+  g.buy();
+  auto same_ticket = [](const reply& a, const reply& b) {
+    return std::get<scan_reply>(b).why == errc::ok && std::get<scan_reply>(a).ticket == std::get<scan_reply>(b).ticket;
+  };
+  thrice(g, alice, check_in_ticket{g.first, {{1}, 0, 0}, "scan", "north"}, 900ms, same_ticket);
+  thrice(g, alice, undo_check_in{g.first, {{1}, 0, 0}, "scan", "north"}, 900ms, same_ticket);
+  thrice_as<done>(g, alice, send_tickets{g.first, buyer_contact{"alice@example.org"}, "request"});
+  thrice_as<done>(g, alice, set_offer_contact{{"alice@example.org"}});
+  CHECK(g.the_event().head().checked_in == 0);
 }
 
 TEST_CASE("repeat: the catalogue", "[domain][repeat]") {

@@ -23,6 +23,7 @@ const optional = {
   'choice.css': { 'css.selectors.has': 'less scroll padding, and a taller header' },
   'checkout.css': { 'css.selectors.has': 'less scroll padding' },
   'calling.js': { 'api.Notification': 'tested for; the sound remains' },
+  'camera.js': { 'api.BarcodeDetector': "tested for; the phone's camera app opens the code's link" },
   'embed.js': {
     'api.CSSStyleSheet.CSSStyleSheet': 'tested for; a style element instead',
     'api.CSSStyleSheet.replaceSync': 'the same',

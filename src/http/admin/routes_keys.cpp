@@ -17,6 +17,8 @@ std::optional<domain::key_role> role_from(std::string_view word) {
     return domain::key_role::admin;
   if (word == "caller")
     return domain::key_role::caller;
+  if (word == "door")
+    return domain::key_role::door;
   return std::nullopt;
 }
 
@@ -44,7 +46,7 @@ void create_key(bridge& b, const call_ptr& c) {
   if (mistakes.empty() && !is_valid_name(name))
     r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
   if (mistakes.empty() && !known)
-    r.fail("role", "must be \"caller\", \"viewer\", \"operator\" or \"admin\"");
+    r.fail("role", "must be \"caller\", \"door\", \"viewer\", \"operator\" or \"admin\"");
   r.finish();
   if (!b.accept(c, mistakes))
     return;

@@ -1,5 +1,6 @@
 // Admin routes that report on a sale: statistics, verification, fairness and the audit logs.
 #include "codec/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "http/admin/admin_calls.hpp"
 #include "views/viewer_redaction.hpp"
 #include "views/views.hpp"
@@ -26,6 +27,14 @@ void event_stats(bridge& b, const call_ptr& c) {
         .field("stuckPayments", f.payments_stuck)
         .field("mismatches", f.found.count);
     write_payment_figures(w, f);
+    if (f.list_offered > 0 || domain::has_waiting_lists(c->plan->definition()))
+      w.key("waitingList")
+          .begin_object()
+          .field("waiting", f.list_waiting)
+          .field("offered", f.list_offered)
+          .end_object();
+    if (c->plan->definition().tickets)
+      w.field("checkedIn", f.checked_in);
     if (f.warm.at != wall_time{})
       w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
     if (b.services().node.health->is_leaderless(c->event->number()))

@@ -24,9 +24,11 @@ struct payment_request {
   std::string token;      // or the provider's one-time token for the card
   std::string return_url; // with `redirect`; empty: the buyer pages
   std::string language;   // with `redirect`; empty: the provider chooses
+  domain::buyer_contact contact;
 };
 
-payment_request read_payment_request(const codec::document& body, std::vector<codec::document_error>& mistakes);
+payment_request read_payment_request(const codec::document& body, const plan_view& plan,
+                                     std::vector<codec::document_error>& mistakes);
 
 /// What the bridge adds to `pay_hold`.
 struct payment_terms {

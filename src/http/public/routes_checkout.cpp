@@ -2,6 +2,8 @@
 // the role `caller`, and no token of the buyer.
 #include "core/ascii.hpp"
 #include "core/text_id.hpp"
+#include "http/exchange_request.hpp"
+#include "http/public/contact_request.hpp"
 #include "http/public/shop_calls.hpp"
 #include "http/session_lookup.hpp"
 
@@ -56,6 +58,7 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
   read_order_id(r, command.order_id);
+  command.contact = read_contact(r, *c->plan);
   r.read("amount", command.amount, 0, order_amount_max, true).read("currency", command.currency).finish();
   command.currency = ascii_upper_case(command.currency); // Stripe writes "eur"
   if (b.accept(c, mistakes) && b.is_active(c, domain::accounts_level))
@@ -100,6 +103,18 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
   });
 }
 
+void exchange_for_shop(bridge& b, const call_ptr& c) {
+  auto id = reservation_id_from(c->parameters[1]);
+  if (!id || id->event() != c->event->number())
+    return b.fail(c, errc::reservation_unknown, "the event has no such reservation");
+  auto command = exchange_in_request(b, c, domain::refund_source::shop);
+  if (!command)
+    return;
+  command->reservation = id;
+  with_owner(b, c, *id, errc::reservation_unknown,
+             [&b, c, command](const shop_session& session) { propose_for_shop(b, c, session, *command); });
+}
+
 } // namespace
 
 std::vector<route> checkout_routes() {
@@ -112,6 +127,7 @@ std::vector<route> checkout_routes() {
       {post, "/api/v1/events/{event}/holds/{hold}/book", kind::json, shop, book_for_shop, an_event},
       {post, "/api/v1/events/{event}/orders", kind::json, shop, resend_order, an_event},
       {post, "/api/v1/events/{event}/orders/{reservation}/refunds", kind::json, shop, refund_for_shop, an_event},
+      {post, "/api/v1/events/{event}/orders/{reservation}/exchange", kind::json, shop, exchange_for_shop, an_event},
   };
 }
 

@@ -1,7 +1,8 @@
 // Payment and reservations.
 #include "actors/card_keeper.hpp"
 #include "core/text_id.hpp"
-#include "domain/restores.hpp"
+#include "http/public/contact_request.hpp"
+#include "http/public/own_reservation.hpp"
 #include "http/public/payment_request.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
@@ -14,38 +15,6 @@
 namespace sluice::http::routes {
 
 namespace {
-
-/// Finds the event of the routes under /reservations by the id. Empty: the call was answered.
-std::optional<reservation_id> reservation_of(bridge& b, const call_ptr& c) {
-  auto id = reservation_id_from(c->parameters.front());
-  auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
-  c->event = id ? b.services().models.find(event) : nullptr;
-  c->plan = c->event ? c->event->plan() : nullptr;
-  if (id && !c->plan && b.is_loading(c, b.services().models.exists(event)))
-    return std::nullopt;
-  if (!c->plan || c->who.event != event) {
-    b.fail(c, errc::reservation_unknown, "there is no such reservation");
-    return std::nullopt;
-  }
-  return id;
-}
-
-std::string reservation_path(const reservation_id& id) {
-  return "/api/v1/reservations/" + to_text(id);
-}
-
-void answer_reservation(bridge& b, const call_ptr& c, const domain::reservation_reply& r, unsigned status,
-                        bool waited = false) {
-  auto plan = c->event->plan();
-  response out;
-  out.status = status;
-  codec::json_writer w{out.body};
-  write_reservation(w, plan ? *plan : *c->plan, r);
-  out.field("Location", reservation_path(r.reservation));
-  if (waited)
-    out.field("Preference-Applied", "wait");
-  b.answer(c, std::move(out));
-}
 
 void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id, domain::reservation_state state) {
   response out;
@@ -160,7 +129,7 @@ void pay(bridge& b, const call_ptr& c) {
   if (!once)
     return b.fail(c, once.why());
   std::vector<codec::document_error> mistakes;
-  auto request = read_payment_request(*body, mistakes);
+  auto request = read_payment_request(*body, *c->plan, mistakes);
   if (!b.accept(c, mistakes))
     return;
   auto event = c->event->number();
@@ -172,7 +141,10 @@ void pay(bridge& b, const call_ptr& c) {
   if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
     command.account = std::move(terms->account);
     command.checkout = std::move(terms->checkout);
-  } else if (!terms->account.name.empty()) { // the event's leader was faster than the catalogue's
+    bool is_free = request.method == domain::payment_method::free;
+    command.contact = is_free ? counted_contact(b, c, request.contact) : request.contact;
+  } else if (!terms->account.name.empty() ||
+             !request.contact.email.empty()) { // the event's leader was faster than the catalogue's
     return b.fail(c, errc::node_not_ready, "this node has not yet learned of the cluster's feature level");
   }
   if (request.card.empty())
@@ -202,7 +174,7 @@ void list_reservations(bridge& b, const call_ptr& c) {
 }
 
 void show_reservation(bridge& b, const call_ptr& c) {
-  auto id = reservation_of(b, c);
+  auto id = own_reservation_in_path(b, c);
   if (!id || !b.is_current(c))
     return;
   auto wait = query_wait(c->req, b.limits().wait_max);
@@ -222,7 +194,7 @@ void show_reservation(bridge& b, const call_ptr& c) {
 }
 
 void reservation_stream(bridge& b, const call_ptr& c) {
-  auto id = reservation_of(b, c);
+  auto id = own_reservation_in_path(b, c);
   if (!id || !b.is_current(c))
     return;
   // Check the reservation first: once a stream has begun, it cannot answer with an error.
@@ -244,18 +216,18 @@ void change_reservation(bridge& b, const call_ptr& c, const Command& command) {
 }
 
 void cancel_reservation(bridge& b, const call_ptr& c) {
-  auto id = reservation_of(b, c);
+  auto id = own_reservation_in_path(b, c);
   if (!id)
     return;
   if (asks_for_a_part(c->req))
     return b.fail(c, errc::bad_value,
-                  "this cancels the whole reservation: send it without a body, seats or an amount, or ask the "
-                  "organiser to refund a part");
+                  "this cancels the whole reservation: send it without a body, seats or an amount. To return a "
+                  "part, POST its items to the reservation's /returns");
   change_reservation(b, c, domain::cancel_reservation{*id});
 }
 
 void abandon_payment(bridge& b, const call_ptr& c) {
-  auto id = reservation_of(b, c);
+  auto id = own_reservation_in_path(b, c);
   if (id && b.is_active(c, domain::accounts_level))
     change_reservation(b, c, domain::abandon_payment{*id});
 }
@@ -265,15 +237,11 @@ void abandon_payment(bridge& b, const call_ptr& c) {
 std::vector<route> payment_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
-  // Visitors can read and cancel their reservations with either kind of token, even an expired one.
-  constexpr preconditions owner{.token = token_need::any, .may_be_expired = true};
+  constexpr auto owner = reservation_owner;
+  auto payer = idempotent_step(domain::limited_call::pay);
+  payer.for_offers = true;
   return {
-      {post,
-       "/api/v1/events/{event}/holds/{hold}/payment",
-       kind::json,
-       {},
-       pay,
-       idempotent_step(domain::limited_call::pay)},
+      {post, "/api/v1/events/{event}/holds/{hold}/payment", kind::json, {}, pay, payer},
       {get, "/api/v1/reservations", kind::none, {}, list_reservations, owner},
       {get, "/api/v1/reservations/{reservation}", kind::none, {}, show_reservation, owner},
       {get, "/api/v1/reservations/{reservation}/stream", kind::none, {}, reservation_stream, owner},

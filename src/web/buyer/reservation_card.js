@@ -1,5 +1,6 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from './api.js';
+import { bookingChanges } from './booking/changes.js';
 import { button, el, every, say, setText } from './dom.js';
 import { canCancel, cancelTerms, t } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
@@ -9,6 +10,7 @@ import { headings, stageOf, words } from './reservation_words.js';
 import { seatPictures } from './seat_legend.js';
 import * as store from './store.js';
 import { follow } from './stream.js';
+import { ownTickets } from './tickets/own_tickets.js';
 
 const settled = ['CONFIRMED', 'FAILED', 'CANCELLED', 'REFUNDED', 'REFUND_FAILED'];
 const waiting = ['OPENING', 'ABANDONING', 'PAYING', 'REFUND_PENDING'];
@@ -65,7 +67,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
   );
   const orderHeading = el('h2', {});
   const order = el('section', { class: 'card' });
-  root.append(eventHead(event), el('div', { class: 'columns' }, state, order));
+  const tickets = ownTickets(root, { id, token, signal });
+  root.append(eventHead(event), el('div', { class: 'columns' }, state, order), tickets.node);
 
   const since = performance.now();
   const isSlow = () => r.state === 'PAYING' && performance.now() - since > slowAfter;
@@ -96,7 +99,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
 
   function drawOrder() {
     setText(orderHeading, r.state === 'CONFIRMED' ? t`What you booked` : t`Your order`);
-    const content = JSON.stringify([r.seats, r.quantity, r.refunds]);
+    const content = JSON.stringify([r.items, r.seats, r.quantity, r.refunds]);
     if (ordered === content) return;
     ordered = content;
     order.replaceChildren(orderHeading, orderTable(r, event), ...refundList(r));
@@ -107,8 +110,10 @@ export async function showReservation(root, { id, token, signal, title, actions,
   }
 
   function draw() {
-    const eventCancelled = Boolean(event.cancelled || r.reason === 'EVENT_CANCELLED' || r.refunds?.some((one) => one.source === 'event'));
-    const known = { kept, ended, away, slow: isSlow(), leaving, justPaid: hasJustPaid(r), abandoning, eventCancelled };
+    // A refund for a cancelled area has the source 'event', too. `event` may be older than the refund.
+    const isForEvent = r.state !== 'CONFIRMED' && !event.areas?.some((area) => area.cancelled) && r.refunds?.some((one) => one.source === 'event');
+    const eventCancelled = Boolean(event.cancelled || r.reason === 'EVENT_CANCELLED' || isForEvent);
+    const known = { kept, ended, away, slow: isSlow(), leaving, justPaid: hasJustPaid(r), abandoning, eventCancelled, hasTickets: event.tickets };
     const stage = stageOf(r, known);
     setText(heading, headings[stage] ?? stage);
     setText(text, words(r, known));
@@ -120,8 +125,9 @@ export async function showReservation(root, { id, token, signal, title, actions,
     setText(terms, rule);
     terms.hidden = stage !== 'CONFIRMED' || !rule;
     drawOrder();
+    tickets.show(stage === 'CONFIRMED' ? r : null, event);
     offersCancel = stage === 'CONFIRMED' && !isDisputed() && canCancel(r.cancelUntil, api.now());
-    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds]);
+    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, r.items]);
     if (shown === look) return;
     shown = look;
     state.dataset.stage = stage;
@@ -130,7 +136,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
     wait.hidden = !waiting.includes(stage);
     number.hidden = r.state === 'FAILED' || r.state === 'PAYING'; // nothing to show at a door yet
     title(headings[stage] ?? t`Booking`);
-    buttons.replaceChildren(...payButtons(stage), ...actions(r, kept, eventCancelled), ...(offersCancel ? [cancelButton()] : []));
+    const changes = [stage === 'CONFIRMED' && bookingChanges({ event, order: r }), offersCancel && cancelButton()].filter(Boolean);
+    buttons.replaceChildren(...payButtons(stage), ...actions(r, kept, eventCancelled), ...changes);
     say(`${heading.textContent}. ${text.textContent}`, r.state !== 'PAYING');
     onState?.(r, event);
   }

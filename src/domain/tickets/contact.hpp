@@ -1,0 +1,20 @@
+// Where a buyer wants mail. It is personal data, so it lives in fields of its own, and in no feed record but `contact_noted`.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+namespace sluice::domain {
+
+constexpr std::size_t email_bytes_max = 254;
+
+struct buyer_contact {
+  std::string email;  // empty: none
+  bool muted = false; // its client had asked for too many mails: the address is kept, but gets none
+
+  static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted); }
+
+  friend bool operator==(const buyer_contact&, const buyer_contact&) = default;
+};
+
+} // namespace sluice::domain

@@ -1,0 +1,53 @@
+// Feed records about tickets and contact addresses. Feature level 5.
+#pragma once
+
+#include "domain/parts.hpp"
+#include "domain/tickets/ticket_ledger.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+/// A ticket was checked in, or that was undone. A refused scan has no record.
+struct ticket_scanned {
+  reservation_id reservation;
+  std::string user;
+  ticket_key ticket;
+  std::string ticket_type;
+  std::string scan_id;
+  std::string by;
+  bool undone = false;
+
+  static constexpr std::uint32_t wire_number = 160;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.user)(3, m.ticket)(4, m.ticket_type)(5, m.scan_id)(6, m.by)(7, m.undone);
+  }
+};
+
+/// The buyer or an operator has asked for a booking's mail again.
+struct tickets_requested {
+  reservation_id reservation;
+  std::string user;
+  std::vector<priced_part> parts;
+  std::string by;
+
+  static constexpr std::uint32_t wire_number = 161;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.parts)(4, m.by); }
+};
+
+/// The only record with an e-mail address. Readers of the feed never get it.
+struct contact_noted {
+  std::string user;
+  std::optional<reservation_id> reservation; // empty: for offers from waiting lists
+  std::string email;
+
+  static constexpr std::uint32_t wire_number = 162;
+
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.email); }
+};
+
+} // namespace sluice::domain

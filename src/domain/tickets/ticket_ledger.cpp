@@ -1,0 +1,86 @@
+#include "domain/tickets/ticket_ledger.hpp"
+
+#include "core/planted.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+/// Tickets of one kind are interchangeable.
+using ticket_kind = std::tuple<block_number, seat_index, std::string>;
+using ticket_demand = std::map<ticket_kind, std::uint32_t>;
+
+ticket_demand tickets_needed_for(const std::vector<priced_part>& parts) {
+  ticket_demand needed;
+  for (const auto& item : items_of(parts))
+    needed[{item.block, item.area ? 0 : item.seat, item.type}] += item.quantity;
+  return needed;
+}
+
+/// Takes the valid tickets out of `needed`, used and older ones first. Returns the indexes of those that are left over.
+std::vector<std::size_t> match_tickets(const std::vector<issued_ticket>& tickets, ticket_demand& needed) {
+  std::vector<std::size_t> surplus;
+  for (bool is_used : {true, false})
+    for (std::size_t i = 0; i < tickets.size(); ++i) {
+      const auto& t = tickets[i];
+      if (t.status != ticket_status::valid || t.used.has_value() != is_used)
+        continue;
+      auto found = needed.find({t.key.block, t.key.seat, t.ticket_type});
+      if (found == needed.end() || found->second == 0)
+        surplus.push_back(i);
+      else
+        --found->second;
+    }
+  return surplus;
+}
+
+void issue_tickets(std::vector<issued_ticket>& tickets, const ticket_demand& needed) {
+  std::map<std::pair<block_number, seat_index>, std::uint32_t> earlier;
+  for (const auto& t : tickets)
+    ++earlier[{t.key.block, t.key.seat}];
+  for (const auto& [kind, count] : needed) {
+    const auto& [block, seat, type] = kind;
+    for (std::uint32_t i = 0; i < count; ++i)
+      tickets.push_back({{block, seat, earlier[{block, seat}]++}, type});
+  }
+}
+
+} // namespace
+
+std::vector<issued_ticket> ticket_ledger::list(const std::vector<priced_part>& parts) const {
+  auto tickets = issued_;
+  if (tickets.empty())
+    issue_tickets(tickets, tickets_needed_for(parts));
+  return tickets;
+}
+
+issued_ticket* ticket_ledger::find(const std::vector<priced_part>& parts, const ticket_key& key) {
+  if (issued_.empty())
+    issued_ = list(parts);
+  auto found = std::ranges::find(issued_, key, &issued_ticket::key);
+  return found == issued_.end() ? nullptr : &*found;
+}
+
+void ticket_ledger::replace(const std::vector<priced_part>& before, const std::vector<priced_part>& after,
+                            ticket_status why) {
+  if (issued_.empty())
+    issued_ = list(before);
+  auto needed = tickets_needed_for(after);
+  for (auto i : match_tickets(issued_, needed))
+    if (!is_planted(planted::keeps_returned_ticket))
+      issued_[i].status = why;
+  issue_tickets(issued_, needed);
+}
+
+bool ticket_ledger::would_void_used(const std::vector<priced_part>& /*before*/,
+                                    const std::vector<priced_part>& after) const {
+  auto needed = tickets_needed_for(after);
+  return std::ranges::any_of(match_tickets(issued_, needed), [&](auto i) { return issued_[i].used.has_value(); });
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,257 @@
+#include "http/admin/event_declaration.hpp"
+
+#include "auth/verification_key.hpp"
+#include "codec/times.hpp"
+#include "domain/catalogue.hpp"
+#include "domain/definition/sale_checks.hpp"
+#include "domain/restores.hpp"
+#include "http/admin/admin_calls.hpp"
+#include "payments/account_check.hpp"
+#include "rpc/request_id.hpp"
+#include "views/dry_run.hpp"
+#include "views/viewer_redaction.hpp"
+
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+using on_defined = std::function<void(const domain::reply&)>;
+
+void write_warnings(codec::json_writer& w, const std::vector<domain::definition_error>& warnings) {
+  w.key("warnings").begin_array();
+  for (const auto& warning : warnings)
+    w.begin_object().field("pointer", warning.pointer).field("detail", warning.detail).end_object();
+  w.end_array();
+}
+
+void append_doubts(declared_event& declared, std::vector<domain::definition_error> more) {
+  declared.doubts.insert(declared.doubts.end(), std::make_move_iterator(more.begin()),
+                         std::make_move_iterator(more.end()));
+}
+
+/// The id under which this date of a series is on sale already; empty if there is none. A date's default id changes when a
+/// second date is added to its day, and the new event would sell the same seats again.
+std::string same_performance(bridge& b, const domain::event_definition& d) {
+  if (d.series.id.empty() || b.services().models.exists(d.id))
+    return {};
+  auto catalogue = b.services().models.catalogue();
+  auto is_cancelled = [](const serving_board& board) { return board.figures().cancellation.has_value(); };
+  for (const auto& entry : catalogue->events)
+    if (entry.series == d.series.id && entry.starts_at == d.starts_at && entry.venue == d.venue)
+      if (auto event = b.services().models.find(entry.slug); !event || !event->with_board(is_cancelled))
+        return entry.slug;
+  return {};
+}
+
+/// Removes aisles and the focal point, which imports add unasked. False if there were none.
+bool forget_seating_hints(domain::event_definition& d) {
+  bool had_any = std::exchange(d.focal_point, std::nullopt).has_value();
+  for (auto& section : d.sections)
+    for (auto& block : section.blocks)
+      for (auto& row : block.rows)
+        for (auto& seat : row.seats)
+          had_any = std::exchange(seat.aisle_after, false) || had_any;
+  return had_any;
+}
+
+void adapt_to_level(declared_event& declared, std::uint32_t level) {
+  auto& [definition, doubts] = declared;
+  if (level < 4 && domain::has_positions(definition)) {
+    domain::forget_positions(definition);
+    doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
+                                   "activate-feature 4)"});
+  }
+  if (level < domain::sale_settings_level && forget_seating_hints(definition))
+    doubts.push_back({"/sections", "have aisles or a focal point, which are kept from feature level 5 on (sluicectl "
+                                   "cluster activate-feature 5)"});
+  if (level < domain::cancel_deadline_level && definition.sells())
+    doubts.push_back({"/cancelUntil", "is not enforced below feature level 5: buyers can cancel for a full refund even "
+                                      "after the event (sluicectl cluster activate-feature 5)"});
+}
+
+/// Returns the number of changes that were left out.
+std::size_t write_changes(codec::json_writer& w, const std::vector<domain::definition_change>& changes) {
+  constexpr std::size_t most = 500;
+  for (std::size_t i = 0; i < changes.size() && i < most; ++i) {
+    w.begin_object().field("pointer", changes[i].pointer);
+    if (!changes[i].before.empty())
+      w.field("before", changes[i].before);
+    if (!changes[i].after.empty())
+      w.field("after", changes[i].after);
+    w.end_object();
+  }
+  return changes.size() > most ? changes.size() - most : 0;
+}
+
+/// Calls `then` once the restored event has been compared with the provider's list, or after `tries` times 100 ms. A script
+/// can then apply an event and buy at once.
+void when_compared(bridge& b, event_number event, int tries, const std::function<void()>& then) {
+  auto view = b.services().models.find(event);
+  auto awaits_list = [](const serving_board& board) { return !board.known() || board.figures().found.awaits_list; };
+  if (tries == 0 || (view && !view->with_board(awaits_list)))
+    return then();
+  b.polls().at(b.clock().steady() + milliseconds{100},
+               [&b, event, tries, then] { when_compared(b, event, tries - 1, then); });
+}
+
+/// Registers the slug, which gives the event its number, then sends the definition to the event of that number. A crash
+/// in between leaves a number without an event; repeating the request completes it. Just after a removal the catalogue
+/// may return the removed event's number: the function then starts over up to `tries` times, every 100 ms.
+void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<const declared_event>& declared, int tries,
+                         const on_defined& then) {
+  auto define = [&b, c, declared, tries, then](const domain::registered_reply& registered) {
+    auto catalogue = b.services().models.catalogue();
+    auto seed = domain::sale_seed_of(*catalogue, declared->definition.id); // 0 below feature level 5
+    if (seed == 0)
+      fill_random(&seed, sizeof(seed));
+    bool after_restore = domain::follows_restore(*catalogue, b.clock().wall());
+    auto defined = [&b, c, declared, tries, then, after_restore,
+                    is_old = !registered.created](const domain::reply& reply, log_index) {
+      const auto* why = std::get_if<domain::refusal>(&reply);
+      if (const auto* event = std::get_if<domain::event_reply>(&reply);
+          event != nullptr && after_restore && event->revision == 1)
+        return when_compared(b, event->number, 30, [then, reply] { then(reply); });
+      if (why == nullptr || why->why != errc::event_unknown || !is_old)
+        return then(reply);
+      if (tries == 0)
+        return then(domain::refusal{
+            errc::timed_out, "an event with this id was just deleted, and not all nodes know that yet; try again", {}});
+      b.polls().at(b.clock().steady() + milliseconds{100},
+                   [&b, c, declared, tries, then] { register_and_define(b, c, declared, tries - 1, then); });
+    };
+    b.partitions().propose(entity_ref::of_event(registered.number),
+                           domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(),
+                                                is_forced(c), after_restore},
+                           defined);
+  };
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::register_event{declared->definition.id, rpc::new_request_id()},
+                         [define, then](const domain::reply& reply, log_index) {
+                           if (std::holds_alternative<domain::refusal>(reply))
+                             return then(reply);
+                           define(std::get<domain::registered_reply>(reply));
+                         });
+}
+
+} // namespace
+
+bool is_forced(const call_ptr& c) {
+  return c->req.parameter("force").value_or("") == "true";
+}
+
+std::vector<codec::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition) {
+  std::vector<codec::document_error> mistakes;
+  auto fail = [&mistakes](std::string pointer, std::string detail) {
+    if (mistakes.empty())
+      mistakes.push_back({errc::definition_invalid, std::move(pointer), std::move(detail), 0});
+  };
+  constexpr std::chrono::days longest_run{31}; // after its beginning an exhibition, say, still sells
+  if (definition.starts_at < b.clock().wall() - longest_run && !b.services().models.find(definition.id))
+    fail("/startsAt", "is " + codec::local_text(definition.starts_at, definition.time_zone) +
+                          ", more than a month ago: give the day on which it takes place");
+  if (auto other = same_performance(b, definition); !other.empty())
+    fail("/startsAt", "is that of " + other + ", whose seats " + definition.id +
+                          " would sell again: add `id: " + other + "` to this date, or give it another `venue`");
+  auto check_key = [&](const std::string& pem, std::string pointer) {
+    if (auto key = verification_key::from_pem(pem); !key)
+      fail(std::move(pointer), key.why().detail);
+  };
+  if (!definition.identity_key.empty())
+    check_key(definition.identity_key, "/identityKey");
+  for (std::size_t i = 0; i < definition.provider.keys.size(); ++i)
+    check_key(definition.provider.keys[i], "/identityProvider/keys/" + std::to_string(i));
+  return mistakes;
+}
+
+bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
+  auto level = b.services().models.catalogue()->feature_level;
+  adapt_to_level(declared, level);
+  domain::define_event command{std::move(declared.definition), 0, c->key_name};
+  if (!b.is_active(c, command.level()))
+    return false;
+  auto& definition = declared.definition = std::move(command.definition);
+  append_doubts(declared, domain::doubts_about(definition, b.clock().wall()));
+  if (const auto* accounts = b.services().node.accounts)
+    append_doubts(declared, payments::doubts_about_account(definition, *accounts));
+  if (const auto* accounts = b.services().node.accounts;
+      definition.contact != domain::contact_policy::off && accounts != nullptr && accounts->public_url().empty())
+    declared.doubts.push_back(
+        {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
+  auto event = b.services().models.find(definition.id);
+  auto plan = event ? event->plan() : nullptr;
+  if (!plan) // while it loads, nothing could be said of what the file changes
+    return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
+  domain::keep_buyer_group_order(plan->definition(), definition);
+  append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
+  append_doubts(declared, doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
+  return true;
+}
+
+std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c,
+                                   const declared_event& declared) {
+  const auto& definition = declared.definition;
+  auto event = b.services().models.find(definition.id);
+  auto plan = event ? event->plan() : nullptr;
+  auto warnings = declared.doubts;
+  w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
+  if (!plan) {
+    w.end_array().field("leftOut", 0);
+    write_warnings(w, warnings);
+    return std::nullopt;
+  }
+  const auto& current = plan->definition();
+  auto left_out = write_changes(w, is_viewer(c) ? redacted_difference(current, definition)
+                                                : domain::difference(current, definition));
+  w.end_array().field("leftOut", left_out);
+  bool joined = event->with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
+  if (joined && !domain::keeps_places_apart(current.identity, definition.identity))
+    warnings.push_back({"/identity", "will be refused: people have joined"});
+  bool has_group_codes = std::ranges::any_of(current.buyer_groups, [](const auto& g) { return !g.codes.empty(); });
+  if (is_viewer(c) && (!current.lanes.empty() || has_group_codes))
+    warnings.push_back({current.lanes.empty() ? "/buyerGroups" : "/lanes",
+                        "have access codes, of which only the number was compared: use a key of role operator to "
+                        "compare the codes"});
+  write_warnings(w, warnings);
+  auto tried = try_definition(*event, *plan, definition, is_forced(c), b.services().models.catalogue()->feature_level);
+  if (!tried) {
+    w.key("refusal").begin_object().field("code", code_of(tried.why().code));
+    w.field("detail", tried.why().detail).end_object();
+    return tried.why();
+  }
+  w.field("seatsChange", tried->changes_seats);
+  if (!tried->conflicts.empty())
+    w.field("conflicts", tried->conflicts);
+  return std::nullopt;
+}
+
+void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const declared_event>& declared,
+                     const on_defined& then) {
+  register_and_define(b, c, declared, 40, [&b, declared, then](const domain::reply& reply) {
+    if (const auto* defined = std::get_if<domain::event_reply>(&reply))
+      return when_spread(b, declared->definition.id, *defined, [then, reply] { then(reply); });
+    then(reply);
+  });
+}
+
+void write_defined(codec::json_writer& w, const std::string& id, const domain::event_reply& reply,
+                   const declared_event* declared) {
+  w.field("id", id)
+      .field("number", reply.number.value)
+      .field("revision", reply.revision)
+      .field("changed", reply.changed);
+  if (!reply.conflicts.empty())
+    w.field("conflicts", reply.conflicts);
+  if (declared != nullptr)
+    write_warnings(w, declared->doubts);
+}
+
+void when_spread(bridge& b, const std::string& id, const domain::event_reply& reply,
+                 const std::function<void()>& then) {
+  b.services().node.cluster->spread(id, reply.revision, [&b, then] { asio::post(b.context(), then); });
+}
+
+} // namespace sluice::http::routes

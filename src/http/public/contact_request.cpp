@@ -1,0 +1,56 @@
+#include "http/public/contact_request.hpp"
+
+#include "delivery/webhook.hpp"
+
+#include <utility>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Stricter than what mail servers accept: it catches typing errors, and "%" and "!" could route a mail to another address.
+bool is_contact_address(std::string_view text) {
+  if (!is_mail_address(text) || text.find_first_of("%!") != std::string_view::npos)
+    return false;
+  auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
+  return text.find('.', text.find('@')) != std::string_view::npos && !text.starts_with('.') && !text.ends_with('.') &&
+         !has("..") && !has(".@") && !has("@.");
+}
+
+} // namespace
+
+std::string read_email(codec::object_reader& r) {
+  std::string email;
+  r.read("email", email);
+  email.erase(0, email.find_first_not_of(' '));
+  email.erase(email.find_last_not_of(' ') + 1);
+  if (!email.empty() && !is_contact_address(email))
+    r.fail("email", "must be an e-mail address in ASCII, such as ann@example.com");
+  return email;
+}
+
+domain::buyer_contact read_contact(codec::object_reader& r, const plan_view& plan) {
+  if (plan.definition().contact != domain::contact_policy::off)
+    return {read_email(r)};
+  r.take("email");
+  return {};
+}
+
+domain::buyer_contact counted_contact(bridge& b, const call_ptr& c, domain::buyer_contact contact) {
+  contact.muted = !contact.email.empty() && !b.filter().may_cause_mail(*c);
+  return contact;
+}
+
+void keep_offer_contact(bridge& b, const call_ptr& c, const domain::buyer_contact& contact,
+                        std::function<void()> then) {
+  if (contact.email.empty())
+    return then();
+  b.partitions().propose(session_of(c), domain::set_offer_contact{counted_contact(b, c, contact)},
+                         [&b, c, then = std::move(then)](const domain::reply& reply, log_index) {
+                           if (const auto* why = std::get_if<domain::refusal>(&reply))
+                             return b.fail(c, *why);
+                           then();
+                         });
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,152 @@
+// Check-in. These routes are all that a key with the role `door` can call, and they show no buyer's id or address.
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "domain/definition/lookups.hpp"
+#include "http/public/ticket_lookup.hpp"
+#include "views/ticket_names.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+struct scan_request {
+  std::string code;
+  std::string scan_id;
+};
+
+/// Empty: the call was answered.
+std::optional<scan_request> read_scan(bridge& b, const call_ptr& c) {
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return reject(b, c, body.why());
+  scan_request scan;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  r.read("code", scan.code, true).read("scanId", scan.scan_id, true);
+  if (mistakes.empty() && !is_valid_name(scan.scan_id))
+    r.fail("scanId", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -, and new for each scan");
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  if (!c->plan->definition().tickets)
+    return reject(b, c, {errc::action_not_allowed, "the event has no tickets; set `tickets: true` in its file"});
+  return scan;
+}
+
+std::string scan_refusal_text(const domain::scan_reply& scan, const domain::event_definition& event) {
+  const auto& used = scan.ticket.used;
+  switch (scan.why) {
+  case errc::already_checked_in:
+    return "the ticket was checked in" +
+           (used ? " by " + used->by + " on " + codec::local_text(used->at, event.time_zone) + ", with the scan id " +
+                       used->scan_id
+                 : std::string{});
+  case errc::ticket_refunded:
+    return "the ticket was returned or refunded";
+  case errc::ticket_exchanged:
+    return "the ticket was exchanged; ask for the new one";
+  case errc::scan_undone:
+    return "this scan was undone; scan again with a new scanId";
+  case errc::not_checked_in:
+    return "the ticket is not checked in, so there is nothing to undo";
+  default:
+    return "the booking was cancelled";
+  }
+}
+
+template <class Command>
+void propose_scan(bridge& b, const call_ptr& c, const found_ticket& found, const std::string& scan_id,
+                  const char* result) {
+  auto id = found.ticket.reservation;
+  auto on_reply = [&b, c, id, scan_id, result](const domain::reply& reply, log_index) {
+    const auto* scan = std::get_if<domain::scan_reply>(&reply);
+    if (scan == nullptr)
+      return answer_done(b, c, reply);
+    std::string ticket;
+    codec::json_writer about{ticket};
+    write_ticket_fields(about.begin_object(), *c->plan, id, scan->ticket, true);
+    about.field("reservationId", to_text(id)).end_object();
+    if (scan->why != errc::ok)
+      return b.fail(c, scan->why, scan_refusal_text(*scan, c->plan->definition()), ",\"ticket\":" + ticket);
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().field("result", result).field("scanId", scan_id).field("repeated", scan->repeated);
+    w.key("ticket").raw(ticket).end_object();
+    b.answer_json(c, 200, std::move(text));
+  };
+  b.partitions().propose(entity_ref::of_session(c->event->number(), found.owner),
+                         Command{id, found.ticket.key, scan_id, c->key_name}, std::move(on_reply));
+}
+
+/// Bookings learn of a cancellation one after another, as fast as the provider refunds them.
+bool is_called_off(const call& c, block_number block) {
+  const auto* area = c.plan->has(block) && c.plan->block(block).area
+                         ? domain::find_by_id(c.plan->definition().areas, c.plan->block(block).id)
+                         : nullptr;
+  return (area != nullptr && area->cancelled) ||
+         c.event->with_board([](const serving_board& board) { return board.figures().cancellation.has_value(); });
+}
+
+void scan_ticket(bridge& b, const call_ptr& c) {
+  if (auto scan = read_scan(b, c))
+    find_ticket(b, c, scan->code, [&b, c, scan_id = scan->scan_id](const found_ticket& found) {
+      if (is_called_off(*c, found.ticket.key.block))
+        return b.fail(c, errc::ticket_cancelled, "the event, or this part of it, is cancelled");
+      propose_scan<domain::check_in_ticket>(b, c, found, scan_id, "ADMITTED");
+    });
+}
+
+void undo_ticket_scan(bridge& b, const call_ptr& c) {
+  if (auto scan = read_scan(b, c))
+    find_ticket(b, c, scan->code, [&b, c, scan_id = scan->scan_id](const found_ticket& found) {
+      propose_scan<domain::undo_check_in>(b, c, found, scan_id, "UNDONE");
+    });
+}
+
+void write_door_event(codec::json_writer& w, const event_view& event, const plan_view& plan) {
+  write_door_event_fields(w.begin_object(), plan.definition());
+  event.with_board([&](const serving_board& board) {
+    w.field("sold", board.figures().sold).field("checkedIn", board.figures().checked_in);
+  });
+  w.end_object();
+}
+
+void list_door_events(bridge& b, const call_ptr& c) {
+  std::vector<std::pair<std::shared_ptr<event_view>, std::shared_ptr<const plan_view>>> events;
+  for (const auto& event : b.services().models.all())
+    if (auto plan = event->plan(); plan && plan->definition().tickets)
+      events.emplace_back(event, std::move(plan));
+  std::ranges::stable_sort(events, {}, [](const auto& one) { return one.second->definition().starts_at; });
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("keyName", c->key_name).key("events").begin_array();
+  for (const auto& [event, plan] : events)
+    write_door_event(w, *event, *plan);
+  w.end_array().end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+void show_door_event(bridge& b, const call_ptr& c) {
+  std::string text;
+  codec::json_writer w{text};
+  write_door_event(w, *c->event, *c->plan);
+  b.answer_json(c, 200, std::move(text));
+}
+
+} // namespace
+
+std::vector<route> door_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  constexpr auto door = domain::key_role::door;
+  return {
+      {get, "/api/v1/door/events", kind::none, door, list_door_events},
+      {get, "/api/v1/door/events/{event}", kind::none, door, show_door_event, an_event},
+      {post, "/api/v1/door/events/{event}/check-ins", kind::json, door, scan_ticket, an_event},
+      {post, "/api/v1/door/events/{event}/check-ins/undo", kind::json, door, undo_ticket_scan, an_event},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,209 @@
+// A booking's tickets, its calendar entry and its mail: for its buyer, whoever has the mail's link, the shop and operators.
+#include "core/text_id.hpp"
+#include "delivery/delivery_policy.hpp"
+#include "domain/restores.hpp"
+#include "http/admin/reservation_lookup.hpp"
+#include "http/public/contact_request.hpp"
+#include "http/public/shop_calls.hpp"
+#include "http/public/ticket_access.hpp"
+#include "payments/account_directory.hpp"
+#include "rpc/request_id.hpp"
+#include "tickets/calendar.hpp"
+#include "tickets/qr_code.hpp"
+#include "views/ticket_names.hpp"
+#include "views/views.hpp"
+
+#include <charconv>
+
+namespace sluice::http::routes {
+
+namespace {
+
+enum class booking_reader : std::uint8_t { link, buyer, staff };
+
+struct opened_booking {
+  booking_reader reader;
+  std::string owner;
+  const domain::booking_tickets& content;
+};
+
+using on_booking = void (*)(bridge&, const call_ptr&, const opened_booking&);
+
+void read_booking(bridge& b, const call_ptr& c, const std::string& owner, const reservation_id& id,
+                  booking_reader reader, on_booking then) {
+  b.partitions().ask(entity_ref::of_session(c->event->number(), owner), domain::ask_tickets{id},
+                     [&b, c, owner, reader, then](const domain::reply& reply, log_index) {
+                       const auto* found = std::get_if<domain::tickets_reply>(&reply);
+                       if (found == nullptr || found->bookings.empty())
+                         return answer_done(b, c, reply);
+                       if (auto plan = c->event->plan())
+                         c->plan = std::move(plan);
+                       then(b, c, {reader, owner, found->bookings.front()});
+                     });
+}
+
+void read_any_booking(bridge& b, const call_ptr& c, const reservation_id& id, booking_reader reader, on_booking then) {
+  find_reservation(b, c, id, [&b, c, id, reader, then](const found_reservation& found) {
+    read_booking(b, c, found.owner, id, reader, then);
+  });
+}
+
+/// For the reservation in the path, with its buyer's token or with the key from its link.
+template <on_booking Then, bool TakesLink>
+void open_own_booking(bridge& b, const call_ptr& c) {
+  auto given = visitor_token(c->req);
+  bool is_link = TakesLink && given.starts_with(tickets::booking_key_prefix);
+  if (!is_link)
+    if (auto why = b.auth().authenticate(*c, {.token = token_need::any, .may_be_expired = true}))
+      return b.fail(c, *why);
+  auto signer = ticket_signer_of(b, c);
+  if (!signer)
+    return;
+  auto id = reservation_id_from(c->parameters.front());
+  if (is_link && (!id || !signer->opens(given, *id)))
+    return b.fail(c, errc::token_invalid, "this is not the booking's key; use the whole link from the mail");
+  auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
+  c->event = id ? b.services().models.find(event) : nullptr;
+  c->plan = c->event ? c->event->plan() : nullptr;
+  if (id && !c->plan && b.is_loading(c, b.services().models.exists(event)))
+    return;
+  if (!c->plan || (!is_link && c->who.event != event))
+    return b.fail(c, errc::reservation_unknown, "there is no such reservation");
+  if (!b.passes_limits(c, domain::limited_call::poll, is_link ? to_text(*id) : c->who.user))
+    return;
+  if (is_link)
+    return read_any_booking(b, c, *id, booking_reader::link, Then);
+  read_booking(b, c, c->who.user, *id, booking_reader::buyer, Then);
+}
+
+template <on_booking Then>
+void open_for_operator(bridge& b, const call_ptr& c) {
+  if (auto id = reservation_in_path(b, c))
+    read_any_booking(b, c, *id, booking_reader::staff, Then);
+}
+
+/// Rendering a QR code takes a while, so a large booking comes in pages.
+void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  constexpr std::size_t page_size = 50;
+  auto from = c->req.parameter("from").value_or("0");
+  std::size_t first = 0;
+  if (auto [end, why] = std::from_chars(from.data(), from.data() + from.size(), first);
+      why != std::errc{} || end != from.data() + from.size())
+    return b.fail(c, errc::bad_value, "from must be the `next` of an earlier response");
+  auto signer = ticket_signer_of(b, c);
+  if (!signer)
+    return;
+  const auto& [booking, all, contact] = opened.content;
+  const auto* accounts = b.services().node.accounts;
+  auto public_url = accounts != nullptr ? accounts->public_url() : std::string{};
+  auto key = signer->booking_key_of(booking.reservation);
+  std::string text;
+  codec::json_writer w{text};
+  write_reservation(w.begin_object().key("reservation"), *c->plan, booking);
+  w.field("bookingKey", key);
+  if (!public_url.empty())
+    w.field("link", tickets::booking_link(public_url, booking.reservation, key));
+  if (opened.reader != booking_reader::link && !contact.email.empty())
+    w.field("email", contact.email).field("emailMuted", contact.muted);
+  auto count = c->plan->definition().tickets ? all.size() : 0;
+  w.key("tickets").begin_array();
+  for (auto i = first; i < count && i - first < page_size; ++i) {
+    write_ticket_fields(w.begin_object(), *c->plan, booking.reservation, all[i],
+                        opened.reader == booking_reader::staff);
+    if (all[i].status == domain::ticket_status::valid) {
+      tickets::ticket_ref ticket{booking.reservation, all[i].key};
+      auto code = signer->code_of(ticket);
+      auto qr = tickets::qr_text(public_url, code);
+      w.field("code", code).field("qr", qr).field("qrSvg", tickets::qr_svg(qr));
+      if (auto short_code = signer->short_code_of(ticket); !short_code.empty())
+        w.field("shortCode", short_code);
+    }
+    w.end_object();
+  }
+  w.end_array();
+  if (first < count && count - first > page_size)
+    w.field("next", first + page_size);
+  w.end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+void answer_calendar(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  const auto& booking = opened.content.booking;
+  if (opened.content.tickets.empty())
+    return b.fail(c, errc::action_not_allowed, "the reservation is not confirmed");
+  const auto& event = c->plan->placed();
+  response r;
+  r.content_type = "text/calendar; charset=utf-8";
+  r.body = tickets::calendar_of(event, booking, parts_text(booking.parts, event), b.clock().wall());
+  r.field("Content-Disposition", "attachment; filename=\"" + event.definition.id + ".ics\"");
+  b.answer(c, std::move(r));
+}
+
+/// Empty: the mail can be sent.
+std::optional<error> why_not_resend(const domain::event_definition& event, const opened_booking& opened,
+                                    const std::string& email) {
+  if (event.notices == domain::notice_languages::off)
+    return error{errc::action_not_allowed, "the event sends no mail; its file must set `notices`"};
+  if (!email.empty() && opened.reader == booking_reader::buyer && event.contact == domain::contact_policy::off)
+    return error{errc::action_not_allowed, "the event takes no e-mail addresses; contact the organiser"};
+  bool is_vouched = event.identity == domain::identity_mode::keyed || event.identity == domain::identity_mode::signed_;
+  bool has_address =
+      !email.empty() || !opened.content.contact.email.empty() ||
+      delivery::disposition_of_user_id({opened.owner, is_vouched, {}, {}}).what == delivery::handling::send;
+  if (!has_address)
+    return error{errc::missing_field, "the booking has no e-mail address; give one as `email`"};
+  return std::nullopt;
+}
+
+void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  auto body = optional_json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  auto email = read_email(r);
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return;
+  if (auto why = why_not_resend(c->plan->definition(), opened, email))
+    return b.fail(c, *why);
+  if (opened.reader == booking_reader::buyer && !b.filter().may_cause_mail(*c))
+    return b.answer(c, problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
+                               c->request_id, c->req.path, {}, std::chrono::minutes{1}));
+  auto key = idempotency_key(c->req); // optional
+  domain::send_tickets command{opened.content.booking.reservation, std::nullopt,
+                               key ? sha256_hex(*key + ' ' + email).substr(0, 32) : rpc::new_request_id(), c->key_name};
+  if (!email.empty())
+    command.contact = domain::buyer_contact{email};
+  b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+void show_order_tickets(bridge& b, const call_ptr& c) {
+  auto id = reservation_id_from(c->parameters[1]);
+  if (!id || id->event() != c->event->number())
+    return b.fail(c, errc::reservation_unknown, "the event has no such reservation");
+  if (has_external_checkout(b, c) && b.is_active(c, domain::tickets_level))
+    read_any_booking(b, c, *id, booking_reader::buyer, answer_tickets);
+}
+
+} // namespace
+
+std::vector<route> ticket_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  using role = domain::key_role;
+  return {
+      {get, "/api/v1/reservations/{reservation}/tickets", kind::none, {}, open_own_booking<answer_tickets, true>},
+      {get, "/api/v1/reservations/{reservation}/calendar", kind::none, {}, open_own_booking<answer_calendar, true>},
+      {post, "/api/v1/reservations/{reservation}/mail", kind::optional_json, {}, open_own_booking<resend_mail, false>},
+      {get, "/api/v1/events/{event}/orders/{reservation}/tickets", kind::none, role::caller, show_order_tickets,
+       an_event},
+      {get, "/admin/v1/reservations/{reservation}/tickets", kind::none, role::operator_,
+       open_for_operator<answer_tickets>},
+      {post, "/admin/v1/reservations/{reservation}/mail", kind::optional_json, role::operator_,
+       open_for_operator<resend_mail>},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,16 @@
+// A booking as iCalendar (RFC 5545).
+#pragma once
+
+#include "domain/publications.hpp"
+#include "domain/replies.hpp"
+
+#include <string>
+
+namespace sluice::tickets {
+
+/// One entry at the event's start, and one for each dated time slot of a booked area. Importing the file again updates them. It
+/// contains no code or link, because calendars are often shared. `seats`: the booking's seats in words.
+std::string calendar_of(const domain::placed_event& event, const domain::reservation_reply& booking,
+                        const std::string& seats, wall_time now);
+
+} // namespace sluice::tickets

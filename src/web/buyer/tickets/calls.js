@@ -1,0 +1,62 @@
+// The calls about a booking's tickets. `token` is the buyer's, or the key from the booking's link.
+import * as api from '../api.js';
+import * as store from '../store.js';
+
+/**
+ * @typedef {object} Booked
+ * @property {any} reservation
+ * @property {import('./ticket_words.js').Ticket[]} tickets
+ * @property {string} bookingKey
+ * @property {string} [email]
+ * @property {boolean} [emailMuted]
+ * @property {boolean} [isStored] the node could not be reached, and this is what it said last
+ */
+
+/**
+ * Keeps a copy in this browser, for entrances without a connection.
+ * @param {string} id
+ * @param {string} token
+ * @param {AbortSignal} signal
+ * @returns {Promise<Booked>}
+ */
+export async function loadTickets(id, token, signal) {
+  const known = store.storedTickets(id);
+  const options = { token, signal, expect: 'tickets', tries: known ? 1 : undefined };
+  const page = async (/** @type {number} */ from) =>
+    (await api.call('GET', `${api.reservationPath(encodeURIComponent(id))}/tickets?from=${from}`, options)).body;
+  try {
+    const booked = await page(0);
+    while (booked.next) {
+      const { tickets, next } = await page(booked.next);
+      Object.assign(booked, { tickets: [...booked.tickets, ...tickets], next });
+    }
+    store.storeTickets(id, { booked });
+    return booked;
+  } catch (problem) {
+    if (known?.booked && problem.passing) return { ...known.booked, isStored: true };
+    throw problem;
+  }
+}
+
+/**
+ * @param {string} id
+ * @param {string} token
+ * @param {string} email
+ * @param {AbortSignal} signal
+ */
+export const resend = (id, token, email, signal) =>
+  api.call('POST', `${api.reservationPath(id)}/mail`, { token, signal, key: store.newKey(), body: { email } });
+
+/**
+ * Fetched instead of linked, so that the token stays out of URLs.
+ * @param {string} id
+ * @param {string} token
+ * @param {AbortSignal} signal
+ * @returns {Promise<Blob>}
+ */
+export async function calendarFile(id, token, signal) {
+  const url = api.absolute(`${api.reservationPath(id)}/calendar`);
+  const response = await fetch(url, { signal, headers: { 'X-Queue-Token': token } }).catch(() => null);
+  if (!response?.ok || !response.headers.get('Content-Type')?.startsWith('text/calendar')) throw new api.Problem(0);
+  return response.blob();
+}

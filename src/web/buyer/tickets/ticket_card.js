@@ -1,0 +1,46 @@
+// One ticket, complete enough to be printed and handed on by itself.
+import { el } from '../dom.js';
+import { clock, date, t, timeOfDay } from '../format.js';
+import { placeOf } from './ticket_words.js';
+
+/**
+ * @param {string} text SVG from the node
+ * @param {string} label
+ */
+function qrImage(text, label) {
+  const image = document.importNode(new DOMParser().parseFromString(text, 'image/svg+xml').documentElement, true);
+  image.setAttribute('role', 'img');
+  image.setAttribute('aria-label', label);
+  image.setAttribute('class', 'qr');
+  return image;
+}
+
+/**
+ * @param {import('./ticket_words.js').Ticket} ticket one that is valid
+ * @param {{name: string, venue: string, startsAt: string, timeZone: string}} event
+ * @param {number} nth from 1
+ * @param {number} all
+ */
+export function ticketCard(ticket, event, nth, all) {
+  const place = placeOf(ticket);
+  return el(
+    'li',
+    { class: 'card ticket', 'data-status': ticket.status },
+    el(
+      'div',
+      { class: 'ticket-text' },
+      el('p', { class: 'muted small', text: t`Ticket ${nth} of ${all}` }),
+      el('h3', { text: place }),
+      ticket.ticketTypeName && el('p', { class: 'ticket-type', text: ticket.ticketTypeName }),
+      el('p', { text: event.name }),
+      el('p', { class: 'muted small', text: [`${date(event)}, ${clock(event)}`, event.venue].filter(Boolean).join(' · ') }),
+      ticket.checkIn && el('p', { class: 'ticket-used', text: t`Checked in at ${timeOfDay(ticket.checkIn.at)}` }),
+    ),
+    el(
+      'div',
+      { class: 'ticket-codes' },
+      ticket.qrSvg && qrImage(ticket.qrSvg, t`QR code for ${place}`),
+      ticket.shortCode && el('p', {}, el('span', { class: 'unseen', text: t`Short code` }), el('code', { text: ticket.shortCode })),
+    ),
+  );
+}

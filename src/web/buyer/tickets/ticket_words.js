@@ -1,0 +1,13 @@
+// A ticket as the API describes it, and in words. The door page uses this, too.
+import { seatName } from '../format.js';
+
+/**
+ * @typedef {{ticketId: string, status: string, name?: string, seat?: string, row?: string, number?: string,
+ *   ticketTypeName?: string, shortCode?: string, qrSvg?: string, checkIn?: {at: string, by?: string, scanId?: string}}} Ticket
+ */
+
+/**
+ * @param {Ticket} ticket
+ * @returns {string} its block and seat, or its area
+ */
+export const placeOf = (ticket) => [ticket.name, ticket.seat && seatName(ticket)].filter(Boolean).join(' · ');

@@ -1,0 +1,55 @@
+// A booking as the link in its mail opens it, on any device. People pass such links on, so it cannot change the booking.
+import * as api from '../api.js';
+import { el } from '../dom.js';
+import { t } from '../format.js';
+import { eventHead, orderTable } from '../parts.js';
+import { refundList } from '../refund_list.js';
+import { headings } from '../reservation_words.js';
+import * as store from '../store.js';
+import { loadTickets } from './calls.js';
+import { ticketPanel } from './ticket_panel.js';
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id: string, rest: string[], signal: AbortSignal, title: (text: string) => void}} context
+ */
+export async function mount(root, { id, rest: [key], signal, title }) {
+  async function draw() {
+    const booked = await loadTickets(id, key, signal);
+    const order = booked.reservation;
+    const event = (booked.isStored && store.storedTickets(id).event) || (await api.event(order.event, { signal }));
+    const { name, venue, startsAt, timeZone, cancelled } = event;
+    store.storeTickets(id, { event: { id: event.id, name, venue, startsAt, timeZone, cancelled } });
+    if (signal.aborted) return;
+    const isValid = order.state === 'CONFIRMED' && !cancelled;
+    const heading = headings[order.state === 'CONFIRMED' && cancelled ? 'CANCELLING' : order.state];
+    const isOwn = store.bookings().some((/** @type {{id: string}} */ booking) => booking.id === id);
+    title(heading);
+    root.classList.toggle('has-tickets', isValid && booked.tickets.length > 0);
+    root.replaceChildren(
+      eventHead(event),
+      el('section', { class: 'tickets', hidden: !isValid }, isValid ? ticketPanel(booked, event, { token: key, signal, isBuyer: false }) : []),
+      el(
+        'section',
+        { class: 'card booking-summary' },
+        el('h2', { text: heading }),
+        cancelled && el('p', { class: 'message', text: t`The organiser has cancelled this event.` }),
+        orderTable(order, event),
+        refundList(order),
+        el('p', { class: 'muted small' }, t`Reservation number`, ' ', el('code', { text: id })),
+        isOwn && el('p', { class: 'actions' }, el('a', { class: 'button', href: `#/booking/${id}`, text: t`Manage this booking` })),
+        !isOwn && isValid && el('p', { class: 'muted small', text: t`To change or cancel it, use the browser in which you booked, or ask the organiser.` }),
+      ),
+    );
+  }
+
+  try {
+    await draw();
+  } catch (problem) {
+    if (problem.status !== 401) throw problem;
+    title(t`Booking`);
+    root.append(el('section', { class: 'card' }, el('h1', { text: t`This link does not open a booking` }), el('p', { text: t`Copy the whole link from your mail.` })));
+    return;
+  }
+  document.addEventListener('visibilitychange', () => document.hidden || draw().catch(() => {}), { signal });
+}

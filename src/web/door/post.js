@@ -1,0 +1,83 @@
+// This phone's post at the door: its key and event, and its calls. A phone's camera opens a new tab for each ticket, so all
+// of it is kept in localStorage.
+import { newKey } from '../buyer/store.js';
+import { browser } from '../connection/platform.js';
+import { request } from '../connection/request.js';
+
+/**
+ * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, sold?: number, checkedIn?: number}} DoorEvent
+ * @typedef {{code: string, scanId: string, at: number}} OpenScan
+ * @typedef {{key?: string, event?: DoorEvent, unanswered?: OpenScan[]}} Post
+ */
+
+const entry = 'sluice.door';
+const retryWithin = 120_000;
+
+/** @type {Post} */
+let remembered = {}; // for browsers that block storage
+
+/** @returns {Post} */
+export function post() {
+  try {
+    remembered = JSON.parse(localStorage.getItem(entry)) ?? remembered;
+  } catch {
+    // It then lasts until the tab is closed.
+  }
+  return remembered;
+}
+
+/** @param {Post} change */
+export function changePost(change) {
+  remembered = { ...post(), ...change };
+  try {
+    localStorage.setItem(entry, JSON.stringify(remembered));
+  } catch {
+    // Likewise.
+  }
+}
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {import('../connection/request.js').Options} options
+ */
+async function call(method, path, options) {
+  const url = new URL(`api/v1/door/events${path}`, location.origin + location.pathname).href;
+  const headers = { Authorization: `Bearer ${post().key}` };
+  return (await request(browser, method, url, { headers, timeout: 4_000, tries: 3, ...options })).body;
+}
+
+/** @returns {Promise<{keyName: string, events: DoorEvent[]}>} */
+export const listEvents = () => call('GET', '', { expect: 'events' });
+
+/**
+ * @param {string} event
+ * @returns {Promise<DoorEvent>}
+ */
+export const readEvent = (event) => call('GET', `/${event}`, { expect: 'checkedIn', tries: 1 });
+
+/**
+ * A scan without an answer may have checked the ticket in. Scanning the ticket again therefore repeats its scan id, instead of
+ * being refused as a second scan.
+ * @param {string} event
+ * @param {string} code
+ */
+export async function checkIn(event, code) {
+  const open = () => (post().unanswered ?? []).filter((scan) => Date.now() - scan.at < retryWithin);
+  const others = () => open().filter((scan) => scan.code !== code);
+  const scanId = open().find((scan) => scan.code === code)?.scanId ?? newKey();
+  changePost({ unanswered: others() });
+  try {
+    return await call('POST', `/${event}/check-ins`, { expect: 'ticket', body: { code, scanId } });
+  } catch (problem) {
+    if (!problem.final) changePost({ unanswered: [...others(), { code, scanId, at: Date.now() }] });
+    throw problem;
+  }
+}
+
+/**
+ * @param {string} event
+ * @param {string} code
+ * @param {string} scanId
+ */
+export const undoCheckIn = (event, code, scanId) => call('POST', `/${event}/check-ins/undo`, { expect: 'ticket', body: { code, scanId } });

@@ -1,0 +1,95 @@
+// The door's main view: the event with its count, the ways to enter a code, and the latest scans.
+import { button, el, every, setText } from '../buyer/dom.js';
+import { clock, count, date, t } from '../buyer/format.js';
+import { canReadCodes, readCodes } from './camera.js';
+import { readEvent } from './post.js';
+import { scanCard } from './scan_card.js';
+
+const scansShown = 6;
+
+/**
+ * @param {(code: string) => void} scan
+ * @param {AbortSignal} signal
+ */
+function codeForm(scan, signal) {
+  const field = el('input', { id: 'code', lang: 'en', autocomplete: 'off', autocapitalize: 'characters', autocorrect: 'off', spellcheck: 'false', enterkeyhint: 'go' });
+  const submit = (/** @type {Event} */ e) => {
+    e.preventDefault();
+    if (field.value.trim()) scan(field.value.trim());
+    field.value = '';
+  };
+  // A hand scanner types wherever the focus is. Focusing the field beforehand would open a phone's keyboard.
+  const isTyped = (/** @type {KeyboardEvent} */ e) => /^\S$/.test(e.key) && !e.ctrlKey && !e.metaKey;
+  addEventListener('keydown', (e) => isTyped(e) && field.focus({ preventScroll: true }), { signal });
+  return el(
+    'form',
+    { on: { submit } },
+    el('label', { for: 'code', text: t`Short code, or hand scanner` }),
+    el('div', { class: 'beside' }, field, el('button', { type: 'submit', text: t`Check in` })),
+  );
+}
+
+/**
+ * @param {(code: string) => void} scan
+ * @param {AbortSignal} signal
+ */
+function cameraPanel(scan, signal) {
+  const video = el('video', { playsinline: true, hidden: true, 'aria-hidden': 'true' });
+  const hint = el('p', { class: 'muted small', text: t`Point your phone's camera app at the QR code, and open its link.` });
+  /** @type {AbortController | null} */
+  let running = null;
+  const run = async () => {
+    running = new AbortController();
+    video.hidden = false;
+    hint.hidden = true;
+    setText(toggle, t`Stop the camera`);
+    await readCodes(video, scan, running.signal).catch(() => {
+      setText(hint, t`The camera cannot be used here. Allow it for this page, or use your phone's camera app.`);
+      hint.hidden = false;
+    });
+    running = null;
+    video.hidden = true;
+    setText(toggle, t`Scan with the camera`);
+  };
+  const toggle = button(t`Scan with the camera`, () => (running ? running.abort() : run()), { class: 'main', hidden: true });
+  signal.addEventListener('abort', () => running?.abort());
+  canReadCodes().then((can) => {
+    toggle.hidden = !can;
+    hint.hidden = can;
+  });
+  return el('div', { class: 'camera' }, video, toggle, hint);
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {import('./post.js').DoorEvent} event
+ * @param {{signal: AbortSignal, actions: HTMLElement[]}} context
+ * @returns {(code: string) => void} checks a ticket in
+ */
+export function showScanner(root, event, { signal, actions }) {
+  const figures = el('p', { class: 'figures' });
+  const latest = el('ul', { class: 'scans latest' });
+  const earlier = el('ul', { class: 'scans', 'aria-label': t`Earlier scans` });
+  const recount = () =>
+    readEvent(event.id).then(
+      ({ checkedIn, sold }) => setText(figures, t`${count(checkedIn)} of ${count(sold)} checked in`),
+      (problem) => setText(figures, problem.final ? t`Sign in again, or choose another event.` : t`No connection`),
+    );
+  const scan = (/** @type {string} */ code) => {
+    earlier.prepend(...Array.from(latest.children));
+    earlier.children[scansShown - 1]?.remove();
+    latest.append(scanCard(event.id, code, recount));
+    scrollTo(0, 0);
+  };
+  root.append(
+    el('header', {}, el('h1', { text: event.name }), el('p', { class: 'muted', text: `${date(event)}, ${clock(event)}` }), figures),
+    latest,
+    cameraPanel(scan, signal),
+    codeForm(scan, signal),
+    earlier,
+    el('div', { class: 'actions' }, actions),
+  );
+  recount();
+  every(3_000, () => document.hidden || recount(), signal);
+  return scan;
+}

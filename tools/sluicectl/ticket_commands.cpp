@@ -1,0 +1,118 @@
+#include "ticket_commands.hpp"
+
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "fields.hpp"
+
+#include <memory>
+
+namespace sluice::ctl {
+
+namespace {
+
+struct ticket_arguments {
+  std::string subject; // a reservation or an event
+  std::string email;
+  std::string code;
+  std::string scan_id;
+};
+
+/// "Stalls, row A, seat 1 (Child)"
+std::string ticket_place_in(const codec::document& ticket) {
+  auto text = text_in(ticket, "name");
+  if (ticket.find("seat") != nullptr)
+    text += ", row " + text_in(ticket, "row") + ", seat " + text_in(ticket, "number");
+  if (auto type = text_in(ticket, "ticketTypeName"); !type.empty())
+    text += " (" + type + ")";
+  return printable(text);
+}
+
+void list_tickets(const settings& s, const ticket_arguments& a) {
+  admin_api api{s};
+  table shown{{"SHORT CODE", "FOR", "STATUS", "CHECKED IN (UTC)", "BY", "SCAN ID"}};
+  const codec::document none;
+  admin_api::answer page;
+  do {
+    page = api.get("/admin/v1/reservations/" + a.subject + "/tickets?from=" + figure_in(page.body, "next"));
+    if (s.json)
+      put_line(page.text);
+    for (const auto& ticket : list_in(page.body, "tickets")) {
+      const auto* used = ticket.find("checkIn");
+      const auto& scan = used != nullptr ? *used : none;
+      shown.add({printable(text_in(ticket, "shortCode")), ticket_place_in(ticket), printable(text_in(ticket, "status")),
+                 local_time_in(scan, "at", "UTC"), printable(text_in(scan, "by")), printable(text_in(scan, "scanId"))});
+    }
+  } while (page.body.find("next") != nullptr);
+  if (s.json)
+    return;
+  if (shown.size() > 0)
+    shown.print();
+  else
+    put_line("no tickets: the reservation was never confirmed, or its event does not set `tickets: true`");
+  for (const char* name : {"email", "link"})
+    if (auto value = text_in(page.body, name); !value.empty())
+      put_line(std::string{name} + ": " + printable(value));
+}
+
+void resend_tickets(const settings& s, const ticket_arguments& a) {
+  std::string body;
+  codec::json_writer{body}.begin_object().field("email", a.email).end_object();
+  admin_api{s}.send(verb::post, "/admin/v1/reservations/" + a.subject + "/mail", body);
+  std::string result;
+  codec::json_writer{result}.begin_object().field("reservationId", a.subject).field("result", "queued").end_object();
+  put_line(s.json ? result : "reservation " + a.subject + ": its mail is queued; see: sluicectl webhook list");
+}
+
+void send_scan(const settings& s, const ticket_arguments& a, bool is_undo) {
+  auto scan_id = a.scan_id.empty() ? base32(http::random_bytes<10>()) : a.scan_id;
+  std::string body;
+  codec::json_writer{body}.begin_object().field("code", a.code).field("scanId", scan_id).end_object();
+  auto told =
+      admin_api{s}.send(verb::post, "/api/v1/door/events/" + a.subject + "/check-ins" + (is_undo ? "/undo" : ""), body);
+  const auto* ticket = told.body.find("ticket");
+  if (s.json || ticket == nullptr)
+    return put_line(told.text);
+  put_line((is_undo ? "check-in undone: " : "admitted: ") + ticket_place_in(*ticket) + "; scan id " + scan_id);
+}
+
+} // namespace
+
+void add_ticket_commands(CLI::App& app, const settings& common, std::function<void()>& run,
+                         const CLI::Validator& is_id) {
+  auto given = std::make_shared<ticket_arguments>();
+  auto command = [&](CLI::App& parent, const char* word, const char* what, const std::string& subject,
+                     void (*act)(const settings&, const ticket_arguments&)) {
+    auto* made = parent.add_subcommand(word, what);
+    made->callback([&run, &common, given, act] { run = [&common, given, act] { act(common, *given); }; });
+    made->add_option(subject, given->subject, "ID of the " + subject)->required()->check(is_id)->type_name("");
+    return made;
+  };
+
+  auto& booking = *app.add_subcommand("tickets", "Show a reservation's tickets, or send them again");
+  booking.require_subcommand(1);
+  command(booking, "list", "List a reservation's tickets and check-ins, with its address and link", "reservation",
+          list_tickets);
+  command(booking, "resend", "Send a reservation's mail again", "reservation", resend_tickets)
+      ->add_option("--email", given->email, "Send this and all later mail to this address")
+      ->type_name("ADDRESS");
+
+  auto& door = *app.add_subcommand("checkin", "Check tickets in at the door");
+  door.require_subcommand(1);
+  auto* scan = command(door, "scan", "Admit a ticket once; exits with 1 and the reason if it is refused", "event",
+                       [](const settings& s, const ticket_arguments& a) { send_scan(s, a, false); });
+  auto* undo = command(door, "undo", "Undo a check-in, so that the ticket can be used again", "event",
+                       [](const settings& s, const ticket_arguments& a) { send_scan(s, a, true); });
+  for (auto* one : {scan, undo})
+    one->add_option("code", given->code, "The ticket's short code, or the text of its QR code")
+        ->required()
+        ->type_name("");
+  scan->add_option("--scan-id", given->scan_id, "A repeat with the same ID succeeds again (default: a new random ID)")
+      ->check(is_id)
+      ->type_name("");
+  undo->add_option("--scan-id", given->scan_id, "ID of the scan to undo, as shown by `tickets list`")
+      ->required()
+      ->check(is_id)
+      ->type_name("");
+}
+
+} // namespace sluice::ctl

@@ -1,0 +1,16 @@
+// tickets list and resend; checkin scan and undo.
+#pragma once
+
+#include "admin_api.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <functional>
+
+namespace sluice::ctl {
+
+/// Parsing sets `run` to the command that was given.
+void add_ticket_commands(CLI::App& app, const settings& common, std::function<void()>& run,
+                         const CLI::Validator& is_id);
+
+} // namespace sluice::ctl
