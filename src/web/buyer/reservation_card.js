@@ -24,7 +24,13 @@ export async function showReservation(root, { id, token, signal, title, actions,
       if (known && problem.passing) return known;
       throw problem;
     });
-  let r = await orStored((o) => api.reservation(id, token, o), stored?.order);
+  let r = await orStored((o) => api.reservation(id, token, o), stored?.order).catch((problem) => {
+    // Tokens end with a restore or two renewals of the keys. The booking's link does not.
+    const key = problem.status === 401 && store.storedTickets(id)?.booked?.bookingKey;
+    if (!key) throw problem;
+    location.replace(`#/tickets/${id}/${key}`);
+  });
+  if (!r) return;
   let event = await orStored((o) => api.event(r.event, o), stored?.event);
   const box = problemBox();
   const mark = el('div', { class: 'mark', 'aria-hidden': 'true' });
