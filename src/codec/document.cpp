@@ -57,7 +57,7 @@ object_reader& object_reader::read(std::string_view name, bool& to, bool require
 }
 
 const document* object_reader::take(std::string_view name) {
-  if (asked_count_ < asked_.size())
+  if (asked_count_ < asked_.size() && (asked_count_ == 0 || asked_[asked_count_ - 1] != name))
     asked_[asked_count_++] = name;
   for (std::size_t i = 0; i < object_.fields.size(); ++i)
     if (object_.fields[i].name == name) {
@@ -127,7 +127,7 @@ std::string_view object_reader::meant_by(std::string_view unknown) const {
   // What event files of other systems call it.
   static constexpr std::pair<std::string_view, std::string_view> other_words[] = {
       {"date", "startsAt"},     {"start", "startsAt"}, {"time", "startsAt"},     {"title", "name"},
-      {"label", "name"},        {"place", "venue"},    {"location", "venue"},    {"tickets", "areas"},
+      {"label", "name"},        {"place", "venue"},    {"location", "venue"},    {"times", "slots"},
       {"slug", "id"},           {"seats", "rows"},     {"opens", "opensAt"},     {"closes", "closesAt"},
       {"quantity", "capacity"}, {"amount", "price"},   {"prices", "categories"},
   };

@@ -107,7 +107,7 @@ private:
   std::vector<document_error>& errors_;
   std::size_t before_; // errors of others
   std::vector<bool> used_;
-  std::array<std::string_view, 40> asked_{}; // the names that are known here, for suggestions
+  std::array<std::string_view, 56> asked_{}; // the names that are known here, for suggestions
   std::size_t asked_count_ = 0;
 };
 

@@ -1,5 +1,7 @@
 #include "codec/event_file.hpp"
 
+#include "codec/event_file_rules.hpp"
+#include "codec/event_file_seats.hpp"
 #include "codec/made_id.hpp"
 #include "codec/seat_numbers.hpp"
 #include "codec/times.hpp"
@@ -44,7 +46,9 @@ std::optional<std::uint32_t> read_setting(object_reader& r, const domain::settin
       value = found->boolean ? 1 : 0;
     else if (found != nullptr && found->is == kind::string)
       value = row.value_of(found->text);
-    if (found != nullptr && !value && found->is != kind::null)
+    if (found != nullptr && found->is == kind::array && row.name == "tickets")
+      r.fail(row.name, "must be true or false; list what is sold in `areas`, and its prices in `ticketTypes`");
+    else if (found != nullptr && !value && found->is != kind::null)
       r.fail(row.name, "must be true or false");
   } else if (row.words.empty()) {
     r.read(row.name, value, 0, u32_max);
@@ -91,19 +95,19 @@ std::string tidy_pem(std::string_view text) {
 /// Walks an event file. Ranges and uniqueness are checked by domain::check afterwards, on the finished definition.
 class event_reader {
 public:
-  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>* doubts, file_of from)
+  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>& doubts, file_of from)
       : errors_{errors}, doubts_{doubts}, from_{from} {}
 
   event_definition read(const document& file) {
     object_reader r{file, "", errors_};
-    text(r, "id", d_.id, true);
-    text(r, "name", d_.name, true);
-    text(r, "venue", d_.venue);
-    text(r, "identityKey", d_.identity_key);
+    read_text(r, "id", d_.id, true);
+    read_text(r, "name", d_.name, true);
+    read_text(r, "venue", d_.venue);
+    read_text(r, "identityKey", d_.identity_key);
     d_.identity_key = tidy_pem(d_.identity_key);
     if (const auto* provider = r.take("identityProvider", kind::object))
       read_identity_provider(*provider);
-    text(r, "raffleValue", d_.raffle_value);
+    read_text(r, "raffleValue", d_.raffle_value);
     if (const auto* organiser = r.take("organiser"))
       read_organiser(*organiser);
     if (const auto* lanes = r.take("lanes", kind::array))
@@ -142,21 +146,25 @@ public:
     d_.local_date = local_date(d_.starts_at, d_.time_zone);
     if (const auto* sale = r.take("sale", kind::object)) {
       object_reader s{*sale, "/sale", errors_};
-      d_.sale_opens_at = time(s, "opensAt", false);
-      d_.sale_closes_at = time(s, "closesAt", false);
+      d_.sale_opens_at = sale_time(s, "opensAt");
+      d_.sale_closes_at = sale_time(s, "closesAt");
       s.finish();
     }
     read_cancel_policy(r);
     read_payment(r);
     read_categories(r);
     read_places(r);
+    read_hall_settings(r, d_, errors_);
+    read_sale_lists(r, d_, prices_, from_, errors_, doubts_);
+    prices_.add_doubts(doubts_);
     read_settings(r);
+    refuse_unexpanded(r);
     r.finish();
     return std::move(d_);
   }
 
 private:
-  std::optional<wall_time> time(object_reader& r, std::string_view name, bool required) {
+  std::optional<wall_time> time(object_reader& r, std::string_view name, bool required, const char* other_forms = "") {
     std::string text;
     r.read(name, text);
     if (text.empty() && required)
@@ -167,11 +175,31 @@ private:
     if (!at) {
       bool is_short = text.size() > 2 && text[2] == '-';
       r.fail(name, std::string{is_short ? "needs a year of four digits: " : "must be "} +
-                       "a time such as 2026-12-24T19:30:00+01:00, or 2026-12-24T19:30 in the event's time zone");
+                       "a time such as 2026-12-24T19:30:00+01:00, or 2026-12-24T19:30 in the event's time zone" +
+                       other_forms);
       return std::nullopt;
     }
     warn_about_time(r.pointer_to(name), text, *at);
     return at->at;
+  }
+
+  /// Also `startsAt`, or a duration before it, so that one line serves every date of a series.
+  std::optional<wall_time> sale_time(object_reader& r, std::string_view name) {
+    const auto* value = r.take(name);
+    auto relative = value != nullptr ? domain::relative_cancel_policy(value->text) : std::nullopt;
+    if (!relative || relative->never)
+      return time(r, name, false, ", or startsAt, or a duration before the start such as 30m");
+    if (relative->seconds_before > domain::cancel_policy::seconds_before_max)
+      r.fail(name, "must be at most 366 days before the start; write a time instead");
+    return relative->deadline(d_.starts_at);
+  }
+
+  /// Fields that are resolved before a file is read as one event.
+  static void refuse_unexpanded(object_reader& r) {
+    if (r.take("dates") != nullptr)
+      r.fail("dates", "make this file a series: send it to /admin/v1/series/{id}, or apply it with sluicectl");
+    if (r.take("include") != nullptr)
+      r.fail("include", "is read only by sluicectl, and only at the top of the file that it is given");
   }
 
   void warn_about_time(std::string pointer, std::string_view text, const written_time& t) {
@@ -209,7 +237,7 @@ private:
   }
 
   void read_payment(object_reader& r) {
-    text(r, "payment", d_.payment);
+    read_text(r, "payment", d_.payment);
     if (auto word = ascii_lower_case(d_.payment); word == "default")
       d_.payment.clear();
     else if (word == domain::external_payment)
@@ -217,33 +245,12 @@ private:
     r.read("checkoutUrl", d_.checkout_url);
   }
 
-  /// Names and ids that are numbers need no quotes: `id: 7` is "7".
-  static void text(object_reader& r, std::string_view name, std::string& to, bool required = false) {
-    const auto* d = r.take(name);
-    if (d != nullptr && d->is == kind::integer)
-      to = std::to_string(d->integer);
-    else if (d != nullptr && d->is == kind::real)
-      to = d->text;
-    else
-      r.read(name, to, required);
-  }
-
   void read_lane(const document& d, const std::string& here) {
     domain::lane_definition lane;
     object_reader r{d, here, errors_};
-    read_name(r, lane.id, lane.name);
+    read_id_and_name(r, lane.id, lane.name);
     r.read("weight", lane.weight, 0, u32_max);
-    if (const auto* codes = r.take("codes")) {
-      add_codes(r, *codes, lane.codes);
-      for (const auto& item : codes->items)
-        add_codes(r, item, lane.codes);
-    }
-    // Rejected even if codes were added: applying the file would drop the hidden ones.
-    bool are_hidden = false;
-    r.read("codesHidden", are_hidden);
-    if (are_hidden && from_ == file_of::people)
-      r.fail("codesHidden", "says that this file was read with a key of role viewer, and lacks the lane's access "
-                            "codes: read the event again with a key of role operator");
+    read_access_codes(r, lane.codes, from_ == file_of::node, doubts_);
     r.finish();
     d_.lanes.push_back(std::move(lane));
   }
@@ -267,31 +274,6 @@ private:
     if (text.ends_with('/'))
       text.pop_back();
     d_.origins.push_back(std::move(text));
-  }
-
-  /// One code, or several pasted as one text.
-  void add_codes(object_reader& r, const document& d, std::vector<std::string>& codes) {
-    auto text = d.is == kind::integer ? std::to_string(d.integer) : d.text;
-    if (d.is == kind::object)
-      r.fail("codes", "must be texts: put a code with a colon in quotes");
-    if (d.is == kind::boolean)
-      r.fail("codes",
-             "have a " + std::string{d.boolean ? "true" : "false"} + ": put a code that is such a word in quotes");
-    for (std::size_t from = 0; from < text.size();) {
-      auto to = std::min(text.find_first_of(",;\n", from), text.size());
-      auto typed = std::string_view{text}.substr(from, to - from);
-      from = to + 1;
-      auto code = access_code(typed);
-      if (code.empty())
-        continue;
-      auto first = typed.find_first_not_of(' ');
-      auto inner = typed.substr(first, typed.find_last_not_of(' ') - first + 1);
-      if (std::count(inner.begin(), inner.end(), ' ') > 1)
-        doubt(r.pointer_to("codes"),
-              "have \"" + std::string{inner.substr(0, 60)} +
-                  "\" as one code: put commas between codes, or each on a line of its own behind a -");
-      codes.push_back(std::move(code));
-    }
   }
 
   /// One text, or a list of them.
@@ -325,10 +307,10 @@ private:
       return;
     }
     object_reader r{d, "/organiser", errors_};
-    text(r, "name", o.name);
-    text(r, "logo", o.logo);
-    text(r, "colour", o.colour);
-    if (std::string american; text(r, "color", american), !american.empty())
+    read_text(r, "name", o.name);
+    read_text(r, "logo", o.logo);
+    read_text(r, "colour", o.colour);
+    if (std::string american; read_text(r, "color", american), !american.empty())
       o.colour = american;
     r.finish();
     o.colour = ascii_lower_case(o.colour);
@@ -338,90 +320,13 @@ private:
       o.colour = {'#', o.colour[1], o.colour[1], o.colour[2], o.colour[2], o.colour[3], o.colour[3]};
   }
 
-  void doubt(std::string pointer, std::string detail) {
-    if (doubts_)
-      doubts_->push_back({std::move(pointer), std::move(detail)});
-  }
-
-  /// The id and the name of a part. One of them is enough, in any script: ids are made from names.
-  std::string read_name(object_reader& r, std::string& id, std::string& name) {
-    text(r, "id", id);
-    text(r, "name", name);
-    if (id.empty() && name.empty())
-      r.fail("id", "is required", errc::missing_field);
-    if (name.empty())
-      name = id;
-    auto written = id.empty() ? name : id;
-    id = made_id(written);
-    return written;
-  }
+  void doubt(std::string pointer, std::string detail) { doubts_.push_back({std::move(pointer), std::move(detail)}); }
 
   /// Checks the length at once, since later checks repeat the name for every seat.
   void read_ticket_name(object_reader& r, std::string& id, std::string& name) {
-    read_name(r, id, name);
+    read_id_and_name(r, id, name);
     if (name.size() > part_name_bytes_max)
       r.fail("name", "must be at most " + std::to_string(part_name_bytes_max) + " bytes", errc::definition_invalid);
-  }
-
-  /// Minor units as a whole number, or an amount of money: 8900, 89.00, "89,00 EUR".
-  void read_price(object_reader& r, std::int64_t& price) {
-    const auto* d = r.take("price");
-    std::optional<std::int64_t> amount;
-    if (d == nullptr || d->is == kind::null || (d->is == kind::string && d->text.empty()))
-      return r.fail("price", "is required", errc::missing_field);
-    bool is_digits =
-        d->is == kind::string && d->text.size() < 16 && d->text.find_first_not_of("0123456789") == std::string::npos;
-    bool is_whole = d->is == kind::integer || is_digits;
-    if (is_whole)
-      amount = is_digits ? std::strtoll(d->text.c_str(), nullptr, 10) : d->integer; // quotes make no difference
-    else if (d->is == kind::string || (d->is == kind::real && has_all_decimals(d->text)))
-      amount = domain::amount_from(d->text, d_.currency);
-    if (is_whole && *amount >= domain::units_of(d_.currency))
-      whole_prices_.emplace_back(r.pointer_to("price"), *amount);
-    else if (!is_whole)
-      has_money_ = true;
-    auto grouped = !amount && d->is == kind::real && domain::units_of(d_.currency) == 1
-                       ? domain::amount_from(d->text, d_.currency)
-                       : std::nullopt;
-    if (grouped)
-      r.fail("price", "is a decimal number, but " + d_.currency + " has no decimals: if " + std::to_string(*grouped) +
-                          " " + d_.currency + " is meant, write " + std::to_string(*grouped));
-    else if (!amount)
-      r.fail("price", "must be an amount: write " + price_example());
-    else if (*amount < 0)
-      r.fail("price", "must not be below 0");
-    else
-      price = *amount;
-  }
-
-  /// 8900 (minor units) or "89.00 EUR" for 89.00 EUR
-  std::string price_example() const {
-    if (domain::units_of(d_.currency) == 1)
-      return "a whole number of " + d_.currency + " without separators, such as 30000";
-    auto units = 89 * domain::units_of(d_.currency);
-    auto money = domain::amount_text(units, d_.currency) + " " + d_.currency;
-    return std::to_string(units) + " (minor units) or \"" + money + "\" for " + money;
-  }
-
-  /// In {price: 89,00} the comma ends the value: what follows is read as a key without one.
-  static void stop_at_comma(object_reader& r, const document& d, std::string_view name, const std::string& example) {
-    for (const auto& field : d.fields)
-      if (field.value.is == kind::null && !field.name.empty() && field.name[0] >= '0' && field.name[0] <= '9') {
-        r.take(field.name);
-        bool is_quoted = std::any_of(d.fields.begin(), d.fields.end(), [&](const auto& f) {
-          return f.name == name && (f.value.text.starts_with("“") || f.value.text.starts_with("„"));
-        });
-        r.fail(name,
-               std::string{is_quoted ? "is in a word processor's quotes, which do not count here: take plain ones, "
-                                     : "has a comma, which ends it here: put it in quotes, "} +
-                   example);
-      }
-  }
-
-  /// 89.00 was written by hand. A program that writes 49.9 writes 89 for 89.00, which would be 0.89: it has to use minor units.
-  bool has_all_decimals(std::string_view number) const {
-    auto point = number.find('.');
-    return point != std::string_view::npos && number.size() - point - 1 == domain::decimals_of(d_.currency).value_or(2);
   }
 
   void read_categories(object_reader& r) {
@@ -432,27 +337,19 @@ private:
     for (std::size_t i = 0; i < list->items.size(); ++i) {
       domain::category_definition c;
       object_reader item{list->items[i], "/categories/" + std::to_string(i), errors_};
-      auto written = read_name(item, c.id, c.name);
-      read_price(item, c.price);
-      stop_at_comma(item, list->items[i], "price",
-                    domain::units_of(d_.currency) == 1 ? "\"30,000\", or write 30000"
-                                                       : "\"89,00\", or write 8900 (minor units)");
+      auto written = read_id_and_name(item, c.id, c.name);
+      c.price = prices_.read(item, list->items[i], "price");
+      read_category_rules(item, c);
       item.finish();
       category_of_.emplace(c.id, static_cast<std::uint32_t>(i));
       category_of_.emplace(written, static_cast<std::uint32_t>(i));
       d_.categories.push_back(std::move(c));
     }
-    if (has_money_)
-      for (const auto& [pointer, amount] : whole_prices_)
-        doubt(pointer, "is " + domain::amount_text(amount, d_.currency) + " " + d_.currency +
-                           ", as whole numbers are minor units, while other prices are written as money; if " +
-                           std::to_string(amount) + " " + d_.currency + " is meant, write \"" + std::to_string(amount) +
-                           " " + d_.currency + "\"");
   }
 
   std::uint32_t category(object_reader& r, const std::string& inherited, bool needed) {
     std::string id = inherited;
-    text(r, "category", id);
+    read_text(r, "category", id);
     if (id.empty()) {
       if (needed)
         miss_category(r);
@@ -470,7 +367,7 @@ private:
   /// What seats inherit from their row, and rows from their block.
   std::string inherited(object_reader& r, const std::string& outer) {
     std::string id = outer;
-    text(r, "category", id);
+    read_text(r, "category", id);
     if (id != outer && !category_of_.contains(id))
       no_category(r, id);
     return id;
@@ -494,9 +391,10 @@ private:
         domain::area_definition area;
         object_reader item{list->items[i], "/areas/" + std::to_string(i), errors_};
         misses_category_ = false;
-        read_name(item, area.id, area.name);
+        read_id_and_name(item, area.id, area.name);
         item.read("capacity", area.capacity, 0, u32_max, true);
         area.category = category(item, {}, true);
+        read_area_rules(item, area);
         item.finish();
         d_.areas.push_back(std::move(area));
       }
@@ -594,7 +492,7 @@ private:
                                   const std::string& outer) {
     object_reader r{d, here, errors_};
     domain::row_definition row;
-    text(r, "id", row.id, true);
+    read_text(r, "id", row.id, true);
     if (row.id.size() > row_id_bytes_max) { // every seat's id would be derived from it
       r.fail("id", "must be at most " + std::to_string(row_id_bytes_max) + " bytes", errc::definition_invalid);
       row.id.clear();
@@ -635,26 +533,20 @@ private:
       r.fail("seats", forms);
     }
     read_positions(r, row);
+    read_seat_marks(r, row);
     stop_at_comma(r, d, "seats", "\"1-5, 7-10\"");
     r.finish();
     return row;
   }
 
-  static std::optional<std::pair<std::int32_t, std::int32_t>> point_in(const document& d) {
-    auto fits = [](const document& n) { return n.is == kind::integer && std::abs(n.integer) <= 1'000'000; };
-    if (d.is != kind::array || d.items.size() != 2 || !fits(d.items[0]) || !fits(d.items[1]))
-      return std::nullopt;
-    return std::pair{static_cast<std::int32_t>(d.items[0].integer), static_cast<std::int32_t>(d.items[1].integer)};
-  }
-
   /// `at` has a position for each seat; a straight row has that of its first and its last one.
   static void read_positions(object_reader& r, domain::row_definition& row) {
-    constexpr const char* wants = "must be [x, y], whole numbers up to 1000000";
+    const std::string wants{point_form};
     if (const auto* at = r.take("at", kind::array))
       for (const auto& item : at->items) {
         auto point = point_in(item);
         if (!point)
-          return r.fail("at", std::string{"has a position that "} + wants);
+          return r.fail("at", "has a position that " + wants);
         row.at.insert(row.at.end(), {point->first, point->second});
       }
     const auto* from = r.take("from");
@@ -693,8 +585,8 @@ private:
                                     const std::string& row, const std::string& outer) {
     object_reader r{d, here, errors_};
     domain::seat_definition seat;
-    text(r, "number", seat.number, true);
-    text(r, "id", seat.id);
+    read_text(r, "number", seat.number, true);
+    read_text(r, "id", seat.id);
     if (seat.id.empty())
       seat.id = seat_id(block, row, seat.number);
     seat.category = category(r, outer, true);
@@ -715,20 +607,22 @@ private:
     for (const auto& row : domain::event_table)
       if (auto value = read_setting(r, row))
         row.set(d_, *value);
+    // An address is asked for in order to send the booking to it.
+    if (const auto* notices = r.take("notices"); notices == nullptr && d_.contact != domain::contact_policy::off)
+      d_.notices = domain::notice_languages::english;
   }
 
   std::vector<document_error>& errors_;
-  std::vector<domain::definition_error>* doubts_;
+  std::vector<domain::definition_error>& doubts_;
   file_of from_;
   bool is_gate_ = false;
   bool has_zone_ = true;
-  std::vector<std::pair<std::string, std::int64_t>> whole_prices_; // by pointer
-  bool has_money_ = false;                                         // a price with decimals, say
   bool has_categories_ = false;
   bool misses_category_ = false; // the block at hand, which was said
   std::size_t seats_ = 0;
   bool is_too_large_ = false;
   event_definition d_;
+  price_reader prices_{d_.currency};
   std::unordered_map<std::string, std::uint32_t> category_of_;
 };
 
@@ -770,14 +664,14 @@ std::string access_code(std::string_view typed) {
 
 event_definition read_event_file(const document& file, std::vector<document_error>& errors, file_of from,
                                  std::vector<domain::definition_error>* doubts) {
-  event_reader reader{errors, doubts, from};
+  std::vector<domain::definition_error> unwanted;
+  event_reader reader{errors, doubts != nullptr ? *doubts : unwanted, from};
   auto definition = reader.read(file);
   if (!errors.empty())
     return definition;
   auto mistakes = domain::check(definition);
   if (from == file_of::node) // it hides access codes from viewers
-    std::erase_if(mistakes,
-                  [](const auto& m) { return m.pointer.starts_with("/lanes/") && m.pointer.ends_with("/codes"); });
+    std::erase_if(mistakes, [](const auto& m) { return m.pointer.ends_with("/codes"); });
   if (from == file_of::people)
     for (auto& mistake : domain::check_texts(definition))
       mistakes.push_back(std::move(mistake));

@@ -28,7 +28,7 @@ domain::admission_patch read_admission_patch(const document& body, std::vector<d
 enum class access_codes : std::uint8_t { shown, hidden };
 
 /// The canonical form: every row and seat written out. Reading it back gives an equal definition. With hidden codes,
-/// each lane has none and is marked `codesHidden`: such a file can be read as file_of::node, but never applied.
+/// each lane and buyer group has none and is marked `codesHidden`: such a file can be read as file_of::node, but never applied.
 std::string write_event_file(const domain::event_definition& definition, access_codes codes = access_codes::shown);
 
 } // namespace sluice::codec

@@ -1,5 +1,6 @@
 // Writes an event's definition as the JSON that read_event_file reads.
 #include "codec/event_file.hpp"
+#include "codec/event_file_sale_writer.hpp"
 #include "codec/times.hpp"
 
 #include <span>
@@ -49,8 +50,11 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     w.field("checkoutUrl", d.checkout_url);
   w.field("currency", d.currency);
   w.key("categories").begin_array();
-  for (const auto& c : d.categories)
-    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price).end_object();
+  for (const auto& c : d.categories) {
+    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price);
+    write_category_rules(w, c);
+    w.end_object();
+  }
   w.end_array().key("sections").begin_array();
   for (const auto& section : d.sections) {
     w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
@@ -65,6 +69,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
               .field("category", category(seat.category))
               .end_object();
         w.end_array();
+        write_seat_marks(w, row);
         if (!row.at.empty()) {
           w.key("at").begin_array();
           for (std::size_t i = 0; i + 1 < row.at.size(); i += 2)
@@ -78,14 +83,15 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     w.end_array().end_object();
   }
   w.end_array().key("areas").begin_array();
-  for (const auto& area : d.areas)
-    w.begin_object()
-        .field("id", area.id)
-        .field("name", area.name)
-        .field("category", category(area.category))
-        .field("capacity", area.capacity)
-        .end_object();
+  for (const auto& area : d.areas) {
+    w.begin_object().field("id", area.id).field("name", area.name);
+    w.field("category", category(area.category)).field("capacity", area.capacity);
+    write_area_rules(w, area);
+    write_area_slots(w, area);
+    w.end_object();
+  }
   w.end_array();
+  write_sale_lists(w, d, codes);
   w.key("admission").begin_object();
   write_settings<domain::admission_settings>(w, d.admission, domain::admission_table);
   w.end_object();

@@ -1,5 +1,6 @@
 // What is said of a definition when it is handed in, beyond what makes it impossible: letters in names, and settings one may regret.
 #include "core/letters.hpp"
+#include "domain/definition/sale_checks.hpp"
 #include "domain/event_definition.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/json_pointer.hpp"
@@ -22,6 +23,12 @@ public:
       return;
     if (auto odd = control_in(text))
       errors.push_back({pointer, complaint_about(*odd)});
+  }
+
+  template <class Item>
+  void look_at_names(const std::string& pointer, const std::vector<Item>& items) {
+    for (std::size_t i = 0; i < items.size(); ++i)
+      look(pointer_to(pointer, i) + "/name", items[i].name);
   }
 };
 
@@ -67,16 +74,21 @@ std::vector<definition_error> check_texts(const event_definition& d) {
   c.look("/raffleValue", d.raffle_value);
   c.look("/checkoutUrl", d.checkout_url);
   c.look("/organiser/name", d.organiser.name);
-  for (std::size_t i = 0; i < d.categories.size(); ++i)
-    c.look(pointer_to("/categories", i) + "/name", d.categories[i].name);
+  c.look("/series/name", d.series.name);
+  c.look_at_names("/categories", d.categories);
+  c.look_at_names("/buyerGroups", d.buyer_groups);
+  c.look_at_names("/ticketTypes", d.ticket_types);
+  c.look_at_names("/groups", d.groups);
+  c.look_at_names("/offSale", d.off_sale);
   for (std::size_t s = 0; s < d.sections.size(); ++s) {
     auto here = pointer_to("/sections", s);
     c.look(here + "/name", d.sections[s].name);
     for (std::size_t b = 0; b < d.sections[s].blocks.size(); ++b)
       look_at(d.sections[s].blocks[b], pointer_to(here + "/blocks", b), c);
   }
+  c.look_at_names("/areas", d.areas);
   for (std::size_t a = 0; a < d.areas.size(); ++a)
-    c.look(pointer_to("/areas", a) + "/name", d.areas[a].name);
+    c.look(pointer_to("/areas", a) + "/description", d.areas[a].description);
   return c.errors;
 }
 
@@ -125,6 +137,7 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                             " " + d.currency + " is meant, write " + std::to_string(price * units) + " or \"" +
                             amount_text(price * units, d.currency) + "\""});
   }
+  add_doubts_about_sale_settings(d, doubts);
   return doubts;
 }
 
@@ -136,6 +149,9 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
         {"/id", "is that of \"" + before.name +
                     "\" already, which has another name and another date: this changes that event. Another event needs "
                     "an id of its own"});
+  if (!before.series.id.empty() && after.series.id != before.series.id)
+    doubts.push_back({"/id", "is a date of the series \"" + before.series.id +
+                                 "\", which it leaves with this file. To keep it there, apply the series' file"});
   if (after.history < before.history)
     doubts.push_back({"/history", "was `" + std::string{history_words[static_cast<std::size_t>(before.history)]} +
                                       "`: what the nodes have kept beyond the new setting is deleted for good"});

@@ -3,6 +3,7 @@
 #include "core/sha256.hpp"
 #include "core/text_id.hpp"
 #include "core/web_address.hpp"
+#include "domain/definition/sale_checks.hpp"
 #include "domain/json_pointer.hpp"
 
 #include <algorithm>
@@ -15,41 +16,7 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::size_t errors_max = 100;
-
-/// Collects mistakes under a pointer that grows and shrinks with the walk.
-class checker {
-public:
-  std::vector<definition_error> errors;
-  bool printed = true; // no two seats may read the same
-
-  void fail(std::string pointer, std::string detail) {
-    if (errors.size() < errors_max)
-      errors.push_back({std::move(pointer), std::move(detail)});
-  }
-
-  void range(const std::string& pointer, std::uint64_t value, std::uint64_t least, std::uint64_t most) {
-    if (value < least || value > most)
-      fail(pointer, "must be between " + std::to_string(least) + " and " + std::to_string(most));
-  }
-
-  void name(const std::string& pointer, std::string_view id) {
-    if (!is_valid_name(id))
-      fail(pointer, "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
-  }
-
-  void text(const std::string& pointer, std::string_view text, std::size_t most, bool may_be_empty = true) {
-    if (text.size() > most)
-      fail(pointer, "must be at most " + std::to_string(most) + " bytes");
-    else if (text.empty() && !may_be_empty)
-      fail(pointer, "must not be empty");
-  }
-
-  void unique(const std::string& pointer, std::unordered_set<std::string>& seen, const std::string& id) {
-    if (!seen.insert(id).second)
-      fail(pointer, "is used twice");
-  }
-};
+using checker = definition_checker;
 
 void check_categories(const event_definition& d, checker& c) {
   if (d.categories.empty() && (d.gate == gate_mode::off || d.sells()))
@@ -63,8 +30,7 @@ void check_categories(const event_definition& d, checker& c) {
     c.name(here + "/id", category.id);
     c.unique(here + "/id", seen, category.id);
     c.text(here + "/name", category.name, 200);
-    if (category.price < 0 || category.price > 1'000'000'000'000)
-      c.fail(here + "/price", "must be between 0 and 10^12 minor units");
+    c.price(here + "/price", category.price);
   }
 }
 
@@ -131,7 +97,7 @@ void check_places(const event_definition& d, checker& c) {
     c.name(here + "/id", area.id);
     c.unique(here + "/id", seen.places, area.id);
     c.text(here + "/name", area.name, 200);
-    c.range(here + "/capacity", area.capacity, 1, 10'000'000);
+    c.range(here + "/capacity", area.capacity, c.capacity_min, 10'000'000);
     if (area.category >= d.categories.size())
       c.fail(here + "/category", "names no category of this event");
   }
@@ -389,8 +355,9 @@ void check_organiser(const organiser_look& o, checker& c) {
 
 } // namespace
 
-std::vector<definition_error> check(const event_definition& d, bool printed) {
+std::vector<definition_error> check(const event_definition& d, bool printed, std::uint32_t level) {
   checker c;
+  c.capacity_min = level >= sale_settings_level ? 0 : 1;
   c.printed = printed;
   c.name("/id", d.id);
   c.text("/name", d.name, 200, false);
@@ -413,6 +380,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed) {
     c.fail("/sale/closesAt", "must be later than /sale/opensAt");
   check_categories(d, c);
   check_places(d, c);
+  check_sale_settings(d, c);
   check_settings<admission_settings>(d.admission, "/admission", admission_table, c);
   check_settings<event_definition>(d, "", event_table, c);
   return c.errors;
@@ -509,6 +477,7 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/areas/" + area.id + "/capacity", area.capacity);
     put("/areas/" + area.id + "/category", category(area.category));
   }
+  flatten_sale_settings(d, flat);
   return flat;
 }
 

@@ -551,7 +551,8 @@ constexpr std::size_t blocks_ever = 100'000;
 
 /// Every mistake in the definition, none if it may be applied. At most 100 are reported. Without `printed`, two seats may read
 /// the same on a ticket, as they could below feature level 4.
-std::vector<definition_error> check(const event_definition& definition, bool printed = true);
+std::vector<definition_error> check(const event_definition& definition, bool printed = true,
+                                    std::uint32_t level = sale_settings_level);
 std::vector<definition_error> check(const admission_settings& settings, const std::string& pointer);
 
 /// Names in which controls or changes of direction would break lines, command terminals or reorder what stands beside them. For

@@ -1,15 +1,37 @@
 #include "views/dry_run.hpp"
 
 #include "codec/times.hpp"
+#include "domain/definition/sale_checks.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 #include "domain/placement.hpp"
 
 #include <algorithm>
 
 namespace sluice::http {
 
+namespace {
+
+domain::taken_places taken_places_of(const event_view& event, const plan_view& plan) {
+  domain::taken_places taken;
+  for (const auto& block : plan.placed().blocks)
+    event.with_block(block.number, [&](const block_view& b) {
+      taken.total += b.counts.held + b.counts.confirmed;
+      if (block.area)
+        taken.by_area[block.id] = b.counts.held + b.counts.confirmed;
+    });
+  return taken;
+}
+
+} // namespace
+
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
                                         const domain::event_definition& next, bool force, std::uint32_t feature_level) {
   const auto& placed = plan.placed();
+  bool joined = event.with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
+  if (auto why = domain::buyer_group_conflict(placed.definition, next); joined && !why.empty())
+    return error{errc::event_in_sale, std::move(why)};
+  if (auto why = domain::reopened_area(placed.definition, next); !force && !why.empty())
+    return error{errc::event_in_sale, std::move(why)};
   auto question = domain::question_for(placed, next);
   domain::taken_stock taken;
   std::map<block_number, domain::stock_counts> stock;
@@ -64,6 +86,8 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                                        " to " + codec::local_text(next.starts_at, next.time_zone) + ", and with it " +
                                        std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
                                        ". Another performance needs an id of its own"});
+  for (auto& doubt : domain::doubts_about_rule_change(current, next, taken_places_of(event, plan)))
+    doubts.push_back(std::move(doubt));
   return doubts;
 }
 

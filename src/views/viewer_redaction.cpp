@@ -77,12 +77,16 @@ std::string redacted_audit(std::string_view json) {
 }
 
 std::vector<domain::definition_change> redacted_difference(domain::event_definition from, domain::event_definition to) {
-  for (auto* definition : {&from, &to})
+  for (auto* definition : {&from, &to}) {
     for (auto& lane : definition->lanes)
       std::fill(lane.codes.begin(), lane.codes.end(), std::string{});
+    for (auto& group : definition->buyer_groups)
+      std::fill(group.codes.begin(), group.codes.end(), std::string{});
+  }
   auto changes = domain::difference(from, to);
   for (auto& change : changes)
-    if (change.pointer.starts_with("/lanes/") && change.pointer.ends_with("/codes"))
+    if ((change.pointer.starts_with("/lanes/") || change.pointer.starts_with("/buyerGroups/")) &&
+        change.pointer.ends_with("/codes"))
       for (auto* value : {&change.before, &change.after})
         *value = value->substr(0, value->find(' ')); // "count (digest)"
   return changes;

@@ -14,7 +14,7 @@ namespace sluice::http {
 /// Empty: `json` is not an audit.
 std::string redacted_audit(std::string_view json);
 
-/// Like domain::difference, but compares only how many access codes a lane has. A digest of the codes, or the answer
+/// Like domain::difference, but compares only how many access codes a lane or buyer group has. A digest of the codes, or the answer
 /// whether they changed, would let a viewer test guesses.
 std::vector<domain::definition_change> redacted_difference(domain::event_definition from, domain::event_definition to);
 

@@ -3,7 +3,8 @@
 
 #include "admin_api.hpp"
 #include "failure.hpp"
-#include "import/event_builder.hpp"
+#include "import/area_builder.hpp"
+#include "import/seat_marks.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -18,7 +19,8 @@ void check_events(const settings& s, const std::vector<std::string>& files);
 /// `force`: apply files even if they would take held or sold seats from their owners; these seats stay as they are. `yes`: do
 /// not ask about warnings, which happens only at a terminal.
 void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes);
-void list_events(const settings& s);
+/// `series`: list only its dates; empty: all events.
+void list_events(const settings& s, const std::string& series);
 void show_event(const settings& s, const std::string& event);
 /// `action`: open, pause, resume, drain or close.
 void act_on_event(const settings& s, const std::string& event, const std::string& action);
@@ -42,9 +44,11 @@ struct watch_options {
 void watch_events(const settings& s, const watch_options& options);
 
 // plans (plan_command.cpp)
+enum class import_kind : std::uint8_t { plan, seats, areas };
+
 struct plan_command {
   std::string plan;
-  bool is_list = false;     // a table of seats instead of a plan
+  import_kind kind = import_kind::plan;
   std::string output = "-"; // standard output
   std::string encoding;     // of a table; empty: found out
   std::string starts_at;
@@ -54,6 +58,9 @@ struct plan_command {
   bool verbatim = false;
   std::string ids_from; // an event file; empty: look for the event on the node and in `output`
   bool new_ids = false;
+  std::string focal_point; // X,Y
+  category_marks marks;
+  area_rules rules;
   import_options options;
 };
 

@@ -1,16 +1,34 @@
 #include "earlier_event.hpp"
 
 #include "codec/event_file.hpp"
+#include "domain/definition/lookups.hpp"
 #include "event_text.hpp"
+#include "import/seat_marks.hpp"
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 namespace sluice::ctl {
 
+namespace {
+
+/// Turns an index into the categories of `earlier` into one into those of `d`, and adds the category if `d` lacks it.
+void keep_category(const domain::event_definition& earlier, domain::event_definition& d, std::uint32_t& index) {
+  const auto& category = earlier.categories.at(index);
+  auto same = std::ranges::find(d.categories, category.id, &domain::category_definition::id);
+  index = static_cast<std::uint32_t>(same - d.categories.begin());
+  if (same == d.categories.end())
+    d.categories.push_back(category);
+}
+
+} // namespace
+
 earlier_event read_earlier_event(const std::string& path) {
   std::vector<mistake> mistakes;
-  auto file = read_event(path, mistakes);
+  auto file = std::move(read_event(path, mistakes).front());
+  if (file.is_date)
+    file.definition.id = std::exchange(file.definition.series, {}).id;
   std::erase_if(mistakes, [](const mistake& m) {
     return m.pointer != "/id" && !m.pointer.starts_with("/sections") && !m.pointer.empty();
   });
@@ -28,17 +46,36 @@ domain::event_definition with_settings_of(const domain::event_definition& earlie
   d.local_date = std::move(imported.local_date);
   d.currency = std::move(imported.currency);
   d.categories = std::move(imported.categories);
-  d.sections = std::move(imported.sections);
-  if (d.currency != earlier.currency || earlier.categories.empty())
+  bool keeps_prices = d.currency == earlier.currency && !earlier.categories.empty();
+  for (auto& category : d.categories)
+    if (const auto* before = domain::find_by_id(earlier.categories, category.id); before != nullptr && keeps_prices) {
+      auto with_rules = *before;
+      with_rules.name = category.name;
+      with_rules.price = category.price;
+      category = std::move(with_rules);
+    }
+  if (!keeps_prices) {
+    d.sections.clear();
     d.areas.clear();
-  for (auto& area : d.areas) {
-    const auto& category = earlier.categories.at(area.category);
-    auto same =
-        std::find_if(d.categories.begin(), d.categories.end(), [&](const auto& c) { return c.id == category.id; });
-    area.category = static_cast<std::uint32_t>(same - d.categories.begin());
-    if (same == d.categories.end())
-      d.categories.push_back(category);
+    d.ticket_types.clear();
   }
+  if (imported.areas.empty()) {
+    keep_seat_marks(earlier, imported);
+    d.sections = std::move(imported.sections);
+    d.off_sale = std::move(imported.off_sale);
+    d.focal_point = imported.focal_point;
+    for (auto& area : d.areas)
+      keep_category(earlier, d, area.category);
+    return d;
+  }
+  d.areas = std::move(imported.areas);
+  d.groups = std::move(imported.groups);
+  d.buyer_groups = std::move(imported.buyer_groups);
+  for (auto& section : d.sections)
+    for (auto& block : section.blocks)
+      for (auto& row : block.rows)
+        for (auto& seat : row.seats)
+          keep_category(earlier, d, seat.category);
   return d;
 }
 

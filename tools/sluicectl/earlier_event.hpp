@@ -17,8 +17,8 @@ struct earlier_event {
 /// Reads an event file, which may still lack prices. Throws if it has other errors.
 earlier_event read_earlier_event(const std::string& path);
 
-/// `imported` with everything that an import does not describe taken from `earlier`: its settings, and its areas with
-/// their categories if the currency is the same.
+/// `imported`, which has either seats or areas, with everything that it does not describe taken from `earlier`: its settings
+/// and rules, and if the currency is the same its ticket types and its other stock.
 domain::event_definition with_settings_of(const domain::event_definition& earlier, domain::event_definition imported);
 
 /// The event with this id on the node, if there is a key for one; else in the file `output`, if that exists.

@@ -3,6 +3,7 @@
 #include "codec/times.hpp"
 #include "commands.hpp"
 #include "domain/event_definition.hpp"
+#include "event_series.hpp"
 #include "event_summary.hpp"
 #include "event_text.hpp"
 #include "fields.hpp"
@@ -12,6 +13,7 @@
 #include <chrono>
 #include <cstdio>
 #include <iostream>
+#include <set>
 
 #include <unistd.h>
 
@@ -40,8 +42,8 @@ wall_time now() {
 /// What a change's values mean to people: times are sent as milliseconds.
 std::string value_text(const std::string& pointer, const std::string& value, const domain::event_definition& d) {
   const auto& zone = d.time_zone;
-  bool is_price = pointer.starts_with("/categories/") && !value.empty() && value.size() < 16 &&
-                  value.find_first_not_of("0123456789") == std::string::npos;
+  bool is_price = (pointer.ends_with("/price") || pointer.find("/prices/") != std::string::npos) && !value.empty() &&
+                  value.size() < 16 && value.find_first_not_of("0123456789") == std::string::npos;
   if (is_price)
     return money(std::stoll(value), d.currency) + " (price: " + value + ")";
   bool is_time =
@@ -72,7 +74,9 @@ admin_api::answer send_file(admin_api& api, const event_file& file, verb method,
   try {
     return api.send(method, target, file.json(), "sending " + file.path);
   } catch (const failure& why) {
-    throw failure{why.code(), file.path + ": " + why.message() + force_hint(why.message(), force),
+    throw failure{why.code(),
+                  file.path + ": " + (file.is_date ? file.definition.id + ": " : "") + why.message() +
+                      force_hint(why.message(), force),
                   located(file, why.mistakes()), why.problem()};
   }
 }
@@ -80,6 +84,9 @@ admin_api::answer send_file(admin_api& api, const event_file& file, verb method,
 void show_difference(const event_file& file, const codec::document& plan) {
   const auto& changes = list_in(plan, "changes");
   const auto& id = file.definition.id;
+  if (!flag_in(plan, "exists") && file.is_date)
+    return put_line(printable(id) + ": would be created, " + seats_text(number_in(plan, "capacity")) + ", " +
+                    codec::local_text(file.definition.starts_at, file.definition.time_zone));
   if (!flag_in(plan, "exists"))
     return put(printable(id) + ": would be created, " + seats_text(number_in(plan, "capacity")) + "\n" +
                summary_of(file.definition));
@@ -109,38 +116,34 @@ void show_difference(const event_file& file, const codec::document& plan) {
   put(text);
 }
 
-/// With the line that it is about, where it names a setting that is in the file.
-void tell_doubt(const event_file& file, const std::string& pointer, const std::string& detail) {
-  auto line = pointer.starts_with('/') ? located(file, {{{}, 0, pointer, {}}}).front().line : 0;
-  say("sluicectl: " + printable(file.path) + (line > 0 ? ":" + std::to_string(line) : std::string{}) +
-      ": warning: " + printable(pointer + " " + detail));
-}
+/// Prints warnings with the line that they are about. One that the dates of a series share is printed once.
+class warning_printer {
+public:
+  void print(const event_file& file, const std::vector<domain::definition_error>& doubts) {
+    for (const auto& [pointer, detail] : doubts) {
+      auto at =
+          pointer.starts_with('/') ? located(file, {{{}, 0, pointer, {}}}).front() : mistake{file.path, 0, {}, {}};
+      auto line = "sluicectl: " + at.file + (at.line > 0 ? ":" + std::to_string(at.line) : std::string{});
+      line.append(": warning: ").append(pointer).append(" ").append(detail);
+      if (printed_.insert(line).second)
+        say(printable(line));
+    }
+  }
 
-/// What this program or the node has doubts about, though they do what they are told. True: there was something.
-bool warn(const event_file& file, const codec::document& answer) {
-  std::vector<domain::definition_error> all;
-  for (const auto& w : list_in(answer, "warnings"))
-    all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
-  for (const auto& doubt : file.doubts)
-    if (std::find(all.begin(), all.end(), doubt) == all.end())
-      all.push_back(doubt);
-  for (const auto& doubt : all)
-    tell_doubt(file, doubt.pointer, doubt.detail);
-  return !all.empty();
-}
+  /// What the node has doubts about, and this program.
+  void print(const event_file& file, const codec::document& answer) {
+    std::vector<domain::definition_error> all;
+    for (const auto& w : list_in(answer, "warnings"))
+      all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
+    print(file, all);
+    print(file, file.doubts);
+  }
 
-/// Somebody at a terminal is asked before a file with doubts changes anything.
-void ask_about_doubts(admin_api& api, const event_file& file, const std::string& query, bool force) {
-  auto plan = send_file(api, file, verb::post, path_of(file.definition.id) + "/plan" + query, force).body;
-  bool changes = !flag_in(plan, "exists") || !list_in(plan, "changes").empty() || flag_in(plan, "seatsChange");
-  if (!changes || !warn(file, plan))
-    return;
-  std::cerr << "Apply " << printable(file.path) << " anyway? [y/N] " << std::flush;
-  std::string typed;
-  std::getline(std::cin, typed);
-  if (typed != "y" && typed != "Y" && typed != "yes")
-    throw failure{exit_code::refused, printable(file.path) + ": not applied"};
-}
+  bool has_printed() const { return !printed_.empty(); }
+
+private:
+  std::set<std::string> printed_;
+};
 
 /// Only a node knows the provider behind an account's name. Without one, the file's check does not fail.
 std::vector<domain::definition_error> account_doubts(const settings& s, const event_file& file) {
@@ -175,118 +178,202 @@ std::vector<event_file> read_all(const settings& s, const std::vector<std::strin
   return read_events(files);
 }
 
-} // namespace
+std::vector<domain::definition_error> all_doubts(const settings& s, const event_file& file) {
+  auto doubts = file.doubts;
+  std::ranges::move(domain::doubts_about(file.definition, now()), std::back_inserter(doubts));
+  std::ranges::move(account_doubts(s, file), std::back_inserter(doubts));
+  return doubts;
+}
 
-void check_events(const settings& s, const std::vector<std::string>& files) {
-  for (const auto& file : read_all(s, files)) {
-    auto capacity = static_cast<std::int64_t>(file.definition.capacity());
-    auto doubts = file.doubts;
-    for (auto& doubt : domain::doubts_about(file.definition, now()))
-      doubts.push_back(std::move(doubt));
-    for (auto& doubt : account_doubts(s, file))
-      doubts.push_back(std::move(doubt));
-    if (!s.json) {
-      put_line(printable(file.path) + ": sound; " + printable(file.definition.id) + ", " + seats_text(capacity));
-      put(summary_of(file.definition));
-      for (const auto& doubt : doubts)
-        tell_doubt(file, doubt.pointer, doubt.detail);
-      continue;
+void put_check_json(const settings& s, const event_file& file) {
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("file", file.path).field("ok", true).field("id", file.definition.id);
+  w.field("capacity", file.definition.capacity()).key("warnings").begin_array();
+  for (const auto& doubt : all_doubts(s, file))
+    w.begin_object().field("pointer", doubt.pointer).field("detail", doubt.detail).end_object();
+  w.end_array().end_object();
+  put_line(text);
+}
+
+/// `events`: those of one file.
+void put_check_summary(const settings& s, std::span<const event_file> events) {
+  const auto& first = events.front();
+  const auto& d = first.definition;
+  if (first.is_date)
+    put(printable(first.path) + ": sound; series " + d.series.id + "\n" + series_summary(events) + d.id + ":\n");
+  else
+    put_line(printable(first.path) + ": sound; " + d.id + ", " + seats_text(static_cast<std::int64_t>(d.capacity())));
+  put(summary_of(d));
+  warning_printer warnings;
+  for (const auto& file : events)
+    warnings.print(file, all_doubts(s, file));
+}
+
+/// One run of `event apply`.
+class event_applier {
+public:
+  event_applier(const settings& s, bool force) : settings_{s}, api_{s}, force_{force} {}
+
+  /// Tries the events of one file before anything is applied. With `asks`, somebody confirms its warnings.
+  void rehearse(std::span<const event_file> events, bool asks) {
+    for (const auto& file : events) {
+      auto plan = try_file(file, file.is_date).body;
+      if (asks && (!flag_in(plan, "exists") || differs(plan)))
+        warnings_.print(file, plan);
+    }
+    if (!std::exchange(warnings_, {}).has_printed() || !refused_.empty())
+      return;
+    const auto& path = events.front().path;
+    std::cerr << "Apply " << printable(path) << " anyway? [y/N] " << std::flush;
+    std::string typed;
+    std::getline(std::cin, typed);
+    if (typed != "y" && typed != "Y" && typed != "yes")
+      throw failure{exit_code::refused, printable(path) + ": not applied"};
+  }
+
+  void show_dry_run(const event_file& file) {
+    auto plan = try_file(file, true);
+    if (!settings_.json) {
+      show_difference(file, plan.body);
+      warnings_.print(file, plan.body);
+      return put_conflicts(plan.body);
     }
     std::string text;
     codec::json_writer w{text};
-    w.begin_object().field("file", file.path).field("ok", true).field("id", file.definition.id);
-    w.field("capacity", capacity).key("warnings").begin_array();
-    for (const auto& doubt : doubts)
-      w.begin_object().field("pointer", doubt.pointer).field("detail", doubt.detail).end_object();
-    w.end_array().end_object();
+    w.begin_object().field("file", file.path).field("id", file.definition.id);
+    w.field("result", plan.body.find("refusal") != nullptr ? "would-be-refused"
+                      : !flag_in(plan.body, "exists")      ? "would-be-created"
+                      : differs(plan.body)                 ? "would-change"
+                                                           : "unchanged");
+    w.key("plan").raw(plan.text).end_object();
     put_line(text);
   }
+
+  void apply(const event_file& file, bool shows_warnings) {
+    const auto& id = file.definition.id;
+    auto done = send_file(api_, file, verb::put, path_of(id) + query(), force_);
+    std::string outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
+    if (settings_.json)
+      return put_applied_json(file, outcome, done.body);
+    put_line(printable(id) + ": " + outcome + ", revision " + figure_in(done.body, "revision") + ", " +
+             seats_text(static_cast<std::int64_t>(file.definition.capacity())));
+    if (outcome != "unchanged")
+      put_line("  " + current_state(api_, file.definition));
+    if (shows_warnings)
+      warnings_.print(file, done.body);
+    put_conflicts(done.body);
+  }
+
+  void finish_file(std::span<const event_file> events) {
+    if (events.front().is_date)
+      report_series(settings_, api_, events);
+  }
+
+  void throw_if_refused(const char* message) {
+    if (!refused_.empty())
+      throw failure{exit_code::refused, message, std::move(refused_)};
+  }
+
+private:
+  static bool differs(const codec::document& plan) {
+    return !list_in(plan, "changes").empty() || number_in(plan, "leftOut") > 0 || flag_in(plan, "seatsChange");
+  }
+
+  static void put_conflicts(const codec::document& answer) {
+    if (auto conflicts = text_in(answer, "conflicts"); !conflicts.empty())
+      put_line("  " + printable(conflicts));
+  }
+
+  static void put_applied_json(const event_file& file, const std::string& outcome, const codec::document& answer) {
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().field("file", file.path).field("id", file.definition.id).field("result", outcome);
+    w.field("revision", number_in(answer, "revision"));
+    if (const auto* warnings = answer.find("warnings"))
+      w.key("warnings").raw(codec::canonical_json(*warnings));
+    if (auto conflicts = text_in(answer, "conflicts"); !conflicts.empty())
+      w.field("conflicts", conflicts);
+    w.end_object();
+    put_line(text);
+  }
+
+  std::string query() const { return force_ ? "?force=true" : ""; }
+
+  admin_api::answer try_file(const event_file& file, bool notes_refusal) {
+    auto plan = send_file(api_, file, verb::post, path_of(file.definition.id) + "/plan" + query(), force_);
+    if (const auto* refusal = plan.body.find("refusal"); refusal != nullptr && notes_refusal) {
+      auto why = text_in(*refusal, "detail");
+      refused_.push_back(
+          {file.path, 0, {}, (file.is_date ? file.definition.id + ": " : "") + why + force_hint(why, force_)});
+    }
+    return plan;
+  }
+
+  const settings& settings_;
+  admin_api api_;
+  bool force_;
+  warning_printer warnings_;
+  std::vector<mistake> refused_;
+};
+
+} // namespace
+
+void check_events(const settings& s, const std::vector<std::string>& files) {
+  auto events = read_all(s, files);
+  if (s.json)
+    for (const auto& file : events)
+      put_check_json(s, file);
+  else
+    for (auto of_file : by_file(events))
+      put_check_summary(s, of_file);
 }
 
 void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes) {
   // All files are sound before the first one is sent.
   auto events = read_all(s, files);
-  admin_api api{s};
-  const std::string query = force ? "?force=true" : "";
-  std::vector<mistake> refused;
+  event_applier applier{s, force};
   bool reads_input = std::find(files.begin(), files.end(), "-") != files.end();
   bool asks = !dry_run && !yes && !s.json && !reads_input && isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
-  for (const auto& file : events)
-    if (asks)
-      ask_about_doubts(api, file, query, force);
-  for (const auto& file : events) {
-    const auto& id = file.definition.id;
-    if (dry_run) {
-      auto plan = send_file(api, file, verb::post, path_of(id) + "/plan" + query, force);
-      const auto* refusal = plan.body.find("refusal");
-      if (refusal != nullptr) {
-        auto why = text_in(*refusal, "detail");
-        refused.push_back({file.path, 0, {}, why + force_hint(why, force)});
-      }
-      if (!s.json) {
-        show_difference(file, plan.body);
-        warn(file, plan.body);
-        if (auto conflicts = text_in(plan.body, "conflicts"); !conflicts.empty())
-          put_line("  " + printable(conflicts));
-        continue;
-      }
-      std::string text;
-      codec::json_writer w{text};
-      bool exists = flag_in(plan.body, "exists");
-      bool differs = !list_in(plan.body, "changes").empty() || number_in(plan.body, "leftOut") > 0 ||
-                     flag_in(plan.body, "seatsChange");
-      w.begin_object().field("file", file.path).field("id", id);
-      w.field("result", refusal != nullptr ? "would-be-refused"
-                        : !exists          ? "would-be-created"
-                        : differs          ? "would-change"
-                                           : "unchanged");
-      w.key("plan").raw(plan.text).end_object();
-      put_line(text);
-      continue;
-    }
-    auto done = send_file(api, file, verb::put, path_of(id) + query, force);
-    const char* outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
-    if (s.json) {
-      std::string text;
-      codec::json_writer w{text};
-      w.begin_object().field("file", file.path).field("id", id).field("result", outcome);
-      w.field("revision", number_in(done.body, "revision"));
-      if (const auto* warnings = done.body.find("warnings"))
-        w.key("warnings").raw(codec::canonical_json(*warnings));
-      if (auto conflicts = text_in(done.body, "conflicts"); !conflicts.empty())
-        w.field("conflicts", conflicts);
-      w.end_object();
-      put_line(text);
-    } else {
-      put_line(printable(id) + ": " + outcome + ", revision " + figure_in(done.body, "revision") + ", " +
-               seats_text(static_cast<std::int64_t>(file.definition.capacity())));
-      if (outcome != std::string_view{"unchanged"})
-        put_line("  " + current_state(api, file.definition));
-      if (!asks)
-        warn(file, done.body);
-      if (auto conflicts = text_in(done.body, "conflicts"); !conflicts.empty())
-        put_line("  " + printable(conflicts));
-    }
+  // The dates of a series are applied one by one, so a refusal must be known before the first.
+  for (auto of_file : by_file(events))
+    if (asks || (of_file.front().is_date && !dry_run))
+      applier.rehearse(of_file, asks);
+  applier.throw_if_refused("would be refused in the dates' current state; nothing was done");
+  for (auto of_file : by_file(events)) {
+    for (const auto& file : of_file)
+      dry_run ? applier.show_dry_run(file) : applier.apply(file, !asks);
+    applier.finish_file(of_file);
   }
-  if (!refused.empty())
-    throw failure{exit_code::refused, "would be refused in the event's current state", std::move(refused)};
+  applier.throw_if_refused("would be refused in the event's current state");
 }
 
-void list_events(const settings& s) {
+void list_events(const settings& s, const std::string& series) {
   admin_api api{s};
-  auto all = api.get("/api/v1/events");
+  auto all = api.get(series.empty() ? "/api/v1/events" : "/api/v1/events?series=" + url_part(series));
   if (s.json)
     return put_line(all.text);
-  table t{{"ID", "PHASE", "STARTS", "PLACES", "NAME"}};
-  for (const auto& e : list_in(all.body, "events"))
-    t.add({text_in(e, "id"), phase_shown(text_in(e, "phase"), text_in(e, "saleStopped")),
-           local_time(text_in(e, "startsAt"), text_in(e, "timeZone")), figure_in(e, "capacity"), text_in(e, "name")});
+  const auto& events = list_in(all.body, "events");
+  bool has_series = std::ranges::any_of(events, [](const auto& e) { return e.find("series") != nullptr; });
+  auto row = [has_series](std::vector<std::string> cells, const std::string& series_cell) {
+    if (has_series)
+      cells.insert(cells.end() - 1, series_cell);
+    return cells;
+  };
+  table t{row({"ID", "PHASE", "STARTS", "PLACES", "NAME"}, "SERIES")};
+  for (const auto& e : events)
+    t.add(
+        row({text_in(e, "id"), phase_shown(text_in(e, "phase"), text_in(e, "saleStopped")),
+             local_time(text_in(e, "startsAt"), text_in(e, "timeZone")), figure_in(e, "capacity"), text_in(e, "name")},
+            e.find("series") != nullptr ? text_in(*e.find("series"), "id") : "-"));
   for (const auto& id : list_in(all.body, "unavailable"))
-    t.add({printable(id.text), "UNAVAILABLE", "-", "-", "-"});
+    t.add(row({printable(id.text), "UNAVAILABLE", "-", "-", "-"}, "-"));
+  if (t.size() == 0 && !series.empty())
+    throw failure{exit_code::refused, "there is no series '" + series + "'; see: sluicectl event list"};
   if (t.size() == 0)
     return put_line("no events; create one with: sluicectl event apply -f event.yaml");
   t.print();
-  for (const auto& e : list_in(all.body, "events"))
+  for (const auto& e : events)
     if (auto stopped = text_in(e, "saleStopped"); !stopped.empty())
       say("sluicectl: " + text_in(e, "id") + ": " + stop_text(text_in(e, "id"), stopped));
 }

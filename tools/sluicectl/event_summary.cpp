@@ -2,6 +2,7 @@
 
 #include "codec/times.hpp"
 #include "domain/restores.hpp"
+#include "event_rule_summary.hpp"
 #include "output.hpp"
 
 #include <vector>
@@ -83,7 +84,8 @@ std::string summary_of(const domain::event_definition& d) {
     }
   for (const auto& area : d.areas) {
     places.at(area.category) += area.capacity;
-    parts.push_back((area.name.empty() ? area.id : area.name) + ": " + count_text(area.capacity, " place", " places"));
+    parts.push_back((area.name.empty() ? area.id : area.name) + ": " + count_text(area.capacity, " place", " places") +
+                    area_rule_summary(area));
   }
   for (std::size_t i = 0; i < d.categories.size() && i < parts_shown; ++i)
     line(d.categories[i].name + ", " + money(d.categories[i].price, d.currency) +
@@ -92,6 +94,8 @@ std::string summary_of(const domain::event_definition& d) {
     line(parts[i]);
   if (auto most = std::max(parts.size(), d.categories.size()); most > parts_shown)
     line("… and more");
+  for (const auto& what : rule_summary(d))
+    line(what);
   return text;
 }
 

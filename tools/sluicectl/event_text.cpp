@@ -1,6 +1,7 @@
 #include "event_text.hpp"
 
 #include "codec/event_file.hpp"
+#include "codec/event_file_series.hpp"
 #include "core/edited_text.hpp"
 #include "core/text_id.hpp"
 #include "logo.hpp"
@@ -10,6 +11,7 @@
 #include <cerrno>
 #include <charconv>
 #include <cstring>
+#include <tuple>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -53,9 +55,9 @@ const document& value_at(const document& root, std::string_view pointer, bool& w
   return *at;
 }
 
-mistake locate(const std::string& path, const document& root, std::string pointer, std::string detail, int line) {
+mistake locate(const event_file& file, std::string pointer, std::string detail, int line) {
   bool whole_way = false;
-  const auto& value = value_at(root, pointer, whole_way);
+  const auto& value = value_at(file.document, pointer, whole_way);
   if (line == 0)
     line = value.line;
   // The most common mistake: a row or seat number without quotes.
@@ -63,7 +65,8 @@ mistake locate(const std::string& path, const document& root, std::string pointe
     detail += ": put it in quotes, \"" + std::to_string(value.integer) + "\"";
   else if (whole_way && detail == "must be a string" && value.is != kind::array && value.is != kind::object)
     detail += ": put it in quotes";
-  return {path == "-" ? "standard input" : path, line, std::move(pointer), std::move(detail)};
+  auto [path, own_line] = source_of(line, file.path, file.included);
+  return {std::move(path), own_line, std::move(pointer), std::move(detail)};
 }
 
 [[noreturn]] void can_not_read(const std::string& path, const std::string& why) {
@@ -162,23 +165,46 @@ std::vector<domain::definition_error> cut_by_comments(std::string_view text) {
   return doubts;
 }
 
+/// Returns the dates of a series. Any other file gets its own definition, and the result is empty.
+std::vector<event_file> read_definitions(event_file& file, std::vector<codec::document_error>& errors) {
+  std::vector<event_file> events;
+  if (!codec::is_series_file(file.document)) {
+    file.definition = codec::read_event_file(file.document, errors, codec::file_of::people, &file.doubts);
+    return events;
+  }
+  for (auto& [name, value] : file.document.fields)
+    if (name == "dates")
+      for (auto& date : value.items)
+        take_in_logo(date, file.path, errors);
+  codec::read_series_file(file.document, errors, [&](codec::series_date date) {
+    date.doubts.insert(date.doubts.end(), file.doubts.begin(), file.doubts.end());
+    events.push_back(
+        {file.path, std::move(date.file), std::move(date.definition), std::move(date.doubts), file.included, true});
+  });
+  return events;
+}
+
 } // namespace
 
-event_file read_event(const std::string& path, std::vector<mistake>& mistakes) {
+std::vector<event_file> read_event(const std::string& path, std::vector<mistake>& mistakes) {
   auto text = read_text(path);
   event_file file{path, parse_text(path, text), {}, {}};
-  std::vector<codec::document_error> errors;
-  take_in_logo(file.document, path, errors);
-  file.definition = codec::read_event_file(file.document, errors, codec::file_of::people, &file.doubts);
   if (text.find_first_not_of(" \t\r\n") != text.find('{'))
-    for (auto& doubt : cut_by_comments(text))
-      file.doubts.push_back(std::move(doubt));
+    file.doubts = cut_by_comments(text);
+  std::vector<codec::document_error> errors;
+  file.included = resolve_includes(file.document, path, static_cast<int>(std::ranges::count(text, '\n')) + 1, errors);
+  bool is_complete = errors.empty(); // otherwise all that an included file has would be reported as missing
+  take_in_logo(file.document, path, errors);
+  auto events = is_complete ? read_definitions(file, errors) : std::vector<event_file>{};
   std::vector<mistake> found;
+  found.reserve(errors.size());
   for (auto& e : errors)
-    found.push_back(locate(path, file.document, std::move(e.pointer), std::move(e.detail), e.line));
-  std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.line < b.line; });
+    found.push_back(locate(file, std::move(e.pointer), std::move(e.detail), e.line));
+  std::ranges::stable_sort(found, {}, [](const mistake& m) { return std::tie(m.file, m.line); });
   mistakes.insert(mistakes.end(), found.begin(), found.end());
-  return file;
+  if (events.empty())
+    events.push_back(std::move(file));
+  return events;
 }
 
 std::vector<event_file> read_events(const std::vector<std::string>& paths) {
@@ -188,7 +214,7 @@ std::vector<event_file> read_events(const std::vector<std::string>& paths) {
   for (const auto& path : paths) {
     auto before = mistakes.size();
     try {
-      files.push_back(read_event(path, mistakes));
+      std::ranges::move(read_event(path, mistakes), std::back_inserter(files));
     } catch (const failure& why) {
       if (why.mistakes().empty())
         mistakes.push_back({{}, 0, {}, why.message()});
@@ -199,7 +225,7 @@ std::vector<event_file> read_events(const std::vector<std::string>& paths) {
   for (std::size_t i = 0; i < files.size() && bad == 0; ++i)
     for (std::size_t k = 0; k < i; ++k)
       if (files[k].definition.id == files[i].definition.id)
-        mistakes.push_back(locate(files[i].path, files[i].document, "/id", "is also the id of " + files[k].path, 0));
+        mistakes.push_back(locate(files[i], "/id", "is also the id of " + files[k].path, 0));
   if (!mistakes.empty())
     throw failure{exit_code::refused,
                   std::to_string(mistakes.size()) + (mistakes.size() == 1 ? " mistake" : " mistakes") +
@@ -210,7 +236,7 @@ std::vector<event_file> read_events(const std::vector<std::string>& paths) {
 
 std::vector<mistake> located(const event_file& file, std::vector<mistake> mistakes) {
   for (auto& m : mistakes)
-    m = locate(file.path, file.document, std::move(m.pointer), std::move(m.detail), 0);
+    m = locate(file, std::move(m.pointer), std::move(m.detail), 0);
   return mistakes;
 }
 

@@ -3,6 +3,7 @@
 
 #include "codec/document.hpp"
 #include "domain/event_definition.hpp"
+#include "event_includes.hpp"
 #include "failure.hpp"
 
 #include <filesystem>
@@ -22,19 +23,21 @@ std::string read_bytes(const std::string& path, std::size_t bytes_max = file_byt
 /// Parses JSON if the text begins with '{' and the file is not named .yaml or .yml, else YAML. Throws with path and line.
 codec::document parse_text(const std::string& path, std::string_view text);
 
-/// One valid event file.
+/// One valid event file, or one date of a series file.
 struct event_file {
   std::string path;
   codec::document document;
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts; // what was understood and may be meant otherwise
+  std::vector<included_file> included = {};
+  bool is_date = false; // of a series file
 
   /// The file as JSON, as sent to the node.
   std::string json() const { return codec::canonical_json(document); }
 };
 
-/// Reads and checks a file. If it adds to `mistakes`, the result must not be used.
-event_file read_event(const std::string& path, std::vector<mistake>& mistakes);
+/// Reads and checks a file: one event, or the dates of a series. If it adds to `mistakes`, the result must not be used.
+std::vector<event_file> read_event(const std::string& path, std::vector<mistake>& mistakes);
 
 /// Reads all files, or throws a failure that lists every mistake in every file.
 std::vector<event_file> read_events(const std::vector<std::string>& paths);

@@ -1,4 +1,5 @@
 // Writes an event definition as YAML, as a person would write it by hand.
+#include "codec/event_file_sale_writer.hpp"
 #include "codec/made_id.hpp"
 #include "codec/times.hpp"
 #include "core/ascii.hpp"
@@ -29,6 +30,50 @@ std::string scalar(const std::string& text) {
   std::string quoted;
   codec::append_json(quoted, text);
   return quoted;
+}
+
+/// A value in YAML's flow style, on one line.
+std::string flow(const codec::document& value) {
+  using value_kind = codec::document::kind;
+  if (value.is != value_kind::array && value.is != value_kind::object)
+    return value.is == value_kind::string ? scalar(value.text) : codec::canonical_json(value);
+  std::string text;
+  for (const auto& item : value.items)
+    text.append(text.empty() ? "" : ", ").append(flow(item));
+  for (const auto& field : value.fields)
+    if (field.name != "name" || field.value.text != value.text_of("id"))
+      text.append(text.empty() ? "" : ", ").append(scalar(field.name)).append(": ").append(flow(field.value));
+  return value.is == value_kind::array ? "[" + text + "]" : "{" + text + "}";
+}
+
+/// The fields that `write` gives the JSON form of the file, so that both forms have one writer.
+template <class Write>
+std::vector<codec::document_field> json_fields(Write write) {
+  std::string text;
+  codec::json_writer w{text};
+  write(w.begin_object());
+  w.end_object();
+  auto parsed = codec::parse_json(text, {.values_max = text.size(), .keys_max = text.size()});
+  if (!parsed)
+    throw failure{exit_code::refused, "cannot write the event as YAML: " + parsed.why().detail};
+  return std::move(parsed->fields);
+}
+
+/// The same as "name: value" entries.
+template <class Write>
+std::vector<std::string> flow_entries(Write write) {
+  std::vector<std::string> entries;
+  for (const auto& field : json_fields(write))
+    entries.push_back(field.name + ": " + flow(field.value));
+  return entries;
+}
+
+/// For the end of a flow mapping.
+std::string after_commas(const std::vector<std::string>& entries) {
+  std::string text;
+  for (const auto& entry : entries)
+    text.append(", ").append(entry);
+  return text;
 }
 
 /// The most frequent category; the lowest one on a tie.
@@ -108,10 +153,14 @@ public:
     line(0, "currency: " + scalar(d_.currency));
     if (!d_.categories.empty())
       line(0, "categories:");
-    for (const auto& c : d_.categories)
+    for (const auto& c : d_.categories) {
+      auto rules = after_commas(flow_entries([&c](auto& w) { codec::write_category_rules(w, c); }));
       line(1, "- {id: " + scalar(c.id) + name_beside(c.id, c.name) +
-                  (unpriced_.contains(c.id) ? "} # price: is missing" : ", price: " + std::to_string(c.price) + "}"));
+                  (unpriced_.contains(c.id) ? rules + "} # price: is missing"
+                                            : ", price: " + std::to_string(c.price) + rules + "}"));
+    }
     write_places();
+    write_sale_lists();
     if (!d_.lanes.empty())
       line(0, "lanes:");
     for (const auto& lane : d_.lanes) {
@@ -126,7 +175,8 @@ public:
     for (const auto& row : domain::admission_table)
       line(1, std::string{row.name} + ": " + row.text_in(d_.admission));
     for (const auto& row : domain::event_table)
-      line(0, std::string{row.name} + ": " + row.text_in(d_));
+      if (!is_left_out(row))
+        line(0, std::string{row.name} + ": " + row.text_in(d_));
     return std::move(out_);
   }
 
@@ -145,6 +195,22 @@ private:
 
   std::string category(std::uint32_t i) const { return scalar(d_.categories.at(i).id); }
 
+  /// Older nodes do not know the newer settings. `notices: off` would keep a file that includes this one from sending mail.
+  bool is_left_out(const domain::setting<event_definition>& row) const {
+    return row.get(d_) == row.usual() &&
+           (row.omits_usual || (row.name == "notices" && d_.contact == domain::contact_policy::off));
+  }
+
+  void write_sale_lists() {
+    for (const auto& [name, value] :
+         json_fields([this](auto& w) { codec::write_sale_lists(w, d_, codec::access_codes::shown); })) {
+      bool is_list = !value.items.empty() && value.items.front().is == codec::document::kind::object;
+      line(0, is_list ? name + ":" : name + ": " + flow(value));
+      for (std::size_t i = 0; is_list && i < value.items.size(); ++i)
+        line(1, "- " + flow(value.items[i]));
+    }
+  }
+
   void write_places() {
     if (!d_.sections.empty())
       line(0, "sections:");
@@ -158,9 +224,14 @@ private:
     }
     if (!d_.areas.empty())
       line(0, "areas:");
-    for (const auto& area : d_.areas)
+    for (const auto& area : d_.areas) {
+      auto rules = flow_entries([&area](auto& w) {
+        codec::write_area_slots(w, area);
+        codec::write_area_rules(w, area);
+      });
       line(1, "- {id: " + scalar(area.id) + name_beside(area.id, area.name) + ", category: " + category(area.category) +
-                  ", capacity: " + std::to_string(area.capacity) + "}");
+                  ", capacity: " + std::to_string(area.capacity) + after_commas(rules) + "}");
+    }
   }
 
   void write_block(const domain::block_definition& block) {
@@ -185,10 +256,9 @@ private:
     });
     auto short_form = range_of(block, row, mine);
     auto placed = positions(row);
+    std::ranges::move(flow_entries([&row](auto& w) { codec::write_seat_marks(w, row); }), std::back_inserter(placed));
     if (!short_form.empty() || row.seats.empty()) {
-      std::string beside;
-      for (const auto& entry : placed)
-        beside += ", " + entry;
+      auto beside = after_commas(placed);
       line(5, "- {id: " + scalar(row.id) + (mine == usual ? std::string{} : ", category: " + category(mine)) +
                   ", seats: " + (row.seats.empty() ? "[]" : short_form) + beside + "}");
       return;

@@ -1,9 +1,10 @@
-// event import-plan and import-seats: turn a seating plan or a seat list into an event file.
+// event import-plan, import-seats and import-areas: turn a seating plan or a table into an event file.
 #include "codec/times.hpp"
 #include "commands.hpp"
 #include "core/edited_text.hpp"
 #include "domain/money.hpp"
 #include "earlier_event.hpp"
+#include "event_rule_summary.hpp"
 #include "event_text.hpp"
 #include "import/ids.hpp"
 #include "import/pretix_plan.hpp"
@@ -11,9 +12,11 @@
 #include "seat_file.hpp"
 
 #include <cerrno>
+#include <charconv>
 #include <chrono>
 #include <cstdio>
 #include <cstring>
+#include <functional>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -39,16 +42,35 @@ std::pair<std::string, std::int64_t> price_from(const std::string& text, const s
   return {text.substr(0, equals), *amount};
 }
 
-column_choices columns_from(const std::vector<std::string>& options) {
-  column_choices choices;
+/// `roles`: the names that `role_named` knows, for the error.
+template <class Role>
+std::map<Role, std::string> columns_from(const std::vector<std::string>& options,
+                                         std::optional<Role> (*role_named)(std::string_view),
+                                         const std::string& roles) {
+  std::map<Role, std::string> choices;
   for (const auto& text : options) {
     auto equals = text.find('=');
-    auto role = equals == std::string::npos ? std::nullopt : column_role_named(trimmed(text.substr(0, equals)));
+    auto role = equals == std::string::npos ? std::nullopt : role_named(trimmed(text.substr(0, equals)));
     if (!role || !choices.emplace(*role, trimmed(text.substr(equals + 1))).second)
       throw failure{exit_code::usage, "--column must be ROLE=HEADING, such as --column 'price=Adult price', once for "
-                                      "each of the roles section, block, row, seat, category and price"};
+                                      "each of the roles " +
+                                          roles};
   }
   return choices;
+}
+
+domain::plan_point focal_point_from(const std::string& text) {
+  auto coordinate = [](const std::string& digits) {
+    std::int32_t value = 0;
+    auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    if (parsed.ec != std::errc{} || parsed.ptr != digits.data() + digits.size() || value < -1'000'000 ||
+        value > 1'000'000)
+      throw failure{exit_code::usage, "--focal-point must be two whole numbers in the plan's units, such as 400,50"};
+    return value;
+  };
+  auto comma = text.find(',');
+  return {coordinate(trimmed(text.substr(0, comma))),
+          coordinate(comma == std::string::npos ? "" : trimmed(text.substr(comma + 1)))};
 }
 
 void read_import_options(plan_command& c) {
@@ -123,18 +145,21 @@ codec::document plan_in(const std::string& path) {
     mistakes.push_back({c.plan, e.line, e.pointer, e.detail});
   throw failure{exit_code::refused,
                 std::to_string(errors.size()) + (errors.size() == 1 ? " mistake in the " : " mistakes in the ") +
-                    (c.is_list ? "seat list" : "plan") + "; nothing was written",
+                    (c.kind == import_kind::plan    ? "plan"
+                     : c.kind == import_kind::seats ? "seat list"
+                                                    : "table") +
+                    "; nothing was written",
                 std::move(mistakes)};
 }
 
 /// Settles the event's name and id, and returns the version of the event that the import replaces.
-std::optional<earlier_event> identify_event(const settings& s, plan_command& c, const seating& seats) {
+std::optional<earlier_event> identify_event(const settings& s, plan_command& c, const std::string& name_in_file) {
   auto& o = c.options;
   if (!c.ids_from.empty()) {
     auto earlier = read_earlier_event(c.ids_from);
     if (o.id.empty())
       o.id = earlier.definition.id;
-    if (o.name.empty() && seats.name.empty())
+    if (o.name.empty() && name_in_file.empty())
       o.name = earlier.definition.name;
     return earlier;
   }
@@ -144,7 +169,7 @@ std::optional<earlier_event> identify_event(const settings& s, plan_command& c, 
   auto find = [&](const std::string& id) { return finder ? finder->find(id) : std::nullopt; };
   if (!o.id.empty())
     return find(o.id);
-  auto given = o.name.empty() ? cut_to(seats.name, 200) : o.name;
+  auto given = o.name.empty() ? cut_to(name_in_file, 200) : o.name;
   if (given.empty() && c.plan == "-")
     throw failure{exit_code::usage, "the event has no name from which to derive its id: give --id or --name"};
   o.name = given.empty() ? cut_to(composed(std::filesystem::path{c.plan}.stem().string()), 200) : given;
@@ -192,7 +217,7 @@ void put_import_json(const plan_command& c, const imported_event& made) {
   codec::json_writer w{summary};
   w.begin_object().field("id", d.id).field("file", c.output).field("seats", d.capacity());
   w.field("sections", d.sections.size()).field("blocks", block_count(d)).field("renamedSeats", made.renamed_seats);
-  w.field("keptSeats", made.kept_seats).key("categories").begin_array();
+  w.field("keptSeats", made.kept_seats).field("areas", d.areas.size()).key("categories").begin_array();
   for (const auto& category : d.categories) {
     w.begin_object().field("id", category.id).field("name", category.name);
     if (!made.unpriced.contains(category.id))
@@ -213,27 +238,75 @@ void put_import_summary(const plan_command& c, const imported_event& made,
               (made.unpriced.contains(category.id) ? "?" : money(category.price, d.currency));
   // If the event file goes to standard output, print this to standard error.
   auto tell = [&](const std::string& line) { c.output == "-" ? say(printable(line)) : put_line(printable(line)); };
-  tell(d.id + ": " + grouped(static_cast<std::int64_t>(d.capacity())) + " seats in " + std::to_string(blocks) +
-       (blocks == 1 ? " block" : " blocks") + " of " + std::to_string(d.sections.size()) +
-       (d.sections.size() == 1 ? " section" : " sections") + (c.output == "-" ? "" : ", written to " + c.output));
+  auto capacity = grouped(static_cast<std::int64_t>(d.capacity()));
+  auto count = [](std::size_t n, const std::string& noun) {
+    return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
+  };
+  bool has_seats = c.kind != import_kind::areas;
+  std::string stock = has_seats ? "seats" : "areas";
+  tell(d.id + ": " + capacity +
+       (has_seats ? " seats in " + count(blocks, "block") + " of " + count(d.sections.size(), "section")
+                  : " places in " + count(d.areas.size(), "area")) +
+       (c.output == "-" ? "" : ", written to " + c.output));
+  if (!has_seats)
+    tell("first area: " + d.areas.front().id + ", " + d.areas.front().name + area_rule_summary(d.areas.front()));
+  for (const auto& line : rule_summary(d))
+    tell(line);
+  if (std::ranges::any_of(d.buyer_groups, [](const auto& group) { return group.codes.empty() && group.claim.empty(); }))
+    tell("give each buyer group `codes`, or a `claim` with `values`, in this file or in one that includes it");
   tell("prices: " + prices + (d.currency == import_options{}.currency ? " (--currency names another currency)" : ""));
   if (!made.unpriced.empty())
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");
   if (earlier && earlier->definition.id == d.id)
     tell("the file updates the event '" + d.id + "' from " + earlier->source +
-         ": it keeps that event's settings, and replaces its seats, prices and currency; for another event, give --id");
+         ": it keeps that event's settings, and replaces its " + stock +
+         ", prices and currency; for another event, give --id");
   if (made.kept_seats > 0)
-    tell("ids and blocks kept from " + earlier->source + ": " + grouped(static_cast<std::int64_t>(made.kept_seats)) +
-         " of the seats (--new-ids derives them anew)");
+    tell((has_seats ? "ids and blocks kept from " : "ids kept from ") + earlier->source + ": " +
+         grouped(static_cast<std::int64_t>(made.kept_seats)) + " of the " + stock + " (--new-ids derives them anew)");
   else if (made.renamed_seats > 0)
     tell(grouped(static_cast<std::int64_t>(made.renamed_seats)) +
-         (c.is_list ? " seats have ids made from their rows and numbers" : " seat ids differ from their seat_guid") +
+         (c.kind == import_kind::seats ? " seats have ids made from their rows and numbers"
+                                       : " seat ids differ from their seat_guid") +
          ", because ids must be unique and may only contain A-Z a-z 0-9 . _ ~ -");
   if (!made.unused_categories.empty())
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
   if (c.starts_at.empty())
     tell("startsAt was not given; change it in the file, it is now " + codec::local_text(d.starts_at, d.time_zone));
+}
+
+/// What an input file has, as a step that builds the event once its earlier version is known.
+struct import_source {
+  std::string name;
+  std::vector<std::string> notes;
+  std::vector<codec::document_error> errors;
+  std::function<imported_event(const domain::event_definition& earlier)> build;
+};
+
+import_source read_seat_source(const plan_command& c) {
+  auto columns = columns_from(c.columns, column_role_named,
+                              "section, block, row, seat, category, price, accessibility, offSale and aisleAfter");
+  auto seats = c.kind == import_kind::seats
+                   ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns, c.verbatim})
+                   : read_pretix_plan(plan_in(c.plan));
+  if (seats.errors.empty())
+    mark_categories(seats, c.marks);
+  if (!c.focal_point.empty())
+    seats.focal_point = focal_point_from(c.focal_point);
+  import_source source{seats.name, seats.notes, seats.errors, {}};
+  source.build = [&c, seats = std::move(seats)](const auto& earlier) { return build_event(seats, c.options, earlier); };
+  return source;
+}
+
+import_source read_area_source(const plan_command& c) {
+  auto list = read_area_file(c.plan, c.encoding, c.options.currency,
+                             columns_from(c.columns, area_column_named, area_column_names()));
+  import_source source{{}, list.notes, list.errors, {}};
+  source.build = [&c, list = std::move(list)](const auto& earlier) {
+    return build_areas(list, c.options, c.rules, earlier);
+  };
+  return source;
 }
 
 } // namespace
@@ -242,27 +315,28 @@ void import_plan_file(const settings& s, plan_command c) {
   read_import_options(c);
   progress shown{!s.json};
   shown.show("reading " + c.plan + " …");
-  auto seats = c.is_list ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns_from(c.columns), c.verbatim})
-                         : read_pretix_plan(plan_in(c.plan));
+  auto source = c.kind == import_kind::areas ? read_area_source(c) : read_seat_source(c);
   shown.clear();
-  for (const auto& note : seats.notes)
+  for (const auto& note : source.notes)
     say("sluicectl: " + printable(c.plan) + ": " + printable(note));
-  if (!seats.errors.empty())
-    refuse_import(c, seats.errors);
+  if (!source.errors.empty())
+    refuse_import(c, source.errors);
   bool has_name = !c.options.name.empty();
-  auto earlier = identify_event(s, c, seats);
+  auto earlier = identify_event(s, c, source.name);
   bool is_update = earlier && earlier->definition.id == c.options.id;
   if (is_update)
     keep_description(c, earlier->definition, has_name);
   shown.show("importing …");
-  auto made = earlier ? build_event(seats, c.options, earlier->definition) : build_event(seats, c.options);
+  auto made = earlier ? source.build(earlier->definition) : source.build({});
   if (!made.errors.empty())
     refuse_import(c, made.errors);
   if (is_update)
     made.definition = with_settings_of(earlier->definition, std::move(made.definition));
-  std::string heading = (c.is_list ? std::string{"# Made from a list of seats by sluicectl event import-seats.\n"}
-                                   : std::string{"# Made from a seating plan by sluicectl event import-plan.\n"}) +
-                        "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
+  std::string heading = c.kind == import_kind::plan ? "# Made from a seating plan by sluicectl event import-plan.\n"
+                        : c.kind == import_kind::seats
+                            ? "# Made from a list of seats by sluicectl event import-seats.\n"
+                            : "# Made from a table by sluicectl event import-areas.\n";
+  heading += "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
   if (c.starts_at.empty())
     heading += "# startsAt was not given and is assumed: change it.\n";
   auto text = write_yaml(made.definition, heading, made.unpriced);

@@ -25,7 +25,7 @@ std::string first_sheet_of(const std::string& path, const std::string& unformatt
   if (text.size() > file_bytes_max)
     throw failure{exit_code::refused, "cannot read the spreadsheet " + path + ": its first sheet is larger than " +
                                           std::to_string(file_bytes_max / 1024 / 1024) +
-                                          " MiB as text; copy the seats to a new workbook"};
+                                          " MiB as text; copy the table to a new workbook"};
   if (!is_read)
     throw failure{exit_code::refused,
                   "cannot read the spreadsheet " + path +
@@ -33,21 +33,21 @@ std::string first_sheet_of(const std::string& path, const std::string& unformatt
   return text;
 }
 
-seating read_workbook(const std::string& path, std::string_view bytes, const seat_list_options& options) {
-  // xlsx2csv takes some currency formats for dates. Only the formatted text shows which cells are real dates.
-  auto seats =
-      read_seat_list(first_sheet_of(path, "float"), options, first_sheet_of(path, "float date time percentage"));
-  if (bytes.find("xl/worksheets/sheet2.xml") != std::string_view::npos) // a ZIP file has its names in plain text
-    seats.notes.emplace_back("it has several sheets, and only the first was read: put all seats there");
-  return seats;
-}
+/// A table as CSV in UTF-8.
+struct table_file {
+  std::string text;
+  std::string values; // of a workbook: the same table without number formats
+  std::string note;
+};
 
-} // namespace
-
-seating read_seat_file(const std::string& path, const std::string& encoding, const seat_list_options& options) {
+table_file read_table_file(const std::string& path, const std::string& encoding) {
   auto bytes = read_bytes(path);
+  // xlsx2csv takes some currency formats for dates. Only the formatted text shows which cells are real dates.
   if (bytes.starts_with("PK\x03\x04"))
-    return read_workbook(path, bytes, options);
+    return {first_sheet_of(path, "float"), first_sheet_of(path, "float date time percentage"),
+            bytes.find("xl/worksheets/sheet2.xml") != std::string::npos // a ZIP file has its names in plain text
+                ? "it has several sheets, and only the first was read: put all lines there"
+                : ""};
   if (bytes.starts_with("\xD0\xCF\x11\xE0"))
     throw failure{exit_code::refused, path + " is an old or password-protected Excel file: save it as .xlsx without a "
                                              "password, or as CSV"};
@@ -55,11 +55,30 @@ seating read_seat_file(const std::string& path, const std::string& encoding, con
   auto text = encoding.empty() ? as_utf8(bytes, &assumed) : as_utf8_from(encoding, bytes);
   if (text.empty() && !bytes.empty() && !encoding.empty())
     throw failure{exit_code::refused, path + " is not in the encoding " + encoding};
-  auto seats = read_seat_list(text, options);
-  if (!assumed.empty())
-    seats.notes.push_back("it is not UTF-8 and was read as " + assumed +
-                          "; if characters look wrong, set --encoding, such as windows-1250 for Central Europe");
+  return {std::move(text),
+          {},
+          assumed.empty() ? ""
+                          : "it is not UTF-8 and was read as " + assumed +
+                                "; if characters look wrong, set --encoding, such as windows-1250 for Central Europe"};
+}
+
+} // namespace
+
+seating read_seat_file(const std::string& path, const std::string& encoding, const seat_list_options& options) {
+  auto file = read_table_file(path, encoding);
+  auto seats = read_seat_list(file.text, options, file.values);
+  if (!file.note.empty())
+    seats.notes.push_back(file.note);
   return seats;
+}
+
+area_list read_area_file(const std::string& path, const std::string& encoding, const std::string& currency,
+                         const area_column_choices& columns) {
+  auto file = read_table_file(path, encoding);
+  auto list = read_area_list(file.text, currency, columns, file.values);
+  if (!file.note.empty())
+    list.notes.push_back(file.note);
+  return list;
 }
 
 } // namespace sluice::ctl

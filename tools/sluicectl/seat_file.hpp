@@ -1,6 +1,7 @@
-// Reads a seat list from a CSV file or an Excel workbook.
+// Reads a seat list or a table of areas from a CSV file or an Excel workbook.
 #pragma once
 
+#include "import/area_list.hpp"
 #include "import/seat_list.hpp"
 
 #include <string>
@@ -9,5 +10,7 @@ namespace sluice::ctl {
 
 /// `encoding`: of a CSV file; empty: detect it. Throws if the file cannot be read as a table.
 seating read_seat_file(const std::string& path, const std::string& encoding, const seat_list_options& options);
+area_list read_area_file(const std::string& path, const std::string& encoding, const std::string& currency,
+                         const area_column_choices& columns);
 
 } // namespace sluice::ctl

@@ -47,6 +47,9 @@ constexpr const time_slot* first_clash(std::span<const time_slot> a, std::span<c
   return nullptr;
 }
 
+/// "Mon" or "2030-03-04".
+std::string day_text(const time_slot& slot);
+
 /// "Mon 09:00-10:30" or "2030-03-04 13:00-15:00".
 std::string text_of(const time_slot& slot);
 

@@ -1,38 +1,14 @@
 // Admin routes that define, control and delete events.
-#include "auth/verification_key.hpp"
 #include "codec/event_file.hpp"
-#include "codec/times.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
-#include "domain/catalogue.hpp"
-#include "domain/restores.hpp"
 #include "http/admin/admin_calls.hpp"
-#include "payments/account_check.hpp"
+#include "http/admin/event_declaration.hpp"
 #include "rpc/request_id.hpp"
-#include "views/dry_run.hpp"
-#include "views/viewer_redaction.hpp"
-#include "views/views.hpp"
-
-#include <boost/asio/post.hpp>
-
-#include <algorithm>
 
 namespace sluice::http::routes {
 
 namespace {
-
-void write_warnings(codec::json_writer& w, const std::vector<domain::definition_error>& warnings) {
-  w.key("warnings").begin_array();
-  for (const auto& warning : warnings)
-    w.begin_object().field("pointer", warning.pointer).field("detail", warning.detail).end_object();
-  w.end_array();
-}
-
-/// An uploaded event file, with warnings about probable mistakes.
-struct declared_event {
-  domain::event_definition definition;
-  std::vector<domain::definition_error> doubts;
-};
 
 /// The valid event file in the body, for the event in the path. Empty: the call was answered.
 std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
@@ -45,55 +21,15 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
   if (!body)
     return reject(b, c, body.why());
   std::vector<codec::document_error> mistakes;
-  std::vector<domain::definition_error> doubts;
-  auto definition = codec::read_event_file(*body, mistakes, codec::file_of::people, &doubts);
-  constexpr std::chrono::days longest_run{31}; // after its beginning an exhibition, say, still sells
-  if (mistakes.empty() && definition.starts_at < b.clock().wall() - longest_run && !b.services().models.find(slug))
-    mistakes.push_back({errc::definition_invalid, "/startsAt",
-                        "is " + codec::local_text(definition.starts_at, definition.time_zone) +
-                            ", more than a month ago: give the day on which it takes place",
-                        0});
-  if (mistakes.empty() && definition.id != slug)
+  declared_event declared;
+  declared.definition = codec::read_event_file(*body, mistakes, codec::file_of::people, &declared.doubts);
+  if (mistakes.empty() && declared.definition.id != slug)
     mistakes.push_back({errc::definition_invalid, "/id", "must be the id in the path", 0});
-  auto check_key = [&](const std::string& pem, std::string pointer) {
-    if (auto key = verification_key::from_pem(pem); !key && mistakes.empty())
-      mistakes.push_back({errc::definition_invalid, std::move(pointer), key.why().detail, 0});
-  };
-  if (!definition.identity_key.empty())
-    check_key(definition.identity_key, "/identityKey");
-  for (std::size_t i = 0; i < definition.provider.keys.size(); ++i)
-    check_key(definition.provider.keys[i], "/identityProvider/keys/" + std::to_string(i));
-  if (!b.accept(c, mistakes))
+  if (mistakes.empty())
+    mistakes = mistakes_on_node(b, declared.definition);
+  if (!b.accept(c, mistakes) || !prepare_declared(b, c, declared))
     return std::nullopt;
-  if (b.services().models.catalogue()->feature_level < 4 && domain::has_positions(definition)) {
-    domain::forget_positions(definition);
-    doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
-                                   "activate-feature 4)"});
-  }
-  if (b.services().models.catalogue()->feature_level < domain::cancel_deadline_level && definition.sells())
-    doubts.push_back({"/cancelUntil", "is not enforced below feature level 5: buyers can cancel for a full refund even "
-                                      "after the event (sluicectl cluster activate-feature 5)"});
-  domain::define_event command{std::move(definition), 0, c->key_name};
-  if (!b.is_active(c, command.level()))
-    return std::nullopt;
-  for (auto& doubt : domain::doubts_about(command.definition, b.clock().wall()))
-    doubts.push_back(std::move(doubt));
-  if (const auto* accounts = b.services().node.accounts)
-    for (auto& doubt : payments::doubts_about_account(command.definition, *accounts))
-      doubts.push_back(std::move(doubt));
-  auto event = b.services().models.find(slug);
-  auto plan = event ? event->plan() : nullptr;
-  if (!plan && b.services().models.exists(slug) && b.is_loading(c, true))
-    return std::nullopt; // nothing could be said of what the file changes
-  if (plan)
-    for (auto& doubt : domain::doubts_about_change(plan->definition(), command.definition, b.clock().wall(),
-                                                   b.services().models.catalogue()->feature_level))
-      doubts.push_back(std::move(doubt));
-  if (plan)
-    for (auto& doubt : doubts_about_sale(*event, *plan, command.definition,
-                                         b.services().models.catalogue()->feature_level, b.clock().wall()))
-      doubts.push_back(std::move(doubt));
-  return declared_event{std::move(command.definition), std::move(doubts)};
+  return declared;
 }
 
 /// `declared` is the event file that was applied; null after a change of the admission settings.
@@ -103,71 +39,9 @@ void answer_defined(bridge& b, const call_ptr& c, const domain::reply& reply, co
   const auto& e = std::get<domain::event_reply>(reply);
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().field("id", c->parameters.front()).field("number", e.number.value).field("revision", e.revision);
-  w.field("changed", e.changed);
-  if (!e.conflicts.empty())
-    w.field("conflicts", e.conflicts);
-  if (declared)
-    write_warnings(w, declared->doubts);
+  write_defined(w.begin_object(), c->parameters.front(), e, declared);
   w.end_object();
-  auto status = declared && e.changed && e.revision == 1 ? 201u : 200u;
-  auto tell = [&b, c, status, text] { b.answer_json(c, status, text); };
-  b.services().node.cluster->spread(c->parameters.front(), e.revision, [&b, tell] { asio::post(b.context(), tell); });
-}
-
-/// Calls `then` once the restored event has been compared with the provider's list, or after `tries` times 100 ms. A script
-/// can then apply an event and buy at once.
-void when_compared(bridge& b, event_number event, int tries, const std::function<void()>& then) {
-  auto view = b.services().models.find(event);
-  auto awaits_list = [](const serving_board& board) { return !board.known() || board.figures().found.awaits_list; };
-  if (tries == 0 || (view && !view->with_board(awaits_list)))
-    return then();
-  b.polls().at(b.clock().steady() + milliseconds{100},
-               [&b, event, tries, then] { when_compared(b, event, tries - 1, then); });
-}
-
-/// Registers the slug, which gives the event its number, then sends the definition to the event of that number. A crash
-/// in between leaves a number without an event; repeating the request completes it. Just after a removal the catalogue
-/// may return the removed event's number: the function then starts over up to `tries` times, every 100 ms.
-void register_and_define(bridge& b, const call_ptr& c, std::shared_ptr<const declared_event> declared, bool force,
-                         int tries) {
-  auto define = [&b, c, declared, force, tries](const domain::registered_reply& registered) {
-    auto catalogue = b.services().models.catalogue();
-    auto seed = domain::sale_seed_of(*catalogue, declared->definition.id); // 0 below feature level 5
-    if (seed == 0)
-      fill_random(&seed, sizeof(seed));
-    bool after_restore = domain::follows_restore(*catalogue, b.clock().wall());
-    auto defined = [&b, c, declared, force, tries, after_restore,
-                    is_old = !registered.created](const domain::reply& reply, log_index) {
-      const auto* why = std::get_if<domain::refusal>(&reply);
-      if (const auto* event = std::get_if<domain::event_reply>(&reply);
-          event != nullptr && after_restore && event->revision == 1)
-        return when_compared(b, event->number, 30,
-                             [&b, c, reply, declared] { answer_defined(b, c, reply, declared.get()); });
-      if (why == nullptr || why->why != errc::event_unknown || !is_old)
-        return answer_defined(b, c, reply, declared.get());
-      if (tries == 0)
-        return b.fail(c, errc::timed_out,
-                      "an event with this id was just deleted, and not all nodes know that yet; try again");
-      b.polls().at(b.clock().steady() + milliseconds{100},
-                   [&b, c, declared, force, tries] { register_and_define(b, c, declared, force, tries - 1); });
-    };
-    b.partitions().propose(
-        entity_ref::of_event(registered.number),
-        domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(), force, after_restore},
-        defined);
-  };
-  b.partitions().propose(entity_ref::of_catalogue(),
-                         domain::register_event{declared->definition.id, rpc::new_request_id()},
-                         [&b, c, define](const domain::reply& reply, log_index) {
-                           if (const auto* why = std::get_if<domain::refusal>(&reply))
-                             return b.fail(c, *why);
-                           define(std::get<domain::registered_reply>(reply));
-                         });
-}
-
-bool is_forced(const call_ptr& c) {
-  return c->req.parameter("force").value_or("") == "true";
+  b.answer_json(c, declared != nullptr && e.changed && e.revision == 1 ? 201 : 200, std::move(text));
 }
 
 std::optional<domain::event_action> action_from(std::string_view word) {
@@ -196,7 +70,9 @@ void put_event(bridge& b, const call_ptr& c) {
   bool force = is_forced(c);
   if (force && !b.is_active(c, domain::define_event{{}, 0, {}, {}, force}.level()))
     return;
-  register_and_define(b, c, std::make_shared<const declared_event>(std::move(*declared)), force, 40);
+  auto shared = std::make_shared<const declared_event>(std::move(*declared));
+  define_declared(b, c, shared,
+                  [&b, c, shared](const domain::reply& reply) { answer_defined(b, c, reply, shared.get()); });
 }
 
 void get_event_file(bridge& b, const call_ptr& c) {
@@ -220,51 +96,9 @@ void plan_event(bridge& b, const call_ptr& c) {
   auto declared = event_file(b, c);
   if (!declared)
     return;
-  const auto* definition = &declared->definition;
-  auto event = b.services().models.find(c->parameters.front());
-  auto plan = event ? event->plan() : nullptr;
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().field("exists", plan != nullptr).key("changes").begin_array();
-  std::size_t left_out = 0;
-  auto warnings = std::move(declared->doubts);
-  if (plan) {
-    bool joined = event->with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
-    if (joined && !domain::keeps_places_apart(plan->definition().identity, definition->identity))
-      warnings.push_back({"/identity", "will be refused: people have joined"});
-    constexpr std::size_t most = 500;
-    auto changes = is_viewer(c) ? redacted_difference(plan->definition(), *definition)
-                                : domain::difference(plan->definition(), *definition);
-    if (is_viewer(c) && !plan->definition().lanes.empty())
-      warnings.push_back({"/lanes", "have access codes, of which only the number was compared: use a key of role "
-                                    "operator to compare the codes"});
-    for (std::size_t i = 0; i < changes.size() && i < most; ++i) {
-      w.begin_object().field("pointer", changes[i].pointer);
-      if (!changes[i].before.empty())
-        w.field("before", changes[i].before);
-      if (!changes[i].after.empty())
-        w.field("after", changes[i].after);
-      w.end_object();
-    }
-    left_out = changes.size() > most ? changes.size() - most : 0;
-  }
-  w.end_array().field("leftOut", left_out).field("capacity", definition->capacity());
-  if (plan) {
-    auto tried =
-        try_definition(*event, *plan, *definition, is_forced(c), b.services().models.catalogue()->feature_level);
-    if (!tried)
-      w.key("refusal")
-          .begin_object()
-          .field("code", code_of(tried.why().code))
-          .field("detail", tried.why().detail)
-          .end_object();
-    else {
-      w.field("seatsChange", tried->changes_seats);
-      if (!tried->conflicts.empty())
-        w.field("conflicts", tried->conflicts);
-    }
-  }
-  write_warnings(w, warnings);
+  write_dry_run(w.begin_object(), b, c, *declared);
   w.end_object();
   b.answer_json(c, 200, std::move(text));
 }
@@ -311,7 +145,12 @@ void patch_admission(bridge& b, const call_ptr& c) {
   if (!b.accept(c, mistakes) || !b.is_active(c, domain::level_of(patch)))
     return;
   b.partitions().propose(event_of(c), domain::set_admission{patch, c->key_name, rpc::new_request_id()},
-                         [&b, c](const domain::reply& reply, log_index) { answer_defined(b, c, reply, nullptr); });
+                         [&b, c](const domain::reply& reply, log_index) {
+                           auto tell = [&b, c, reply] { answer_defined(b, c, reply, nullptr); };
+                           if (const auto* changed = std::get_if<domain::event_reply>(&reply))
+                             return when_spread(b, c->parameters.front(), *changed, tell);
+                           tell();
+                         });
 }
 
 } // namespace

@@ -148,6 +148,15 @@ bool is_placeholder(std::string_view text) {
   return words.empty() || is_error || text.starts_with('=') || is_listed(joined, placeholder_words);
 }
 
+std::optional<bool> flag_in_cell(std::string_view text) {
+  auto word = match_key(text);
+  if (is_listed(word, "yes y true 1 ja j wahr oui vrai si sí 예 네 ✓ ✔"))
+    return true;
+  return word.empty() || is_listed(word, "no n false 0 - none nein falsch non faux 아니오 아니요 없음")
+             ? std::optional{false}
+             : std::nullopt;
+}
+
 total_label total_label_in(std::string_view text) {
   if (text.empty() || is_digits(text))
     return total_label::none;

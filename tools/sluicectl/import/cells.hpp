@@ -21,6 +21,9 @@ bool has_exponent(std::string_view text);
 /// "-", "TBD", "#REF!": stands for a value that is missing.
 bool is_placeholder(std::string_view text);
 
+/// "yes", "TRUE", "예", or "no", "-", "0". Empty for anything else, also for X, which means yes in Europe and no in Korea.
+std::optional<bool> flag_in_cell(std::string_view text);
+
 enum class total_label : std::uint8_t {
   none,
   partly, // "Stalls total", but also "Total Energies Stand"

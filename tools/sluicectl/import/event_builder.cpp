@@ -57,15 +57,8 @@ public:
 
   imported_event run() {
     auto& d = made_.definition;
-    d.id = options_.id;
-    d.name = !options_.name.empty()   ? options_.name
-             : !seating_.name.empty() ? cut_to(seating_.name, event_name_bytes_max)
-                                      : d.id;
-    d.venue = options_.venue;
-    d.starts_at = options_.starts_at;
-    d.time_zone = options_.time_zone;
-    d.local_date = codec::local_date(d.starts_at, d.time_zone);
-    d.currency = options_.currency;
+    d = described_event(options_, seating_.name);
+    d.focal_point = seating_.focal_point;
     add_categories();
     add_sections();
     name_seats();
@@ -272,11 +265,22 @@ private:
     f.room.push_back(most);
   }
 
+  std::uint32_t off_sale_number(const std::string& name) {
+    if (name.empty())
+      return 0;
+    auto& groups = made_.definition.off_sale;
+    auto [known, is_new] = off_sale_of_.try_emplace(match_key(name), static_cast<std::uint32_t>(groups.size() + 1));
+    if (is_new)
+      groups.push_back({assign_ids({{name}}, "group").front(), cut_to(name, event_name_bytes_max)});
+    return known->second;
+  }
+
   void add_seat(domain::block_definition& block, const std::string& row, const seating_seat& seat) {
     if (block.rows.empty() || block.rows.back().id != row)
       block.rows.push_back({row, {}});
     auto& into = block.rows.back();
-    into.seats.push_back({seat_ids_[next_seat_++], seat.number, category_of_.at(seat.category)});
+    into.seats.push_back({seat_ids_[next_seat_++], seat.number, category_of_.at(seat.category), seat.kind,
+                          seat.aisle_after, off_sale_number(seat.off_sale)});
     if (seat.at)
       into.at.insert(into.at.end(), {seat.at->first, seat.at->second});
   }
@@ -286,6 +290,7 @@ private:
   const domain::event_definition& earlier_;
   imported_event made_;
   std::map<std::string, std::uint32_t> category_of_;
+  std::map<std::string, std::uint32_t> off_sale_of_;
   std::vector<const domain::section_definition*> earlier_sections_; // by zone; null: it is new
   std::map<std::string, earlier_seat> earlier_seats_;               // by id
   std::map<const domain::block_definition*, std::size_t> zone_of_block_;
@@ -295,6 +300,26 @@ private:
 };
 
 } // namespace
+
+domain::event_definition described_event(const import_options& options, const std::string& name) {
+  domain::event_definition d;
+  d.id = options.id;
+  d.name = !options.name.empty() ? options.name : !name.empty() ? cut_to(name, event_name_bytes_max) : d.id;
+  d.venue = options.venue;
+  d.starts_at = options.starts_at;
+  d.time_zone = options.time_zone;
+  d.local_date = codec::local_date(d.starts_at, d.time_zone);
+  d.currency = options.currency;
+  return d;
+}
+
+void check_imported(imported_event& made) {
+  if (made.errors.empty())
+    for (const auto& mistakes : {domain::check(made.definition), domain::check_texts(made.definition)})
+      for (const auto& e : mistakes)
+        made.errors.push_back(
+            {errc::definition_invalid, "", "would give an event file whose " + e.pointer + " " + e.detail, 0});
+}
 
 imported_event build_event(const seating& seats, const import_options& options,
                            const domain::event_definition& earlier) {
@@ -306,12 +331,7 @@ imported_event build_event(const seating& seats, const import_options& options,
   auto made = seats.has_seat_ids || earlier.sections.empty()
                   ? event_builder{seats, options, earlier}.run()
                   : event_builder{spelled_as(seats, earlier), options, earlier}.run();
-  // The limits of an event apply too: the number of seats and blocks, the currency, control characters in names.
-  if (made.errors.empty())
-    for (const auto& mistakes : {domain::check(made.definition), domain::check_texts(made.definition)})
-      for (const auto& e : mistakes)
-        made.errors.push_back(
-            {errc::definition_invalid, "", "would give an event file whose " + e.pointer + " " + e.detail, 0});
+  check_imported(made);
   return made;
 }
 

@@ -30,10 +30,16 @@ struct imported_event {
   domain::event_definition definition;
   std::vector<codec::document_error> errors; // if there are any, the definition must not be used
   std::size_t renamed_seats = 0;             // seats whose id is not their key
-  std::size_t kept_seats = 0;                // seats that have their id from the earlier definition
+  std::size_t kept_seats = 0;                // seats or areas that have their id from the earlier definition
   std::vector<std::string> unused_categories;
   std::set<std::string> unpriced; // ids of categories without a price; the 0 in the definition is a placeholder
 };
+
+/// An event without stock. `name` is used if the options have none.
+domain::event_definition described_event(const import_options& options, const std::string& name);
+
+/// Adds an error for each limit of an event that the import breaks, such as the number of seats, unless it has errors already.
+void check_imported(imported_event& made);
 
 /// Deterministic. Everything that `earlier` has too keeps its id, and seats stay in their blocks, so that a node accepts
 /// the result while seats are sold. Returns the seating's errors if it has any.

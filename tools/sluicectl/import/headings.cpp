@@ -1,6 +1,6 @@
 #include "import/headings.hpp"
 
-#include "core/ascii.hpp"
+#include "core/near_word.hpp"
 #include "domain/money.hpp"
 #include "import/words.hpp"
 
@@ -11,9 +11,9 @@ namespace sluice::ctl {
 
 namespace {
 
-constexpr std::array<std::string_view, 6> role_names = {"section", "block", "row", "seat", "category", "price"};
+constexpr std::array<std::string_view, column_role_count> role_names = {
+    "section", "block", "row", "seat", "category", "price", "accessibility", "offSale", "aisleAfter"};
 constexpr std::size_t title_rows_max = 200;
-constexpr std::size_t heading_bytes_max = 200;
 
 /// How surely a heading names its role. The best column of a role is read.
 enum class fit : std::uint8_t { none, vague, exact };
@@ -33,20 +33,16 @@ constexpr heading_names known_headings[] = {
     {column_role::seat, fit::vague, "place number nummer numero 번호"},
     {column_role::category, fit::exact,
      "category kategorie categorie categoria 등급 pricecategory pricelevel priceband priceclass pricegroup pricezone "
-     "preiskategorie preisgruppe preisklasse preisstufe categoriedeprix 가격등급"}};
+     "preiskategorie preisgruppe preisklasse preisstufe categoriedeprix 가격등급"},
+    {column_role::accessibility, fit::exact,
+     "accessibility accessible wheelchair rollstuhl barrierefrei 휠체어 휠체어석"},
+    {column_role::off_sale, fit::exact, "offsale notforsale blocked houseseat houseseats gesperrt 판매제외 보류석"},
+    {column_role::aisle_after, fit::exact, "aisleafter gangnach"}};
 
 constexpr std::string_view heading_prefixes[] = {"",     "seat", "seating", "ticket",   "sitz",     "platz",
                                                  "좌석", "nde",  "node",    "numerode", "numerodu", "ndu"};
 constexpr std::string_view heading_suffixes[] = {"",       "nr",   "no",    "n",    "num", "number",
                                                  "nummer", "name", "label", "번호", "명"};
-
-/// The words of a heading without remarks in brackets, joined: "Seat_No. (left)" is "seatno".
-std::string heading_key(std::string_view heading) {
-  std::string key;
-  for (const auto& word : words_of(heading.substr(0, heading.find_first_of("([", 1))))
-    key += word;
-  return key;
-}
 
 const heading_names* known_heading(std::string_view key) {
   for (auto prefix : heading_prefixes)
@@ -56,41 +52,6 @@ const heading_names* known_heading(std::string_view key) {
           if (is_listed(key.substr(prefix.size(), key.size() - prefix.size() - suffix.size()), known.names))
             return &known;
   return nullptr;
-}
-
-struct price_heading {
-  bool names_price = false;
-  bool is_qualified = false; // "Child price", "Price (net)"
-  std::string other_currency;
-  price_unit unit;
-};
-
-price_heading read_price_heading(std::string_view heading, const std::string& currency) {
-  price_heading read;
-  auto key = match_key(heading);
-  read.unit.is_minor = currency == "GBP" && (key.ends_with("(p)") || key.ends_with("inp")); // "p. p." is per person
-  for (auto word : words_of(heading)) {
-    for (std::string_view name : {"price", "preis", "prix", "precio", "가격", "금액", "요금"})
-      if (word.starts_with(name) || word.ends_with(name)) {
-        word.erase(word.starts_with(name) ? 0 : word.size() - name.size(), name.size());
-        read.names_price = true;
-      }
-    if (word == "천원" || word == "만원") {
-      read.unit.factor = word == "천원" ? 1'000 : 10'000;
-      word = "원";
-    }
-    bool is_currency = is_listed(word, "$ ¥") || (!domain::currency_meant(word).empty() && !is_listed(word, "all top"));
-    if (is_listed(word, "cent cents ct eurocent eurocents incents centimes centimos centavos pence rappen minor"))
-      read.unit.is_minor = true;
-    else if (is_listed(word, "thousand thousands tausend tsd k 000 1000"))
-      read.unit.factor = 1'000;
-    else if (is_currency && !domain::amount_from("1 " + word, currency))
-      read.other_currency = word;
-    else if (!is_currency && !word.empty() &&
-             !is_listed(word, "s in en per pro ticket seat unit units einzel karten platz 좌석 티켓 판매 단위"))
-      read.is_qualified = true;
-  }
-  return read;
 }
 
 /// The columns of one row that could have each role, with the best fit only.
@@ -124,8 +85,7 @@ private:
   bool take_chosen(const std::string& heading, std::size_t column) {
     bool is_taken = false;
     for (const auto& [role, choice] : choices_)
-      if (is_digits(choice) ? choice == std::to_string(column + 1)
-                            : !choice.empty() && match_key(choice) == match_key(heading)) {
+      if (is_chosen_column(choice, heading, column)) {
         best[role].push_back(column);
         is_taken = true;
       }
@@ -152,13 +112,6 @@ private:
   std::map<column_role, fit> fits_;
 };
 
-std::string quoted_headings(const table_row& row, const std::vector<std::size_t>& columns) {
-  std::string text;
-  for (auto column : columns)
-    text.append(text.empty() ? "'" : ", '").append(row.cells[column]).append("'");
-  return text;
-}
-
 void settle_columns(table_header& header, const column_choices& choices, const std::string& currency) {
   auto candidates = column_candidates{header.row, choices, currency}.best;
   for (const auto& [role, choice] : choices)
@@ -166,14 +119,8 @@ void settle_columns(table_header& header, const column_choices& choices, const s
       header.errors.push_back("has no column '" + choice + "', which --column names: give a heading of this line");
   for (const auto& [role, columns] : candidates) {
     header.columns[role] = columns.front();
-    if (columns.size() == 1)
-      continue;
-    const auto& first = header.row.cells[columns.front()];
-    bool are_alike = match_key(first) == match_key(header.row.cells[columns[1]]);
-    std::string why = "has several columns for the ";
-    why.append(name_of(role)).append(" (").append(quoted_headings(header.row, columns));
-    why.append("): choose one, such as --column '").append(name_of(role)).append("=");
-    header.errors.push_back(why.append(are_alike ? std::to_string(columns.front() + 1) : first).append("'"));
+    if (columns.size() > 1)
+      header.errors.push_back(several_columns_text(header.row, name_of(role), columns));
   }
 }
 
@@ -216,18 +163,75 @@ void note_unread_columns(table_header& header) {
         std::none_of(header.columns.begin(), header.columns.end(), [i](const auto& c) { return c.second == i; }))
       unread.push_back(i);
   if (!unread.empty())
-    header.notes.push_back("these columns were not read: " + quoted_headings(header.row, unread) +
-                           "; every line becomes a seat on sale, so delete the lines of seats that are not for sale");
+    header.notes.push_back(
+        "these columns were not read: " + quoted_headings(header.row, unread) +
+        "; every line becomes a seat on sale, unless a column 'Off sale' or --off-sale keeps it back");
 }
 
 } // namespace
+
+std::string heading_key(std::string_view heading) {
+  std::string key;
+  for (const auto& word : words_of(heading.substr(0, heading.find_first_of("([", 1))))
+    key += word;
+  return key;
+}
+
+price_heading read_price_heading(std::string_view heading, const std::string& currency) {
+  price_heading read;
+  auto key = match_key(heading);
+  read.unit.is_minor = currency == "GBP" && (key.ends_with("(p)") || key.ends_with("inp")); // "p. p." is per person
+  for (auto word : words_of(heading)) {
+    for (std::string_view name : {"price", "preis", "prix", "precio", "가격", "금액", "요금"})
+      if (word.starts_with(name) || word.ends_with(name)) {
+        word.erase(word.starts_with(name) ? 0 : word.size() - name.size(), name.size());
+        read.names_price = true;
+      }
+    if (word == "천원" || word == "만원") {
+      read.unit.factor = word == "천원" ? 1'000 : 10'000;
+      word = "원";
+    }
+    bool is_currency = is_listed(word, "$ ¥") || (!domain::currency_meant(word).empty() && !is_listed(word, "all top"));
+    if (is_listed(word, "cent cents ct eurocent eurocents incents centimes centimos centavos pence rappen minor"))
+      read.unit.is_minor = true;
+    else if (is_listed(word, "thousand thousands tausend tsd k 000 1000"))
+      read.unit.factor = 1'000;
+    else if (is_currency && !domain::amount_from("1 " + word, currency))
+      read.other_currency = word;
+    else if (!is_currency && !word.empty() &&
+             !is_listed(word, "s in en per pro ticket seat unit units einzel karten platz 좌석 티켓 판매 단위"))
+      read.is_qualified = true;
+  }
+  return read;
+}
+
+std::string quoted_headings(const table_row& row, const std::vector<std::size_t>& columns) {
+  std::string text;
+  for (auto column : columns)
+    text.append(text.empty() ? "'" : ", '").append(row.cells[column]).append("'");
+  return text;
+}
+
+bool is_chosen_column(const std::string& choice, const std::string& heading, std::size_t column) {
+  return is_digits(choice) ? choice == std::to_string(column + 1)
+                           : !choice.empty() && match_key(choice) == match_key(heading);
+}
+
+std::string several_columns_text(const table_row& row, std::string_view role, const std::vector<std::size_t>& columns) {
+  const auto& first = row.cells[columns.front()];
+  bool are_alike = match_key(first) == match_key(row.cells[columns[1]]);
+  std::string why = "has several columns for the ";
+  why.append(role).append(" (").append(quoted_headings(row, columns));
+  why.append("): choose one, such as --column '").append(role).append("=");
+  return why.append(are_alike ? std::to_string(columns.front() + 1) : first).append("'");
+}
 
 std::string_view name_of(column_role role) {
   return role_names.at(static_cast<std::size_t>(role));
 }
 
 std::optional<column_role> column_role_named(std::string_view name) {
-  auto found = std::find(role_names.begin(), role_names.end(), ascii_lower_case(name));
+  auto found = std::ranges::find(role_names, without_style(name), without_style);
   return found == role_names.end() ? std::nullopt : std::optional{static_cast<column_role>(found - role_names.begin())};
 }
 

@@ -13,7 +13,19 @@
 
 namespace sluice::ctl {
 
-enum class column_role : std::uint8_t { section, block, row, seat, category, price };
+enum class column_role : std::uint8_t {
+  section,
+  block,
+  row,
+  seat,
+  category,
+  price,
+  accessibility,
+  off_sale,
+  aisle_after
+};
+
+constexpr std::size_t column_role_count = 9;
 
 std::string_view name_of(column_role role);
 std::optional<column_role> column_role_named(std::string_view name);
@@ -32,5 +44,29 @@ struct table_header {
 
 /// Takes the separator and the row with which the most columns are recognised.
 table_header find_header(std::string_view text, const column_choices& choices, const std::string& currency);
+
+// ---- shared with tables of areas ---------------------------------------------------------------------------------------
+
+constexpr std::size_t heading_bytes_max = 200;
+
+/// The words of a heading without remarks in brackets, joined: "Seat_No. (left)" is "seatno".
+std::string heading_key(std::string_view heading);
+
+struct price_heading {
+  bool names_price = false;
+  bool is_qualified = false; // "Child price", "Price (net)"
+  std::string other_currency;
+  price_unit unit;
+};
+
+price_heading read_price_heading(std::string_view heading, const std::string& currency);
+
+/// Whether the value of a --column option names this column.
+bool is_chosen_column(const std::string& choice, const std::string& heading, std::size_t column);
+
+std::string quoted_headings(const table_row& row, const std::vector<std::size_t>& columns);
+
+/// The error for columns that fit one role equally well.
+std::string several_columns_text(const table_row& row, std::string_view role, const std::vector<std::size_t>& columns);
 
 } // namespace sluice::ctl

@@ -2,6 +2,7 @@
 
 #include "core/edited_text.hpp"
 #include "import/ids.hpp"
+#include "import/words.hpp"
 
 #include <cmath>
 #include <cstdlib>
@@ -21,6 +22,14 @@ struct plan_point {
   double y = 0;
 };
 
+/// 0 if there is no such number.
+double number_at(const document& d, std::string_view name) {
+  const auto* n = d.find(name);
+  return n == nullptr                       ? 0
+         : n->is == document::kind::integer ? static_cast<double>(n->integer)
+                                            : std::strtod(n->text.c_str(), nullptr);
+}
+
 /// Adds the `position` of `d` to that of its parent. Empty if either has none.
 std::optional<plan_point> position_in(const document& d, const std::optional<plan_point>& outer) {
   const auto* found = d.find("position");
@@ -28,10 +37,7 @@ std::optional<plan_point> position_in(const document& d, const std::optional<pla
   const auto* y = found != nullptr ? found->find("y") : nullptr;
   if (!outer || x == nullptr || y == nullptr)
     return std::nullopt;
-  auto value = [](const document& n) {
-    return n.is == document::kind::integer ? static_cast<double>(n.integer) : std::strtod(n.text.c_str(), nullptr);
-  };
-  return plan_point{outer->x + value(*x), outer->y + value(*y)};
+  return plan_point{outer->x + number_at(*found, "x"), outer->y + number_at(*found, "y")};
 }
 
 /// A field as text, without complaints. Some exporters write integers where others write text.
@@ -60,6 +66,27 @@ const std::vector<document>& items_in(const document& d, std::string_view name) 
   return found != nullptr ? found->items : none;
 }
 
+/// The centre of a drawn shape that is labelled as the stage. Empty for any other shape, and for one that is rotated.
+std::optional<domain::plan_point> stage_centre(const document& shape, const document& zone) {
+  const auto* label = shape.find("text");
+  auto text = label == nullptr                      ? std::string{}
+              : label->is == document::kind::object ? field_text(*label, "text")
+                                                    : label->text;
+  auto words = words_of(text);
+  auto at = position_in(shape, position_in(zone, plan_point{}));
+  if (words.size() != 1 ||
+      !is_listed(words.front(), "stage screen buhne buehne leinwand scene escenario 무대 스크린") || !at ||
+      shape.find("polygon") != nullptr || number_at(shape, "rotation") != 0)
+    return std::nullopt;
+  const auto& size =
+      shape.find("rectangle") != nullptr ? *shape.find("rectangle") : shape; // other shapes lie around their position
+  plan_point centre{at->x + number_at(size, "width") / 2, at->y + number_at(size, "height") / 2};
+  if (!(std::abs(centre.x) < 1'000'000 && std::abs(centre.y) < 1'000'000))
+    return std::nullopt;
+  return domain::plan_point{static_cast<std::int32_t>(std::lround(centre.x)),
+                            static_cast<std::int32_t>(std::lround(centre.y))};
+}
+
 class plan_reader {
 public:
   seating run(const document& plan) {
@@ -76,6 +103,7 @@ public:
         read_zone(zones->items[i], "/zones/" + std::to_string(i));
     if (made_.zones.empty() && made_.errors.empty())
       r.fail("zones", "contain no seat");
+    find_stage(plan);
     if (told_by_place_ > 0)
       made_.notes.push_back(std::to_string(told_by_place_) +
                             " seats share their seat_guid with another seat, so their ids also contain their zone, row "
@@ -84,6 +112,18 @@ public:
   }
 
 private:
+  void find_stage(const document& plan) {
+    std::vector<domain::plan_point> stages;
+    for (const auto& zone : items_in(plan, "zones"))
+      for (const auto& shape : items_in(zone, "areas"))
+        if (auto centre = stage_centre(shape, zone))
+          stages.push_back(*centre);
+    if (stages.size() == 1)
+      made_.focal_point = stages.front();
+    else if (!stages.empty())
+      made_.notes.emplace_back("it has several stages; --focal-point X,Y says where the best seats are");
+  }
+
   void read_categories(object_reader& r) {
     const auto* list = r.take("categories", document::kind::array);
     for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i) {

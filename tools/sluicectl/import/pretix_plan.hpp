@@ -1,7 +1,7 @@
 // Reads a pretix seating plan:
 //   {name, categories: [{name}], zones: [{name, zone_id?, position?, rows: [{row_number, row_label?, position?,
 //    seats: [{seat_guid, uuid?, seat_number, category, position?}]}]}]}
-// Everything else, such as drawn areas, is ignored.
+// A drawn area that is labelled as the stage gives the focal point. Everything else is ignored.
 #pragma once
 
 #include "import/seating.hpp"

@@ -3,6 +3,7 @@
 #include "core/letters.hpp"
 #include "domain/event_definition.hpp"
 #include "domain/money.hpp"
+#include "import/seat_marks.hpp"
 #include "import/words.hpp"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ public:
   const std::string& operator[](column_role role) const { return cells_.at(static_cast<std::size_t>(role)); }
 
 private:
-  std::array<std::string, 6> cells_;
+  std::array<std::string, column_role_count> cells_;
 };
 
 /// Seats and their value, as a line of totals would give them.
@@ -110,7 +111,7 @@ private:
       return fail(row.line, "looks like a total, since it gives the number of the seats above it: delete the line" +
                                 std::string{verbatim_hint});
     inherit(own);
-    add_seats(row.line, seats);
+    add_seats(row.line, seats, read_marks(row.line, own, seats));
   }
 
   /// Why the line cannot be a seat, whatever its seat number. Empty: it can.
@@ -136,7 +137,7 @@ private:
       return "has more than " + std::to_string(most) + " bytes as its " + name + ": shorten it";
     if (auto odd = control_in(text))
       return "has a " + name + " that " + complaint_about(*odd) + ": type it again";
-    if (options_.verbatim || role == column_role::price || text == above_[role])
+    if (options_.verbatim || role >= column_role::price || text == above_[role])
       return {};
     bool is_number = role == column_role::row || role == column_role::seat;
     auto has = [&](const char* what, const char* fix) {
@@ -163,7 +164,8 @@ private:
     if (first != row.cells.end() && first->size() <= list_name_bytes_max && is_total(*first, is_placed))
       return *first;
     for (const auto& [role, column] : header_.columns)
-      if (const auto& text = own[role]; text != above_[role] && text.size() <= list_name_bytes_max &&
+      if (const auto& text = own[role]; role <= column_role::price && text != above_[role] &&
+                                        text.size() <= list_name_bytes_max &&
                                         is_total(text, role == column_role::row ? options_.verbatim : is_placed))
         return text;
     return {};
@@ -269,7 +271,43 @@ private:
   /// "parkett" is "Parkett" and "01" is "1": as two places, one seat would be sold twice.
   std::string key_of(const std::string& name) const { return options_.verbatim ? name : match_key(name); }
 
-  void add_seats(int line, const std::vector<std::string>& seats) {
+  /// What a line says about its seats beyond their place and price. Empty cells inherit nothing here.
+  struct line_marks {
+    domain::seat_kind kind = domain::seat_kind::standard;
+    std::string off_sale;
+    std::vector<std::string> aisle_after;
+  };
+
+  line_marks read_marks(int line, const list_line& own, const std::vector<std::string>& seats) {
+    auto refuse = [&](column_role role, const char* forms) {
+      std::string name{name_of(role)};
+      fail(line, "has '" + own[role] + "' in its column for " + name + ": write " + forms +
+                     ", or ignore the column with --column " + name + "=");
+    };
+    line_marks marks;
+    const auto& access = own[column_role::accessibility];
+    if (auto kind = seat_kind_named(access); kind || flag_in_cell(access) == true)
+      marks.kind = kind.value_or(domain::seat_kind::wheelchair);
+    else if (!flag_in_cell(access) && !is_listed(match_key(access), "standard normal regular 일반 일반석"))
+      refuse(column_role::accessibility, "wheelchair, companion or nothing");
+    const auto& off_sale = own[column_role::off_sale];
+    if (auto flag = flag_in_cell(off_sale); flag || off_sale.size() > 1)
+      marks.off_sale = !flag ? off_sale : *flag ? "Off sale" : "";
+    else
+      refuse(column_role::off_sale, "yes, no, or the name of a group such as House");
+    const auto& aisle = own[column_role::aisle_after];
+    auto is_in_line = [&seats](const std::string& seat) { return std::ranges::count(seats, seat) > 0; };
+    if (auto listed = seats.size() > 1 ? seats_in_cell(aisle) : std::nullopt;
+        listed && std::ranges::all_of(*listed, is_in_line))
+      marks.aisle_after = std::move(*listed);
+    else if (flag_in_cell(aisle) == true || aisle == seats.back())
+      marks.aisle_after = {seats.back()};
+    else if (!flag_in_cell(aisle))
+      refuse(column_role::aisle_after, "yes, no, or numbers of this line's seats");
+    return marks;
+  }
+
+  void add_seats(int line, const std::vector<std::string>& seats, const line_marks& marks) {
     auto price = read_price(line);
     auto category = read_category(line, price);
     if (made_.categories.size() > list_categories_max)
@@ -294,7 +332,8 @@ private:
         return fail(line, "repeats line " + std::to_string(before->second) + ": " + zone.name + ", row " + row.name +
                               ", seat " + seat +
                               "; delete one, or name the column that tells them apart with --column");
-      row.seats.push_back({zone.name + "-" + row.name + "-" + seat, seat, category});
+      row.seats.push_back({zone.name + "-" + row.name + "-" + seat, seat, category, std::nullopt, marks.kind,
+                           std::ranges::count(marks.aisle_after, seat) > 0, marks.off_sale});
     }
     if (zone_index != std::exchange(current_zone_, zone_index))
       zone_total_ = {};

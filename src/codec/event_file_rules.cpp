@@ -1,0 +1,200 @@
+#include "codec/event_file_rules.hpp"
+
+#include "codec/made_id.hpp"
+#include "core/ascii.hpp"
+#include "core/edited_text.hpp"
+#include "domain/definition/slot_text.hpp"
+#include "domain/json_pointer.hpp"
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+namespace sluice::codec {
+
+namespace {
+
+constexpr std::int64_t count_max = 10'000'000;
+
+/// A list, or one value alone.
+std::span<const document> items_of(const document* value) {
+  if (value == nullptr || value->is == document::kind::null)
+    return {};
+  return value->is == document::kind::array ? std::span{value->items} : std::span{value, 1};
+}
+
+std::vector<std::string> read_words(object_reader& r, std::string_view name) {
+  std::vector<std::string> words;
+  for (const auto& item : items_of(r.take(name))) {
+    words.push_back(item.is == document::kind::boolean ? (item.boolean ? "true" : "false") : scalar_text(item));
+    if (words.back().empty()) {
+      r.fail(name, "must be a list of names, such as [first, second]");
+      return {};
+    }
+  }
+  return words;
+}
+
+/// Also takes yes, no, on and off, as the event's own flags do.
+void read_flag(object_reader& r, std::string_view name, bool& to) {
+  const auto* value = r.take(name);
+  auto word = value != nullptr ? ascii_lower_case(value->text) : std::string{};
+  if (word == "yes" || word == "on" || word == "true")
+    to = true;
+  else if (word != "no" && word != "off" && word != "false")
+    r.read(name, to);
+}
+
+/// Elsewhere 0 stops a sale, so it must not silently mean "no limit" here.
+void read_user_limit(object_reader& r, std::uint32_t& limit) {
+  constexpr std::string_view name = "limitPerUser";
+  if (const auto* value = r.take(name); value != nullptr && value->is == document::kind::integer && value->integer == 0)
+    r.fail(name, "must be at least 1: leave it out for no limit, or set `capacity: 0` to stop the sale of an area");
+  else
+    r.read(name, limit, 1, 10'000);
+}
+
+/// Turns the name of a list's entry into its id. Unknown names stay, for domain::check to report.
+class id_resolver {
+public:
+  template <class Item>
+  explicit id_resolver(const std::vector<Item>& items) {
+    for (const auto& item : items)
+      ids_.emplace(item.id, item.id);
+    for (const auto& item : items)
+      ids_.emplace(item.name, item.id);
+  }
+
+  void resolve(std::string& written) const {
+    auto found = ids_.find(written);
+    if (found == ids_.end())
+      found = ids_.find(made_id(written));
+    if (found != ids_.end())
+      written = found->second;
+  }
+
+  void resolve(std::vector<std::string>& all) const {
+    for (auto& written : all)
+      resolve(written);
+  }
+
+private:
+  std::map<std::string, std::string> ids_;
+};
+
+void resolve_references(domain::event_definition& d) {
+  id_resolver buyer_groups{d.buyer_groups};
+  id_resolver types{d.ticket_types};
+  id_resolver groups{d.groups};
+  id_resolver categories{d.categories};
+  for (auto& type : d.ticket_types) {
+    buyer_groups.resolve(type.eligible);
+    for (auto& entry : type.prices)
+      categories.resolve(entry.category);
+    std::ranges::sort(type.prices, {}, &domain::category_price::category); // the order of keys means nothing
+  }
+  for (auto& category : d.categories) {
+    buyer_groups.resolve(category.eligible);
+    types.resolve(category.ticket_types);
+  }
+  for (auto& area : d.areas) {
+    buyer_groups.resolve(area.eligible);
+    groups.resolve(area.groups);
+  }
+}
+
+/// Reads the id and name of each entry of a list, and the rest with `read_rest`.
+template <class Item, class ReadRest>
+void read_entries(object_reader& r, std::string_view name, std::vector<Item>& items,
+                  std::vector<document_error>& errors, ReadRest read_rest) {
+  const auto* list = r.take(name, document::kind::array);
+  for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i) {
+    object_reader entry{list->items[i], domain::pointer_to(r.pointer_to(name), i), errors};
+    auto& item = items.emplace_back();
+    read_id_and_name(entry, item.id, item.name);
+    read_rest(entry, list->items[i], item);
+    entry.finish();
+  }
+}
+
+void read_type_prices(object_reader& r, const document& entry, domain::ticket_type_definition& type,
+                      price_reader& prices, std::vector<document_error>& errors) {
+  if (const auto* price = r.take("price"); price != nullptr && price->is != document::kind::null)
+    type.price = prices.read(r, entry, "price");
+  const auto* listed = r.take("prices");
+  if (listed == nullptr || listed->is == document::kind::null)
+    return;
+  if (listed->fields.empty())
+    return r.fail("prices", "must give a price for at least one category, such as {stalls: 15.00, circle: 9.00}");
+  object_reader each{*listed, r.pointer_to("prices"), errors};
+  for (auto before = errors.size(); const auto& field : listed->fields)
+    if (errors.size() == before)
+      type.prices.push_back({field.name, prices.read(each, *listed, field.name)});
+}
+
+void read_series_link(object_reader& r, domain::series_link& series, std::vector<document_error>& errors) {
+  const auto* written = r.take("series", document::kind::object);
+  if (written == nullptr)
+    return;
+  object_reader fields{*written, "/series", errors};
+  read_id_and_name(fields, series.id, series.name);
+  fields.finish();
+}
+
+} // namespace
+
+void read_category_rules(object_reader& r, domain::category_definition& category) {
+  read_user_limit(r, category.limit_per_user);
+  category.eligible = read_words(r, "eligible");
+  read_flag(r, "waitingList", category.waiting_list);
+  const auto* types = r.take("ticketTypes");
+  category.lists_ticket_types = types != nullptr && types->is != document::kind::null;
+  category.ticket_types = read_words(r, "ticketTypes");
+}
+
+void read_area_rules(object_reader& r, domain::area_definition& area) {
+  read_user_limit(r, area.limit_per_user);
+  area.groups = read_words(r, "groups");
+  area.eligible = read_words(r, "eligible");
+  read_flag(r, "waitingList", area.waiting_list);
+  read_flag(r, "cancelled", area.cancelled);
+  read_text(r, "description", area.description);
+  std::ranges::replace(area.description, '\n', ' '); // YAML's block texts end with one
+  area.description = trimmed(area.description);
+  if (const auto* credits = r.take("credits"); credits != nullptr && credits->is == document::kind::real)
+    r.fail("credits", "must be a whole number: for half credits, double all `credits` and `creditsPerUser`");
+  else
+    r.read("credits", area.credits, 0, count_max);
+  for (const auto& item : items_of(r.take("slots"))) {
+    auto slots = domain::slots_from(scalar_text(item));
+    if (!slots)
+      return r.fail("slots", "have \"" + scalar_text(item) + "\", which " + slots.why().detail);
+    if (area.slots.size() <= domain::slots_per_area_max) // domain::check refuses more
+      area.slots.insert(area.slots.end(), slots->begin(), slots->end());
+  }
+}
+
+void read_sale_lists(object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
+                     std::vector<document_error>& errors, std::vector<domain::definition_error>& doubts) {
+  read_entries(r, "buyerGroups", d.buyer_groups, errors,
+               [&](object_reader& entry, const document&, domain::buyer_group_definition& group) {
+                 if (read_access_codes(entry, group.codes, from == file_of::node, doubts))
+                   group.codes = hidden_codes;
+                 read_text(entry, "claim", group.claim);
+                 group.values = read_words(entry, "values");
+               });
+  read_entries(r, "ticketTypes", d.ticket_types, errors,
+               [&](object_reader& entry, const document& written, domain::ticket_type_definition& type) {
+                 read_type_prices(entry, written, type, prices, errors);
+                 entry.read("quota", type.quota, 0, count_max);
+                 type.eligible = read_words(entry, "eligible");
+               });
+  read_entries(r, "groups", d.groups, errors,
+               [](object_reader& entry, const document&, domain::area_group_definition& group) {
+                 read_user_limit(entry, group.limit_per_user);
+               });
+  read_series_link(r, d.series, errors);
+  resolve_references(d);
+}
+
+} // namespace sluice::codec

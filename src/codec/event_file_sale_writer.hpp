@@ -1,0 +1,25 @@
+// Writes the ticket types, rules and special seats of a definition as JSON. Whatever is not set is left out, since older
+// programs reject fields that they do not know.
+#pragma once
+
+#include "codec/event_file.hpp"
+
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace sluice::codec {
+
+// Each writes fields of an object that is open.
+void write_texts(json_writer& w, std::string_view name, std::span<const std::string> texts);
+void write_category_rules(json_writer& w, const domain::category_definition& category);
+/// All but `slots`, which files and the public API write differently.
+void write_area_rules(json_writer& w, const domain::area_definition& area);
+void write_area_slots(json_writer& w, const domain::area_definition& area);
+void write_area_groups(json_writer& w, const domain::event_definition& d);
+void write_series_link(json_writer& w, const domain::event_definition& d);
+void write_seat_marks(json_writer& w, const domain::row_definition& row);
+/// `buyerGroups`, `ticketTypes`, `groups`, `offSale`, `focalPoint` and `series`.
+void write_sale_lists(json_writer& w, const domain::event_definition& d, access_codes codes);
+
+} // namespace sluice::codec

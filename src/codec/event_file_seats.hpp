@@ -1,0 +1,17 @@
+// Reads what an event file says about single seats: aisles, accessible seats, and seats that are kept off sale.
+#pragma once
+
+#include "codec/document.hpp"
+#include "domain/event_definition.hpp"
+
+#include <vector>
+
+namespace sluice::codec {
+
+/// Reads `aisleAfter`, `wheelchair` and `companion` of a row whose seats were read.
+void read_seat_marks(object_reader& r, domain::row_definition& row);
+
+/// Reads `offSale` and `focalPoint` of an event whose sections were read.
+void read_hall_settings(object_reader& r, domain::event_definition& d, std::vector<document_error>& errors);
+
+} // namespace sluice::codec

@@ -1,0 +1,186 @@
+#include "domain/definition/sale_checks.hpp"
+
+#include "core/near_word.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/json_pointer.hpp"
+
+#include <set>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::uint32_t rule_limit_max = 10'000;
+constexpr std::size_t claim_values_max = 1'000;
+
+/// The ids of one list of the event, to which other settings refer.
+class known_ids {
+public:
+  template <class Item>
+  known_ids(const std::vector<Item>& items, std::string list) : list_{std::move(list)} {
+    for (const auto& item : items)
+      ids_.insert(item.id);
+  }
+
+  void check(const std::string& pointer, const std::string& id, definition_checker& c) const {
+    if (ids_.contains(id) || c.errors.size() >= definition_checker::errors_max)
+      return;
+    auto meant = word_meant(id, ids_);
+    c.fail(pointer, "names '" + id + "', which is not in `" + list_ + "`" +
+                        (meant.empty() ? ": add it there" : "; did you mean " + std::string{meant} + "?"));
+  }
+
+  void check_all(const std::string& pointer, const std::vector<std::string>& ids, definition_checker& c) const {
+    std::unordered_set<std::string> seen;
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+      check(pointer_to(pointer, i), ids[i], c);
+      c.unique(pointer_to(pointer, i), seen, ids[i]);
+    }
+  }
+
+private:
+  std::string list_;
+  std::set<std::string_view> ids_;
+};
+
+class sale_checker {
+public:
+  sale_checker(const event_definition& d, definition_checker& c) : d_{d}, c_{c} {}
+
+  void run() {
+    check_list(d_.buyer_groups, "/buyerGroups", buyer_groups_max);
+    check_list(d_.ticket_types, "/ticketTypes", ticket_types_max);
+    check_list(d_.groups, "/groups", area_groups_max);
+    check_list(d_.off_sale, "/offSale", off_sale_groups_max);
+    check_buyer_groups();
+    for (std::size_t i = 0; i < d_.ticket_types.size(); ++i)
+      check_ticket_type(d_.ticket_types[i], pointer_to("/ticketTypes", i));
+    for (std::size_t i = 0; i < d_.groups.size(); ++i)
+      c_.range(pointer_to("/groups", i) + "/limitPerUser", d_.groups[i].limit_per_user, 0, rule_limit_max);
+    for (std::size_t i = 0; i < d_.categories.size(); ++i)
+      check_category(d_.categories[i], pointer_to("/categories", i));
+    for (std::size_t i = 0; i < d_.areas.size(); ++i)
+      check_area(d_.areas[i], pointer_to("/areas", i));
+    check_seats();
+    if (d_.series != series_link{}) {
+      c_.name("/series/id", d_.series.id);
+      c_.text("/series/name", d_.series.name, 200);
+    }
+  }
+
+private:
+  template <class Item>
+  void check_list(const std::vector<Item>& items, const std::string& pointer, std::size_t most) {
+    if (items.size() > most)
+      c_.fail(pointer, "must have at most " + std::to_string(most) + " entries");
+    std::unordered_set<std::string> seen;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      auto here = pointer_to(pointer, i);
+      c_.name(here + "/id", items[i].id);
+      c_.unique(here + "/id", seen, items[i].id);
+      c_.text(here + "/name", items[i].name, 200);
+    }
+  }
+
+  void check_buyer_groups() {
+    std::size_t codes = 0;
+    for (std::size_t i = 0; i < d_.buyer_groups.size(); ++i) {
+      const auto& group = d_.buyer_groups[i];
+      auto here = pointer_to("/buyerGroups", i);
+      codes += group.codes.size();
+      for (const auto& code : group.codes)
+        c_.text(here + "/codes", code, 64, false);
+      c_.text(here + "/claim", group.claim, 200);
+      for (const auto& value : group.values)
+        c_.text(here + "/values", value, 200, false);
+      if (group.claim.empty() && !group.values.empty())
+        c_.fail(here + "/values", "need a `claim`: the name of the token's claim that must have one of them");
+      else if (!group.claim.empty() && (group.values.empty() || group.values.size() > claim_values_max))
+        c_.fail(here + "/values", "must list 1 to 1000 values, one of which the claim must have");
+      else if (!group.claim.empty() && d_.identity != identity_mode::signed_)
+        c_.fail(here + "/claim", "needs `identity: signed`, since claims come from the signed token; or use `codes`");
+    }
+    if (codes > codes_max)
+      c_.fail("/buyerGroups", "have more than " + std::to_string(codes_max) + " access codes");
+  }
+
+  void check_ticket_type(const ticket_type_definition& type, const std::string& here) {
+    if (type.price && !type.prices.empty())
+      c_.fail(here + "/prices", "cannot be combined with `price`: give one price, or one for each category");
+    c_.price(here + "/price", type.price.value_or(0));
+    std::unordered_set<std::string> seen;
+    for (const auto& entry : type.prices) {
+      auto at = here + "/prices/" + entry.category;
+      categories_.check(at, entry.category, c_);
+      c_.unique(at, seen, entry.category);
+      c_.price(at, entry.price);
+    }
+    c_.range(here + "/quota", type.quota.value_or(0), 0, 10'000'000);
+    buyer_groups_.check_all(here + "/eligible", type.eligible, c_);
+  }
+
+  void check_category(const category_definition& category, const std::string& here) {
+    c_.range(here + "/limitPerUser", category.limit_per_user, 0, rule_limit_max);
+    buyer_groups_.check_all(here + "/eligible", category.eligible, c_);
+    ticket_types_.check_all(here + "/ticketTypes", category.ticket_types, c_);
+    for (const auto& id : category.ticket_types)
+      if (const auto* type = find_by_id(d_.ticket_types, id); type != nullptr && !price_of(*type, category))
+        c_.fail(here + "/ticketTypes", "names '" + id + "', whose `prices` lack this category: add a price there");
+  }
+
+  void check_area(const area_definition& area, const std::string& here) {
+    c_.range(here + "/limitPerUser", area.limit_per_user, 0, rule_limit_max);
+    c_.range(here + "/credits", area.credits, 0, 10'000);
+    c_.text(here + "/description", area.description, 2'000);
+    buyer_groups_.check_all(here + "/eligible", area.eligible, c_);
+    groups_.check_all(here + "/groups", area.groups, c_);
+    if (area.groups.size() > groups_per_area_max)
+      c_.fail(here + "/groups", "must have at most " + std::to_string(groups_per_area_max) + " entries");
+    if (area.slots.size() > slots_per_area_max)
+      c_.fail(here + "/slots", "must have at most " + std::to_string(slots_per_area_max) + " time slots");
+    for (const auto& slot : area.slots)
+      if (slot.minutes == 0 || slot.minutes > time_slot::day_minutes ||
+          (!slot.dated && slot.start >= time_slot::week_minutes))
+        c_.fail(here + "/slots", "must each last between a minute and a day");
+  }
+
+  void check_seats() {
+    for (const auto& section : d_.sections)
+      for (const auto& block : section.blocks)
+        for (const auto& row : block.rows)
+          for (const auto& seat : row.seats)
+            if (seat.off_sale > d_.off_sale.size())
+              c_.fail("/offSale", "lacks the group of seat '" + seat.id + "'");
+  }
+
+  const event_definition& d_;
+  definition_checker& c_;
+  known_ids buyer_groups_{d_.buyer_groups, "buyerGroups"};
+  known_ids ticket_types_{d_.ticket_types, "ticketTypes"};
+  known_ids groups_{d_.groups, "groups"};
+  known_ids categories_{d_.categories, "categories"};
+};
+
+} // namespace
+
+void check_sale_settings(const event_definition& definition, definition_checker& checker) {
+  sale_checker{definition, checker}.run();
+}
+
+void keep_buyer_group_order(const event_definition& before, event_definition& after) {
+  auto position = [&before](const buyer_group_definition& group) {
+    return std::ranges::find(before.buyer_groups, group.id, &buyer_group_definition::id) - before.buyer_groups.begin();
+  };
+  std::stable_sort(after.buyer_groups.begin(), after.buyer_groups.end(),
+                   [&](const auto& a, const auto& b) { return position(a) < position(b); });
+}
+
+std::string buyer_group_conflict(const event_definition& before, const event_definition& after) {
+  for (std::size_t i = 0; i < before.buyer_groups.size(); ++i)
+    if (i >= after.buyer_groups.size() || after.buyer_groups[i].id != before.buyer_groups[i].id)
+      return "/buyerGroups must keep \"" + before.buyer_groups[i].id +
+             "\" once people have joined: remove its codes and claim instead, so that it gets no new members";
+  return {};
+}
+
+} // namespace sluice::domain

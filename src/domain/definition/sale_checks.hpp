@@ -1,0 +1,39 @@
+// Validates the settings of sale_settings.hpp, and compares two versions of them.
+#pragma once
+
+#include "domain/definition/definition_checker.hpp"
+#include "domain/event_definition.hpp"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+/// The part of `check` that is about these settings.
+void check_sale_settings(const event_definition& definition, definition_checker& checker);
+
+/// The part of `doubts_about` that is about these settings.
+void add_doubts_about_sale_settings(const event_definition& definition, std::vector<definition_error>& doubts);
+
+/// The part of `difference` that is about these settings: adds each one that is set, by pointer.
+void flatten_sale_settings(const event_definition& definition, std::map<std::string, std::string>& flat);
+
+/// Puts the buyer groups that `before` has too into its order, and new ones behind them, so that each keeps its bit.
+void keep_buyer_group_order(const event_definition& before, event_definition& after);
+
+/// Why `after` would give the groups of buyers who have joined another meaning. Empty if it would not.
+std::string buyer_group_conflict(const event_definition& before, const event_definition& after);
+
+/// Places that are held or sold.
+struct taken_places {
+  std::uint64_t total = 0;
+  std::map<std::string, std::uint64_t> by_area;
+};
+
+/// Warnings about rules that become stricter while buyers have places that may break them.
+std::vector<definition_error> doubts_about_rule_change(const event_definition& before, const event_definition& after,
+                                                       const taken_places& taken);
+
+} // namespace sluice::domain

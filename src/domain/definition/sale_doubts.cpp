@@ -1,0 +1,187 @@
+// Warnings about the settings of sale_settings.hpp: what is valid but probably not meant.
+#include "domain/definition/lookups.hpp"
+#include "domain/definition/sale_checks.hpp"
+#include "domain/json_pointer.hpp"
+#include "domain/money.hpp"
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::size_t sale_doubts_max = 50;
+
+void add_doubt(std::vector<definition_error>& doubts, std::string pointer, std::string detail) {
+  if (doubts.size() < sale_doubts_max)
+    doubts.push_back({std::move(pointer), std::move(detail)});
+}
+
+void doubt_sale_end(const event_definition& d, std::vector<definition_error>& doubts) {
+  // Other events, such as a shop's sale or an exhibition, often sell after their start.
+  bool is_performance = !d.series.id.empty() || d.tickets;
+  if (is_performance && d.sells() && (!d.sale_closes_at || *d.sale_closes_at > d.starts_at))
+    add_doubt(
+        doubts, "/sale/closesAt",
+        std::string{d.sale_closes_at ? "is after startsAt" : "is not set"} +
+            ", so the sale goes on after the start: write `closesAt: startsAt`, or a duration before it such as 30m");
+}
+
+void doubt_ticket_types(const event_definition& d, std::vector<definition_error>& doubts) {
+  auto doubt_price = [&](std::string pointer, std::int64_t price) {
+    if (auto units = units_of(d.currency); price > 0 && price < units)
+      add_doubt(doubts, std::move(pointer),
+                "is " + amount_text(price, d.currency) + " " + d.currency + "; if " + std::to_string(price) + " " +
+                    d.currency + " is meant, write " + amount_text(price * units, d.currency));
+  };
+  for (std::size_t i = 0; i < d.ticket_types.size(); ++i) {
+    const auto& type = d.ticket_types[i];
+    auto here = pointer_to("/ticketTypes", i);
+    doubt_price(here + "/price", type.price.value_or(0));
+    for (const auto& entry : type.prices)
+      doubt_price(here + "/prices/" + entry.category, entry.price);
+    if (std::ranges::none_of(d.categories, [&](const auto& c) { return price_of(type, c).has_value(); }))
+      add_doubt(doubts, here, "is sold in no category: add it to a category's `ticketTypes`");
+  }
+  for (std::size_t i = 0; i < d.categories.size(); ++i) {
+    const auto& category = d.categories[i];
+    auto is_sold = [&](const auto& type) { return price_of(type, category).has_value(); };
+    auto has_its_price = [&](const auto& type) { return price_of(type, category) == category.price; };
+    if (std::ranges::any_of(d.ticket_types, is_sold) && std::ranges::none_of(d.ticket_types, has_its_price))
+      add_doubt(doubts, pointer_to("/categories", i) + "/price",
+                "is not the price of any ticket type, so nobody pays it: add a first type without a price, such as "
+                "{id: adult, name: Adult}");
+  }
+}
+
+void doubt_rules(const event_definition& d, std::vector<definition_error>& doubts) {
+  for (std::size_t i = 0; i < d.buyer_groups.size(); ++i)
+    if (const auto& group = d.buyer_groups[i]; group.codes.empty() && group.claim.empty())
+      add_doubt(doubts, pointer_to("/buyerGroups", i),
+                "('" + group.id + "') gets no members: give it `codes`, or a `claim` with `values`");
+  for (std::size_t i = 0; i < d.groups.size(); ++i)
+    if (std::ranges::none_of(d.areas, [&](const auto& a) { return std::ranges::count(a.groups, d.groups[i].id) > 0; }))
+      add_doubt(doubts, pointer_to("/groups", i), "has no areas: add `groups: [" + d.groups[i].id + "]` to them");
+  if (d.credits_per_user == 0)
+    return;
+  if (std::ranges::all_of(d.areas, [](const auto& area) { return area.credits == 0; }))
+    add_doubt(doubts, "/creditsPerUser", "does nothing, since no area has `credits`");
+  for (std::size_t i = 0; i < d.areas.size(); ++i)
+    if (d.areas[i].credits > d.credits_per_user)
+      add_doubt(doubts, pointer_to("/areas", i) + "/credits", "is above creditsPerUser, so nobody can take this area");
+}
+
+/// 0 means no limit.
+bool is_lowered(std::uint32_t before, std::uint32_t after) {
+  return after != 0 && (before == 0 || after < before);
+}
+
+bool is_narrowed(const std::vector<std::string>& before, const std::vector<std::string>& after) {
+  auto is_dropped = [&](const std::string& id) { return std::ranges::count(after, id) == 0; };
+  return !after.empty() && (before.empty() || std::ranges::any_of(before, is_dropped));
+}
+
+class rule_change {
+public:
+  rule_change(const event_definition& before, const event_definition& after, const taken_places& taken)
+      : before_{before}, after_{after}, taken_{taken} {}
+
+  std::vector<definition_error> run() {
+    if (is_lowered(before_.credits_per_user, after_.credits_per_user))
+      stricter("/creditsPerUser");
+    for (std::size_t i = 0; i < after_.categories.size(); ++i)
+      if (const auto* was = find_by_id(before_.categories, after_.categories[i].id))
+        compare_rules(*was, after_.categories[i], pointer_to("/categories", i));
+    for (std::size_t i = 0; i < after_.ticket_types.size(); ++i)
+      compare_type(after_.ticket_types[i], pointer_to("/ticketTypes", i));
+    for (std::size_t i = 0; i < after_.areas.size(); ++i)
+      compare_area(after_.areas[i], pointer_to("/areas", i));
+    for (std::size_t i = 0; i < after_.groups.size(); ++i)
+      compare_group(after_.groups[i], pointer_to("/groups", i));
+    return std::move(doubts_);
+  }
+
+private:
+  struct taken_area {
+    const area_definition* was;
+    const area_definition* is;
+  };
+
+  void stricter(std::string pointer) {
+    add_doubt(doubts_, std::move(pointer),
+              "is stricter than before, but applies only to new holds: buyers keep what they have");
+  }
+
+  void compare_rules(const auto& was, const auto& is, const std::string& here) {
+    if (is_lowered(was.limit_per_user, is.limit_per_user))
+      stricter(here + "/limitPerUser");
+    if (is_narrowed(was.eligible, is.eligible))
+      stricter(here + "/eligible");
+  }
+
+  void compare_type(const ticket_type_definition& type, const std::string& here) {
+    const auto* was = find_by_id(before_.ticket_types, type.id);
+    if (was == nullptr)
+      return;
+    if (type.quota && (!was->quota || *type.quota < *was->quota))
+      stricter(here + "/quota");
+    if (is_narrowed(was->eligible, type.eligible))
+      stricter(here + "/eligible");
+  }
+
+  void compare_area(const area_definition& area, const std::string& here) {
+    const auto* was = find_by_id(before_.areas, area.id);
+    auto count = taken_.by_area.find(area.id);
+    if (was == nullptr || count == taken_.by_area.end() || count->second == 0)
+      return;
+    if (area.cancelled && !was->cancelled)
+      add_doubt(doubts_, here + "/cancelled",
+                "takes " + std::to_string(count->second) + " held or booked places in '" + area.id +
+                    "' from their buyers and refunds them, which cannot be undone");
+    if (area.cancelled)
+      return;
+    compare_rules(*was, area, here);
+    if (area.credits > was->credits && after_.credits_per_user != 0)
+      stricter(here + "/credits");
+    for (const auto& other : taken_areas_)
+      if (const auto* slot = first_clash(area.slots, other.is->slots);
+          slot != nullptr && first_clash(was->slots, other.was->slots) == nullptr)
+        add_doubt(doubts_, here + "/slots",
+                  "make '" + area.id + "' clash with '" + other.is->id + "' on " + text_of(*slot) +
+                      ": buyers who have both keep both, so tell them");
+    taken_areas_.push_back({was, &area});
+  }
+
+  void compare_group(const area_group_definition& group, const std::string& here) {
+    const auto* was = find_by_id(before_.groups, group.id);
+    bool is_lower = is_lowered(was != nullptr ? was->limit_per_user : 0, group.limit_per_user);
+    auto is_affected = [&](const taken_area& area) {
+      return std::ranges::count(area.is->groups, group.id) > 0 &&
+             (is_lower || std::ranges::count(area.was->groups, group.id) == 0);
+    };
+    if (group.limit_per_user != 0 && std::ranges::any_of(taken_areas_, is_affected))
+      stricter(here + "/limitPerUser");
+  }
+
+  const event_definition& before_;
+  const event_definition& after_;
+  const taken_places& taken_;
+  std::vector<taken_area> taken_areas_;
+  std::vector<definition_error> doubts_;
+};
+
+} // namespace
+
+void add_doubts_about_sale_settings(const event_definition& definition, std::vector<definition_error>& doubts) {
+  doubt_sale_end(definition, doubts);
+  if (definition.contact != contact_policy::off && definition.notices == notice_languages::off)
+    add_doubt(doubts, "/contact",
+              "asks for an e-mail address, but no mail is sent with `notices: off`: set a language");
+  doubt_ticket_types(definition, doubts);
+  doubt_rules(definition, doubts);
+}
+
+std::vector<definition_error> doubts_about_rule_change(const event_definition& before, const event_definition& after,
+                                                       const taken_places& taken) {
+  return taken.total == 0 ? std::vector<definition_error>{} : rule_change{before, after, taken}.run();
+}
+
+} // namespace sluice::domain

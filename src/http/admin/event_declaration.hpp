@@ -1,0 +1,45 @@
+// The steps from an event file to a defined event, shared by the routes for one event and for a series.
+#pragma once
+
+#include "codec/document.hpp"
+#include "domain/event_definition.hpp"
+#include "domain/replies.hpp"
+#include "http/routes.hpp"
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace sluice::http::routes {
+
+/// An uploaded event file, with warnings about probable mistakes.
+struct declared_event {
+  domain::event_definition definition;
+  std::vector<domain::definition_error> doubts;
+};
+
+/// Whether the request has `force=true`.
+bool is_forced(const call_ptr& c);
+
+/// What is wrong with a valid file, given this node's clock and the events that exist.
+std::vector<codec::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition);
+
+/// Adapts the definition to the cluster and to the event that it replaces, and adds this node's warnings. False: the call
+/// was answered.
+bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared);
+
+/// Writes the fields of a dry run. Returns why the event would refuse the file, if it would.
+std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared);
+
+/// Creates or changes the event. `then` gets a refusal, or an `event_reply` once the other nodes know the new revision.
+void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const declared_event>& declared,
+                     const std::function<void(const domain::reply&)>& then);
+
+/// Writes the fields of the answer to a change. `declared` is null after a change of the admission settings.
+void write_defined(codec::json_writer& w, const std::string& id, const domain::event_reply& reply,
+                   const declared_event* declared);
+
+/// Calls `then` on the bridge's thread once the other nodes know this revision of the event.
+void when_spread(bridge& b, const std::string& id, const domain::event_reply& reply, const std::function<void()>& then);
+
+} // namespace sluice::http::routes

@@ -1,0 +1,78 @@
+#include "views/sale_settings_view.hpp"
+
+#include "codec/event_file_sale_writer.hpp"
+#include "domain/definition/lookups.hpp"
+
+namespace sluice::http {
+
+namespace {
+
+void write_public_buyer_groups(codec::json_writer& w, const domain::event_definition& d) {
+  if (d.buyer_groups.empty())
+    return;
+  w.key("buyerGroups").begin_array();
+  for (const auto& group : d.buyer_groups) {
+    w.begin_object().field("id", group.id).field("name", group.name);
+    if (!group.codes.empty())
+      w.field("byCode", true);
+    w.end_object();
+  }
+  w.end_array();
+}
+
+void write_public_ticket_types(codec::json_writer& w, const domain::event_definition& d) {
+  if (d.ticket_types.empty())
+    return;
+  w.key("ticketTypes").begin_array();
+  for (const auto& type : d.ticket_types) {
+    w.begin_object().field("id", type.id).field("name", type.name).key("prices").begin_object();
+    for (const auto& category : d.categories)
+      if (auto price = domain::price_of(type, category))
+        w.field(category.id, *price);
+    w.end_object();
+    if (type.quota)
+      w.field("quota", *type.quota);
+    codec::write_texts(w, "eligible", type.eligible);
+    w.end_object();
+  }
+  w.end_array();
+}
+
+} // namespace
+
+void write_sale_settings(codec::json_writer& w, const domain::event_definition& d) {
+  if (d.tickets)
+    w.field("tickets", true);
+  if (d.contact != domain::contact_policy::off)
+    w.field("contact", domain::contact_words[static_cast<std::size_t>(d.contact)]);
+  if (d.credits_per_user != 0)
+    w.field("creditsPerUser", d.credits_per_user);
+  if (domain::has_waiting_lists(d))
+    w.field("offerSeconds", d.offer_seconds);
+  write_public_buyer_groups(w, d);
+  write_public_ticket_types(w, d);
+  codec::write_area_groups(w, d);
+}
+
+void write_area_settings(codec::json_writer& w, const domain::area_definition& area) {
+  codec::write_area_rules(w, area);
+  if (area.slots.empty())
+    return;
+  w.key("slots").begin_array();
+  for (const auto& slot : area.slots) {
+    auto from = slot.start % domain::time_slot::day_minutes;
+    w.begin_object().field("text", text_of(slot)).field("weekday", slot.weekday());
+    w.field("from", from).field("until", from + slot.minutes);
+    if (slot.dated)
+      w.field("date", day_text(slot));
+    w.end_object();
+  }
+  w.end_array();
+}
+
+bool takes_access_codes(const domain::event_definition& d) {
+  return !d.lanes.empty() ||
+         std::ranges::any_of(d.buyer_groups, [](const auto& group) { return !group.codes.empty(); });
+}
+
+} // namespace sluice::http

@@ -1,0 +1,110 @@
+// Series and the settings of a sale through the admin API, and what buyers see of them.
+#include "support/test_node.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace series_routes_test {
+
+using namespace sluice::test;
+using namespace std::chrono_literals;
+using Catch::Contains;
+
+namespace {
+
+struct theatre {
+  static std::string file(const std::string& dates, int seats = 4) {
+    return R"({"id":"hamlet","name":"Hamlet","timeZone":"Europe/Berlin","sale":{"closesAt":"startsAt"},
+      "admission":{"usersPerMinute":600000},"categories":[{"id":"seat","price":5000}],"dates":[)" +
+           dates + R"(],"sections":[{"id":"s","blocks":[{"id":"A","category":"seat","rows":1,"seatsPerRow":)" +
+           std::to_string(seats) + "}]}]}";
+  }
+
+  http_response put(const std::string& body) {
+    return node.send("PUT", "/admin/v1/series/hamlet", body, test_node::admin_key);
+  }
+
+  const std::string two_dates = R"("2031-05-01T20:00","2031-05-02T20:00")";
+  test_node node;
+};
+
+} // namespace
+
+TEST_CASE_METHOD(theatre, "series: applying is idempotent, and a dropped date is reported and kept", "[http][series]") {
+  node.put_event("other");
+  auto plan = node.admin("POST", "/series/hamlet/plan", file(two_dates));
+  CHECK(plan.number("/usersPerMinute") == 1'200'000);
+  CHECK(plan.text("/dates/1/id") == "hamlet-2031-05-02");
+  CHECK_FALSE(node.get("/api/v1/events?series=hamlet").has("/events/0"));
+  CHECK(put(file(two_dates)).number("/dates/1/revision") == 1);
+  CHECK_THAT(put(file(two_dates)).body, !Contains(R"("changed":true)"));
+  node.pass(200ms);
+  CHECK(put(file(R"("2031-05-02T20:00")")).text("/dropped/0") == "hamlet-2031-05-01");
+  auto listed = node.get("/api/v1/events?series=hamlet");
+  CHECK(listed.text("/events/1/series/name") == "Hamlet");
+  CHECK_FALSE(listed.has("/events/2"));
+}
+
+TEST_CASE_METHOD(theatre, "series: if one date would be refused, none changes", "[http][series]") {
+  put(file(two_dates));
+  customer ann{node, "hamlet-2031-05-02", "ann"};
+  ann.enter();
+  ann.hold({"A-1-4"});
+  node.pass(200ms);
+  auto refused = put(file(two_dates, 3));
+  CHECK(refused.status == 409);
+  CHECK_THAT(refused.text("/detail"), Contains("hamlet-2031-05-02") && Contains("no date was changed"));
+  CHECK(node.get("/api/v1/events/hamlet-2031-05-01").number("/capacity") == 4);
+}
+
+TEST_CASE_METHOD(theatre, "series: a matinee that would rename the evening does not sell its seats twice",
+                 "[http][series]") {
+  put(file(two_dates));
+  node.pass(200ms);
+  auto refused = put(file(two_dates + R"(,"2031-05-02T15:00")"));
+  CHECK(refused.problem() == "422 DEFINITION_INVALID");
+  CHECK(refused.text("/errors/0/pointer") == "/dates/1");
+  CHECK_THAT(refused.text("/errors/0/detail"), Contains("add `id: hamlet-2031-05-02`"));
+  auto applied = put(file(R"({"startsAt":"2031-05-02T20:00","id":"hamlet-2031-05-02"},"2031-05-02T15:00")"));
+  CHECK(applied.text("/dates/1/id") == "hamlet-2031-05-02-1500");
+}
+
+TEST_CASE("sale settings: buyers see prices and rules, but no codes", "[http][series]") {
+  test_node node;
+  node.put_event("show", {}, R"("buyerGroups":[{"id":"club","codes":["SECRET"]}],"creditsPerUser":6,
+    "ticketTypes":[{"id":"adult"},{"id":"member","price":900,"eligible":["club"]}],
+    "areas":[{"id":"lab","category":"seat","capacity":0,"credits":3,"slots":["2031-05-04 23:00-01:00"]}])");
+  auto event = node.get("/api/v1/events/show");
+  CHECK_THAT(event.body, !Contains("SECRET") && Contains(R"("accessCodes":true)"));
+  CHECK(event.number("/ticketTypes/0/prices/seat") == event.number("/categories/0/price"));
+  CHECK(event.number("/ticketTypes/1/prices/seat") == 900);
+  CHECK(event.number("/areas/0/slots/0/weekday") == 6);
+  CHECK(event.number("/areas/0/slots/0/until") == 25 * 60);
+  CHECK(node.get("/api/v1/events/show/availability").number("/areas/0/capacity") == 0);
+
+  auto viewer = node.admin("POST", "/keys", R"({"name":"eye","role":"viewer"})").text("/key");
+  node.pass(200ms);
+  auto hidden = node.get("/admin/v1/events/show", viewer);
+  CHECK_THAT(hidden.body, Contains("codesHidden") && !Contains("SECRET"));
+  auto guess = node.admin("GET", "/events/show").body;
+  guess.replace(guess.find("SECRET"), 6, "GUESS");
+  CHECK(node.admin("POST", "/events/show/plan", guess).text("/changes/0/pointer") == "/buyerGroups/club/codes");
+  auto viewers_plan = node.post("/admin/v1/events/show/plan", guess, viewer);
+  CHECK(viewers_plan.status == 200);
+  CHECK_FALSE(viewers_plan.has("/changes/0"));
+}
+
+TEST_CASE("sale settings: buyer groups keep their order, and stay once people have joined", "[http][series]") {
+  test_node node;
+  node.put_event("show", {}, R"("buyerGroups":[{"id":"a","codes":["A"]},{"id":"b","codes":["B"]}])");
+  customer{node, "show", "ann"}.enter();
+  node.put_event("show", {}, R"("buyerGroups":[{"id":"c","codes":["C"]},{"id":"b"},{"id":"a"}])");
+  node.pass(200ms);
+  auto file = node.admin("GET", "/events/show");
+  CHECK(file.text("/buyerGroups/0/id") + file.text("/buyerGroups/1/id") + file.text("/buyerGroups/2/id") == "abc");
+  auto renamed = file.body;
+  renamed.replace(renamed.find(R"("id":"b")"), 8, R"("id":"x")");
+  CHECK_THAT(node.admin("POST", "/events/show/plan", renamed).text("/refusal/detail"), Contains("must keep \"b\""));
+  CHECK(node.send("PUT", "/admin/v1/events/show", renamed, test_node::admin_key).problem() == "409 EVENT_IN_SALE");
+}
+
+} // namespace series_routes_test

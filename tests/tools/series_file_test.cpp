@@ -1,0 +1,112 @@
+// Series files, and files that include others.
+#include "codec/times.hpp"
+#include "tools/event_files.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace series_file_test {
+
+using namespace sluice;
+using Catch::Contains;
+using Catch::StartsWith;
+
+namespace {
+
+const std::string hall = R"(id: hall
+name: Hall
+startsAt: 2029-01-01T19:00
+currency: EUR
+categories:
+  - {id: Front-row, name: Front row, price: 3000}
+  - {id: back, price: 2000}
+sections:
+  - id: s
+    blocks:
+      - {id: A, category: Front-row, rows: [{id: R, seats: 4}]}
+      - {id: B, category: back, rows: 2, seatsPerRow: 4}
+)";
+
+const std::string hamlet = R"(id: hamlet
+name: Hamlet
+include: hall.yaml
+timeZone: Europe/Berlin
+sale: {opensAt: 2030-01-10T10:00, closesAt: 30m}
+offSale: [{id: house, seats: [{category: Front row}]}]
+dates:
+  - 2030-03-30T20:00
+  - {startsAt: 2030-03-31T15:00, name: Matinee, categories: [{name: Front row, price: 25.00}], offSale: []}
+  - {startsAt: 2030-03-31T20:00, sale: {closesAt: null}}
+  - {startsAt: 2030-04-01T00:30, id: late}
+)";
+
+struct series_files : test::event_files {
+  series_files() { write("hall.yaml", hall); }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(series_files, "series: each date is an event, in local time across a change of the clocks",
+                 "[tools][series]") {
+  REQUIRE(mistakes(hamlet).empty());
+  std::string dates;
+  for (const auto& file : read(hamlet)) {
+    const auto& d = file.definition;
+    CHECK(d.series == domain::series_link{"hamlet", "Hamlet"});
+    CHECK(codec::to_text(*d.sale_opens_at) == "2030-01-10T09:00:00.000Z");
+    CHECK(definition(file.json()) == d);
+    dates += d.id + " " + d.name + " " + codec::to_text(d.starts_at).substr(5, 11) + " " +
+             (d.sale_closes_at ? codec::to_text(*d.sale_closes_at).substr(11, 5) : "never") + " " +
+             std::to_string(d.categories[0].price) + "/" + std::to_string(d.categories[1].price) + " " +
+             std::to_string(d.sections[0].blocks[0].rows[0].seats[0].off_sale) + "\n";
+  }
+  CHECK(dates == "hamlet-2030-03-30 Hamlet 03-30T19:00 18:30 3000/2000 1\n"
+                 "hamlet-2030-03-31-1500 Matinee 03-31T13:00 12:30 2500/2000 0\n"
+                 "hamlet-2030-03-31-2000 Hamlet 03-31T18:00 never 3000/2000 1\n"
+                 "late Hamlet 03-31T22:30 22:00 3000/2000 1\n");
+}
+
+TEST_CASE_METHOD(series_files, "series: warnings are about single dates", "[tools][series]") {
+  auto dates = read(with(hamlet, "03-31T15:00", "03-31T02:30"));
+  CHECK_THAT(lines(dates[1].doubts), Contains("the clocks skip"));
+  CHECK_THAT(lines(domain::doubts_about(dates[0].definition, wall_time{})), !Contains("after the start"));
+  CHECK_THAT(lines(domain::doubts_about(dates[2].definition, wall_time{})),
+             Contains("the sale goes on after the start"));
+}
+
+TEST_CASE_METHOD(series_files, "series: a mistake is reported once, where it is written", "[tools][series]") {
+  const std::tuple<const char*, const char*, const char*, const char*> cases[] = {
+      {"closesAt: 30m", "closes: 30m", "e.yaml:5 /sale/closes", "did you mean closesAt?"},
+      {"price: 25.00", "price: cheap", "e.yaml:9 /categories/0/price", "(in hamlet-2030-03-31-1500)"},
+      {"2030-03-30T20:00", "2030-03-30", "e.yaml:8 /dates/0", "must be a time"},
+      {"03-31T15:00", "03-31T20:00", "e.yaml:10 /dates/2", "the same id"},
+      {"id: late", "id: hamlet", "e.yaml:11 /dates/3/id", "the id of the series"},
+      {"2030-03-30T20:00", "2029-03-30T20:00", "e.yaml:5 /sale/closesAt", "(in hamlet-2029-03-30)"},
+      {"dates:", "startsAt: 2030-01-01T20:00\ndates:", "e.yaml:7 /startsAt", "cannot be combined"},
+      {"hall.yaml", "hal.yaml", "e.yaml:3 /include", "cannot read"},
+      {"hall.yaml", "seats.csv", "e.yaml:3 /include", "import-seats"},
+      {"hall.yaml", "e.yaml", "e.yaml:3 /include", "move these"},
+      {"dates:", "currency: KRW\ndates:", "e.yaml:7 /currency", "--currency"},
+  };
+  for (const auto& [from, to, where, fix] : cases) {
+    auto told = mistakes(with(hamlet, from, to));
+    CHECK_THAT(told, StartsWith(where) && Contains(fix));
+    CHECK(std::ranges::count(told, '\n') == 1);
+  }
+  write("hall.yaml", with(hall, "category: back", "category: bakc"));
+  CHECK(mistakes(hamlet) ==
+        "hall.yaml:12 /sections/0/blocks/1/category names no category of this event; did you mean back?\n");
+}
+
+TEST_CASE_METHOD(series_files, "include: a file completes an import, and keeps its own identity", "[tools][series]") {
+  write("hall.yaml", with(hall, ", price: 2000", ""));
+  std::string show = "include: [hall.yaml]\nid: show\nname: Show\ncategories: [{id: back, price: 900}]\n"
+                     "sections: [{id: s, blocks: [{id: A, rows: [{id: R, wheelchair: [1]}]}]}]\n";
+  CHECK_THAT(mistakes(show), Contains("/startsAt is required"));
+  auto d = definition(show + "startsAt: 2030-04-12T20:00\n");
+  CHECK(d.capacity() == 12);
+  CHECK(d.categories[1].price == 900);
+  CHECK(d.sections[0].blocks[0].rows[0].seats[0].kind == domain::seat_kind::wheelchair);
+  CHECK(d.series.id.empty());
+}
+
+} // namespace series_file_test

@@ -1,0 +1,111 @@
+#include "event_includes.hpp"
+
+#include "codec/event_file_merge.hpp"
+#include "core/ascii.hpp"
+#include "domain/money.hpp"
+#include "event_text.hpp"
+#include "logo.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace sluice::ctl {
+
+namespace {
+
+constexpr std::size_t includes_max = 16;
+
+void shift_lines(codec::document& d, int offset) {
+  d.line += offset;
+  for (auto& item : d.items)
+    shift_lines(item, offset);
+  for (auto& field : d.fields)
+    shift_lines(field.value, offset);
+}
+
+/// Prices are in minor units, so another currency would silently change all of them.
+void merge_in_one_currency(codec::document& base, const codec::document& overrides,
+                           std::vector<codec::document_error>& errors) {
+  const auto* categories = base.find("categories");
+  const auto* currency = overrides.find("currency");
+  auto has_price = [](const codec::document& category) {
+    const auto* price = category.find("price");
+    return price != nullptr && (price->integer != 0 || !price->text.empty());
+  };
+  if (std::string before{base.text_of("currency")};
+      categories != nullptr && currency != nullptr && !before.empty() &&
+      domain::currency_meant(before) != domain::currency_meant(currency->text) &&
+      std::ranges::any_of(categories->items, has_price))
+    errors.push_back(
+        {errc::definition_invalid, "/currency",
+         "differs from " + before + ", in which an included file has prices: import it again with --currency",
+         currency->line});
+  codec::merge_event_file(base, overrides);
+}
+
+/// Why the file of this name cannot be included. Empty if nothing speaks against it.
+std::string objection_to_include(const std::string& name) {
+  auto extension = ascii_lower_case(std::filesystem::path{name}.extension().string());
+  if (name.empty() || name == "-")
+    return "must be the name of an event file beside this one, or a list of them";
+  if (extension == ".csv" || extension == ".tsv" || extension == ".xlsx")
+    return "names a table: convert it with `sluicectl event import-areas` or `import-seats`, and include the result";
+  return {};
+}
+
+} // namespace
+
+std::vector<included_file> resolve_includes(codec::document& event, const std::string& path, int lines,
+                                            std::vector<codec::document_error>& errors) {
+  std::vector<included_file> included;
+  const auto* written = event.find("include");
+  if (written == nullptr)
+    return included;
+  auto names = written->is == codec::document::kind::array ? written->items : std::vector{*written};
+  codec::document merged;
+  merged.is = codec::document::kind::object;
+  merged.line = event.line;
+  for (const auto& name : names) {
+    auto fail = [&](std::string why) {
+      errors.push_back({errc::definition_invalid, "/include", std::move(why), name.line});
+    };
+    if (auto why = included.size() < includes_max ? objection_to_include(name.text) : "must name at most 16 files";
+        !why.empty()) {
+      fail(std::move(why));
+      break;
+    }
+    auto file = (std::filesystem::path{path == "-" ? "" : path}.parent_path() / name.text).string();
+    std::string text;
+    try {
+      text = read_text(file);
+    } catch (const failure& why) {
+      fail(why.message());
+      continue;
+    }
+    auto part = parse_text(file, text);
+    if (part.is != codec::document::kind::object || part.find("zones") != nullptr || part.find("layout") != nullptr)
+      fail("names " + file + ", which is no event file; convert a seating plan with `sluicectl event import-plan`");
+    else if (part.find("include") != nullptr || part.find("dates") != nullptr)
+      fail("names " + file + ", which has `include` or `dates` itself: move these to this file");
+    shift_lines(part, lines);
+    included.push_back({file, lines});
+    lines += static_cast<int>(std::ranges::count(text, '\n')) + 1;
+    take_in_logo(part, file, errors);
+    for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
+      codec::remove_field(part, own);
+    merge_in_one_currency(merged, part, errors);
+  }
+  codec::remove_field(event, "include");
+  merge_in_one_currency(merged, event, errors);
+  event = std::move(merged);
+  return included;
+}
+
+std::pair<std::string, int> source_of(int line, const std::string& path, const std::vector<included_file>& included) {
+  auto file = std::find_if(included.rbegin(), included.rend(), [line](const auto& f) { return line > f.line_offset; });
+  if (file != included.rend())
+    return {file->path, line - file->line_offset};
+  return {path == "-" ? "standard input" : path, line};
+}
+
+} // namespace sluice::ctl

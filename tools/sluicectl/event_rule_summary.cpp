@@ -1,0 +1,109 @@
+#include "event_rule_summary.hpp"
+
+#include "domain/definition/lookups.hpp"
+#include "output.hpp"
+
+#include <array>
+
+namespace sluice::ctl {
+
+namespace {
+
+/// The first few items, with commas.
+std::string short_list(const std::vector<std::string>& items) {
+  constexpr std::size_t shown = 6;
+  std::string text;
+  for (std::size_t i = 0; i < items.size() && i < shown; ++i)
+    text.append(i == 0 ? "" : ", ").append(items[i]);
+  return items.size() > shown ? text + " and " + std::to_string(items.size() - shown) + " more" : text;
+}
+
+std::string only_for(const std::vector<std::string>& eligible) {
+  return eligible.empty() ? std::string{} : "; only for " + short_list(eligible);
+}
+
+std::string buyer_rules(const auto& item) {
+  return (item.limit_per_user != 0 ? "; at most " + std::to_string(item.limit_per_user) + " per user" : "") +
+         only_for(item.eligible) + (item.waiting_list ? "; waiting list" : "");
+}
+
+std::string ticket_type_line(const domain::event_definition& d, const domain::ticket_type_definition& type) {
+  std::vector<std::string> prices;
+  for (const auto& category : d.categories)
+    if (auto price = domain::price_of(type, category))
+      prices.push_back(category.name + " " + money(*price, d.currency));
+  return "ticket type " + type.name + ": " + (prices.empty() ? "not sold" : short_list(prices)) +
+         (type.quota ? "; at most " + grouped(*type.quota) + " in all" : "") + only_for(type.eligible);
+}
+
+std::string buyer_group_line(const domain::buyer_group_definition& group) {
+  std::string members;
+  if (!group.codes.empty())
+    members = std::to_string(group.codes.size()) + (group.codes.size() == 1 ? " access code" : " access codes");
+  if (!group.claim.empty())
+    members += (members.empty() ? "the claim " : ", or the claim ") + group.claim + " with " + short_list(group.values);
+  return "buyer group " + group.name + ": " + (members.empty() ? "no members" : members);
+}
+
+void add_seat_lines(const domain::event_definition& d, std::vector<std::string>& lines) {
+  std::vector<std::int64_t> off_sale(d.off_sale.size() + 1);
+  std::array<std::int64_t, std::size(domain::seat_kind_words)> kinds{};
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats) {
+          ++off_sale.at(seat.off_sale);
+          ++kinds.at(static_cast<std::size_t>(seat.kind));
+        }
+  for (std::size_t kind = 1; kind < kinds.size(); ++kind)
+    if (kinds.at(kind) > 0)
+      lines.push_back(std::string{domain::seat_kind_words[kind]} + " seats: " + grouped(kinds.at(kind)));
+  for (std::size_t i = 0; i < d.off_sale.size(); ++i)
+    lines.push_back("seats off sale as " + d.off_sale[i].name + ": " + grouped(off_sale[i + 1]));
+  if (d.focal_point)
+    lines.push_back("the best seats are those nearest to [" + std::to_string(d.focal_point->x) + ", " +
+                    std::to_string(d.focal_point->y) + "]");
+}
+
+} // namespace
+
+std::vector<std::string> rule_summary(const domain::event_definition& d) {
+  std::vector<std::string> lines;
+  lines.reserve(d.ticket_types.size() + d.buyer_groups.size());
+  for (const auto& type : d.ticket_types)
+    lines.push_back(ticket_type_line(d, type));
+  for (const auto& group : d.buyer_groups)
+    lines.push_back(buyer_group_line(group));
+  for (const auto& category : d.categories)
+    if (auto rules = buyer_rules(category); !rules.empty())
+      lines.push_back("category " + category.name + ":" + rules.substr(1));
+  std::vector<std::string> groups;
+  for (const auto& group : d.groups)
+    if (group.limit_per_user != 0)
+      groups.push_back(group.name + " " + std::to_string(group.limit_per_user));
+  if (!groups.empty())
+    lines.push_back("limits per user in groups of areas: " + short_list(groups));
+  if (d.credits_per_user != 0)
+    lines.push_back("a user can have at most " + std::to_string(d.credits_per_user) + " credits and " +
+                    std::to_string(d.limit_per_user) + " places");
+  if (domain::has_waiting_lists(d))
+    lines.push_back("an offer from a waiting list stands for " + grouped(d.offer_seconds) + " s");
+  add_seat_lines(d, lines);
+  if (d.tickets)
+    lines.emplace_back("buyers get tickets with QR codes");
+  if (d.contact != domain::contact_policy::off)
+    lines.push_back("an e-mail address is " + std::string{domain::contact_words[static_cast<std::size_t>(d.contact)]} +
+                    " at the checkout");
+  return lines;
+}
+
+std::string area_rule_summary(const domain::area_definition& area) {
+  std::vector<std::string> slots;
+  slots.reserve(area.slots.size());
+  for (const auto& slot : area.slots)
+    slots.push_back(text_of(slot));
+  return (area.cancelled ? "; cancelled" : "") + (slots.empty() ? std::string{} : "; " + short_list(slots)) +
+         (area.credits != 0 ? "; credits: " + std::to_string(area.credits) : "") + buyer_rules(area);
+}
+
+} // namespace sluice::ctl

@@ -1,0 +1,158 @@
+#include "event_series.hpp"
+
+#include "codec/times.hpp"
+#include "commands.hpp"
+#include "confirmation.hpp"
+#include "fields.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace sluice::ctl {
+
+namespace {
+
+std::int64_t total_rate(std::span<const event_file> dates) {
+  std::int64_t rate = 0;
+  for (const auto& date : dates)
+    rate += date.definition.admission.users_per_minute;
+  return rate;
+}
+
+std::string total_rate_text(std::span<const event_file> dates) {
+  return "each date has its own queue and limits; together they admit up to " + grouped(total_rate(dates)) +
+         " users per minute";
+}
+
+} // namespace
+
+std::vector<std::span<const event_file>> by_file(std::span<const event_file> events) {
+  std::vector<std::span<const event_file>> files;
+  while (!events.empty()) {
+    auto next = std::ranges::find_if(events, [&](const event_file& e) { return e.path != events.front().path; });
+    files.emplace_back(events.begin(), next);
+    events = events.subspan(files.back().size());
+  }
+  return files;
+}
+
+std::string series_summary(std::span<const event_file> dates) {
+  table t{{"ID", "STARTS", "SALE OPENS", "SALE CLOSES", "PLACES"}};
+  for (const auto& date : dates) {
+    const auto& d = date.definition;
+    auto when = [&d](const std::optional<wall_time>& at, const char* otherwise) {
+      auto text = at ? codec::local_digits(*at, d.time_zone) : std::string{};
+      return at ? text.substr(0, text.rfind(' ')) : otherwise;
+    };
+    t.add({d.id, codec::local_text(d.starts_at, d.time_zone), when(d.sale_opens_at, "at once"),
+           when(d.sale_closes_at, "manually"), std::to_string(d.capacity())});
+  }
+  std::string text;
+  for (const auto& line : t.lines())
+    text.append("  ").append(line).append("\n");
+  return text + "  " + total_rate_text(dates) + "\n";
+}
+
+void report_series(const settings& s, admin_api& api, std::span<const event_file> dates) {
+  const auto& series = dates.front().definition.series.id;
+  auto dropped = members_of(api, series);
+  std::erase_if(dropped, [&](const series_member& member) {
+    return std::ranges::any_of(dates, [&](const event_file& date) { return date.definition.id == member.id; });
+  });
+  if (s.json) {
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().field("file", dates.front().path).field("series", series).field("dates", dates.size());
+    w.field("usersPerMinute", total_rate(dates)).key("dropped").begin_array();
+    for (const auto& member : dropped)
+      w.string(member.id);
+    w.end_array().end_object();
+    return put_line(text);
+  }
+  put_line(series + ": " + std::to_string(dates.size()) + (dates.size() == 1 ? " date; " : " dates; ") +
+           total_rate_text(dates));
+  for (const auto& member : dropped)
+    put_line(printable(member.id) + ": not in the file, and left as it is" +
+             (member.has_started
+                  ? ""
+                  : printable(". To end its sale, use `sluicectl event cancel` or `event delete`. To move it, "
+                              "give its new date `id: " +
+                              member.id + "`")));
+}
+
+std::vector<series_member> members_of(admin_api& api, const std::string& series) {
+  auto answer = api.get("/api/v1/events?series=" + url_part(series)).body;
+  std::vector<std::pair<std::string, std::string>> dates; // start and id
+  for (const auto& event : list_in(answer, "events")) {
+    const auto* link = event.find("series");
+    if (link == nullptr || text_in(*link, "id") != series)
+      return {}; // an older node ignores the parameter
+    dates.emplace_back(text_in(event, "startsAt"), text_in(event, "id"));
+  }
+  std::ranges::sort(dates);
+  auto now = codec::to_text(std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
+  std::vector<series_member> members;
+  members.reserve(dates.size());
+  for (auto& [starts, id] : dates)
+    members.push_back({std::move(id), starts <= now});
+  if (!members.empty()) // only then is the node known to have filtered the list
+    for (const auto& id : list_in(answer, "unavailable"))
+      members.push_back({id.text});
+  return members;
+}
+
+void for_event_or_series(const settings& s, const std::string& id,
+                         const std::function<void(const std::string&)>& command,
+                         const std::function<void(std::vector<series_member>&)>& choose) {
+  std::vector<series_member> members;
+  try {
+    return command(id);
+  } catch (const failure& why) {
+    if (admin_api api{s}; why.problem().find("\"EVENT_UNKNOWN\"") != std::string::npos)
+      members = members_of(api, id);
+    if (members.empty())
+      throw;
+  }
+  if (choose)
+    choose(members);
+  std::vector<mistake> failed;
+  auto code = exit_code::refused;
+  for (const auto& member : members) {
+    try {
+      command(member.id);
+    } catch (const failure& why) {
+      failed.push_back({{}, 0, {}, member.id + ": " + why.message()});
+      code = why.code();
+    }
+  }
+  if (auto count = failed.size(); count > 0)
+    throw failure{code,
+                  id + ": failed for " + std::to_string(count) + " of " + std::to_string(members.size()) + " dates",
+                  std::move(failed)};
+}
+
+void act_on_event_or_series(const settings& s, const std::string& id, const std::string& action) {
+  auto skip_started = [&action](std::vector<series_member>& members) {
+    if (action != "open")
+      return;
+    if (auto skipped = std::erase_if(members, [](const series_member& m) { return m.has_started; }); skipped > 0)
+      say("sluicectl: dates that have started are not opened (" + std::to_string(skipped) +
+          "); open such a date by its id");
+  };
+  for_event_or_series(
+      s, id, [&](const std::string& event) { act_on_event(s, event, action); }, skip_started);
+}
+
+void delete_event_or_series(const settings& s, const std::string& id, bool force, bool yes) {
+  auto confirm_all = [&](std::vector<series_member>& members) {
+    if (!std::exchange(yes, true))
+      confirm("event delete",
+              "'" + id + "' is a series. All its dates (" + std::to_string(members.size()) +
+                  ") will be deleted with their queues, seats and reservations.",
+              id);
+  };
+  for_event_or_series(
+      s, id, [&](const std::string& event) { delete_event(s, event, force, yes); }, confirm_all);
+}
+
+} // namespace sluice::ctl

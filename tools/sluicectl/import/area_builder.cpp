@@ -1,0 +1,202 @@
+#include "import/area_builder.hpp"
+
+#include "domain/definition/lookups.hpp"
+#include "domain/money.hpp"
+#include "import/ids.hpp"
+#include "import/words.hpp"
+
+#include <algorithm>
+
+namespace sluice::ctl {
+
+namespace {
+
+constexpr std::size_t area_name_bytes_max = 200;
+
+/// Gives ids to names. Spellings of one name share an id, and what `earlier` has under that id or name keeps its id.
+class id_table {
+public:
+  void add(const std::string& name) {
+    if (index_of_.try_emplace(match_key(name), requests_.size()).second)
+      requests_.push_back({name});
+  }
+
+  template <class Item>
+  void assign(const std::vector<Item>& earlier, std::string_view noun) {
+    auto loose = [](std::string text) {
+      std::ranges::replace(text, '-', ' ');
+      return match_key(text);
+    };
+    std::map<std::string, const std::string*> kept;
+    for (const auto& item : earlier)
+      kept.emplace(loose(item.id), &item.id);
+    for (const auto& item : earlier)
+      kept.emplace(loose(item.name), &item.id);
+    auto fresh = assign_ids(requests_, noun);
+    for (std::size_t i = 0; i < requests_.size(); ++i)
+      if (domain::find_by_id(earlier, fresh[i]) != nullptr)
+        requests_[i].kept = fresh[i];
+      else if (auto found = kept.find(loose(requests_[i].name));
+               found != kept.end() && std::ranges::count(fresh, *found->second) == 0)
+        requests_[i].kept = *found->second;
+    ids_ = assign_ids(requests_, noun);
+  }
+
+  const std::string& id_of(const std::string& name) const { return ids_[index_of_.at(match_key(name))]; }
+
+private:
+  std::map<std::string, std::size_t> index_of_;
+  std::vector<id_request> requests_;
+  std::vector<std::string> ids_;
+};
+
+void add_once(std::vector<std::string>& ids, const std::string& id) {
+  if (std::ranges::count(ids, id) == 0)
+    ids.push_back(id);
+}
+
+class area_builder {
+public:
+  area_builder(const area_list& list, const import_options& options, const area_rules& rules,
+               const domain::event_definition& earlier)
+      : list_{list}, options_{options}, rules_{rules}, earlier_{earlier} {}
+
+  imported_event run() {
+    d_ = described_event(options_, {});
+    d_.buyer_groups = earlier_.buyer_groups;
+    d_.identity = earlier_.identity; // its claims are valid only with these
+    d_.identity_key = earlier_.identity_key;
+    d_.provider = earlier_.provider;
+    assign_all_ids();
+    for (const auto& listed : list_.areas)
+      add_area(listed);
+    for (const auto& [name, price] : options_.prices)
+      if (std::ranges::none_of(d_.categories, [&n = name](const auto& c) { return c.name == n || c.id == n; }))
+        made_.errors.push_back(
+            {errc::bad_value, "/categories", "contain no '" + name + "', but --price sets its price", 0});
+    return std::move(made_);
+  }
+
+private:
+  void assign_all_ids() {
+    for (const auto& listed : list_.areas)
+      prices_of_[match_key(listed.category)].insert(listed.price);
+    for (const auto& listed : list_.areas) {
+      areas_.add(listed.key);
+      categories_.add(category_name(listed));
+      if (!listed.family.empty())
+        groups_.add(listed.family);
+      for (const auto& name : listed.groups)
+        groups_.add(name);
+      for (const auto& name : listed.eligible)
+        buyer_groups_.add(name);
+    }
+    areas_.assign(earlier_.areas, "area");
+    categories_.assign(earlier_.categories, "category");
+    groups_.assign(earlier_.groups, "group");
+    buyer_groups_.assign(earlier_.buyer_groups, "buyers");
+  }
+
+  /// A category has one price, so areas without one are grouped by price, and one with several prices is split.
+  std::string category_name(const listed_area& listed) const {
+    if (!listed.price)
+      return listed.category.empty() ? "Standard" : listed.category;
+    auto amount = domain::amount_text(*listed.price, options_.currency);
+    if (listed.category.empty())
+      return amount;
+    return prices_of_.at(match_key(listed.category)).size() > 1 ? listed.category + " " + amount : listed.category;
+  }
+
+  std::uint32_t category_of(const listed_area& listed) {
+    auto name = category_name(listed);
+    const auto& id = categories_.id_of(name);
+    if (const auto* known = domain::find_by_id(d_.categories, id))
+      return static_cast<std::uint32_t>(known - d_.categories.data());
+    auto price = listed.price ? listed.price : options_.default_price;
+    for (const auto& given : {id, name})
+      if (auto found = options_.prices.find(given); found != options_.prices.end())
+        price = found->second;
+    if (const auto* before = domain::find_by_id(earlier_.categories, id);
+        !price && before != nullptr && before->price > 0 && earlier_.currency == d_.currency)
+      price = before->price;
+    if (!price && !list_.is_timetable) // courses are free unless somebody says otherwise
+      made_.unpriced.insert(id);
+    d_.categories.push_back({id, cut_to(name, area_name_bytes_max), price.value_or(0)});
+    return static_cast<std::uint32_t>(d_.categories.size() - 1);
+  }
+
+  template <class Item>
+  static std::uint32_t limit_or_earlier(std::optional<std::uint32_t> given, const Item* before, std::uint32_t usual) {
+    return given.value_or(before != nullptr ? before->limit_per_user : usual);
+  }
+
+  /// Adds the group if it is new. A limit that was given must be the same for all areas of the group.
+  void join_group(domain::area_definition& area, const std::string& key, const std::string& name,
+                  std::optional<std::uint32_t> given, std::uint32_t usual, int line) {
+    const auto& id = groups_.id_of(key);
+    add_once(area.groups, id);
+    auto limit = limit_or_earlier(given, domain::find_by_id(earlier_.groups, id), usual);
+    const auto* known = domain::find_by_id(d_.groups, id);
+    if (known == nullptr)
+      d_.groups.push_back({id, name, limit});
+    else if (given && known->limit_per_user != limit)
+      made_.errors.push_back(
+          {errc::bad_value,
+           {},
+           "gives '" + name + "' another limit per user than an earlier line: write the same limit in all its lines",
+           line});
+  }
+
+  void add_area(const listed_area& listed) {
+    domain::area_definition area{areas_.id_of(listed.key), cut_to(listed.name, area_name_bytes_max),
+                                 category_of(listed), listed.capacity};
+    const auto* before = domain::find_by_id(earlier_.areas, area.id);
+    auto limit = listed.limit != 0 ? std::optional{listed.limit} : rules_.limit_per_user;
+    std::uint32_t usual = list_.is_timetable ? 1 : 0;
+    area.limit_per_user = limit_or_earlier(limit, before, usual);
+    if (!listed.family.empty())
+      join_group(area, listed.family, listed.family_name, limit, usual, listed.line);
+    for (const auto& name : listed.groups)
+      join_group(area, name, name, rules_.group_limit, 0, listed.line);
+    for (const auto& name : listed.eligible) {
+      const auto& id = buyer_groups_.id_of(name);
+      add_once(area.eligible, id);
+      if (domain::find_by_id(d_.buyer_groups, id) == nullptr)
+        d_.buyer_groups.push_back({id, name});
+    }
+    area.credits = listed.credits;
+    area.slots = listed.slots;
+    area.description = listed.description;
+    area.waiting_list =
+        listed.waiting_list.value_or(rules_.waiting_list || (before != nullptr && before->waiting_list));
+    area.cancelled = before != nullptr && before->cancelled;
+    made_.kept_seats += before != nullptr ? 1 : 0;
+    d_.areas.push_back(std::move(area));
+  }
+
+  const area_list& list_;
+  const import_options& options_;
+  const area_rules& rules_;
+  const domain::event_definition& earlier_;
+  imported_event made_;
+  domain::event_definition& d_ = made_.definition;
+  std::map<std::string, std::set<std::optional<std::int64_t>>> prices_of_; // by category
+  id_table areas_;
+  id_table categories_;
+  id_table groups_;
+  id_table buyer_groups_;
+};
+
+} // namespace
+
+imported_event build_areas(const area_list& list, const import_options& options, const area_rules& rules,
+                           const domain::event_definition& earlier) {
+  imported_event made;
+  made.errors = list.errors;
+  if (made.errors.empty())
+    made = area_builder{list, options, rules, earlier}.run();
+  check_imported(made);
+  return made;
+}
+
+} // namespace sluice::ctl

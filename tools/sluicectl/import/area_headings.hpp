@@ -1,0 +1,56 @@
+// Finds the header of a table of courses or products, and what each column holds.
+#pragma once
+
+#include "import/cells.hpp"
+#include "import/table.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::ctl {
+
+enum class area_column : std::uint8_t {
+  code,
+  name,
+  section,
+  size,
+  capacity,
+  credits,
+  times,
+  days,
+  start,
+  end,
+  groups,
+  eligible,
+  category,
+  price,
+  limit,
+  waiting_list,
+  description,
+};
+
+std::string_view name_of(area_column role);
+std::optional<area_column> area_column_named(std::string_view name);
+/// All names, with commas.
+std::string area_column_names();
+
+/// From --column: a heading, or a column's number from 1. Empty: the table has no such column.
+using area_column_choices = std::map<area_column, std::string>;
+
+struct area_header {
+  char separator = ',';
+  table_row row;
+  std::map<area_column, std::size_t> columns;
+  price_unit unit;
+  std::vector<std::string> errors; // if there are any, the columns must not be used
+  std::vector<std::string> notes;
+};
+
+/// Takes the separator and the row with which the most columns are recognised.
+area_header find_area_header(std::string_view text, const area_column_choices& choices, const std::string& currency);
+
+} // namespace sluice::ctl
