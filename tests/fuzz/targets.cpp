@@ -8,9 +8,11 @@
 #include "codec/reply.hpp"
 #include "core/assert.hpp"
 #include "core/text_id.hpp"
+#include "domain/definition/slot_text.hpp"
 #include "fuzz/payment_targets.hpp"
 #include "gate/request_path.hpp"
 #include "net/web_socket.hpp"
+#include "sluicectl/import/area_builder.hpp"
 #include "sluicectl/import/encoding.hpp"
 #include "sluicectl/import/event_builder.hpp"
 #include "sluicectl/import/seat_list.hpp"
@@ -173,6 +175,29 @@ void check_seat_list(std::string_view input) {
                 "a second import changes the event");
 }
 
+/// A table that is accepted gives the same event when it is imported again, and its time slots read back.
+void check_area_list(std::string_view input) {
+  auto list = ctl::read_area_list(ctl::as_utf8(input), "EUR");
+  ctl::import_options options;
+  options.id = "term";
+  auto first = ctl::build_areas(list, options, {});
+  if (!first.errors.empty())
+    return;
+  SLUICE_ASSERT(ctl::build_areas(list, options, {}, first.definition).definition == first.definition,
+                "a second import changes the event");
+  for (const auto& area : first.definition.areas)
+    for (const auto& slot : area.slots) {
+      auto again = domain::slots_from(text_of(slot));
+      SLUICE_ASSERT(again && *again == std::vector{slot}, "a time slot does not read back");
+    }
+}
+
+std::vector<std::string> area_list_samples() {
+  return {"Code,Section,Capacity,Credits,Times,Eligible\nCS 1,A,30,3,MWF 9:00-9:50am,year4\n,B,0,,Sat 22:00-01:00,\n",
+          "코드;정원;강의시간\n가1;30명;월~수 오후 1시~2시 30분(공학관)\n;;2030.3.4 (월) 0900-2400\n",
+          "Product\tSize\tStock\tPrice\tGroups\nHoodie\tS\t10\t49,90\ta|b\n\tM\t1.000\t\t\n"};
+}
+
 std::vector<std::string> seat_list_samples() {
   return {"SIÈGE|seat_row|구역|Price (cents)\nA1-A6|01|가|2500\nB|1||\n12a|2|나|1999.9999999\n",
           "Block;Seat;Child price;Price\nA;1-2;5;€ 25,00\nTotal;2;10;50\nB;1-Jan;;\nB;TBD;;\n",
@@ -188,6 +213,7 @@ std::span<const target> targets() {
                                    {"gate_path", check_gate_path, gate_path_samples},
                                    {"token", check_token, token_samples},
                                    {"seat_list", check_seat_list, seat_list_samples},
+                                   {"area_list", check_area_list, area_list_samples},
                                    {"webhook_signature", check_webhook_signature, webhook_signature_samples},
                                    {"provider_answer", check_provider_answer, provider_answer_samples}};
   return all;
