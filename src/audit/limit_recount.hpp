@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -34,11 +35,15 @@ private:
     visit made_in;
     std::size_t last_limit = 0;
     reservation_id reservation; // the hold's latest
-    std::uint64_t seats = 0;
+    std::map<block_number, std::uint64_t> seats = {};
   };
 
   person person_named(const std::string& user);
   void take_reservation(const domain::reservation_moved& m);
+  /// Null: it is not counted, or its hold has a later one.
+  booking* booking_of(const reservation_id& id);
+  /// Outside cancelled areas.
+  std::uint64_t live_seats(const booking& b) const;
 
   std::unordered_map<std::string, person> people_;
   std::vector<person> leaders_;                   // by ticket, from 1
@@ -47,6 +52,7 @@ private:
   std::vector<std::uint32_t> limits_;             // of each definition; 0: not recorded
   std::map<hold_id, booking> bookings_;           // a hold keeps its visit when its payment is tried again
   std::map<reservation_id, hold_id> holds_;
+  std::set<block_number> cancelled_;
 };
 
 } // namespace sluice::node

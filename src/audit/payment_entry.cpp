@@ -1,6 +1,7 @@
 #include "audit/payment_entry.hpp"
 
 #include "domain/money.hpp"
+#include "domain/reservation.hpp"
 
 #include <algorithm>
 
@@ -42,6 +43,13 @@ std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
   return entry("refund", r.by, r.reason);
 }
 
+std::optional<payment_entry> entry_of(const domain::items_exchanged& m) {
+  if (!m.reservation || m.source == domain::refund_source::buyer)
+    return std::nullopt;
+  auto detail = std::to_string(domain::count_of(m.gave)) + " for " + std::to_string(domain::count_of(m.took));
+  return payment_entry{"exchange", *m.reservation, m.by, detail + " seats or places", m.reason};
+}
+
 std::optional<payment_entry> entry_of(const domain::payment_noted& m) {
   if (m.what == "assigned")
     return payment_entry{"reservation assigned", m.reservation, m.by, {}, "to " + m.user + ": " + m.detail};
@@ -61,6 +69,8 @@ std::optional<payment_entry> payment_entry_of(const domain::fact& f) {
     return entry_of(*refund);
   if (const auto* note = std::get_if<domain::payment_noted>(&f))
     return entry_of(*note);
+  if (const auto* exchanged = std::get_if<domain::items_exchanged>(&f))
+    return entry_of(*exchanged);
   return std::nullopt;
 }
 

@@ -103,8 +103,8 @@ void area::on(const moment&, const hold_places& t, effects& out) {
     out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
     return;
   }
-  bool is_open = state_.sale_open || t.after_close;
-  if (is_open && state_.stopped) {
+  bool is_open = state_.sale_open || t.is_forced;
+  if (state_.sale_open && state_.stopped && !t.is_forced) {
     out.push_back(tell{holder, part_refused{t.hold, number_, errc::sale_stopped, {}}});
     return;
   }

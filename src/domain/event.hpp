@@ -282,6 +282,8 @@ private:
   void on(const moment& at, const cancel_area& c, effects& out);
   /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
   std::optional<refusal> why_needs_visit(const moment& at) const;
+  /// Whether the exchange goes ahead in a closed sale and in stopped blocks.
+  bool is_box_office(const hold_wish& wish) const;
   std::optional<refusal> why_not_exchange(const moment& at, const hold_wish& wish,
                                           const std::vector<priced_part>& taken) const;
   /// Why the definition must not sell a cancelled area again; empty: it does not, or it may.

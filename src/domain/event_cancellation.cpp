@@ -24,6 +24,7 @@ void event::on(const moment& at, const cancel_event& c, effects& out) {
   head_.cancellation->due = at.now.log + milliseconds{1};
   begin_pass();
   tell_sale_terms(at, out);
+  define_lists(at);
   const auto& a = definition().admission;
   out.push_back(fact{event_changed{"cancelled", a.users_per_minute, a.max_active_users, std::move(by), c.reason}});
   board_changed_ = true;
@@ -76,8 +77,9 @@ std::int64_t event::walk_queue(std::int64_t room, effects& out) {
     auto ticket = walk.next ? walk.next : book.last();
     walk.next = {ticket.value - 1};
     auto state = book.state_of(ticket);
+    bool has_entered = state != ticket_state::waiting && state != ticket_state::admitted;
     bool may_have_session =
-        state != ticket_state::waiting && state != ticket_state::admitted && state != ticket_state::drawn;
+        state != ticket_state::drawn && (has_entered || head_.lists.was_used()); // offers need no visit
     if (!may_have_session || (is_planted(planted::cancel_skips_buyer) && ticket.value % 2 == 0))
       continue;
     tell_cancelled(std::string{book.user_of(ticket)}, walk.refunds, out);

@@ -46,9 +46,10 @@ void event::on(const moment& at, const note_warm_up& c, effects& out) {
   out.push_back(answer{done{}});
 }
 
-void event::on(const moment&, const note_mismatches& c, effects& out) {
+void event::on(const moment& at, const note_mismatches& c, effects& out) {
   out.push_back(answer{done{}});
   set_mismatches(c.found, out);
+  count_for_lists(at, {});
 }
 
 void event::stop_after_restore(const moment& at, const define_event& c, const placed_event* before, effects& out) {

@@ -29,6 +29,7 @@ void event::note_end(const ended_ticket& ended, effects& out) {
   out.emplace_back(fact{ticket_ended{ended.ticket, ended.state}});
   if (!ended.was_active)
     return;
+  head_.lists.reconsider_skipped(errc::in_a_party);
   if (!is_planted(planted::gate_stays_open))
     exited_.push_back(ended.ticket);
   const auto session = entity_ref::of_session(number_, std::string{room_.book().user_of(ended.ticket)});

@@ -27,9 +27,10 @@ std::uint32_t event::room_in_stock(const entry_time& now) const {
   std::uint64_t each = seats_per_buyer();
   auto seekers = now.level >= queue_rules_level ? room_.seekers() : room_.active() - room_.holders();
   auto reserved = is_planted(planted::oversees_stock) ? 0 : seekers * each;
-  if (stock_.available <= reserved)
+  auto available = public_stock().available;
+  if (available <= reserved)
     return 0;
-  return static_cast<std::uint32_t>((stock_.available - reserved + each - 1) / each);
+  return static_cast<std::uint32_t>((available - reserved + each - 1) / each);
 }
 
 std::uint32_t event::servable(const entry_time& now) const {

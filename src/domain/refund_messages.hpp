@@ -6,7 +6,7 @@
 
 namespace sluice::domain {
 
-/// Command of an operator or, with external checkout, of the shop.
+/// Command of an operator or, with external checkout, of the shop. A buyer can send it with `parts` alone, until `cancelUntil`.
 ///   neither `parts` nor `amount`  cancels the reservation and refunds what is left
 ///   `parts`                       returns these seats and refunds their price, at most what is left; the last seats cancel it
 ///   `amount`                      refunds it; the seats stay
@@ -18,7 +18,7 @@ struct refund_reservation {
   std::vector<wanted_part> parts = {};
   std::optional<std::int64_t> amount = std::nullopt;
   bool all_seats = false;
-  refund_source source = refund_source::admin; // or `shop`
+  refund_source source = refund_source::admin; // or `shop`, or `buyer`
   std::string reason = {};
   std::string by = {};
 

@@ -162,9 +162,9 @@ void seat_block::on(const moment&, const hold_seats& t, effects& out) {
     out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
     return;
   }
-  if (!state_.sale_open && !t.after_close)
+  if (!state_.sale_open && !t.is_forced)
     return refuse(errc::event_closed, {});
-  if (state_.stopped)
+  if (state_.stopped && !t.is_forced)
     return refuse(errc::sale_stopped, {});
   if (auto limit = limit_exceeded(state_.terms, t.total)) {
     out.push_back(tell{holder, part_refused{t.hold, number_, errc::limit_per_user, {}, *limit}});

@@ -78,7 +78,7 @@ void session::start_buyer_time(const moment& at, reservation& r) const {
 
 void session::credit_link_wait(const moment& at, reservation& r) const {
   auto waited = at.now.log - r.pay.checkout->began;
-  if (waited < noticeable_wait || !r.pay.hold || !state_.admission)
+  if (waited < noticeable_wait || !r.pay.hold || !state_.admission || state_.offers.contains(r.hold))
     return;
   auto& kept = *r.pay.hold;
   auto more = std::min(waited, std::max(state_.admission->expires - kept.deadline, milliseconds{}));

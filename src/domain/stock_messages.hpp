@@ -106,7 +106,7 @@ struct hold_seats {
   log_time deadline;
   std::optional<user_total> total = {}; // since feature level 4; before, only the session checks the limit
   bool routed = false;                  // sent by the event
-  bool after_close = false;             // see exchange_terms
+  bool is_forced = false;               // by the box office, although the block is closed or stopped
 };
 
 /// Of a session. All of the places or none.
@@ -117,7 +117,7 @@ struct hold_places {
   log_time deadline;
   std::optional<user_total> total = {};
   bool routed = false;
-  bool after_close = false;
+  bool is_forced = false;
 };
 
 /// Of a session.

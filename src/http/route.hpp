@@ -28,7 +28,8 @@ struct preconditions {
   token_need token = token_need::none;
   bool may_be_expired = false;                              // the token
   std::optional<domain::limited_call> limit = std::nullopt; // counted for the token's user; needs event and token
-  bool current = false; // the route shows or relies on read models, which must not be stale; needs event
+  bool current = false;    // the route shows or relies on read models, which must not be stale; needs event
+  bool for_offers = false; // where the event has waiting lists, any of its tokens will do, and the session decides
 };
 
 struct route {

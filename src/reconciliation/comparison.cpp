@@ -233,7 +233,7 @@ private:
       m.remedy =
           "its seats are taken. If they are only held, repair once that hold has ended. If their buyer returned "
           "them after the backup, return them again with `sluicectl refund create ID --seat SEAT --amount 0 --reason TEXT`, and repair. If "
-          "their buyer exchanged them, do the same, and book the new seats for that buyer. If "
+          "their buyer exchanged them, repeat that with `sluicectl reservation exchange`, and repair. If "
           "they are sold twice, refund one of the two payments at the provider";
     }
     add(std::move(m));

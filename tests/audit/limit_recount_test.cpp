@@ -62,4 +62,20 @@ TEST_CASE("limit recount: moves earlier seats to make room, and accepts a limit 
   CHECK(seats_over(g) == 1);
 }
 
+TEST_CASE("limit recount: follows exchanges, and does not count a cancelled area", "[audit]") {
+  queue_sale g;
+  g.apply();
+  g.enters("ann");
+  REQUIRE(g.books("ann", 2) == errc::ok);
+  auto booked = g.all<reservation_moved>().back();
+  items_exchanged more{booked.reservation, booked.hold, "ann", {}, {}, booked.parts};
+  more.parts.push_back({{2}, true, {}, 1});
+  g.facts.emplace_back(more);
+  CHECK(seats_over(g) == 1);
+  rules_defined rules;
+  rules.rules.areas.push_back({.block = {2}, .cancelled = true});
+  g.facts.emplace_back(rules);
+  CHECK(seats_over(g) == 0);
+}
+
 } // namespace limit_recount_test

@@ -169,7 +169,8 @@ class Examples(Running):
         # These need a reservation in a certain state, or another kind of event; the walk has both.
         self.left -= {"beginCheckout", "bookHold", "resendOrder", "refundOrder", "refundReservation", "resolveRefund",
                       "assignReservation", "resendOwnMail", "resendMail", "checkIn", "undoCheckIn",
-                      "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
+                      "exchangeHold", "exchangeOwnReservation", "returnItems", "exchangeOrder", "exchangeReservation", "cancelArea",
+                      "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -194,6 +195,7 @@ class Walk(Running):
         self.customers()
         self.redirects()
         self.shops()
+        self.exchanges()
         self.tickets()
         self.mistakes()
         self.readers()
@@ -354,6 +356,33 @@ class Walk(Running):
         booked = self.send_example(hold + "/book", 200, key)["reservationId"]
         self.send_example(event + "/orders", 200, key, reservationId=booked, seats=seats)
         self.send_example(f"{event}/orders/{booked}/refunds", 200, key, seats=seats[1:])
+        self.send_example(f"{event}/orders/{booked}/exchange", 200, key, give=[{"seat": "A-1-1"}], take=[{"seat": "A-1-3"}])
+
+    def exchanges(self):
+        key = self.stack.key
+        areas = [{"id": name, "name": name, "capacity": 1, "category": "free", "waitingList": True} for name in ("floor", "a", "b", "c")]
+        self.stack.put_event(**{**COURSE, "id": "term", "limitPerUser": 3, "areas": areas})
+        event = "/api/v1/events/term"
+        token, admission = self.stack.enter("term", "ada")
+        hold = self.stack.hold("term", admission, {"items": [{"area": "floor"}, {"area": "a"}]})[1]["holdId"]
+        self.send_example(f"{event}/holds/{hold}/exchange", 200, admission, give=[{"area": "a"}], take=[{"area": "b"}])
+        booked = self.stack.pay("term", admission, hold, {"method": "free"})[1]["reservationId"]
+        own = "/api/v1/reservations/" + booked
+        self.send_example(own + "/exchange", 200, token, give=[{"area": "b"}], take=[{"area": "c"}])
+        self.send_example(own + "/exchange", 409, token, give=[{"area": "b"}], take=[{"area": "a"}])
+        self.send_example(f"/admin/v1/reservations/{booked}/exchange", 200, key, give=[{"area": "c"}], take=[{"area": "a"}])
+        waiter = self.stack.enter("term", "bo")[0]
+        self.send_example(event + "/waiting-list", 201, waiter)
+        self.send_example(event + "/waiting-list", 200, waiter)
+        self.send_example(event + "/waiting-list", 201, waiter, area="a")
+        self.send_example(own + "/returns", 200, token, items=[{"area": "floor"}])
+        wait_for(lambda: "offer" in self.ask("GET", event + "/waiting-list", 200, token=waiter)["entries"][0], what="the offer")
+        self.ask("GET", event + "/holds", 200, token=waiter)
+        for path in ("waiting-list", "stats"):
+            self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
+        self.ask("DELETE", event + "/waiting-list/1", 204, token=waiter)
+        self.ask("DELETE", "/admin/v1/events/term/waiting-list/2", 204, token=key)
+        self.send_example("/admin/v1/events/term/areas/a/cancel", 204, key)
 
     def tickets(self):
         key = self.stack.key

@@ -584,4 +584,28 @@ TEST_CASE("repeat: the catalogue", "[domain][repeat]") {
   CHECK(std::get<refusal>(*run(remove_key{"none", "r7"})).why == errc::key_unknown);
 }
 
+TEST_CASE("repeat: exchanges, returns, waiting lists and the cancellation of an area", "[domain][repeat]") {
+  test::paid_sale g;
+  g.show.areas[0].capacity = 0;
+  g.show.areas[0].waiting_list = true;
+  g.define(g.show);
+  exchange_items held{"held", g.alice_visit,          group::hold_named(7),  group::hold_named(1),
+                      {},     {group::seats(1, {3})}, {group::seats(1, {4})}};
+  thrice(g, alice, held, 900ms, same_but_for_time_left);
+  g.buy();
+  exchange_items booked{
+      "booked", {}, group::hold_named(8), {}, g.first, {group::seats(1, {0})}, {group::seats(2, {0})}};
+  thrice_as<reservation_reply>(g, alice, booked);
+  refund_reservation back{g.first, "back", {group::seats(1, {1})}};
+  back.source = refund_source::buyer;
+  CHECK(thrice_as<reservation_reply>(g, alice, back).refunds.size() == 2);
+
+  join_waiting_list listing{{"floor"}, group::hold_named(9)};
+  auto entry = thrice_as<waiting_list_reply>(g, alice, listing).entries.at(0).entry.number;
+  thrice_as<done>(g, the_event, leave_waiting_list{"alice", entry});
+  CHECK(g.get<waiting_list_reply>(alice, listing).entries.at(0).entry.state == waiting_state::left); // a late copy
+  thrice_as<done>(g, the_event, cancel_area{"floor", "flooded", "root", "r1"});
+  CHECK(told(g, "area_cancelled") == 1);
+}
+
 } // namespace repeat_test

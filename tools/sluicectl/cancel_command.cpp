@@ -1,9 +1,10 @@
-// event cancel.
+// event cancel and area cancel.
 #include "confirmation.hpp"
 #include "feed_commands.hpp"
 #include "fields.hpp"
 #include "refund_commands.hpp"
 
+#include <algorithm>
 #include <thread>
 
 namespace sluice::ctl {
@@ -53,6 +54,34 @@ void check_nothing_is_left(const std::string& event, const codec::document& stat
             event + " --state CONFIRMED"};
 }
 
+/// The area's element in the `areas` of an event or of its availability.
+const codec::document& area_in(const codec::document& event, const refund_arguments& a) {
+  const auto& areas = list_in(event, "areas");
+  auto found =
+      std::find_if(areas.begin(), areas.end(), [&](const auto& area) { return text_in(area, "id") == a.area; });
+  if (found == areas.end())
+    throw failure{exit_code::refused, "event '" + a.subject + "' has no area '" + a.area + "'"};
+  return *found;
+}
+
+void begin_area_cancellation(admin_api& api, const refund_arguments& a) {
+  if (a.reason.empty())
+    throw failure{exit_code::usage, "area cancel needs --reason, for the audit log"};
+  if (!a.yes) {
+    auto counts = api.get("/api/v1/events/" + a.subject + "/availability").body;
+    confirm(
+        "area cancel",
+        "Area '" + a.area + "' has " + figure_in(area_in(counts, a), "confirmed") +
+            " places sold.\nThis takes it out of every hold and booking, and refunds it. That cannot be undone."
+            "\nFor bookings paid in your shop's checkout, Sluice only records the refund: the shop must return the money.",
+        a.area);
+  }
+  api_fields f;
+  f.texts["reason"] = a.reason;
+  api.send(verb::post, "/admin/v1/events/" + a.subject + "/areas/" + a.area + "/cancel", f.json());
+  say("add `cancelled: true` to this area in your event file; a file without it is refused");
+}
+
 } // namespace
 
 void cancel_event(const settings& s, const refund_arguments& a) {
@@ -77,6 +106,28 @@ void cancel_event(const settings& s, const refund_arguments& a) {
         return;
     }
     std::this_thread::sleep_for(std::chrono::milliseconds{500});
+  }
+}
+
+void cancel_area(const settings& s, const refund_arguments& a) {
+  admin_api api{s};
+  auto path = "/api/v1/events/" + a.subject;
+  if (auto event = api.get(path).body; !flag_in(area_in(event, a), "cancelled"))
+    begin_area_cancellation(api, a);
+  std::string last_line;
+  for (;; std::this_thread::sleep_for(std::chrono::milliseconds{200})) {
+    auto told = a.no_wait ? api.get(path + "/availability") : api.get_if_available(path + "/availability");
+    if (!told)
+      continue;
+    const auto& counts = area_in(told->body, a);
+    bool is_done = number_in(counts, "capacity") == 0;
+    auto line = a.area + (is_done ? ": cancelled; its refunds are in: sluicectl refund list " + a.subject
+                                  : ": cancelling; " + figure_in(counts, "confirmed") + " places sold and " +
+                                        figure_in(counts, "held") + " held or being paid for remain");
+    if (std::exchange(last_line, line) != line)
+      put_line(s.json ? pretty(counts) : line);
+    if (is_done || a.no_wait)
+      return;
   }
 }
 

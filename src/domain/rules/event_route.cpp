@@ -74,8 +74,7 @@ void event::on(const moment& at, const route_hold& t, effects& out) {
 }
 
 std::optional<refusal> event::price_hold(const moment& at, const route_hold& t, std::vector<priced_part>& priced) {
-  bool is_box_office = t.wish.terms.after_close && !head_.cancellation;
-  if (!is_box_office && (!head_.window_told_open || phase(at.now.wall) == event_phase::closed))
+  if (!is_box_office(t.wish) && (!head_.window_told_open || phase(at.now.wall) == event_phase::closed))
     return refusal{errc::event_closed, {}, {}};
   auto items = router_.items_in(t.wish.parts);
   if (!items)
@@ -136,12 +135,12 @@ void event::forward_hold(const moment& at, const route_hold& t, const std::vecto
   for (const auto& part : net)
     if (part.area)
       out.push_back(
-          tell{entity_ref::of_area(number_, part.block), hold_places{wish.hold, t.user, part.quantity, wish.deadline,
-                                                                     std::nullopt, true, wish.terms.after_close}});
+          tell{entity_ref::of_area(number_, part.block),
+               hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, is_box_office(wish)}});
     else
       out.push_back(
           tell{entity_ref::of_seat_block(number_, part.block),
-               hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true, wish.terms.after_close}});
+               hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true, is_box_office(wish)}});
   claim_seats(at, seats_among(net));
   router_.note_granted(t, items_of(priced));
   types_changed taken;
@@ -152,8 +151,11 @@ void event::forward_hold(const moment& at, const route_hold& t, const std::vecto
 void event::on(const moment&, const types_changed& t, effects&) {
   add_tickets(head_.types_taken, t.by);
   for (const auto& change : t.by)
-    if (const auto* type = find_by_id(definition().ticket_types, change.type); type != nullptr && type->quota)
+    if (const auto* type = find_by_id(definition().ticket_types, change.type); type != nullptr && type->quota) {
       board_changed_ = true;
+      if (change.count < 0)
+        head_.lists.reconsider_skipped(errc::ticket_type_sold_out);
+    }
 }
 
 void event::note_rules(const placed_event* before, effects& out) const {

@@ -53,7 +53,7 @@ struct exchange_terms {
   bool is_booking = false;   // the new items must not cost more
   bool is_by_buyer = false;  // after `cancelUntil` they must not cost less either
   bool has_no_visit = false; // which is enough only while nobody queues
-  bool after_close = false;  // the box office can exchange when the sale is over
+  bool is_by_operator = false;
 };
 
 /// What a buyer wants to hold, all of it or nothing.

@@ -26,8 +26,9 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
   auto parts = domain::divide(has_seats ? known.parts : std::vector<domain::priced_part>{}, order.parts);
   auto amount = known.amount - domain::refunded_amount(known.refunds) - order.amount;
   if (!parts || amount < 0)
-    return error{errc::order_conflict, "the order has seats or money that its reservation does not have; send only the "
-                                       "seats that it still has, and its amount after refunds"};
+    return error{errc::order_conflict,
+                 "the order has seats or money that its reservation does not have; send only the "
+                 "seats that it still has, and its amount after refunds, and repeat its exchanges first"};
   std::optional<domain::refund_reservation> refund;
   if (parts->kept.empty() && amount == 0)
     return refund;

@@ -1,0 +1,109 @@
+// Commands that change what a hold or a booking contains: exchanges, and the cancellation of an area. Feature level 5.
+#pragma once
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "domain/parts.hpp"
+#include "domain/payment_types.hpp"
+#include "domain/refund_messages.hpp"
+#include "domain/rules/route_messages.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+constexpr std::uint32_t exchange_level = 5;
+
+constexpr std::size_t exchanges_max = 100; // of one hold and its booking
+
+/// Command to a session: replaces `give` by `take` and `best`, or changes nothing. The hold or reservation keeps its id, and
+/// is the answer.
+struct exchange_items {
+  std::string key; // a repeat with the same key and content changes nothing; with other content it is refused
+  admission_id admission = {};
+  hold_id hold;                                  // random, from the bridge; holds the new items until the entry ends
+  std::optional<hold_id> of_hold = std::nullopt; // exactly one of these two
+  std::optional<reservation_id> reservation = std::nullopt;
+  std::vector<wanted_part> give = {};
+  std::vector<wanted_part> take = {};
+  std::optional<best_wish> best = std::nullopt;
+  refund_source source = refund_source::buyer; // or, for a reservation, `admin` or `shop`
+  std::string reason = {};
+  std::string by = {};
+
+  static constexpr std::uint32_t wire_number = 120;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.key)(2, m.admission)(3, m.hold)(4, m.of_hold)(5, m.reservation)(6, m.give)(7, m.take)(8, m.best);
+    f(9, m.source)(10, m.reason)(11, m.by);
+  }
+
+  static std::uint32_t level() { return exchange_level; }
+};
+
+/// Tell of a session: a buyer wants to return part of a booking. The event replies with `return_deadline_is`.
+struct ask_return_deadline {
+  std::string user;
+  refund_reservation wish;
+};
+
+struct return_deadline_is {
+  refund_reservation wish;
+  std::optional<wall_time> deadline; // empty: buyers can never cancel
+};
+
+/// The seats of one block, or the places of one area, without their prices.
+struct part_stock {
+  std::vector<seat_index> seats = {}; // ascending
+  std::uint32_t quantity = 0;
+
+  bool empty() const { return seats.empty() && quantity == 0; }
+
+  friend bool operator==(const part_stock&, const part_stock&) = default;
+};
+
+/// Tell of a session to a block: `hold` has `after` instead of `before` from here on. What it gains was held under `from`,
+/// which ends. Since it is one message, nobody can take the items in between.
+struct replace_part {
+  hold_id hold;
+  log_index fence = 0; // of a booking; 0: it is only held, until `deadline`
+  log_time deadline{};
+  std::string user;
+  part_stock before;
+  part_stock after;
+  std::optional<hold_id> from = std::nullopt;
+};
+
+/// Command of an operator, to the event: sets the area's `cancelled` in the live definition. Answered with `done`.
+struct cancel_area {
+  std::string area;
+  std::string reason;
+  std::string by = {};
+  std::string request_id = {};
+
+  static constexpr std::uint32_t wire_number = 124;
+
+  static void fields(auto& m, auto& f) { f(1, m.area)(2, m.reason)(3, m.by)(4, m.request_id); }
+
+  static std::uint32_t level() { return exchange_level; }
+};
+
+struct cancelled_area {
+  block_number block;
+  std::string reason = {};
+  std::string by = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.reason)(3, m.by); }
+
+  friend bool operator==(const cancelled_area&, const cancelled_area&) = default;
+};
+
+/// Tell of the event: these areas leave the user's holds, and their bookings are refunded.
+struct areas_cancelled {
+  std::vector<cancelled_area> areas;
+};
+
+} // namespace sluice::domain

@@ -1,0 +1,350 @@
+#include "domain/waitlist/waiting_lists.hpp"
+
+#include "core/assert.hpp"
+#include "core/planted.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr entry_number first_entry{1};
+
+bool serves(const stock_pool& pool, const list_id& list) {
+  return std::find(pool.lists.begin(), pool.lists.end(), list) != pool.lists.end();
+}
+
+} // namespace
+
+hold_id waiting_entry::offer() const {
+  constexpr std::size_t last_random_bytes = 12;
+  auto id = hold;
+  for (std::size_t i = 0; i < 4; ++i)
+    id.bytes[last_random_bytes + i] ^= static_cast<std::uint8_t>(attempts >> (8 * i));
+  return id;
+}
+
+// ---- the index ------------------------------------------------------------------------------------------------------
+
+void waiting_lists::lookup::insert(const waiting_entry& e) {
+  if (e.state == waiting_state::waiting) {
+    waiting[e.list].push_back(e.number); // no entry returns to waiting
+    ++waiting_count;
+    if (e.skipped_for != errc::ok)
+      skipped[e.skipped_for].insert(e.number);
+    if (!lists.contains(e.list))
+      orphans.insert(e.list);
+  } else if (e.state == waiting_state::offered) {
+    ++offered_count;
+    offered_quantity += e.wish.quantity;
+  } else {
+    ended.insert(e.number);
+  }
+}
+
+void waiting_lists::lookup::erase(const waiting_entry& e) {
+  if (e.state == waiting_state::waiting) {
+    auto& numbers = waiting.at(e.list);
+    numbers.erase(std::lower_bound(numbers.begin(), numbers.end(), e.number));
+    --waiting_count;
+    skipped[e.skipped_for].erase(e.number);
+    if (numbers.empty()) {
+      waiting.erase(e.list);
+      orphans.erase(e.list);
+    }
+  } else if (e.state == waiting_state::offered) {
+    --offered_count;
+    offered_quantity -= e.wish.quantity;
+  } else {
+    ended.erase(e.number);
+  }
+}
+
+waiting_lists::lookup& waiting_lists::indexed() const {
+  if (lookup_)
+    return *lookup_;
+  lookup_ = lookup{};
+  for (const auto& p : pools_) {
+    lookup_->lists.insert(p.lists.begin(), p.lists.end());
+    if (p.next)
+      lookup_->passing.insert(p.id);
+  }
+  for (const auto& [number, e] : entries_) {
+    lookup_->insert(e);
+    lookup_->by_user[e.user].push_back(number);
+  }
+  return *lookup_;
+}
+
+// ---- stock ----------------------------------------------------------------------------------------------------------
+
+void waiting_lists::define(std::vector<stock_pool> pools) {
+  std::sort(pools.begin(), pools.end(), [](const stock_pool& x, const stock_pool& y) { return x.id < y.id; });
+  pools_ = std::move(pools);
+  for (auto& p : pools_) {
+    p.considered = p.available;
+    p.next = {};
+  }
+  lookup_.reset();
+  for (auto& p : pools_)
+    if (p.available > 0 && is_awaited(p))
+      rewind(p, first_entry);
+}
+
+void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
+  auto* p = change_pool(id);
+  if (p == nullptr)
+    return;
+  p->available = available;
+  // A failed attempt can take stock and put it back. During a pass only `step` compares, or that would restart it for ever.
+  if (p->next)
+    return;
+  if (available > std::exchange(p->considered, available) && is_awaited(*p))
+    rewind(*p, first_entry);
+}
+
+void waiting_lists::reconsider(const std::string& user) {
+  for (auto number : entries_of(user))
+    if (const auto& e = entries_.at(number); e.state == waiting_state::waiting)
+      rewind_for(e);
+}
+
+void waiting_lists::reconsider_skipped(errc why) {
+  if (!was_used())
+    return;
+  std::set<std::pair<list_id, std::uint32_t>> seen; // the pass goes on to later entries that want the same
+  for (auto number : indexed().skipped[why])
+    if (const auto& e = entries_.at(number); seen.emplace(e.list, e.wish.quantity).second)
+      rewind_for(e);
+}
+
+void waiting_lists::rewind_for(const waiting_entry& e) {
+  for (auto& p : pools_)
+    if (serves(p, e.list) && (p.next || p.available >= e.wish.quantity))
+      rewind(p, e.number);
+}
+
+void waiting_lists::rewind(stock_pool& p, entry_number to) {
+  indexed().passing.insert(p.id);
+  p.next = p.next ? std::min(p.next, to) : to;
+}
+
+void waiting_lists::end_pass(stock_pool& p) {
+  indexed().passing.erase(p.id);
+  p.next = {};
+}
+
+const stock_pool* waiting_lists::pool(const list_id& id) const {
+  auto found = std::partition_point(pools_.begin(), pools_.end(), [&](const stock_pool& p) { return p.id < id; });
+  return found == pools_.end() || found->id != id ? nullptr : &*found;
+}
+
+stock_pool* waiting_lists::change_pool(const list_id& id) {
+  const auto* found = pool(id);
+  return found == nullptr ? nullptr : &pools_[static_cast<std::size_t>(found - pools_.data())];
+}
+
+bool waiting_lists::exists(const list_id& list) const {
+  return indexed().lists.contains(list);
+}
+
+bool waiting_lists::is_awaited(const stock_pool& p) const {
+  return bool{next_waiting(p, first_entry)};
+}
+
+bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity) const {
+  return std::any_of(pools_.begin(), pools_.end(),
+                     [&](const stock_pool& p) { return !p.next && p.available >= quantity && serves(p, list); });
+}
+
+std::uint64_t waiting_lists::reserved() const {
+  std::uint64_t sum = 0;
+  for (const auto& id : indexed().passing)
+    sum += pool(id)->available;
+  return sum;
+}
+
+// ---- entries --------------------------------------------------------------------------------------------------------
+
+bool waiting_lists::has_room_for(const std::string& user) const {
+  const auto& own = entries_of(user);
+  auto live = std::count_if(own.begin(), own.end(), [&](entry_number n) { return is_live(entries_.at(n).state); });
+  return static_cast<std::size_t>(live) < entries_per_user && entries_.size() - indexed().ended.size() < entries_max;
+}
+
+const waiting_entry& waiting_lists::add(waiting_entry entry) {
+  auto& index = indexed();
+  if (const auto& own = entries_of(entry.user); own.size() >= entries_per_user)
+    forget(*std::find_if(own.begin(), own.end(), [&](entry_number n) { return index.ended.contains(n); }));
+  if (entries_.size() >= entries_max)
+    forget(*index.ended.begin());
+  ++last_.value;
+  entry.number = last_;
+  index.insert(entry);
+  index.by_user[entry.user].push_back(last_);
+  return entries_.emplace(last_, std::move(entry)).first->second;
+}
+
+void waiting_lists::forget(entry_number number) {
+  auto& index = indexed();
+  auto gone = entries_.extract(number);
+  index.erase(gone.mapped());
+  auto own = index.by_user.find(gone.mapped().user);
+  std::erase(own->second, number);
+  if (own->second.empty())
+    index.by_user.erase(own);
+}
+
+const waiting_entry& waiting_lists::end(entry_number number, waiting_state state) {
+  auto& e = entries_.at(number);
+  SLUICE_ASSERT(is_live(e.state) && !is_live(state) && !is_attempted(number), "only a live entry can end");
+  move(e, state);
+  return e;
+}
+
+void waiting_lists::move(waiting_entry& e, waiting_state state) {
+  auto& index = indexed();
+  index.erase(e);
+  e.state = state;
+  e.skipped_for = errc::ok;
+  index.insert(e);
+}
+
+entry_number waiting_lists::next_waiting(const stock_pool& p, entry_number from) const {
+  const auto& all = indexed().waiting;
+  entry_number next;
+  for (const auto& list : p.lists) {
+    auto numbers = all.find(list);
+    if (numbers == all.end())
+      continue;
+    auto found = std::lower_bound(numbers->second.begin(), numbers->second.end(), from);
+    if (found != numbers->second.end() && (!next || *found < next))
+      next = *found;
+  }
+  return next;
+}
+
+// ---- passes ---------------------------------------------------------------------------------------------------------
+
+std::optional<log_time> waiting_lists::due(bool may_offer) const {
+  const auto& index = indexed();
+  if (index.orphans.empty() && (!may_offer || index.passing.empty()))
+    return std::nullopt;
+  return next_step_;
+}
+
+std::vector<entry_number> waiting_lists::close_orphans(log_time now) {
+  constexpr std::size_t closed_per_step = 500;
+  next_step_ = now + step_interval;
+  const auto& index = indexed();
+  std::vector<entry_number> closed;
+  while (!index.orphans.empty() && closed.size() < closed_per_step)
+    closed.push_back(end(index.waiting.at(*index.orphans.begin()).back(), waiting_state::closed).number);
+  return closed;
+}
+
+std::vector<waiting_lists::attempt> waiting_lists::step(log_time now) {
+  SLUICE_ASSERT(attempts_.empty(), "a step began before the last one was settled");
+  next_step_ = now + step_interval;
+  std::vector<attempt> made;
+  std::set<std::string> users;
+  auto rows = rows_per_step;
+  const std::vector<list_id> passing(indexed().passing.begin(), indexed().passing.end());
+  for (const auto& id : passing)
+    continue_pass(*change_pool(id), rows, users, made);
+  return made;
+}
+
+void waiting_lists::continue_pass(stock_pool& p, std::size_t& rows, std::set<std::string>& users,
+                                  std::vector<attempt>& made) {
+  if (p.available > std::exchange(p.considered, p.available))
+    p.next = first_entry;
+  if (p.next == first_entry && is_planted(planted::offer_skips_first))
+    p.next = {next_waiting(p, first_entry).value + 1};
+  auto left = p.available;
+  for (auto number = next_waiting(p, p.next); number && left > 0; number = next_waiting(p, p.next)) {
+    if (rows == 0 || made.size() == attempts_per_step)
+      return;
+    --rows;
+    auto& e = entries_.at(number);
+    if (e.wish.quantity <= p.available) {
+      // Whether it fits depends on how this step's attempts end, and nobody behind it may go first.
+      if (e.wish.quantity > left || !users.insert(e.user).second)
+        return;
+      left -= e.wish.quantity;
+      ++e.attempts;
+      attempts_.emplace(number, p.id);
+      made.push_back({number, p.id});
+    }
+    p.next = {number.value + 1};
+  }
+  if (left == p.available) // otherwise a refused attempt leaves stock for the next step
+    end_pass(p);
+}
+
+const waiting_entry& waiting_lists::settle(const offer_settled& outcome) {
+  auto attempted = attempts_.extract(outcome.entry);
+  SLUICE_ASSERT(!attempted.empty(), "an offer was settled that nobody attempted");
+  auto& e = entries_.at(outcome.entry);
+  auto* p = change_pool(attempted.mapped()); // null: a definition of this log entry has removed it
+  if (outcome.state == waiting_state::waiting) {
+    auto& skipped = indexed().skipped;
+    skipped[std::exchange(e.skipped_for, outcome.why)].erase(e.number);
+    skipped[outcome.why].insert(e.number);
+    if (p != nullptr && (outcome.why == errc::event_closed || outcome.why == errc::sale_stopped))
+      rewind(*p, e.number); // that refuses everybody, so the entry has not had its turn
+    return e;
+  }
+  if (p != nullptr && p->next)
+    p->considered -= std::min(p->considered, e.wish.quantity);
+  e.expires = outcome.expires;
+  move(e, outcome.state);
+  return e;
+}
+
+// ---- reading --------------------------------------------------------------------------------------------------------
+
+const waiting_entry* waiting_lists::find(entry_number number) const {
+  auto found = entries_.find(number);
+  return found == entries_.end() ? nullptr : &found->second;
+}
+
+const std::vector<entry_number>& waiting_lists::entries_of(const std::string& user) const {
+  static const std::vector<entry_number> none;
+  const auto& by_user = indexed().by_user;
+  auto found = by_user.find(user);
+  return found == by_user.end() ? none : found->second;
+}
+
+listed_entry waiting_lists::listed(entry_number number) const {
+  listed_entry shown{entries_.at(number), 0};
+  if (shown.entry.state == waiting_state::waiting) {
+    const auto& numbers = indexed().waiting.at(shown.entry.list);
+    shown.position =
+        static_cast<std::uint32_t>(std::upper_bound(numbers.begin(), numbers.end(), number) - numbers.begin());
+  }
+  return shown;
+}
+
+waiting_list_reply waiting_lists::ask(const ask_waiting_list& q) const {
+  waiting_list_reply reply;
+  auto take = [&](const waiting_entry& e) {
+    if (e.number <= q.after || (q.live_only && !is_live(e.state)) || (!q.area.empty() && e.wish.area != q.area) ||
+        (!q.category.empty() && e.wish.category != q.category))
+      return;
+    reply.has_more = reply.entries.size() >= std::min(q.limit, ask_waiting_list::limit_max);
+    if (!reply.has_more)
+      reply.entries.push_back(listed(e.number));
+  };
+  if (!q.user.empty())
+    for (auto number : entries_of(q.user))
+      take(entries_.at(number));
+  else
+    for (auto next = entries_.upper_bound(q.after); next != entries_.end() && !reply.has_more; ++next)
+      take(next->second);
+  return reply;
+}
+
+} // namespace sluice::domain

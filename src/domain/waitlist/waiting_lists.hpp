@@ -1,0 +1,147 @@
+// An event's waiting lists: who is next for returned stock, and which stock the public cannot have yet.
+#pragma once
+
+#include "domain/waitlist/waitlist_messages.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+/// Stock that lists wait for: the places of an area, or the seats of a category.
+struct stock_pool {
+  list_id id;
+  std::vector<list_id> lists; // that it serves: its area's, its category's, or both
+  std::uint32_t available = 0;
+  std::uint32_t considered = 0; // the entries before `next` could not use this much
+  entry_number next = {};       // where the pass goes on; 0: there is none, and the stock is public
+
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next); }
+
+  friend bool operator==(const stock_pool&, const stock_pool&) = default;
+};
+
+/// Whenever a pool's stock grows, a pass goes through its lists in the order of joining, and the pool is reserved until the
+/// pass ends. Entries that want more than there is, or whose offer is refused, keep their position.
+/// Owned by one event machine. Deterministic. Every attempt is settled within the log entry that began it.
+class waiting_lists {
+public:
+  static constexpr std::size_t entries_max = 100'000; // ended ones make room for new ones
+  static constexpr std::size_t entries_per_user = 20;
+  static constexpr std::size_t attempts_per_step = 200;
+  static constexpr std::size_t rows_per_step = 5'000;
+  static constexpr milliseconds step_interval{10};
+
+  struct attempt {
+    entry_number entry;
+    list_id pool;
+
+    friend bool operator==(const attempt&, const attempt&) = default;
+  };
+
+  /// Replaces the pools; only `id`, `lists` and `available` are read. Everybody is considered again.
+  void define(std::vector<stock_pool> pools);
+  void set_available(const list_id& pool, std::uint32_t available);
+  /// Considers the user's entries again for the stock that is public.
+  void reconsider(const std::string& user);
+  /// The same for the entries whose last turn was refused for this reason.
+  void reconsider_skipped(errc why);
+
+  /// Whether there is room for another entry of this user.
+  bool has_room_for(const std::string& user) const;
+  /// Numbers and adds the entry. Needs `has_room_for`.
+  const waiting_entry& add(waiting_entry entry);
+  /// Ends a live entry, unless it `is_attempted`.
+  const waiting_entry& end(entry_number number, waiting_state state);
+
+  /// When `close_orphans` and `step` have work. `may_offer`: otherwise only the former counts.
+  std::optional<log_time> due(bool may_offer) const;
+  /// Ends waiting entries whose list no longer exists, a bounded number at a time.
+  std::vector<entry_number> close_orphans(log_time now);
+  /// Continues the passes. Each of the attempts must be settled before the next step.
+  std::vector<attempt> step(log_time now);
+  const waiting_entry& settle(const offer_settled& outcome);
+
+  bool is_attempted(entry_number number) const { return attempts_.contains(number); }
+
+  bool has_attempts() const { return !attempts_.empty(); }
+
+  /// Whether anybody has ever joined.
+  bool was_used() const { return bool{last_}; }
+
+  const std::vector<stock_pool>& pools() const { return pools_; }
+
+  /// Null: no list waits for this stock.
+  const stock_pool* pool(const list_id& id) const;
+  bool exists(const list_id& list) const;
+  bool is_awaited(const stock_pool& pool) const;
+  /// Whether the public could hold so much of the list's stock.
+  bool is_on_sale(const list_id& list, std::uint32_t quantity) const;
+  /// Available stock that only the lists can have.
+  std::uint64_t reserved() const;
+
+  /// Held stock that is on offer.
+  std::uint64_t offered_quantity() const { return indexed().offered_quantity; }
+
+  std::uint32_t waiting() const { return indexed().waiting_count; }
+
+  std::uint32_t offered() const { return indexed().offered_count; }
+
+  const waiting_entry* find(entry_number number) const;
+  /// Ascending.
+  const std::vector<entry_number>& entries_of(const std::string& user) const;
+  listed_entry listed(entry_number number) const;
+  waiting_list_reply ask(const ask_waiting_list& q) const;
+
+  static void fields(auto& m, auto& f) {
+    f.values(1, m.entries_, [](const waiting_entry& e) -> const entry_number& { return e.number; });
+    f(2, m.pools_)(3, m.last_)(4, m.next_step_);
+  }
+
+  friend bool operator==(const waiting_lists& a, const waiting_lists& b) {
+    return a.last_ == b.last_ && a.next_step_ == b.next_step_ && a.pools_ == b.pools_ && a.entries_ == b.entries_;
+  }
+
+private:
+  /// Derived from the entries and pools on first use.
+  struct lookup {
+    std::map<list_id, std::vector<entry_number>> waiting; // ascending, and never empty
+    std::map<std::string, std::vector<entry_number>> by_user;
+    std::set<entry_number> ended;
+    std::map<errc, std::set<entry_number>> skipped; // that wait, by why their last turn was refused
+    std::set<list_id> lists;                        // that exist
+    std::set<list_id> orphans;                      // that have waiting entries, but do not exist
+    std::set<list_id> passing;                      // pools
+    std::uint32_t waiting_count = 0;
+    std::uint32_t offered_count = 0;
+    std::uint64_t offered_quantity = 0;
+
+    void insert(const waiting_entry& e);
+    void erase(const waiting_entry& e);
+  };
+
+  lookup& indexed() const;
+  stock_pool* change_pool(const list_id& id);
+  void move(waiting_entry& e, waiting_state state);
+  void forget(entry_number number);
+  /// The first entry from `from` on that waits for the pool; 0: none.
+  entry_number next_waiting(const stock_pool& pool, entry_number from) const;
+  void rewind(stock_pool& pool, entry_number to);
+  void rewind_for(const waiting_entry& e);
+  void end_pass(stock_pool& pool);
+  /// `rows`: how many more entries this step may look at. `users`: those whom it has attempted.
+  void continue_pass(stock_pool& pool, std::size_t& rows, std::set<std::string>& users, std::vector<attempt>& made);
+
+  std::map<entry_number, waiting_entry> entries_;
+  std::vector<stock_pool> pools_; // ascending by id
+  entry_number last_;
+  log_time next_step_{};
+  std::map<entry_number, list_id> attempts_; // to their pools; empty between log entries
+  mutable std::optional<lookup> lookup_;
+};
+
+} // namespace sluice::domain
