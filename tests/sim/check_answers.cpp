@@ -215,7 +215,8 @@ void answer_checker::on(const domain::ask_reservation& m, const domain::refusal&
 }
 
 void answer_checker::on(const domain::request_hold& m, const domain::refusal& r) {
-  if (is_current_ && r.why == errc::seat_not_available && !lines_.removed(to_->event))
+  if (is_current_ && r.why == errc::seat_not_available && !lines_.removed(to_->event) &&
+      !may_refuse_free_seats(at_, to_->event))
     stock_.refused_for(at_, to_->event, r.seats);
   check_refusal(m.once, r);
 }

@@ -24,6 +24,9 @@ public:
                  money_checker& money)
       : run_{run}, asked_{asked}, lines_{lines}, stock_{stock}, money_{money} {}
 
+  /// Whether the event may have kept a seat from a buyer in this entry because of a waiting list, or for another buyer.
+  std::function<bool(const entry_stamp&, event_number)> may_refuse_free_seats;
+
   /// A leader answers, whether or not that reaches anybody. Facts of the entry were told before; those of later ones as
   /// well unless `is_current`: then what changes with time is not compared.
   void answered(const entry_stamp& at, const entity_ref& to, const test::any_message& m, const domain::reply& r,

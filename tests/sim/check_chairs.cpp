@@ -77,6 +77,16 @@ void chair_checker::on(const entry_stamp& at, event_number event, const domain::
   }
 }
 
+/// The new seats were checked when the exchange held them.
+void chair_checker::on(const entry_stamp& at, event_number event, const part_replaced& f) {
+  auto& h = events_[event];
+  for (auto seat : f.before.seats)
+    leave(h, {f.block, seat});
+  for (auto seat : f.after.seats)
+    if (h.chairs.contains({f.block, seat}))
+      claim(at, event, h, {f.block, seat});
+}
+
 void chair_checker::claim(const entry_stamp& at, event_number event, hall& h, const place& p) {
   const auto& c = h.chairs.at(p);
   if (!h.owned_ids.emplace(c.id, p).second)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "check_line.hpp"
+#include "sales/exchange_reader.hpp"
 #include "scene.hpp"
 
 #include "domain/facts.hpp"
@@ -23,6 +24,7 @@ public:
 
   void on(const entry_stamp& at, event_number event, const domain::seats_named& f);
   void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
+  void on(const entry_stamp& at, event_number event, const part_replaced& f);
   void end_entry(const entry_stamp& at, event_number event);
 
   /// Its first definition named the seats: limit and currency are the definition's for every hold.

@@ -35,6 +35,14 @@ bool join_checker::opens_lane(const entry_stamp& at, event_number event, const s
   return false;
 }
 
+bool join_checker::grants_group(const entry_stamp& at, event_number event, const std::string& code) const {
+  for (const auto* d : lines_.in_force(event, at.index))
+    for (const auto& group : d->buyer_groups)
+      if (std::ranges::count(group.codes, code) > 0)
+        return true;
+  return false;
+}
+
 void join_checker::check_ticket(const entry_stamp& at, event_number event, const domain::join& wish,
                                 const domain::ticket_reply& r) {
   const auto* t = lines_.find(event, r.ticket);
@@ -44,7 +52,8 @@ void join_checker::check_ticket(const entry_stamp& at, event_number event, const
   if (has_other_party(wish, *t))
     return fail(at, event, "the party of " + wish.user + " was neither applied nor refused");
   auto lane = is_waiting ? std::make_optional(t->lane) : std::nullopt; // a lane no longer matters once admitted
-  if (!wish.access_code.empty() && !opens_lane(at, event, wish.access_code, lane))
+  if (!wish.access_code.empty() && !opens_lane(at, event, wish.access_code, lane) &&
+      !grants_group(at, event, wish.access_code))
     return fail(at, event, "the access code of " + wish.user + " was neither applied nor refused");
   if (!is_waiting && t->joined_at == at.index && t->found_waiting > 0)
     fail(at, event, wish.user + " entered at once, past " + std::to_string(t->found_waiting) + " who wait");
@@ -64,7 +73,8 @@ void join_checker::check_refusal(const entry_stamp& at, event_number event, cons
     const auto* t = lines_.find(event, lines_.ticket_of(event, wish.user).value_or(ticket_number{}));
     if (t == nullptr || domain::is_terminal(t->state))
       return fail(at, event, wish.user + " is refused as queued already, but has no live ticket");
-    bool has_other_lane = !wish.access_code.empty() && !opens_lane(at, event, wish.access_code, t->lane);
+    bool has_other_lane = !wish.access_code.empty() && !opens_lane(at, event, wish.access_code, t->lane) &&
+                          !grants_group(at, event, wish.access_code);
     if (!has_other_party(wish, *t) && !has_other_lane && lines_.defined_at(event) != at.index)
       fail(at, event, wish.user + " rejoined with the same lane and party, and was refused");
   }

@@ -23,6 +23,8 @@ private:
   /// Whether a definition of this entry gives the code this lane; without a lane, any.
   bool opens_lane(const entry_stamp& at, event_number event, const std::string& code,
                   std::optional<std::uint32_t> lane) const;
+  /// The code is only that of a buyer group, and so fits any lane.
+  bool grants_group(const entry_stamp& at, event_number event, const std::string& code) const;
   void fail(const entry_stamp& at, event_number event, const std::string& what);
 
   scene& run_;

@@ -1,5 +1,7 @@
 #include "check_limits.hpp"
 
+#include "sales/items.hpp"
+
 #include "core/text_id.hpp"
 
 #include <algorithm>
@@ -72,6 +74,30 @@ void limit_checker::on(const entry_stamp& at, event_number event, const domain::
   } else if (auto found = s.purchases.find(f.hold); f.move == confirmed && found != s.purchases.end()) {
     found->second.was_confirmed = true;
   }
+  if (auto found = s.purchases.find(f.hold); found != s.purchases.end() && f.quantity > 0) {
+    auto& places = found->second.places[f.block];
+    places = f.move == held                                                 ? f.quantity
+             : f.move == released || f.move == lapsed || f.move == returned ? places - f.quantity
+                                                                            : places;
+  }
+}
+
+/// The buyer alone is charged for what an exchange adds, under the limit of the moment.
+void limit_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
+  auto& s = sales_[event];
+  auto found = s.purchases.find(f.hold);
+  if (found == s.purchases.end())
+    return;
+  auto& p = found->second;
+  p.seats = p.seats + items_in(f.took).size() - items_in(f.gave).size();
+  if (items_in(f.took).size() > items_in(f.gave).size())
+    s.begun.insert(f.hold);
+}
+
+void limit_checker::on(const entry_stamp&, event_number event, const part_replaced& f) {
+  auto& s = sales_[event];
+  if (auto found = s.purchases.find(f.hold); found != s.purchases.end())
+    found->second.places[f.block] = f.after.quantity;
 }
 
 void limit_checker::on(const entry_stamp&, event_number event, const domain::reservation_moved& f) {
@@ -88,15 +114,16 @@ void limit_checker::on(const entry_stamp&, event_number event, const domain::sal
 void limit_checker::add_seats(const entry_stamp& at, event_number event, sale& s, const hold_id& hold,
                               std::uint32_t seats) {
   const auto* asked = asked_.hold(hold);
-  if (asked == nullptr || asked->is_restore)
+  if (asked == nullptr || asked->is_restore || asked->purpose == domain::hold_purpose::exchange)
     return;
-  auto visit = lines_.last_visit_of(event, asked->user);
+  bool is_offer = asked->purpose == domain::hold_purpose::offer;
+  auto visit = is_offer ? ticket_number{} : lines_.last_visit_of(event, asked->user);
   if (!visit)
     return run_.fail("limits", asked->user + " holds seats without a visit");
   auto& p = s.purchases[hold];
   p.seats += seats;
   p.visit = *visit;
-  p.people = lines_.find(event, *visit)->people();
+  p.people = is_offer ? std::vector{asked->user} : lines_.find(event, *visit)->people();
   // Where blocks do not know the event's limit from the beginning, that of the visit counts until they do.
   p.limit = chairs_.named_from_the_start(event) ? 0 : lines_.limit_of(event, asked->user);
   for (const auto* d : lines_.in_force(event, at.index))
@@ -113,7 +140,7 @@ void limit_checker::remove_seats(const entry_stamp& at, event_number event, sale
   p.seats -= std::min(p.seats, seats);
   if (p.seats > 0)
     return;
-  bool is_given_up = !p.was_confirmed && lines_.find(event, p.visit)->state == domain::ticket_state::active;
+  bool is_given_up = !p.was_confirmed && p.visit && lines_.find(event, p.visit)->state == domain::ticket_state::active;
   for (const auto& person : p.people)
     (is_given_up ? s.gave_up : s.had_seat)[person] = at.index;
   s.purchases.erase(found);
@@ -129,7 +156,7 @@ void limit_checker::end_entry(const entry_stamp& at, event_number event) {
     for (const auto* d : lines_.in_force(event, at.index))
       p.limit = std::max(p.limit, d->limit_per_user);
     run_.counts[deed::held_for_party] += p.people.size() > 1 ? 1 : 0;
-    if (!fits(s, p))
+    if (!fits(event, s, p))
       return run_.fail("limits", "event " + std::to_string(event.value) + ", " + to_string(at) + ": hold " +
                                      to_text(hold) + " of " + std::to_string(p.seats) + " seats takes " +
                                      p.people.front() + " or one of " + std::to_string(p.people.size() - 1) +
@@ -141,7 +168,14 @@ bool limit_checker::is_exempt(const sale& s, const purchase& p) {
   return std::ranges::any_of(p.people, [&s](const auto& person) { return s.exempt.contains(person); });
 }
 
-bool limit_checker::fits(const sale& s, const purchase& added) {
+std::uint32_t limit_checker::counted(event_number event, const purchase& p) const {
+  auto count = p.seats;
+  for (const auto& [area, places] : p.places)
+    count -= stock_.was_cancelled(event, area) ? places : 0;
+  return count;
+}
+
+bool limit_checker::fits(event_number event, const sale& s, const purchase& added) const {
   std::vector<const purchase*> earlier;
   std::map<std::string, std::uint32_t> limits; // a lower limit takes nothing away
   for (const auto& [hold, p] : s.purchases) {
@@ -160,8 +194,8 @@ bool limit_checker::fits(const sale& s, const purchase& added) {
         capacities[added.people[i]] = added.limit;
       }
     seat_matching matching{std::move(capacities)};
-    if (matching.add(takers, added.seats) &&
-        std::ranges::all_of(earlier, [&matching](const auto* p) { return matching.add(p->people, p->seats); }))
+    if (matching.add(takers, counted(event, added)) &&
+        std::ranges::all_of(earlier, [&](const auto* p) { return matching.add(p->people, counted(event, *p)); }))
       return true;
   }
   return false;

@@ -4,6 +4,7 @@
 
 #include "check_chairs.hpp"
 #include "check_line.hpp"
+#include "check_stock.hpp"
 #include "history.hpp"
 #include "scene.hpp"
 
@@ -18,14 +19,17 @@ namespace sluice::simulation {
 
 class limit_checker {
 public:
-  limit_checker(scene& run, const history& asked, const line_checker& lines, const chair_checker& chairs)
-      : run_{run}, asked_{asked}, lines_{lines}, chairs_{chairs} {}
+  limit_checker(scene& run, const history& asked, const line_checker& lines, const chair_checker& chairs,
+                const stock_checker& stock)
+      : run_{run}, asked_{asked}, lines_{lines}, chairs_{chairs}, stock_{stock} {}
 
   void on(const entry_stamp& at, event_number event, const domain::turn_claimed& f);
   void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
+  void on(const entry_stamp& at, event_number event, const part_replaced& f);
   /// Checks the holds that the entry made.
   void end_entry(const entry_stamp& at, event_number event);
 
@@ -42,11 +46,12 @@ public:
 private:
   /// The seats of one hold, also after it has become a booking.
   struct purchase {
-    ticket_number visit;
+    ticket_number visit; // 0: an offer from a waiting list
     std::vector<std::string> people;
     std::uint32_t seats = 0;
     std::uint32_t limit = 0; // per person, when it was held
     bool was_confirmed = false;
+    std::map<block_number, std::uint32_t> places; // of `seats`, those in areas
   };
 
   struct sale {
@@ -63,12 +68,15 @@ private:
   void remove_seats(const entry_stamp& at, event_number event, sale& s, const hold_id& hold, std::uint32_t seats);
   static bool is_exempt(const sale& s, const purchase& p);
   /// Whether some of its people can take the seats of a new hold and stay within its limit.
-  static bool fits(const sale& s, const purchase& added);
+  bool fits(event_number event, const sale& s, const purchase& added) const;
+  /// Without places in cancelled areas.
+  std::uint32_t counted(event_number event, const purchase& p) const;
 
   scene& run_;
   const history& asked_;
   const line_checker& lines_;
   const chair_checker& chairs_;
+  const stock_checker& stock_;
   std::map<event_number, sale> sales_;
 };
 

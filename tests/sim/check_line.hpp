@@ -43,6 +43,8 @@ public:
 
   /// Nothing is left to sell: nobody is let through. Known to the stock.
   std::function<bool(event_number)> sold_out;
+  /// Or nothing is left but what waiting lists may have reserved.
+  std::function<bool(event_number)> may_be_sold_out;
   /// As of the present fact: how much is free, and whether a user has any of the rest.
   std::function<std::uint64_t(event_number)> available;
   std::function<bool(event_number, const std::string&)> has_any;
@@ -226,6 +228,7 @@ private:
   // check_line_schedule.cpp
   void defined(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
   void controlled(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
+  void area_cancelled(const entry_stamp& at, event_number event, line& l, const std::string& id);
   void follow_schedule(const entry_stamp& at, event_number event, line& l);
   static void back_to_schedule(const entry_stamp& at, line& l);
   static bool may_pass(const line& l, wall_time now);

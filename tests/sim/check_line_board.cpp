@@ -31,9 +31,15 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   time_raffle(at, l);
   if (std::exchange(l.may_be_cold, false) && board.phase == domain::event_phase::scheduled)
     l.was_selling = false;
-  if (auto counted = phase(board.event, l, at.wall); board.phase != counted)
+  using domain::event_phase;
+  auto due = phase(board.event, l, at.wall);
+  if (board.phase == event_phase::sold_out &&
+      (due == event_phase::open || due == event_phase::queueing || due == event_phase::draining) &&
+      may_be_sold_out(board.event))
+    due = event_phase::sold_out;
+  if (board.phase != due)
     fail(at, board.event,
-         "the board says " + std::string{word_of(board.phase)} + ", it is " + std::string{word_of(counted)});
+         "the board says " + std::string{word_of(board.phase)} + ", it is " + std::string{word_of(due)});
   follow_schedule(at, board.event, l);
   auto differs = [&](const char* what, std::uint64_t told, std::uint64_t counted) {
     if (told != counted)

@@ -100,7 +100,7 @@ void line_checker::check_progress(const entry_stamp& at, event_number event, lin
                     " ms, though there is room");
   auto has_stock = [&] { return !a.admit_by_stock || (at.level >= queue_rules_level && has_spare_stock(event)); };
   bool can_pass = l.waiting > l.away && l.active < a.max_active_users && may_pass(l, at.wall) && !l.removed &&
-                  !sold_out(event) && !l.may_be_cold && has_stock();
+                  !may_be_sold_out(event) && !l.may_be_cold && has_stock();
   if (!can_pass)
     l.could_pass_since.reset();
   else if (!l.could_pass_since)

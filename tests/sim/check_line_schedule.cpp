@@ -22,6 +22,10 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     return capped(at, event, l, f);
   if (f.what.starts_with("raffle_"))
     return raffle_withdrawn(at, event, l, f);
+  if (f.what == "area_cancelled")
+    return area_cancelled(at, event, l, f.detail);
+  if (f.what == "area_cancellation_finished" || f.what == "release" || f.what == "withhold")
+    return; // see sales/
   if (f.by != "operator")
     return fail(at, event, "'" + f.what + "' does not say who did it");
   if (f.what == "defined") {
@@ -103,6 +107,15 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
     l.removed_at = at.index;
     ++run_.counts[deed::removed];
   }
+}
+
+/// By a command, which changes the definition, or by a definition.
+void line_checker::area_cancelled(const entry_stamp& at, event_number event, line& l, const std::string& id) {
+  ++run_.counts[deed::area_cancelled];
+  auto area = std::ranges::find(l.definition->areas, id, &domain::area_definition::id);
+  if (area == l.definition->areas.end() ||
+      (!std::exchange(area->cancelled, true) && !asked_.controlled(event, "area_cancelled " + id)))
+    fail(at, event, "area " + id + " is cancelled, which nobody asked for");
 }
 
 void line_checker::on(const entry_stamp&, event_number event, const domain::sale_checked& f) {

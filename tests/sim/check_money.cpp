@@ -1,5 +1,7 @@
 #include "check_money.hpp"
 
+#include "sales/items.hpp"
+
 #include "core/text_id.hpp"
 #include "core/wall_correction.hpp"
 #include "domain/session.hpp"
@@ -217,6 +219,38 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
   changed(at, f.reservation, b);
 }
 
+void money_checker::on(const entry_stamp&, event_number, const domain::items_held& f) {
+  prices_[f.hold] = total_price(items_in(f.parts));
+}
+
+void money_checker::on(const entry_stamp& at, event_number event, const domain::items_exchanged& f) {
+  prices_[f.hold] = total_price(items_in(f.parts));
+  if (!f.reservation)
+    return;
+  const auto& id = *f.reservation;
+  auto found = bookings_.find(id);
+  if (found == bookings_.end() || found->second.state != reservation_state::confirmed || found->second.hold != f.hold)
+    return fail(at, id, "it is exchanged, but not confirmed");
+  auto& b = found->second;
+  auto gave = items_in(f.gave);
+  auto took = items_in(f.took);
+  auto difference = total_price(gave) - total_price(took);
+  if (difference < 0 || f.refund != std::min(difference, b.left()))
+    return fail(at, id,
+                "its exchange refunds " + std::to_string(f.refund) + " of a difference of " +
+                    std::to_string(difference));
+  bool is_by_buyer = f.source == domain::refund_source::buyer;
+  if (is_by_buyer && b.method == payment_method::external)
+    return fail(at, id, "its buyer exchanges it without the shop");
+  if (is_by_buyer && (difference > 0 || took.size() < gave.size()))
+    entry_[event].cancelled_by_buyers.push_back(id);
+  if (f.refund > 0)
+    entry_[event].exchanged[id] = f.refund;
+  b.parts = f.parts;
+  b.seats = static_cast<std::uint32_t>(items_in(f.parts).size());
+  changed(at, id, b);
+}
+
 void money_checker::changed(const entry_stamp& at, const reservation_id& id, booking& b) {
   b.changed_at = at.index;
   entry_[b.event].touched.insert(id);
@@ -240,6 +274,8 @@ void money_checker::end_entry(const entry_stamp& at, event_number event) {
   for (const auto& id : changes.cancelled_by_buyers)
     if (!may_be_exempt && !may_decide_cancellation(at, event, true))
       return fail(at, id, "its buyer cancelled it, although the event's cancelUntil forbids that");
+  if (!changes.exchanged.empty())
+    return fail(at, changes.exchanged.begin()->first, "the difference of its exchange is not refunded");
   for (const auto& id : changes.begun)
     check_method(at, id);
   for (const auto& id : changes.touched) {

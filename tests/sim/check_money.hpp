@@ -28,13 +28,15 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_held& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void end_entry(const entry_stamp& at, event_number event);
 
   /// The board as of the end of the entry.
   void compare(const domain::board_update& board);
 
-  /// What the owner was told a hold costs.
-  void priced(const hold_id& hold, std::int64_t amount) { prices_[hold] = amount; }
+  /// What the owner was told a hold cost when it was made.
+  void priced(const hold_id& hold, std::int64_t amount) { prices_.emplace(hold, amount); }
 
   /// Whether any definition that was in force during this entry allows (`allowed`), or forbids, a buyer's cancellation. Runs
   /// move the deadline into reach only at feature level 5, so the level of the entry does not matter.
@@ -114,7 +116,8 @@ private:
   struct entry_changes {
     std::set<reservation_id> touched;
     std::vector<reservation_id> begun;
-    std::vector<reservation_id> cancelled_by_buyers;
+    std::vector<reservation_id> cancelled_by_buyers;  // or returned in part, or exchanged for less
+    std::map<reservation_id, std::int64_t> exchanged; // the refund that has to follow
   };
 
   std::map<event_number, entry_changes> entry_;

@@ -1,7 +1,10 @@
 // Every refund has a cause, returns only seats that its reservation has, and takes no more than is left.
 #include "check_money.hpp"
 
+#include "sales/items.hpp"
+
 #include <algorithm>
+#include <utility>
 
 namespace sluice::simulation {
 
@@ -17,6 +20,11 @@ bool take_out(std::vector<domain::priced_part>& parts, const domain::priced_part
   if (part == parts.end() || part->quantity < returned.quantity)
     return false;
   part->quantity -= returned.quantity;
+  for (auto gone : returned.places.empty() ? std::vector<domain::typed_places>{{{}, returned.quantity, returned.price}}
+                                           : returned.places)
+    for (auto& places : part->places)
+      if (places.type == gone.type && places.price == gone.price)
+        places.quantity -= std::min(places.quantity, std::exchange(gone.quantity, 0));
   for (const auto& seat : returned.seats)
     if (std::erase(part->seats, seat) != 1)
       return false;
@@ -84,12 +92,20 @@ void money_checker::add_refund(const entry_stamp& at, const domain::refund_moved
 bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved& f, const booking& b) {
   const auto& refund = f.refund;
   bool returns_all = f.cancels && (refund.amount == b.left() || b.dispute == domain::dispute_state::lost);
+  if (auto exchange = entry_[b.event].exchanged.extract(f.reservation))
+    return refund.parts.empty() && refund.amount == exchange.mapped();
+  auto returned = items_in(refund.parts);
+  bool returns_items = !returned.empty() && (refund.amount == std::min(total_price(returned), b.left()) ||
+                                             (refund.amount == 0 && b.dispute == domain::dispute_state::lost));
+  auto is_cancelled = [&](const item& i) { return stock_.was_cancelled(b.event, i.block); };
   switch (refund.source) {
   case refund_source::buyer:
     entry_[b.event].cancelled_by_buyers.push_back(f.reservation);
-    return returns_all && asked_.cancelled(f.reservation, f.user) && b.method != domain::payment_method::external;
+    return b.method != domain::payment_method::external && ((returns_all && asked_.cancelled(f.reservation, f.user)) ||
+                                                            (returns_items && asked_.refunded(f.reservation)));
   case refund_source::event:
-    return returns_all && lines_.cancelled_at(b.event).value_or(at.index + 1) <= at.index;
+    return (returns_all && lines_.cancelled_at(b.event).value_or(at.index + 1) <= at.index) ||
+           ((returns_all || returns_items) && std::ranges::all_of(returned, is_cancelled));
   case refund_source::admin:
   case refund_source::shop:
     return asked_.refunded(f.reservation) || (returns_all && asked_.cancelled_by_operator(f.reservation));

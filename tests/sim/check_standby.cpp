@@ -61,7 +61,8 @@ bool standby_checker::has_spare_stock(event_number event) const {
     if (!limits_.has_seats(event, number))
       for (const auto& person : lines_.find(event, number)->people())
         seekers += limits_.has_seat(event, person) ? 0 : 1;
-  return stock_.available(event) > seekers * seats_each_max(event, lines_.definition(event)->limit_per_user);
+  return stock_.available(event) >
+         reserved_max(event) + seekers * seats_each_max(event, lines_.definition(event)->limit_per_user);
 }
 
 void standby_checker::compare(const entry_stamp& at, const domain::board_update& board) {

@@ -19,6 +19,9 @@ public:
   standby_checker(scene& run, const line_checker& lines, const stock_checker& stock, const limit_checker& limits)
       : run_{run}, lines_{lines}, stock_{stock}, limits_{limits} {}
 
+  /// At least the free stock that waiting lists reserve.
+  std::function<std::uint64_t(event_number)> reserved_max;
+
   /// Call before the queue's model has the record.
   void on(const entry_stamp& at, event_number event, const domain::users_admitted& f);
   void end_entry(event_number event);

@@ -1,5 +1,7 @@
 #include "check_stock.hpp"
 
+#include "sales/items.hpp"
+
 #include "core/text_id.hpp"
 
 #include <algorithm>
@@ -67,6 +69,49 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   }
 }
 
+void stock_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
+  itemized_[f.hold] = domain::wanted_of(f.parts);
+  changes_[event].holds.insert(f.hold);
+}
+
+void stock_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
+  itemized_[f.hold] = domain::wanted_of(f.parts);
+  changes_[event].holds.insert(f.hold);
+  if (items_in(f.took).size() > items_in(f.gave).size())
+    changes_[event].grown.insert(f.hold);
+}
+
+void stock_checker::on(const entry_stamp& at, event_number event, const part_replaced& f) {
+  auto& s = events_[event];
+  auto& b = s.blocks[f.block];
+  auto& parts = s.holds[f.hold];
+  auto stage = f.is_booked ? hold_stage::confirmed : hold_stage::held;
+  auto had = parts.contains(f.block) ? parts.extract(f.block).mapped() : part{stage, {}, 0};
+  if (had.stage != stage || had.quantity != f.before.quantity || !std::ranges::equal(had.seats, f.before.seats))
+    return fail(at, event, "hold " + to_text(f.hold) + " exchanges what it does not have");
+  for (auto seat : f.before.seats) {
+    b.owners.erase(seat);
+    b.given_back[seat] = at.index;
+  }
+  for (auto seat : f.after.seats)
+    if (!b.owners.emplace(seat, f.hold).second)
+      return fail(at, event, "an exchange takes seat " + std::to_string(seat) + " from its owner");
+  auto more = std::int64_t{f.after.count()} - f.before.count();
+  (f.is_booked ? b.confirmed : b.held) += more;
+  s.in_areas += std::int64_t{f.after.quantity} - f.before.quantity;
+  taken_[{event, owner_of(f.hold)}] += more;
+  if (f.after.count() > 0)
+    parts[f.block] = {stage, {f.after.seats.begin(), f.after.seats.end()}, f.after.quantity};
+  if (parts.empty()) // until another block has its new items
+    s.holds.erase(f.hold);
+  changes_[event].blocks.insert(f.block);
+}
+
+void stock_checker::offered(const hold_id& hold, log_time deadline) {
+  promises_[hold] = deadline;
+  begun_.at(hold).lasts = (deadline - held_at_.at(hold)).count() * ms;
+}
+
 void stock_checker::book_lost_sale(const entry_stamp& at, event_number event, const domain::stock_moved& f) {
   if (f.move != stock_move::confirmed)
     return;
@@ -83,7 +128,7 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   const auto* asked = asked_.hold(f.hold);
   if (asked == nullptr || asked->event != event)
     return fail(at, event, "hold " + to_text(f.hold) + " was made, but nobody asked for it");
-  if (!asked->is_restore)
+  if (!asked->is_restore && !asked->ignores_close)
     check_sale(at, event);
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];
@@ -237,6 +282,23 @@ std::uint32_t stock_checker::limit_for(const entry_stamp& at, event_number event
   return limit * lines_.people_with(event, user);
 }
 
+std::uint64_t stock_checker::counted_for(event_number event, const std::string& user) {
+  auto count = taken_[{event, user}];
+  const auto& s = events_[event];
+  for (auto area : s.cancelled)
+    for (const auto& [hold, parts] : s.holds)
+      if (auto p = parts.find(area); p != parts.end() && owner_of(hold) == user)
+        count -= p->second.count();
+  return count;
+}
+
+bool stock_checker::has_reason_to_end(const hold_id& hold) const {
+  auto known = itemized_.find(hold);
+  return withdrawn_.contains(hold) ||
+         std::ranges::any_of(known == itemized_.end() ? asked_.hold(hold)->parts : known->second,
+                             [&](const auto& p) { return was_cancelled(hold.event(), p.block); });
+}
+
 bool stock_checker::may_cost(const hold_id& hold, const std::string& currency) const {
   auto known = currencies_.find(hold);
   return known == currencies_.end() || known->second.contains(currency);
@@ -254,8 +316,10 @@ bool stock_checker::must_keep(const entry_stamp& at, const hold_id& hold) const 
   bool is_old = run_.settings.level_4_from > 0; // it may have been pinned when failed payments lost their seats
   if (is_old || promise == promises_.end() || !knows_deadline(hold) || promise->second <= at.log)
     return false;
-  if (lines_.cancelled_at(asked->event))
+  if (lines_.cancelled_at(asked->event) || has_reason_to_end(hold))
     return false;
+  if (asked->purpose == domain::hold_purpose::offer)
+    return !asked_.released(hold, asked->user);
   auto ticket = lines_.ticket_of(asked->event, asked->user);
   const auto* visit = ticket ? lines_.find(asked->event, *ticket) : nullptr;
   return visit != nullptr && visit->state == domain::ticket_state::active &&
@@ -273,7 +337,9 @@ void stock_checker::check_release(const entry_stamp& at, event_number event, con
   if (c.begun.contains(hold) || c.lapsed.contains(hold) || c.met_stop.contains(hold) ||
       asked_.released(hold, asked->user))
     return; // a block refused, lapsed or is stopped, or its owner wished it
-  if (lines_.visit_changed(event, asked->user, at.index) || lines_.cancelled_at(event))
+  bool needs_visit = asked->purpose != domain::hold_purpose::offer;
+  if ((needs_visit && lines_.visit_changed(event, asked->user, at.index)) || lines_.cancelled_at(event) ||
+      has_reason_to_end(hold))
     return;
   fail(at, event, "hold " + to_text(hold) + " was released without a reason");
 }
@@ -292,7 +358,8 @@ void stock_checker::check_patience(const entry_stamp& at, event_number event, co
 
 void stock_checker::check_whole(const entry_stamp& at, event_number event, const hold_id& hold,
                                 const std::map<block_number, part>& parts) {
-  const auto& wanted = asked_.hold(hold)->parts;
+  auto known = itemized_.find(hold);
+  const auto& wanted = known == itemized_.end() ? asked_.hold(hold)->parts : known->second;
   auto stage = parts.begin()->second.stage;
   auto is_there = [&](const domain::wanted_part& w) {
     auto p = parts.find(w.block);
@@ -313,13 +380,15 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
     const auto* asked = asked_.hold(hold);
     if (!c.refunded.contains(hold)) // money_checker compares what a refund has left
       check_whole(at, event, hold, found->second);
-    bool is_limited = !asked->is_restore && !c.got_bookings.contains(asked->user);
-    if (at.level >= queue_rules_level && lines_.led_party(event, asked->user))
+    const auto& user = owner_of(hold);
+    bool is_limited =
+        (c.grown.contains(hold) || (c.begun.contains(hold) && !asked->is_restore)) && !c.got_bookings.contains(user);
+    if (at.level >= queue_rules_level && lines_.led_party(event, user))
       is_limited = false; // some of these seats count for other people: see limit_checker
-    if (c.begun.contains(hold) && is_limited && taken_[{event, asked->user}] > limit_for(at, event, asked->user))
+    if (is_limited && counted_for(event, user) > limit_for(at, event, user))
       return fail(at, event,
-                  asked->user + " has " + std::to_string(taken_[{event, asked->user}]) + " seats, the limit is " +
-                      std::to_string(limit_for(at, event, asked->user)));
+                  user + " has " + std::to_string(counted_for(event, user)) + " seats, the limit is " +
+                      std::to_string(limit_for(at, event, user)));
     if (c.begun.contains(hold)) {
       if (chairs_.named_from_the_start(event))
         for (const auto* d : lines_.in_force(event, at.index))
@@ -429,14 +498,43 @@ bool stock_checker::has_exactly(const hold_id& hold, const std::vector<domain::p
          });
 }
 
-bool stock_checker::sold_out(event_number event) const {
+bool stock_checker::sold_out(event_number event, std::uint64_t reserved, std::uint64_t offered) const {
   auto s = events_.find(event);
   if (s == events_.end())
     return false;
+  std::uint64_t held = 0;
   for (const auto& [number, b] : s->second.blocks)
-    if (b.confirmed + b.blocked < b.capacity)
-      return false;
-  return true;
+    held += b.held;
+  return held <= offered && available(event) <= reserved;
+}
+
+const stock_checker::block* stock_checker::find(event_number event, block_number number) const {
+  auto s = events_.find(event);
+  return s == events_.end() || !s->second.blocks.contains(number) ? nullptr : &s->second.blocks.at(number);
+}
+
+std::uint32_t stock_checker::available(event_number event, block_number number) const {
+  const auto* b = find(event, number);
+  return b == nullptr ? 0 : b->capacity - std::min(b->capacity, b->confirmed + b->blocked + b->held);
+}
+
+bool stock_checker::is_taken(event_number event, block_number number, seat_index seat) const {
+  const auto* b = find(event, number);
+  return b != nullptr && b->owners.contains(seat);
+}
+
+bool stock_checker::is_stopped(event_number event, block_number number) const {
+  return events_.contains(event) && events_.at(event).stopped.contains(number);
+}
+
+bool stock_checker::was_cancelled(event_number event, block_number number) const {
+  return events_.contains(event) && events_.at(event).cancelled.contains(number);
+}
+
+bool stock_checker::has_holds_in(event_number event, block_number number) const {
+  return events_.contains(event) && std::ranges::any_of(events_.at(event).holds, [number](const auto& known) {
+           return known.second.contains(number);
+         });
 }
 
 std::uint64_t stock_checker::available(event_number event) const {

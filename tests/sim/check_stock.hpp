@@ -6,6 +6,7 @@
 #include "check_cluster.hpp"
 #include "check_line.hpp"
 #include "history.hpp"
+#include "sales/exchange_reader.hpp"
 #include "scene.hpp"
 
 #include "domain/facts.hpp"
@@ -28,6 +29,21 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::stock_defined& f);
   void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_held& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
+  void on(const entry_stamp& at, event_number event, const part_replaced& f);
+
+  /// Its places may leave their holds from now on, and count against no limit.
+  void area_cancelled(event_number event, block_number number) { events_[event].cancelled.insert(number); }
+
+  /// At any time so far.
+  bool was_cancelled(event_number event, block_number number) const;
+
+  /// The hold is an offer from a waiting list, and stands until then.
+  void offered(const hold_id& hold, log_time deadline);
+
+  /// The offer is withdrawn in this entry.
+  void may_end(const hold_id& hold) { withdrawn_.insert(hold); }
 
   /// A payment failed: its parts may be released in this entry.
   void payment_ended(event_number event, const hold_id& hold) { changes_[event].ended_payments.insert(hold); }
@@ -73,9 +89,14 @@ public:
   /// The event was sold in this currency when the hold was made.
   bool may_cost(const hold_id& hold, const std::string& currency) const;
 
-  bool sold_out(event_number event) const;
+  /// Nothing is free or held beyond so many seats and places of each kind.
+  bool sold_out(event_number event, std::uint64_t reserved, std::uint64_t offered) const;
   /// Seats and places that are free.
   std::uint64_t available(event_number event) const;
+  std::uint32_t available(event_number event, block_number number) const;
+  bool is_taken(event_number event, block_number number, seat_index seat) const;
+  bool is_stopped(event_number event, block_number number) const;
+  bool has_holds_in(event_number event, block_number number) const;
   /// The user has seats there, in whatever stage.
   bool has_any(event_number event, const std::string& user) const;
   void group_ended(event_number event);
@@ -105,6 +126,7 @@ private:
     std::map<block_number, block> blocks;
     std::map<hold_id, std::map<block_number, part>> holds;
     std::uint64_t in_areas = 0; // places held or sold
+    std::set<block_number> cancelled;
     std::set<block_number> stopped;
     log_index stopped_at = 0; // the entry that changed them last
   };
@@ -114,6 +136,7 @@ private:
     std::set<hold_id> holds;
     std::set<hold_id> begun, pinned, lapsed, released, refunded, ended_payments;
     std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
+    std::set<hold_id> grown;    // by an exchange
     std::set<block_number> blocks;
     std::set<std::string> got_bookings; // users, by an assignment
   };
@@ -132,6 +155,11 @@ private:
   void check_patience(const entry_stamp& at, event_number event, const hold_id& hold);
   /// What the user of this hold may have, everything together.
   std::uint32_t limit_for(const entry_stamp& at, event_number event, const std::string& user) const;
+  /// What counts against it.
+  std::uint64_t counted_for(event_number event, const std::string& user);
+  /// It is withdrawn, or has had places in a cancelled area.
+  bool has_reason_to_end(const hold_id& hold) const;
+  const block* find(event_number event, block_number number) const;
   void check_sale(const entry_stamp& at, event_number event);
   void check_release(const entry_stamp& at, event_number event, const changes& c, const hold_id& hold);
   void fail(const entry_stamp& at, event_number event, const std::string& what);
@@ -156,6 +184,9 @@ private:
 
   std::map<hold_id, beginning> begun_;
   std::set<hold_id> prolonged_;
+  std::set<hold_id> withdrawn_;
+  std::map<hold_id, std::vector<domain::wanted_part>>
+      itemized_;                            // by the session; otherwise a hold has what was asked for
   std::map<hold_id, std::string> assigned_; // to somebody else than who asked for them
   std::set<hold_id> undone_;                // in the entry that began them; the same request may try again
   std::map<std::pair<event_number, std::string>, std::uint64_t> taken_;

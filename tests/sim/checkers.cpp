@@ -9,10 +9,22 @@
 namespace sluice::simulation {
 
 checkers::checkers(scene& run, const sim_provider& provider)
-    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
-      money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
-      limits{run, asked, lines, chairs}, standby{run, lines, stock, limits}, joins{run, lines}, run_{run} {
-  lines.sold_out = [this](event_number event) { return stock.sold_out(event); };
+    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster}, money{run, asked,
+                                                                                                            lines,
+                                                                                                            stock,
+                                                                                                            provider},
+      answers{run, asked, lines, stock, money}, replay{run}, tokens{run}, limits{run, asked, lines, chairs, stock},
+      standby{run, lines, stock, limits}, joins{run, lines}, sales{run, asked, lines, stock}, run_{run} {
+  lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
+  lines.may_be_sold_out = [this](event_number event) {
+    return stock.sold_out(event, sales.lists.reserved_max(event), sales.lists.offered(event));
+  };
+  standby.reserved_max = [this](event_number event) { return sales.lists.reserved_max(event); };
+  sales.model.placed = [this](event_number event) { return placed(event); };
+  answers.may_refuse_free_seats = [this](const entry_stamp& at, event_number event) {
+    auto has_lists = [](const auto* d) { return domain::has_waiting_lists(*d); };
+    return std::ranges::any_of(lines.in_force(event, at.index), has_lists) && !sales.model.is_quiet(at, event);
+  };
   lines.available = [this](event_number event) { return stock.available(event); };
   lines.has_any = [this](event_number event, const std::string& user) { return stock.has_any(event, user); };
   lines.has_spare_stock = [this](event_number event) { return standby.has_spare_stock(event); };
@@ -86,6 +98,8 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
     tokens.answered(to.node, *defined, question.to, *question.what, r);
   if (const auto* join = question.what->get_if<domain::join>(); join != nullptr && is_current)
     joins.answered(at, question.to.event, *join, r);
+  if (is_current)
+    sales.answered(at, question.to, *question.what, r);
   if (is_query)
     answers.told(at, question.to, *question.what, r, is_current);
   else
@@ -97,25 +111,64 @@ void checkers::heard(partition_id partition, event_number event, log_index index
   known = std::max(known, index);
 }
 
+template <class Record>
+void checkers::tell_models(const entry_stamp& at, event_number event, const Record& f) {
+  auto tell_one = [&](auto& model) {
+    if constexpr (requires { model.on(at, event, f); })
+      model.on(at, event, f);
+  };
+  tell_one(chairs);
+  tell_one(standby);
+  tell_one(lines);
+  tell_one(stock);
+  tell_one(money);
+  tell_one(limits);
+}
+
 void checkers::tell(partition_id partition, log_index index, const std::string& bytes) {
   proto::FeedRecord record;
   if (!record.ParseFromString(bytes))
     return run_.fail("feed", "a record does not parse");
   entry_stamps touched;
   auto level = std::prev(positions_[partition].levels.upper_bound(index))->second;
-  for (const auto& item : record.items()) {
+  std::vector<domain::fact> facts;
+  for (const auto& item : record.items())
+    if (auto fact = codec::decode_fact(item.fact()))
+      facts.push_back(std::move(*fact));
+    else
+      return run_.fail("feed", "a fact does not parse");
+  exchange_reader exchanges;
+  for (std::span<const domain::fact> rest{facts}; !rest.empty();) {
+    auto first = rest;
+    const auto& item = record.items(static_cast<int>(facts.size() - rest.size()));
+    event_number event{item.event()};
     bool has_own_clock = item.index() != 0;
     entry_stamp at{partition, has_own_clock ? item.index() : index,
                    log_time_from_ms(has_own_clock ? item.log_time_ms() : record.log_time_ms()),
                    wall_time_from_ms(has_own_clock ? item.wall_time_ms() : record.wall_time_ms()), level};
-    tell(at, {item.event()}, item.fact());
-    touched.emplace(event_number{item.event()}, at);
+    if (auto replaced = exchanges.read(rest)) {
+      tell_models(at, event, *replaced);
+    } else {
+      if (const auto* exchanged = std::get_if<domain::items_exchanged>(&rest.front()))
+        exchanges.on(*exchanged);
+      tell(at, event, rest.front());
+      rest = rest.subspan(1);
+    }
+    for (const auto& fact : first.first(first.size() - rest.size())) {
+      if (run_.telling())
+        run_.say("fact " + to_string(at) + " event " + std::to_string(event.value) + ": " + words_for(fact));
+      if (on_fact && !std::holds_alternative<domain::cluster_changed>(fact))
+        on_fact(event, at.wall, fact);
+    }
+    touched.emplace(event, at);
   }
   for (const auto& [event, at] : touched) {
+    exchanges.end_entry(run_, at);
     chairs.end_entry(at, event);
     stock.end_entry(at, event);
     money.end_entry(at, event);
     limits.end_entry(at, event);
+    sales.end_entry(at, event);
     standby.end_entry(event);
     lines.end_entry(at, event);
     if (lines.removed(event)) {
@@ -125,34 +178,13 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
   }
 }
 
-void checkers::tell(const entry_stamp& at, event_number event, std::string_view bytes) {
-  auto fact = codec::decode_fact(bytes);
-  if (!fact)
-    return run_.fail("feed", "a fact does not parse");
-  if (run_.telling())
-    run_.say("fact " + to_string(at) + " event " + std::to_string(event.value) + ": " + words_for(*fact));
-  if (std::holds_alternative<domain::cluster_changed>(*fact))
+void checkers::tell(const entry_stamp& at, event_number event, const domain::fact& fact) {
+  if (std::holds_alternative<domain::cluster_changed>(fact))
     return; // of no event
   events_.insert(event);
   lines.begin_entry(at, event);
-  std::visit(
-      [&](const auto& f) {
-        if constexpr (requires { chairs.on(at, event, f); })
-          chairs.on(at, event, f);
-        if constexpr (requires { standby.on(at, event, f); })
-          standby.on(at, event, f);
-        if constexpr (requires { lines.on(at, event, f); })
-          lines.on(at, event, f);
-        if constexpr (requires { stock.on(at, event, f); })
-          stock.on(at, event, f);
-        if constexpr (requires { money.on(at, event, f); })
-          money.on(at, event, f);
-        if constexpr (requires { limits.on(at, event, f); })
-          limits.on(at, event, f);
-      },
-      *fact);
-  if (on_fact)
-    on_fact(event, at.wall, *fact);
+  std::visit([&](const auto& f) { tell_models(at, event, f); }, fact);
+  sales.on(at, event, fact);
 }
 
 void checkers::published(const entry_stamps& stamps, const std::vector<partition::publication_out>& all,
@@ -173,6 +205,7 @@ void checkers::published(const entry_stamps& stamps, const std::vector<partition
     lines.compare(stamps.at(event), *board);
     standby.compare(stamps.at(event), *board);
     money.compare(*board);
+    sales.compare(stamps.at(event), *board);
   }
   for (const auto& [key, block] : blocks)
     stock.compare(stamps.at(key.first), *block);

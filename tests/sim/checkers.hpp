@@ -13,6 +13,7 @@
 #include "check_stock.hpp"
 #include "check_tokens.hpp"
 #include "history.hpp"
+#include "sales/sales_checkers.hpp"
 #include "scene.hpp"
 #include "sim_provider.hpp"
 
@@ -42,6 +43,7 @@ public:
   limit_checker limits;
   standby_checker standby;
   join_checker joins;
+  sales_checkers sales;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
   /// For the reconciler, as the models learn of them; may be null.
@@ -90,7 +92,10 @@ public:
   const std::set<event_number>& events() const { return events_; }
 
 private:
-  void tell(const entry_stamp& at, event_number event, std::string_view fact);
+  void tell(const entry_stamp& at, event_number event, const domain::fact& fact);
+  /// To each of the basic models that takes it.
+  template <class Record>
+  void tell_models(const entry_stamp& at, event_number event, const Record& f);
 
   struct request {
     entity_ref to;

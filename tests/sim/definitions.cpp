@@ -101,6 +101,12 @@ block_definition definition_book::new_block() {
 }
 
 event_definition definition_book::first() {
+  draw_event();
+  sales_.begin(now_);
+  return now_;
+}
+
+void definition_book::draw_event() {
   auto& dice = run_.dice;
   auto& d = now_;
   d.id = slug_;
@@ -145,7 +151,6 @@ event_definition definition_book::first() {
   draw_cancel_deadline();
   draw_payment();
   queue_.vary(d, 2);
-  return d;
 }
 
 event_definition definition_book::next() {
@@ -167,6 +172,7 @@ event_definition definition_book::next() {
   if (accounts_.below(run_.settings.level_5_from > 0 ? 2 : 4) == 0)
     draw_payment();
   queue_.vary(now_, 8);
+  sales_.change(now_);
   if (now_.sale_opens_at || now_.sale_closes_at)
     now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
@@ -186,6 +192,12 @@ event_definition definition_book::postponed() {
 event_definition definition_book::without_raffle() {
   now_.raffle = false;
   now_.admission.users_per_minute = fresh_rate(60, 6'000);
+  return now_;
+}
+
+event_definition definition_book::renamed() {
+  now_.admission.users_per_minute = fresh_rate(60, 6'000);
+  now_.name = "Event " + slug_ + " at rate " + std::to_string(now_.admission.users_per_minute);
   return now_;
 }
 
@@ -215,6 +227,14 @@ void definition_book::change_seats() {
 void definition_book::give_up() {
   if (accepted_)
     now_ = *accepted_;
+}
+
+void definition_book::cancel_area(const std::string& id) {
+  for (auto& area : now_.areas)
+    area.cancelled = area.cancelled || area.id == id;
+  if (accepted_)
+    for (auto& area : accepted_->areas)
+      area.cancelled = area.cancelled || area.id == id;
 }
 
 void definition_book::edit() {
@@ -346,7 +366,7 @@ admission_patch definition_book::patch(admission_mode mode) {
 }
 
 event_definition definition_book::calm() {
-  first();
+  draw_event();
   auto& d = now_;
   d.sale_opens_at.reset();
   d.sale_closes_at.reset();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "queue_settings.hpp"
+#include "sales/sale_definitions.hpp"
 #include "scene.hpp"
 
 #include "core/hash.hpp"
@@ -17,9 +18,10 @@ class definition_book {
 public:
   definition_book(scene& run, std::string slug)
       : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))},
-        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)},
-        accounts_{mix(run.options.seed ^ hash_of(slug_) ^ 0xACC2)}, queue_{run, mix(run.options.seed ^ hash_of(slug_) ^
-                                                                                    0x9E0E)} {}
+        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)}, accounts_{mix(run.options.seed ^ hash_of(slug_) ^
+                                                                                     0xACC2)},
+        queue_{run, mix(run.options.seed ^ hash_of(slug_) ^ 0x9E0E)}, sales_{run, mix(run.options.seed ^
+                                                                                      hash_of(slug_) ^ 0x5A1E)} {}
 
   domain::event_definition first();
   /// One or a few changes: seats, areas, prices, rates, times, limits.
@@ -30,6 +32,7 @@ public:
   /// The same event with its opening a few seconds from now.
   domain::event_definition postponed();
   domain::event_definition without_raffle();
+  domain::event_definition renamed();
   /// Sets the mode, and a new rate.
   domain::admission_patch patch(domain::admission_mode mode);
 
@@ -37,6 +40,8 @@ public:
   void accepted(const domain::event_definition& d) { accepted_ = d; }
 
   void give_up();
+  /// The operator cancels it by a command, and notes that in the file.
+  void cancel_area(const std::string& id);
 
   /// What the operator wants now; refusals may leave the engine with an earlier one.
   const domain::event_definition& current() const { return now_; }
@@ -45,6 +50,8 @@ public:
   domain::event_definition calm();
 
 private:
+  /// A new event, without the settings of the scenario `sales`.
+  void draw_event();
   void change_seats();
   /// As plans are edited, and exported again, while people buy: whoever's seats those are.
   void edit();
@@ -67,6 +74,7 @@ private:
   chance deadlines_; // a separate stream, so that the other draws of a seed do not depend on it
   chance accounts_;  // likewise
   queue_settings queue_;
+  sale_definitions sales_;
   domain::event_definition now_;
   std::optional<domain::event_definition> accepted_;
   std::uint32_t seats_made_ = 0;

@@ -2,6 +2,8 @@
 
 #include "core/overloaded.hpp"
 
+#include <algorithm>
+
 namespace sluice::simulation {
 
 namespace {
@@ -28,7 +30,51 @@ const char* word_of(domain::event_action action) {
   return "";
 }
 
+/// The id of an offer differs from that of the request to join the list in these bytes.
+hold_id without_attempt(hold_id id) {
+  std::fill_n(id.bytes.begin() + 12, 4, 0);
+  return id;
+}
+
 } // namespace
+
+const asked_hold* history::hold(const hold_id& id) const {
+  if (auto found = holds_.find(id); found != holds_.end())
+    return &found->second;
+  auto offer = offers_.find(without_attempt(id));
+  return offer == offers_.end() ? nullptr : &offer->second;
+}
+
+bool history::listed(event_number event, const std::string& user, const domain::waiting_wish& wish) const {
+  auto [first, end] = listings_.equal_range({event, user});
+  return std::any_of(first, end, [&wish](const auto& known) { return known.second == wish; });
+}
+
+void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
+  using domain::hold_purpose;
+  auto event = to.event;
+  if (const auto* c = m.get_if<domain::exchange_items>()) {
+    holds_.insert_or_assign(c->hold, asked_hold{event,
+                                                to.user,
+                                                {},
+                                                c->take,
+                                                false,
+                                                hold_purpose::exchange,
+                                                c->best,
+                                                c->source == domain::refund_source::admin});
+    exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(c->key, *c);
+  }
+  if (const auto* c = m.get_if<domain::join_waiting_list>()) {
+    offers_.emplace(without_attempt(c->hold), asked_hold{event, to.user, {}, {}, false, hold_purpose::offer});
+    listings_.emplace(std::pair{event, to.user}, c->wish);
+  }
+  if (const auto* c = m.get_if<domain::leave_waiting_list>())
+    unlistings_.insert({event, c->entry, c->user});
+  if (const auto* c = m.get_if<domain::cancel_area>())
+    controls_.insert({event, "area_cancelled " + c->area});
+  if (const auto* c = m.get_if<domain::set_off_sale>())
+    off_sale_.insert({event, c->off_sale, c->seats.empty() ? std::string{} : c->seats.front()});
+}
 
 void history::restore_invoked(const entity_ref& to, const domain::restore_payment& c) {
   auto held = c.hold == hold_id{} ? hold_id{c.reservation.bytes} : c.hold;
@@ -44,6 +90,10 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
   m.visit(overloaded{
       [&](const domain::join& c) {
         joins_.insert({event, c.user});
+        if (!c.access_code.empty())
+          proofs_.insert({event, c.user, c.access_code});
+        for (const auto& group : c.groups)
+          proofs_.insert({event, c.user, group});
       },
       [&](const domain::leave& c) {
         leaves_.insert({event, c.ticket, c.user});
@@ -63,7 +113,8 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         completes_.insert({event, c.ticket, c.user});
       },
       [&](const domain::request_hold& c) {
-        holds_.insert_or_assign(c.hold, asked_hold{event, to.user, c.once, c.parts});
+        holds_.insert_or_assign(c.hold,
+                                asked_hold{event, to.user, c.once, c.parts, false, domain::hold_purpose::hold, c.best});
       },
       [&](const domain::extend_hold& c) { extensions_[c.hold].insert(c.request_id); },
       [&](const domain::release_hold& c) {
@@ -109,7 +160,7 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         if (auto rate = c.patch.get<&domain::admission_settings::users_per_minute>())
           patches_.insert_or_assign({event, *rate}, c.patch);
       },
-      [](const auto&) {},
+      [&](const auto&) { sale_invoked(to, m); },
   });
 }
 

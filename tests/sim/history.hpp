@@ -19,6 +19,9 @@ struct asked_hold {
   domain::idempotency once;
   std::vector<domain::wanted_part> parts;
   bool is_restore = false; // of a payment that was found after a restore
+  domain::hold_purpose purpose{};
+  std::optional<domain::best_wish> best = {};
+  bool ignores_close = false; // an operator's exchange
 };
 
 struct asked_payment {
@@ -38,10 +41,8 @@ public:
   /// A message is on its way for the first or another time.
   void invoked(const entity_ref& to, const test::any_message& m);
 
-  const asked_hold* hold(const hold_id& id) const {
-    auto found = holds_.find(id);
-    return found == holds_.end() ? nullptr : &found->second;
-  }
+  /// Also the temporary hold of an exchange, and the offers that may come of joining a waiting list.
+  const asked_hold* hold(const hold_id& id) const;
 
   const asked_payment* payment(const reservation_id& id) const {
     auto found = payments_.find(id);
@@ -91,6 +92,29 @@ public:
 
   bool controlled(event_number event, const std::string& what) const { return controls_.contains({event, what}); }
 
+  /// The user joined with this access code, or with a claim for this buyer group.
+  bool showed(event_number event, const std::string& user, const std::string& proof) const {
+    return proofs_.contains({event, user, proof});
+  }
+
+  /// By their keys. `of` is a hold, or has the bytes of a reservation.
+  std::map<std::string, domain::exchange_items> exchanges_of(const hold_id& of) const {
+    auto found = exchanges_.find(of);
+    return found == exchanges_.end() ? std::map<std::string, domain::exchange_items>{} : found->second;
+  }
+
+  bool listed(event_number event, const std::string& user, const domain::waiting_wish& wish) const;
+
+  /// `user` is empty for an operator.
+  bool unlisted(event_number event, domain::entry_number entry, const std::string& user) const {
+    return unlistings_.contains({event, entry, user});
+  }
+
+  /// `seat` is empty for a group.
+  bool set_off_sale(event_number event, bool off_sale, const std::string& seat) const {
+    return off_sale_.contains({event, off_sale, seat});
+  }
+
   /// Every rate an operator sets for an event is set once, so that it names the settings it came with. Null: nobody did.
   const domain::event_definition* defined(event_number event, std::uint32_t rate) const {
     auto found = definitions_.find({event, rate});
@@ -104,6 +128,7 @@ public:
 
 private:
   void restore_invoked(const entity_ref& to, const domain::restore_payment& c);
+  void sale_invoked(const entity_ref& to, const test::any_message& m);
 
   std::map<hold_id, asked_hold> holds_;
   std::map<reservation_id, asked_payment> payments_;
@@ -120,6 +145,12 @@ private:
   std::set<std::pair<event_number, std::string>> controls_;
   std::map<std::pair<event_number, std::uint32_t>, domain::event_definition> definitions_;
   std::map<std::pair<event_number, std::uint32_t>, domain::admission_patch> patches_;
+  std::set<std::tuple<event_number, std::string, std::string>> proofs_;
+  std::map<hold_id, std::map<std::string, domain::exchange_items>> exchanges_;
+  std::map<hold_id, asked_hold> offers_; // by what their ids have in common
+  std::multimap<std::pair<event_number, std::string>, domain::waiting_wish> listings_;
+  std::set<std::tuple<event_number, domain::entry_number, std::string>> unlistings_;
+  std::set<std::tuple<event_number, bool, std::string>> off_sale_;
 };
 
 } // namespace sluice::simulation

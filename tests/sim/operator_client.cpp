@@ -195,6 +195,11 @@ void operator_client::act(std::size_t which) {
     control(which, event_action::remove, run_.dice.coin());
 }
 
+void operator_client::rename(std::size_t which) {
+  if (shows_[which].defined)
+    define(which, shows_[which].book->renamed());
+}
+
 void operator_client::settle() {
   for (std::size_t i = 0; i < shows_.size(); ++i)
     if (shows_[i].defined) {

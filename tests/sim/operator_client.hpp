@@ -30,6 +30,9 @@ public:
   /// What users can choose from.
   const std::vector<show>& shows() const { return shows_; }
 
+  /// Applies the present definition under a name that it never had.
+  void rename(std::size_t which);
+
   /// After the storm: nothing is paused or closed that could still finish.
   void settle();
 

@@ -140,6 +140,14 @@ void draw_clock_errors(plan& p, const run_options& options) {
     p.wall_jump_every = 0;
 }
 
+/// Runs that are limited to level 4 stay as they were released.
+scenario draw_scenario(const run_options& options) {
+  if (options.level_max < domain::accounts_level)
+    return scenario::plain;
+  auto drawn = chance{mix(options.seed) ^ 0x5CE4A}.below(24);
+  return options.kind.value_or(drawn < 6 ? scenario::sales : drawn == 6 ? scenario::stalled_move : scenario::plain);
+}
+
 } // namespace
 
 /// Production's limits, a good network, 1 000 commands a second: each by itself, or a crowd's in bursts.
@@ -172,6 +180,7 @@ plan plan::of(const run_options& options) {
     return quiet_load(options.crowd);
   chance dice{mix(options.seed) ^ 0x51D};
   plan p;
+  p.kind = draw_scenario(options);
   p.partitions = static_cast<std::uint32_t>(dice.between(1, 4));
   p.events = static_cast<std::uint32_t>(dice.between(1, 3));
   p.users = static_cast<std::uint32_t>(dice.between(4, 16));

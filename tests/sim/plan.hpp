@@ -6,15 +6,29 @@
 
 #include "cluster/partition/core.hpp"
 
+#include <array>
 #include <bitset>
 #include <functional>
+#include <optional>
 #include <string>
+#include <string_view>
 
 namespace sluice::simulation {
+
+/// What a run concentrates on, beside the faults and settings that all runs have.
+enum class scenario : std::uint8_t {
+  plain,
+  sales,        // ticket types, rules, seating, exchanges, waiting lists and tickets; see sales/
+  stalled_move, // see stalled_move.hpp
+};
+
+constexpr std::array<std::string_view, 3> scenario_names{"plain", "sales", "stalled_move"};
 
 struct run_options {
   std::uint64_t seed = 1;
   std::function<void(const std::string&)> trace; // every event as a line, if set
+
+  std::optional<scenario> kind; // empty: as the seed says
 
   // Narrower than what the seed says; for finding out what a failure needs.
   std::bitset<static_cast<std::size_t>(fault::count_)> without;
@@ -48,6 +62,7 @@ struct payment_plan {
 };
 
 struct plan {
+  scenario kind = scenario::plain;
   std::bitset<static_cast<std::size_t>(fault::count_)> faults; // that may strike
   std::uint32_t nodes = 1;
   std::uint32_t replicas = 1; // of every partition

@@ -25,13 +25,20 @@ void reckoning::next(const char* what, entity_ref to, test::any_message m, std::
 }
 
 void reckoning::engine_still_works() {
-  buy({}, [this](const canary& bird, const domain::hold_reply& h) {
-    auto id = make_routed_id<reservation_id>(slot_of(bird.event), bird.event, {2});
-    next<domain::reservation_reply>(
-        "a payment", entity_ref::of_session(bird.event, "canary"),
-        domain::pay_hold{{"k2", {2, 2}}, bird.admission, h.hold, id, domain::payment_method::card, "4242"},
-        [this](const auto& r) { expect_booking(r.hold); });
-  });
+  buy({}, std::bind_front(&reckoning::pay_by_card, this));
+}
+
+void reckoning::sale_settings_still_work() {
+  if (checkers_.sales.is_active())
+    buy({}, std::bind_front(&reckoning::pay_by_card, this), true);
+}
+
+void reckoning::pay_by_card(const canary& bird, const domain::hold_reply& h) {
+  auto id = make_routed_id<reservation_id>(slot_of(bird.event), bird.event, {2});
+  next<domain::reservation_reply>(
+      "a payment", entity_ref::of_session(bird.event, "canary"),
+      domain::pay_hold{{"k2", {2, 2}}, bird.admission, h.hold, id, domain::payment_method::card, "4242"},
+      [this](const auto& r) { expect_booking(r.hold); });
 }
 
 void reckoning::every_method_still_works(page_buyers& pages, shop& external) {
@@ -65,18 +72,23 @@ void reckoning::expect_booking(const hold_id& hold) {
   });
 }
 
-void reckoning::buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay) {
-  auto slug = account.empty() ? "canary" : "canary-" + account;
-  auto bird = std::make_shared<canary>(canary{slug, account, std::move(pay), definition_book{run_, slug}});
+void reckoning::buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay,
+                    bool has_sale_settings) {
+  auto slug = has_sale_settings ? "canary-sales" : account.empty() ? "canary" : "canary-" + account;
+  auto bird =
+      std::make_shared<canary>(canary{slug, account, std::move(pay), definition_book{run_, slug}, has_sale_settings});
   canaries_.push_back(bird);
   auto event = [bird] { return entity_ref::of_event(bird->event); };
   auto session = [bird] { return entity_ref::of_session(bird->event, "canary"); };
   auto hold = [this, bird, session](const domain::visit_reply& v) {
     bird->admission = v.id;
     bird->hold = make_routed_id<hold_id>(slot_of(bird->event), bird->event, {1});
-    next<domain::hold_reply>("a hold", session(),
-                             domain::request_hold{{"k1", {1, 1}}, v.id, bird->hold, {{{1}, false, {0}, 0}}},
-                             [bird](const auto& h) { bird->pay(*bird, h); });
+    domain::request_hold wish{{"k1", {1, 1}}, v.id, bird->hold, {}};
+    if (bird->has_sale_settings)
+      wish.best = domain::best_wish{.quantity = 1, .types = {"child"}};
+    else
+      wish.parts = {{{1}, false, {0}, 0}};
+    next<domain::hold_reply>("a hold", session(), wish, [bird](const auto& h) { bird->pay(*bird, h); });
   };
   auto claim = [this, event, hold](const domain::ticket_reply& t) {
     next<domain::visit_reply>("a claim", event(), domain::claim_turn{"canary", t.ticket, admission_id{{1}}}, hold);
@@ -88,6 +100,11 @@ void reckoning::buy(const std::string& account, std::function<void(const canary&
     bird->event = r.number;
     auto d = bird->book.calm();
     d.payment = bird->payment;
+    if (bird->has_sale_settings) {
+      d.ticket_types = {{"adult"}, {.id = "child", .price = 900, .quota = 1}};
+      d.categories.front().limit_per_user = 1;
+      d.categories.front().waiting_list = d.tickets = true;
+    }
     if (run_.level() >= wall_correction_level) {
       d.sale_opens_at = run_.wall() - std::chrono::minutes{1};
       d.sale_closes_at = run_.wall() + std::chrono::minutes{1};
@@ -107,8 +124,11 @@ void reckoning::everything_ended() {
   if (!std::all_of(canaries_.begin(), canaries_.end(), [](const auto& bird) { return bird->sang; }))
     return run_.fail("liveness", "after the storm, a booking takes longer than 6 s");
   for (auto event : checkers_.events())
-    if (!checkers_.lines.removed(event))
+    if (!checkers_.lines.removed(event)) {
       checkers_.stock.at_the_end(event);
+      if (auto shown = checkers_.phases().find(event); shown != checkers_.phases().end())
+        checkers_.sales.at_the_end(event, shown->second);
+    }
   checkers_.money.at_the_end();
   check_partitions();
   check_catalogue();

@@ -27,6 +27,8 @@ public:
   void engine_still_works();
   /// The same by each of the other ways to pay, in runs that have them.
   void every_method_still_works(page_buyers& pages, shop& external);
+  /// The same for the best seat with a ticket type, under rules, in the scenario `sales`.
+  void sale_settings_still_work();
   /// No hold outlives its time, no payment runs, no effect or note is open, the sums agree.
   void everything_ended();
   /// Everything a user was told it has is still there.
@@ -45,6 +47,7 @@ private:
     std::string payment; // of its event
     std::function<void(const canary&, const domain::hold_reply&)> pay;
     definition_book book;
+    bool has_sale_settings = false;
     event_number event{};
     admission_id admission{};
     hold_id hold{};
@@ -53,7 +56,9 @@ private:
 
   template <class Reply>
   void next(const char* what, entity_ref to, test::any_message m, std::function<void(const Reply&)> then);
-  void buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay);
+  void buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay,
+           bool has_sale_settings = false);
+  void pay_by_card(const canary& bird, const domain::hold_reply& h);
   void expect_booking(const hold_id& hold);
   void check_catalogue();
   void check_ranking();

@@ -1,5 +1,6 @@
 #include "replica.hpp"
 
+#include "check_supersteps.hpp"
 #include "raft_bytes.hpp"
 #include "sim_cluster.hpp"
 #include "sim_node.hpp"
@@ -252,6 +253,9 @@ void replica::deliver(entity& e, const partition::delivery& d) {
     node_.all_checkers().lines.addressed(stamps_[e.ref.event], e.ref.event);
   if (!core_->slots().is_shifted(e.ref.event)) // else it has a clock of its own
     node_.all_checkers().replay.stamped(id_, d.index, d.now);
+  check_supersteps(run_, d);
+  if (auto& sales = node_.all_checkers().sales; sales.is_active() && d.step == 1)
+    sales.model.commands_for(e.ref, d.as_of, d.messages.size());
   auto done = e.shell->deliver(d);
   touched_.insert(e.ref);
   handle(std::move(done));
@@ -314,6 +318,19 @@ void replica::take_digest() {
     all_checkers.replay.reached(id_, index, core_->state_hash(), all);
   if (core_->leading())
     all_checkers.follow({node_.id(), node_.incarnation()}, id_, index);
+  if (all_checkers.sales.is_active() && (index % 8 == 0 || !run_.stormy))
+    inspect_events();
+}
+
+/// Those that the last entry has addressed, if the models are as of that entry.
+void replica::inspect_events() {
+  auto& all = node_.all_checkers();
+  if (!core_->leading() || is_untrue() || executing_ != reached_ ||
+      !all.follows({node_.id(), node_.incarnation()}, id_))
+    return;
+  for (const auto& [event, at] : stamps_)
+    if (auto known = entities_.find(entity_ref::of_event(event)); known != entities_.end() && known->second->shell)
+      all.sales.inspect(known->first, *known->second->shell);
 }
 
 /// What leaves is as it is here, whoever reads it; and so it must be where it comes to.
@@ -406,7 +423,8 @@ void replica::tell_world(partition::outputs& out) {
   for (const auto& e : out.effects)
     node_.charge(id_, e);
   for (auto& n : out.notes)
-    node_.send_note(n.to, std::move(n.what));
+    if (!run_.stormy || run_.stalled_notes != std::pair{id_, n.to} || !n.what.note)
+      node_.send_note(n.to, std::move(n.what));
 }
 
 /// One event in the agenda at a time, unless a timer is set to ring earlier: most are moved before they ring.

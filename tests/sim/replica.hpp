@@ -72,6 +72,7 @@ private:
   void save(const entity_pointer& e, const partition::save_request& s);
   void ask(entity& e, partition::ask& a);
   void take_digest();
+  void inspect_events();
   void read_digests(const partition::slot_table& slots);
   void close_slots();
   void open_slot(const partition::slot_opened& o);

@@ -42,6 +42,13 @@ void on_stop(int) {
   std::_Exit(0);
 }
 
+/// The one in which the bug can strike.
+scenario scenario_for(planted bug) {
+  if (bug == planted::overtakes_notes)
+    return scenario::stalled_move;
+  return bug > planted::removes_at_once && bug < planted::overlooks_moved ? scenario::sales : scenario::plain;
+}
+
 run_report parse(const run_options& options, const std::string& text) {
   run_report r;
   r.seed = options.seed;
@@ -133,6 +140,7 @@ catch_report hunt(planted bug, std::uint64_t first, std::uint64_t seeds_max) {
   catch_report report;
   run_options options;
   options.seed = first;
+  options.kind = scenario_for(bug);
   for (; report.seeds < seeds_max && !report.caught; ++options.seed) {
     report.last = run_apart(options, bug);
     report.caught = !report.last.ok;

@@ -23,7 +23,7 @@ struct catch_report {
   run_report last;
 };
 
-/// Runs seeds from `first` on until a checker sees the bug.
+/// Runs seeds from `first` on, in the scenario that the bug needs, until a checker sees the bug.
 catch_report hunt(planted bug, std::uint64_t first, std::uint64_t seeds_max);
 
 } // namespace sluice::simulation

@@ -26,6 +26,14 @@ bool read_faults(std::string_view list, run_options& options) {
   return true;
 }
 
+bool read_scenario(std::string_view name, run_options& options) {
+  auto known = std::find(scenario_names.begin(), scenario_names.end(), name);
+  if (known == scenario_names.end())
+    return false;
+  options.kind = static_cast<scenario>(known - scenario_names.begin());
+  return true;
+}
+
 } // namespace
 
 bool set_option(run_options& options, std::string_view name, std::string_view value) {
@@ -33,6 +41,8 @@ bool set_option(run_options& options, std::string_view name, std::string_view va
     return read_number(value, options.seed);
   if (name == "without")
     return read_faults(value, options);
+  if (name == "scenario")
+    return read_scenario(value, options);
   if (name == "users")
     return read_number(value, options.users_max) && options.users_max > 0;
   if (name == "events")
@@ -60,6 +70,8 @@ bool set_option(run_options& options, std::string_view name, std::string_view va
 std::string command_line(const run_options& options, planted bug) {
   const run_options usual;
   std::string text = "--seed " + std::to_string(options.seed);
+  if (options.kind)
+    text += " --scenario " + std::string{scenario_names[static_cast<std::size_t>(*options.kind)]};
   if (options.without.any()) {
     std::string names;
     for (std::size_t i = 0; i < fault_names.size(); ++i)

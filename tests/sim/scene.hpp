@@ -38,13 +38,14 @@ public:
   chance dice;
   agenda time;
   tally counts;
-  bool stormy = true;                                // faults strike
-  std::set<std::pair<node_id, partition_id>> untrue; // replicas whose state is not what their log says
-  std::int64_t wall_offset_ms = 0;                   // of everybody
-  std::map<node_id, std::int64_t> node_offsets_ms;   // of one node's clock, beside that
-  std::map<node_id, milliseconds> clock_errors;      // large, and corrected by the end of the storm
-  milliseconds clock_error_max{};                    // the largest there was
-  std::function<wall_time(node_id)> time_used;       // by a node's bridge and replicas
+  bool stormy = true;                                                 // faults strike
+  std::set<std::pair<node_id, partition_id>> untrue;                  // replicas whose state is not what their log says
+  std::optional<std::pair<partition_id, partition_id>> stalled_notes; // from, to: lost until the storm ends
+  std::int64_t wall_offset_ms = 0;                                    // of everybody
+  std::map<node_id, std::int64_t> node_offsets_ms;                    // of one node's clock, beside that
+  std::map<node_id, milliseconds> clock_errors;                       // large, and corrected by the end of the storm
+  milliseconds clock_error_max{};                                     // the largest there was
+  std::function<wall_time(node_id)> time_used;                        // by a node's bridge and replicas
 
   /// The right time.
   wall_time wall() const { return wall_time_from_ms(1'750'000'000'000 + wall_offset_ms + time.now() / ms); }

@@ -15,9 +15,13 @@
 #include "reckoning.hpp"
 #include "reconciliation_audit.hpp"
 #include "refund_operator.hpp"
+#include "sales/box_office.hpp"
+#include "sales/door_staff.hpp"
+#include "sales/sales_buyer.hpp"
 #include "scene.hpp"
 #include "shop.hpp"
 #include "sim_cluster.hpp"
+#include "stalled_move.hpp"
 #include "storms.hpp"
 #include "user_client.hpp"
 
@@ -57,6 +61,9 @@ public:
     provider_.begin_outages();
     storms_.begin();
     clocks_.begin();
+    stalled_move_.begin();
+    if (checkers_.sales.is_active())
+      begin_sales();
     if (run_.settings.wrong_clock_every > 0)
       open_idle_sale();
     until(run_.settings.storm);
@@ -78,6 +85,13 @@ private:
     }
     if (going())
       run_.time.pass_to(end);
+  }
+
+  void begin_sales() {
+    for (auto& u : users_)
+      second_tabs_.emplace_back(run_, checkers_, net_, u).begin();
+    box_office_.begin();
+    door_.begin();
   }
 
   /// Nobody visits it, so only its partition can make it follow a corrected clock.
@@ -113,6 +127,8 @@ private:
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
+    for (int i = 0; i < 200 && going() && checkers_.sales.lists.has_offers(); ++i)
+      until(run_.time.now() + 5 * second); // each offer that expires goes to the next person
     reconciliation_.finish();
     for (int i = 0; i < 600 && going() && reconciliation_.is_at_work(); ++i)
       until(run_.time.now() + second);
@@ -131,6 +147,7 @@ private:
   /// clock is behind: the end is looked at between two questions. Notes that overtook each other are sent again after 3 s.
   void quiet_moment() {
     int new_events = run_.settings.payments.has_accounts ? 4 : 1; // one for each way to pay, and each sends notes
+    new_events += checkers_.sales.is_active() ? 1 : 0;
     for (int i = 0; i < 1'000 * new_events && going() && home_.is_at_work(); ++i)
       until(run_.time.now() + 10 * ms);
   }
@@ -142,6 +159,7 @@ private:
     reckoning last{run_, checkers_, home_, net_};
     last.engine_still_works();
     last.every_method_still_works(pages_, shop_);
+    last.sale_settings_still_work();
     until(run_.time.now() + 6 * second);
     quiet_moment();
     last.everything_ended();
@@ -204,10 +222,14 @@ private:
   provider_follower follower_{run_, checkers_, net_, provider_};
   reconciliation_audit reconciliation_{run_, checkers_, net_, provider_};
   clock_faults clocks_{run_};
+  stalled_move stalled_move_{run_, home_, operators_};
   feed_readers readers_{run_, checkers_, net_, home_};
   auditor auditor_{run_, checkers_, net_, operators_};
   historian historian_{run_, checkers_, home_};
+  box_office box_office_{run_, checkers_, net_, operators_};
+  door_staff door_{run_, checkers_, net_};
   std::deque<user_client> users_;
+  std::deque<sales_buyer> second_tabs_;
 };
 
 } // namespace

@@ -1,6 +1,7 @@
 // What a run did and what was done to it, so that nobody takes a quiet run for a passed one.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string_view>
@@ -220,6 +221,19 @@ enum class deed : std::uint8_t {
   wait_restarted, // tickets whose timeout started again after a suspension
   visit_restarted,
   raffle_withdrawn, // removed or reopened after its entry had closed
+  // the scenario `sales`
+  held_with_type,
+  best_chosen,
+  rule_refused,
+  exchanged,
+  listed,
+  offered,
+  offer_skipped,
+  offer_accepted,
+  seats_released,
+  area_cancelled,
+  checked_in,
+  scan_refused,
   count_,
 };
 
@@ -298,13 +312,26 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "stood_by",
                                                                                           "wait_restarted",
                                                                                           "visit_restarted",
-                                                                                          "raffle_withdrawn"};
+                                                                                          "raffle_withdrawn",
+                                                                                          "held_with_type",
+                                                                                          "best_chosen",
+                                                                                          "rule_refused",
+                                                                                          "exchanged",
+                                                                                          "listed",
+                                                                                          "offered",
+                                                                                          "offer_skipped",
+                                                                                          "offer_accepted",
+                                                                                          "seats_released",
+                                                                                          "area_cancelled",
+                                                                                          "checked_in",
+                                                                                          "scan_refused"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};
   std::array<std::uint64_t, static_cast<std::size_t>(deed::count_)> deeds{};
-  std::uint64_t entries = 0;  // committed and executed, each counted once however often it is replayed
-  std::uint64_t commands = 0; // answered
+  std::uint64_t entries = 0;       // committed and executed, each counted once however often it is replayed
+  std::uint64_t commands = 0;      // answered
+  std::uint32_t longest_chain = 0; // supersteps of one entry, without those of a removal
 
   std::uint64_t& operator[](fault f) { return faults[static_cast<std::size_t>(f)]; }
 
@@ -321,6 +348,7 @@ struct tally {
       deeds[i] += other.deeds[i];
     commands += other.commands;
     entries += other.entries;
+    longest_chain = std::max(longest_chain, other.longest_chain);
     return *this;
   }
 };

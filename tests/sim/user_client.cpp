@@ -10,10 +10,10 @@ namespace sluice::simulation {
 
 user_client::user_client(scene& run, checkers& all, network& net, const operator_client& operators, page_buyers& pages,
                          shop& external, std::string name)
-    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, pages_{pages}, shop_{external}, name_{std::move(
-                                                                                                       name)},
-      payment_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0xACC3)}, queue_dice_{mix(run.options.seed ^
-                                                                                      hash_of(name_) ^ 0x9E10)} {}
+    : run_{run}, checkers_{all}, net_{net}, operators_{operators}, pages_{pages}, shop_{external},
+      name_{std::move(name)}, payment_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0xACC3)},
+      queue_dice_{mix(run.options.seed ^ hash_of(name_) ^ 0x9E10)}, wishes_{run, mix(run.options.seed ^ hash_of(name_) ^
+                                                                                     0x5A1E1)} {}
 
 void user_client::begin() {
   think();
@@ -142,8 +142,10 @@ void user_client::join() {
     code = placed->definition.lanes[whim / 300 % placed->definition.lanes.size()].codes.front();
   domain::join wish{name_, false, party, code};
   bool is_varied = placed != nullptr && run_.level() >= queue_rules_level;
-  if (is_varied)
+  if (is_varied) {
     vary_join(wish, placed->definition);
+    wishes_.vary_join(wish, placed->definition);
+  }
   call(
       event(), [wish] { return wish; },
       [this, joined = event_, is_varied](const outcome& o) {
@@ -289,6 +291,7 @@ void user_client::hold() {
   wish.once = fresh_key();
   wish.admission = run_.dice.below(40) == 0 ? fresh_admission() : *admission_;
   wish.parts = choose_parts(*plan);
+  wishes_.vary_hold(wish, *plan);
   old_.push_back({event_, wish, entry_});
   bool is_mine = wish.admission == *admission_;
   call(
@@ -306,6 +309,25 @@ void user_client::hold() {
           forget_visit();
         }
       });
+}
+
+std::vector<hold_id> user_client::hold_ids() const {
+  std::vector<hold_id> ids;
+  std::ranges::transform(holds_, std::back_inserter(ids), &own_hold::id);
+  return ids;
+}
+
+void user_client::note_hold(const domain::hold_reply& h) {
+  std::erase_if(holds_, [&h](const auto& known) { return known.id == h.hold; });
+  if (h.hold.event() == event_)
+    holds_.push_back({h.hold, h.amount});
+}
+
+void user_client::pay_offer(const hold_id& offer, std::int64_t amount) {
+  if (busy_ || offer.event() != event_)
+    return;
+  note_hold({offer, {}, amount, {}});
+  pay(offer);
 }
 
 /// Comes back in the very last moment, or a little too late.
@@ -361,8 +383,9 @@ void user_client::pay(const hold_id& chosen) {
   }
   domain::pay_hold wish;
   wish.once = fresh_key();
-  wish.admission = *admission_;
+  wish.admission = admission_.value_or(admission_id{}); // an offer needs none
   wish.hold = h.id;
+  wishes_.vary_payment(wish);
   bool is_free = h.amount == 0;
   if (run_.dice.below(40) == 0)
     is_free = !is_free; // the wrong method

@@ -5,6 +5,7 @@
 #include "client.hpp"
 #include "operator_client.hpp"
 #include "page_buyers.hpp"
+#include "sales/sale_wishes.hpp"
 #include "scene.hpp"
 #include "shop.hpp"
 
@@ -40,6 +41,16 @@ public:
   const std::vector<own_ticket>& tickets() const { return tickets_; }
 
   const std::string& name() const { return name_; }
+
+  // For sales_buyer.
+  event_number present_event() const { return event_; }
+
+  const std::optional<admission_id>& admission() const { return admission_; }
+
+  std::vector<hold_id> hold_ids() const;
+  /// A hold that is new, or has another amount.
+  void note_hold(const domain::hold_reply& h);
+  void pay_offer(const hold_id& offer, std::int64_t amount);
 
 private:
   struct own_hold {
@@ -105,6 +116,7 @@ private:
   std::string name_;
   chance payment_dice_; // for what needs feature level 5
   chance queue_dice_;   // likewise
+  sale_wishes wishes_;
   std::uint64_t joins_ = 0;
   std::uint64_t looks_ = 0;
   bool busy_ = false;

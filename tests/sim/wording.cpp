@@ -1,7 +1,8 @@
 #include "wording.hpp"
 
+#include "sales/sale_wording.hpp"
+
 #include "core/overloaded.hpp"
-#include "core/text_id.hpp"
 #include "domain/charge_course.hpp"
 
 namespace sluice::simulation {
@@ -12,13 +13,6 @@ std::string number(std::uint64_t n) {
   return std::to_string(n);
 }
 
-/// The random characters in the middle tell ids apart.
-template <class Id>
-std::string brief(const Id& id) {
-  auto text = to_text(id);
-  return text.substr(text.size() / 2, 6);
-}
-
 std::string words_for(const std::vector<domain::wanted_part>& parts) {
   std::string text;
   for (const auto& p : parts) {
@@ -27,6 +21,8 @@ std::string words_for(const std::vector<domain::wanted_part>& parts) {
       text += " " + number(p.quantity) + " places";
     for (auto seat : p.seats)
       text += " " + number(seat);
+    for (const auto& type : p.types)
+      text += " @" + type;
   }
   return text;
 }
@@ -125,6 +121,7 @@ std::string words_for(const domain::fact& f) {
             return text;
           },
           [](const domain::cluster_changed& x) { return x.what + " " + x.subject + " " + x.detail; },
+          [&f](const auto&) { return sale_words(f); },
       },
       f);
 }
@@ -140,7 +137,8 @@ std::string words_for(const test::any_message& m) {
           text += " opens " + std::to_string(to_ms(*opens));
         if (const auto& closes = x.definition.sale_closes_at)
           text += " closes " + std::to_string(to_ms(*closes));
-        return x.definition.payment.empty() ? text : text + " payment " + x.definition.payment;
+        return text + (x.definition.payment.empty() ? "" : " payment " + x.definition.payment) +
+               rule_words(x.definition);
       },
       [](const domain::control_event& x) { return "control " + number(static_cast<std::uint64_t>(x.action)); },
       [](const domain::set_admission& x) {
@@ -156,7 +154,7 @@ std::string words_for(const test::any_message& m) {
       [](const domain::claim_turn& x) { return "claim " + x.user + " " + number(x.ticket.value); },
       [](const domain::complete_visit& x) { return "complete " + x.user + " " + number(x.ticket.value); },
       [](const domain::request_hold& x) {
-        return "request_hold " + brief(x.hold) + " key " + x.once.key + words_for(x.parts);
+        return "request_hold " + brief(x.hold) + " key " + x.once.key + words_for(x.parts) + best_words(x.best);
       },
       [](const domain::extend_hold& x) { return "extend_hold " + brief(x.hold) + " request " + x.request_id; },
       [](const domain::release_hold& x) { return "release_hold " + brief(x.hold); },
@@ -199,7 +197,7 @@ std::string words_for(const test::any_message& m) {
                (x.payment ? " " + std::string{word_of(*x.payment)} : "") + " fault " + std::string{word_of(x.fault)};
       },
       [](const domain::register_event& x) { return "register " + x.slug; },
-      [](const auto&) { return std::string{"another message"}; },
+      [&m](const auto&) { return sale_words(m); },
   });
 }
 
@@ -213,7 +211,7 @@ std::string words_for(const domain::reply& r) {
           },
           [](const domain::visit_reply& x) { return "visit of ticket " + number(x.ticket.value); },
           [](const domain::hold_reply& x) {
-            return "hold " + brief(x.hold) + " for " + std::to_string(x.expires_in_ms) + " ms";
+            return "hold " + brief(x.hold) + " for " + std::to_string(x.expires_in_ms) + " ms" + item_words(x.parts);
           },
           [](const domain::reservation_reply& x) {
             return "reservation " + brief(x.reservation) + " " + std::string{word_of(x.state)} + " " + x.reason;

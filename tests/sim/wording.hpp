@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/raft/types.hpp"
+#include "core/text_id.hpp"
 #include "domain/facts.hpp"
 #include "domain/replies.hpp"
 #include "support/any_message.hpp"
@@ -9,6 +10,13 @@
 #include <string>
 
 namespace sluice::simulation {
+
+/// The random characters in the middle tell ids apart.
+template <class Id>
+std::string brief(const Id& id) {
+  auto text = to_text(id);
+  return text.substr(text.size() / 2, 6);
+}
 
 std::string words_for(const domain::fact& f);
 std::string words_for(const test::any_message& m);

@@ -53,6 +53,7 @@ int usage() {
       "  --summary               adds up the ledger\n"
       "  --speed                 three nodes in peace, 1 000 commands a second: how fast is it? (--crowd N: N, in bursts)\n"
       "  --spike N               the same with N joins within ten seconds, at one event\n"
+      "  --scenario NAME         plain, sales or stalled_move in every run; else the seed chooses\n"
       "  --without A,B           fault classes left out\n"
       "  --crowd N               so many commands a second of a crowd at one event; else one seed in ten has one\n"
       "  --level N               the highest feature level that the cluster activates (4 or more)\n"
@@ -144,9 +145,9 @@ public:
       std::printf("%llu seeds, %llu violations, %llu thin, %.1f virtual hours in %.1f s: %.0f times real time\n",
                   whole(seeds_), whole(violations_), whole(thin_), hours(), seconds(), hours() * 3600 / seconds());
     std::printf("{\"seeds\":%llu,\"violations\":%llu,\"thin\":%llu,\"virtual_hours\":%.2f,\"real_seconds\":%.2f,"
-                "\"steps\":%llu,\"commits\":%llu,\"commands\":%llu,\"deeds\":",
+                "\"steps\":%llu,\"commits\":%llu,\"commands\":%llu,\"longest_chain\":%u,\"deeds\":",
                 whole(seeds_), whole(violations_), whole(thin_), hours(), seconds(), whole(steps_),
-                whole(counts_.entries), whole(counts_.commands));
+                whole(counts_.entries), whole(counts_.commands), counts_.longest_chain);
     print_counts(deed_names, counts_.deeds);
     std::fputs(",\"faults\":", stdout);
     print_counts(fault_names, counts_.faults);
@@ -278,18 +279,13 @@ private:
   std::uint64_t seeds_ = 0, violations_ = 0, thin_ = 0, steps_ = 0;
 };
 
-/// Few seeds meet this one: the hunt begins where it is known to strike.
-std::uint64_t first_seed_for(planted bug, std::uint64_t first) {
-  return bug == planted::overtakes_notes ? 10'000 : first;
-}
-
 int hunt_all(const arguments& a) {
   unsigned missed = 0;
   std::vector<std::uint64_t> needed;
   for (const auto& p : planted_names) {
     if (p.bug == planted::answers_too_early)
       continue; // one seed in 23 000 meets it; replicas_test.cpp always does
-    auto report = hunt(p.bug, first_seed_for(p.bug, a.first), hunt_seeds_max);
+    auto report = hunt(p.bug, a.first, hunt_seeds_max);
     missed += report.caught ? 0 : 1;
     needed.push_back(report.seeds);
     std::printf("| %-18.*s | %5llu | %-9s | %s\n", static_cast<int>(p.name.size()), p.name.data(),

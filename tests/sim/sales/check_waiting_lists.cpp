@@ -1,0 +1,278 @@
+#include "check_waiting_lists.hpp"
+
+#include <utility>
+
+namespace sluice::simulation {
+
+using domain::waiting_state;
+
+namespace {
+
+bool is_standard_seat(const naive_rules& rules, const item& i) {
+  for (const auto& block : rules.definition().sections.front().blocks)
+    for (const auto& row : block.rows)
+      if (const auto* seat = with_id(row.seats, rules.id_of(i)))
+        return seat->kind == domain::seat_kind::standard;
+  return false;
+}
+
+} // namespace
+
+void waiting_list_checker::fail(const entry_stamp& at, event_number event, domain::entry_number number,
+                                const std::string& what) {
+  fail_at(run_, "waiting_lists", at, event, "entry " + std::to_string(number.value) + " " + what);
+}
+
+std::vector<waiting_list_checker::pool> waiting_list_checker::pools(event_number event) const {
+  const auto* d = lines_.definition(event);
+  const auto* names = model_.placed(event);
+  if (d == nullptr || names == nullptr || lines_.cancelled_at(event))
+    return {};
+  std::vector<pool> all;
+  for (const auto& block : names->blocks) {
+    const auto* area = block.area ? with_id(d->areas, block.id) : nullptr;
+    if (area == nullptr || area->cancelled)
+      continue;
+    const auto& category = d->categories[area->category];
+    auto free = stock_.is_stopped(event, block.number) ? 0 : stock_.available(event, block.number);
+    if (area->waiting_list || category.waiting_list)
+      all.push_back({area->id, category.waiting_list ? category.id : "", items(free, item{block.number, true})});
+  }
+  auto runs = seating_.free_runs(event);
+  for (const auto& category : d->categories) {
+    if (!category.waiting_list)
+      continue;
+    auto& seats = all.emplace_back(pool{{}, category.id, {}}).free;
+    for (const auto& run : runs)
+      std::ranges::copy_if(run, std::back_inserter(seats),
+                           [&](const item& i) { return names->categories[i.category] == category.id; });
+    std::sort(seats.begin(), seats.end());
+  }
+  return all;
+}
+
+// ---- entries -------------------------------------------------------------------------------------------------------
+
+void waiting_list_checker::on(const entry_stamp& at, event_number event, const domain::waiting_entry_moved& f) {
+  auto& l = events_[event];
+  if (auto known = l.entries.find(f.entry); known != l.entries.end())
+    return move(at, event, known->second, f);
+  if (f.entry.value != l.entries.size() + 1 || f.state != waiting_state::waiting ||
+      !asked_.listed(event, f.user, f.wish))
+    return fail(at, event, f.entry, "is out of order, or nobody asked for it");
+  for (const auto& [number, e] : l.entries)
+    if (e.user == f.user && domain::is_live(e.state) && e.wish.area == f.wish.area &&
+        e.wish.category == f.wish.category)
+      return fail(at, event, f.entry, "is the second of " + f.user + " on its list");
+  ++run_.counts[deed::listed];
+  l.entries.emplace(f.entry, entry{f.user, f.wish, f.state, at.index});
+}
+
+void waiting_list_checker::move(const entry_stamp& at, event_number event, entry& e,
+                                const domain::waiting_entry_moved& f) {
+  using enum waiting_state;
+  bool is_of_offer = f.state == accepted || f.state == declined || f.state == expired;
+  bool may_follow = e.state == waiting ? !is_of_offer : e.state == offered && (is_of_offer || f.state >= removed);
+  if (!may_follow || e.user != f.user || e.wish != f.wish)
+    return fail(at, event, f.entry, "is " + std::string{word_of(f.state)} + " after " + std::string{word_of(e.state)});
+  if ((f.state == left && !asked_.unlisted(event, f.entry, f.user)) ||
+      (f.state == removed && !asked_.unlisted(event, f.entry, {})))
+    return fail(at, event, f.entry, "ended, which nobody asked for");
+  e.state = f.state;
+  if (f.state == waiting) {
+    ++run_.counts[deed::offer_skipped];
+    events_[event].skipped.emplace_back(f.entry, f.skipped_for);
+  } else if (f.state == offered) {
+    ++run_.counts[deed::offered];
+    e.offer = f.hold;
+    auto lasts = f.expires - at.wall;
+    if (std::ranges::none_of(lines_.in_force(event, at.index),
+                             [lasts](const auto* d) { return lasts == std::chrono::seconds{d->offer_seconds}; }))
+      return fail(at, event, f.entry, "has an offer that does not last offerSeconds");
+    stock_.offered(*f.hold, at.log + lasts);
+  } else if (e.offer && asked_.unlisted(event, f.entry, f.state == removed ? "" : f.user)) {
+    stock_.may_end(*e.offer);
+  }
+  run_.counts[deed::offer_accepted] += f.state == accepted ? 1 : 0;
+}
+
+void waiting_list_checker::check_offer(const entry_stamp& at, event_number event, const entry& e,
+                                       const acquisition& a) {
+  auto fits = [&](const naive_rules& rules) {
+    return std::ranges::all_of(a.took, [&](const item& i) {
+      const auto* category = rules.category_for_sale(i);
+      bool is_wanted = e.wish.area.empty() ? category != nullptr && category->id == e.wish.category
+                                           : i.area && rules.id_of(i) == e.wish.area;
+      return (is_wanted || rules.id_of(i).empty()) && (e.wish.ticket_type.empty() || i.type == e.wish.ticket_type);
+    });
+  };
+  auto gave = a.gave;
+  bool gives_right = gave.empty() || (remove_wanted(gave, items_in(e.wish.give)) && gave.empty());
+  auto all = model_.rules(at, event);
+  if (a.took.size() != e.wish.quantity || !gives_right || (!all.empty() && std::ranges::none_of(all, fits)))
+    fail(at, event, *a.entry, "got or gave other items than it waits for");
+}
+
+void waiting_list_checker::check_order(const entry_stamp& at, event_number event, const pool& p, const acquisition& a) {
+  auto& l = events_[event];
+  auto rules = model_.rules(at, event).front();
+  auto taken = static_cast<std::size_t>(std::ranges::count_if(beyond(a.took, a.gave), [&](const item& i) {
+    const auto* category = rules.category_for_sale(i);
+    return p.area.empty() ? !i.area && is_standard_seat(rules, i) && category->id == p.category
+                          : i.area && rules.id_of(i) == p.area;
+  }));
+  if (taken == 0)
+    return;
+  auto was_free = std::max(taken, std::min(l.free_before[p.name()], p.free.size() + taken));
+  for (const auto& [number, e] : l.entries)
+    if (e.waits_for(p) && (!a.entry || number < *a.entry) && e.joined_at < at.index && e.wish.quantity <= was_free &&
+        !e.refused.contains(p.name()))
+      return fail(at, event, number, "has not had its turn, but " + a.user + " got stock of " + p.name());
+}
+
+bool waiting_list_checker::may_be_refused(event_number event, const entry& e, const pool& p) const {
+  naive_rules rules{*lines_.definition(event), *model_.placed(event)};
+  if (e.wish.reservation || model_.was_in_party(event, e.user))
+    return true;
+  const auto& category = *rules.category_for_sale(p.free.front());
+  items took(p.free.begin(), p.free.begin() + e.wish.quantity);
+  for (auto& i : took)
+    i.type = e.wish.ticket_type;
+  auto groups = model_.least_groups(event, e.user);
+  auto types = rules.types_for(category, groups);
+  std::erase_if(types, [&e](const auto* t) { return !e.wish.ticket_type.empty() && t->id != e.wish.ticket_type; });
+  auto all = merged(model_.items_of_user(event, e.user), took);
+  return all.size() > rules.definition().limit_per_user || !rules.broken(all, took, {}, groups).empty() ||
+         (!types.empty() && std::ranges::all_of(types, [](const auto* t) { return t->quota.has_value(); }));
+}
+
+void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
+                                     const std::vector<acquisition>& acquired) {
+  auto known = events_.find(event);
+  if (known == events_.end())
+    return;
+  auto& l = known->second;
+  auto all = pools(event);
+  bool is_settled = !model_.is_redefined(at, event);
+  for (const auto& [number, why] : std::exchange(l.skipped, {})) {
+    auto& e = l.entries.at(number);
+    bool is_by_rule = why == errc::limit_per_user || why == errc::credits_exceeded || why == errc::time_clash ||
+                      why == errc::not_eligible || why == errc::ticket_type_sold_out;
+    bool is_unfounded = is_by_rule && is_settled && model_.is_idle(at, event, e.user) && acquired.empty();
+    bool has_pool = false;
+    for (const auto& p : all)
+      if (e.waits_for(p)) {
+        has_pool = true;
+        e.refused.insert(p.name());
+        is_unfounded = is_unfounded && (p.free.size() < e.wish.quantity || !may_be_refused(event, e, p));
+      }
+    if (is_unfounded && has_pool)
+      return fail(at, event, number, "is skipped with " + std::string{code_of(why)} + " for no reason");
+  }
+  for (const auto& a : acquired) {
+    if (a.entry)
+      check_offer(at, event, l.entries.at(*a.entry), a);
+    bool is_after_close = a.source == domain::refund_source::admin && !lines_.sale_open(event, at.wall, false);
+    for (const auto& p : all)
+      if (is_settled && !is_after_close)
+        check_order(at, event, p, a);
+  }
+  l.free_before.clear();
+  for (const auto& p : all) {
+    l.free_before[p.name()] = p.free.size();
+    for (auto& [number, e] : l.entries)
+      if (p.free.size() < e.wish.quantity)
+        e.refused.erase(p.name());
+  }
+  for (const auto& [number, e] : l.entries) {
+    auto stage = e.offer ? stock_.stage_of(*e.offer) : std::nullopt;
+    if (e.state == waiting_state::offered ? !stage : e.state != waiting_state::accepted && stage)
+      return fail(at, event, number, "is " + std::string{word_of(e.state)} + ", which its hold contradicts");
+  }
+}
+
+// ---- comparisons ---------------------------------------------------------------------------------------------------
+
+void waiting_list_checker::compare(const entry_stamp& at, const domain::board_update& board) {
+  std::map<waiting_state, std::uint32_t> counted;
+  if (auto known = events_.find(board.event); known != events_.end())
+    for (const auto& [number, e] : known->second.entries)
+      ++counted[e.state];
+  if (board.list_waiting != counted[waiting_state::waiting] || board.list_offered != counted[waiting_state::offered])
+    fail_at(run_, "waiting_lists", at, board.event, "the board counts other entries than the feed");
+}
+
+void waiting_list_checker::compare(event_number event, const domain::event_head& head) {
+  if (auto known = events_.find(event); known != events_.end() && !run_.stormy)
+    known->second.reserved = head.lists.reserved();
+}
+
+void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::ask_waiting_list&,
+                                    const domain::waiting_list_reply& r) {
+  for (const auto& [shown, position] : r.entries) {
+    const auto& entries = events_[to.event].entries;
+    auto ahead = std::ranges::count_if(entries, [&told = shown](const auto& known) {
+      const auto& e = known.second;
+      return known.first <= told.number && e.state == waiting_state::waiting && e.wish.area == told.wish.area &&
+             e.wish.category == told.wish.category;
+    });
+    auto e = entries.find(shown.number);
+    if (e == entries.end() || (shown.state != e->second.state && shown.state != waiting_state::closed) ||
+        (shown.state == waiting_state::waiting && ahead != position))
+      return fail(at, to.event, shown.number, "reads with another state or position than the feed gives it");
+  }
+}
+
+void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::join_waiting_list& m,
+                                    const domain::waiting_list_reply& r) {
+  const auto& entries = events_[to.event].entries;
+  auto number = r.entries.at(0).entry.number;
+  if (auto e = entries.find(number); e == entries.end() || e->second.user != to.user || e->second.wish != m.wish)
+    fail(at, to.event, number, "is not what " + to.user + " asked for");
+}
+
+std::uint64_t waiting_list_checker::offered(event_number event) const {
+  std::uint64_t sum = 0;
+  if (auto known = events_.find(event); known != events_.end())
+    for (const auto& [number, e] : known->second.entries)
+      sum += e.state == waiting_state::offered ? e.wish.quantity : 0;
+  return sum;
+}
+
+std::uint64_t waiting_list_checker::reserved_max(event_number event) const {
+  std::uint64_t sum = 0;
+  if (auto known = events_.find(event); known != events_.end() && !known->second.entries.empty())
+    for (const auto& p : pools(event))
+      sum += p.free.size();
+  return sum;
+}
+
+bool waiting_list_checker::has_offers() const {
+  return std::ranges::any_of(events_, [this](const auto& known) { return offered(known.first) > 0; });
+}
+
+void waiting_list_checker::at_the_end(event_number event, domain::event_phase phase) {
+  using enum domain::event_phase;
+  auto known = events_.find(event);
+  if (known == events_.end())
+    return;
+  auto complain = [&](const std::string& what) {
+    run_.fail("waiting_lists", "event " + std::to_string(event.value) + ": at the end, " + what);
+  };
+  bool makes_offers = phase == open || phase == queueing || phase == draining || phase == sold_out;
+  if (makes_offers && known->second.reserved > 0)
+    return complain("stock is still reserved for a list");
+  auto all = pools(event);
+  for (const auto& [number, e] : known->second.entries) {
+    auto name = "entry " + std::to_string(number.value);
+    if (e.state == waiting_state::waiting &&
+        std::ranges::none_of(all, [&own = e](const pool& p) { return own.waits_for(p); }))
+      return complain(name + " waits on a list that does not exist");
+    for (const auto& p : all)
+      if (makes_offers && e.waits_for(p) && p.free.size() >= e.wish.quantity &&
+          (!e.refused.contains(p.name()) || !may_be_refused(event, e, p)))
+        return complain(name + " waits for " + p.name() + ", which it could have");
+  }
+}
+
+} // namespace sluice::simulation

@@ -1,0 +1,141 @@
+#include "naive_rules.hpp"
+
+namespace sluice::simulation {
+
+namespace {
+
+/// Minute by minute. Simulated slots are short.
+bool share_a_minute(const domain::time_slot& a, const domain::time_slot& b) {
+  constexpr std::uint32_t week = 7 * 24 * 60;
+  constexpr std::uint32_t thursday = 3 * 24 * 60; // of 1970-01-01
+  bool are_dated = a.dated && b.dated;
+  auto minute = [&](const domain::time_slot& s, std::uint32_t i) {
+    return are_dated ? s.start + i : (s.start + i + (s.dated ? thursday : 0)) % week;
+  };
+  for (std::uint32_t i = 0; i < a.minutes; ++i)
+    for (std::uint32_t k = 0; k < b.minutes; ++k)
+      if (minute(a, i) == minute(b, k))
+        return true;
+  return false;
+}
+
+} // namespace
+
+bool is_admissible(const group_ids& eligible, const group_ids& groups) {
+  return eligible.empty() ||
+         std::ranges::any_of(eligible, [&groups](const auto& id) { return std::ranges::count(groups, id) > 0; });
+}
+
+std::string naive_rules::id_of(const item& i) const {
+  if (i.block.value > names_.blocks.size())
+    return {};
+  const auto& block = names_.blocks[i.block.value - 1];
+  return i.area ? block.id : i.seat < block.seats.size() ? block.seats[i.seat].id : std::string{};
+}
+
+const domain::area_definition* naive_rules::area_of(const item& i) const {
+  return i.area ? with_id(d_.areas, id_of(i)) : nullptr;
+}
+
+const domain::category_definition* naive_rules::category_for_sale(const item& i) const {
+  if (const auto* area = area_of(i))
+    return &d_.categories[area->category];
+  auto id = id_of(i);
+  for (const auto& block : d_.sections.front().blocks)
+    for (const auto& row : block.rows)
+      if (const auto* seat = with_id(row.seats, id))
+        return &d_.categories[seat->category];
+  return nullptr;
+}
+
+const domain::category_definition* naive_rules::category_of(const item& i) const {
+  if (const auto* area = area_of(i))
+    return &d_.categories[area->category];
+  return i.category < names_.categories.size() ? with_id(d_.categories, names_.categories[i.category]) : nullptr;
+}
+
+std::optional<std::int64_t> naive_rules::price(const domain::category_definition& category,
+                                               const std::string& type) const {
+  if (type.empty()) {
+    bool has_types =
+        std::ranges::any_of(d_.ticket_types, [&](const auto& t) { return price(category, t.id).has_value(); });
+    return has_types ? std::nullopt : std::optional{category.price};
+  }
+  const auto* known = with_id(d_.ticket_types, type);
+  if (known == nullptr || (category.lists_ticket_types && std::ranges::count(category.ticket_types, type) == 0))
+    return std::nullopt;
+  if (known->prices.empty())
+    return known->price ? *known->price : category.price;
+  for (const auto& listed : known->prices)
+    if (listed.category == category.id)
+      return listed.price;
+  return std::nullopt;
+}
+
+std::vector<const domain::ticket_type_definition*> naive_rules::types_for(const domain::category_definition& category,
+                                                                          const group_ids& groups) const {
+  std::vector<const domain::ticket_type_definition*> open;
+  for (const auto& type : d_.ticket_types)
+    if (price(category, type.id) && is_admissible(type.eligible, groups))
+      open.push_back(&type);
+  return open;
+}
+
+bool naive_rules::clashes(const item& taken, const items& all) const {
+  const auto* own = area_of(taken);
+  for (const auto& i : all)
+    if (const auto* other = area_of(i); own != nullptr && other != nullptr && other != own && !other->cancelled)
+      for (const auto& a : own->slots)
+        for (const auto& b : other->slots)
+          if (share_a_minute(a, b))
+            return true;
+  return false;
+}
+
+std::set<errc> naive_rules::broken(const items& all, const items& took, const items& gave,
+                                   const group_ids& groups) const {
+  std::set<errc> found;
+  auto check = [&](errc why, std::uint32_t limit, auto weight) {
+    auto sum = [&](const items& list) {
+      std::uint32_t total = 0;
+      for (const auto& i : list)
+        if (const auto* area = area_of(i); area == nullptr || !area->cancelled)
+          total += weight(i, area);
+      return total;
+    };
+    if (limit > 0 && sum(took) > sum(gave) && sum(all) > limit)
+      found.insert(why);
+  };
+  using area_pointer = const domain::area_definition*;
+  for (const auto& limited : d_.areas)
+    check(errc::limit_per_user, limited.limit_per_user, [&](const item&, area_pointer a) { return a == &limited; });
+  for (const auto& limited : d_.categories)
+    check(errc::limit_per_user, limited.limit_per_user,
+          [&](const item& i, area_pointer) { return category_of(i) == &limited; });
+  for (const auto& limited : d_.groups)
+    check(errc::limit_per_user, limited.limit_per_user,
+          [&](const item&, area_pointer a) { return a != nullptr && std::ranges::count(a->groups, limited.id) > 0; });
+  check(errc::credits_exceeded, d_.credits_per_user,
+        [](const item&, area_pointer a) { return a == nullptr ? 0 : a->credits; });
+  for (const auto& i : took) {
+    const auto* area = area_of(i);
+    const auto* category = category_of(i);
+    if (area != nullptr && area->cancelled)
+      found.insert(errc::event_closed);
+    if ((area != nullptr && !is_admissible(area->eligible, groups)) ||
+        (category != nullptr && !is_admissible(category->eligible, groups)))
+      found.insert(errc::not_eligible);
+    if (clashes(i, all))
+      found.insert(errc::time_clash);
+    if (category == nullptr || (i.type.empty() && price(*category, {})))
+      continue;
+    auto open = types_for(*category, groups);
+    if (!i.type.empty() && !price(*category, i.type))
+      found.insert(errc::ticket_type_unknown);
+    else if (i.type.empty() ? open.empty() : std::ranges::count(open, with_id(d_.ticket_types, i.type)) == 0)
+      found.insert(errc::not_eligible);
+  }
+  return found;
+}
+
+} // namespace sluice::simulation

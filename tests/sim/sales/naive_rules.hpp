@@ -1,0 +1,59 @@
+// Prices and rules per buyer, computed from an event's definition as the manual describes them. None of the engine's code is used.
+#pragma once
+
+#include "items.hpp"
+
+#include "core/errc.hpp"
+#include "domain/publications.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+namespace sluice::simulation {
+
+using group_ids = std::vector<std::string>;
+
+template <class Element>
+const Element* with_id(const std::vector<Element>& all, const std::string& id) {
+  auto found = std::ranges::find(all, id, &Element::id);
+  return found == all.end() ? nullptr : &*found;
+}
+
+bool is_admissible(const group_ids& eligible, const group_ids& groups);
+
+/// A view of one definition. `names` only translates block numbers and seat indexes, and may be older.
+class naive_rules {
+public:
+  naive_rules(const domain::event_definition& definition, const domain::placed_event& names)
+      : d_{definition}, names_{names} {}
+
+  const domain::event_definition& definition() const { return d_; }
+
+  /// Empty: `names` does not have it yet.
+  std::string id_of(const item& i) const;
+  /// Null: a seat, or an area that the definition does not have.
+  const domain::area_definition* area_of(const item& i) const;
+  /// In which the definition sells it; null: it does not.
+  const domain::category_definition* category_for_sale(const item& i) const;
+
+  /// Empty: the type is not sold there. The type "" is sold only where no other is.
+  std::optional<std::int64_t> price(const domain::category_definition& category, const std::string& type) const;
+  /// The types that are sold there and open to these groups, in the file's order.
+  std::vector<const domain::ticket_type_definition*> types_for(const domain::category_definition& category,
+                                                               const group_ids& groups) const;
+
+  /// The refusals that fit a buyer who takes `took`, gives `gave`, and then has `all`. Without the event's own limit, and
+  /// without quotas. A limit is broken only by what adds to it.
+  std::set<errc> broken(const items& all, const items& took, const items& gave, const group_ids& groups) const;
+
+private:
+  /// Whose limit it counts against: a seat stays in the category in which it was sold.
+  const domain::category_definition* category_of(const item& i) const;
+  bool clashes(const item& taken, const items& all) const;
+
+  const domain::event_definition& d_;
+  const domain::placed_event& names_;
+};
+
+} // namespace sluice::simulation

@@ -1,0 +1,163 @@
+#include "sale_definitions.hpp"
+
+#include <algorithm>
+
+namespace sluice::simulation {
+
+const std::vector<domain::buyer_group_definition>& simulated_buyer_groups() {
+  static const std::vector<domain::buyer_group_definition> groups{{"members", "Members", {"CLUB"}},
+                                                                  {"year4", "Fourth year", {"SENIOR"}}};
+  return groups;
+}
+
+bool sale_definitions::is_active() const {
+  return run_.settings.kind == scenario::sales && run_.level() >= domain::sale_settings_level;
+}
+
+void sale_definitions::begin(domain::event_definition& d) {
+  if (run_.settings.kind != scenario::sales)
+    return;
+  for (auto count = between(1, 3); count > 0; --count)
+    add_small_area(d);
+  if (!one_in(4)) { // more people get to buy
+    d.admission.max_active_users = between(6, 16);
+    d.limit_per_user = between(3, 8);
+  }
+  if (is_active() && !one_in(3))
+    vary(d, 2);
+}
+
+void sale_definitions::change(domain::event_definition& d) {
+  if (!is_active())
+    return;
+  vary(d, 5);
+  if (d.areas.empty() || (d.areas.size() < 5 && one_in(8)))
+    add_small_area(d);
+  auto& area = dice_.one_of(d.areas);
+  if (one_in(6))
+    area.capacity = between(0, 4);
+  if (one_in(area.cancelled ? 3 : 16))
+    area.cancelled = !area.cancelled;
+}
+
+void sale_definitions::vary(domain::event_definition& d, std::uint64_t odds) {
+  if (const auto& all = simulated_buyer_groups(); d.buyer_groups.size() < all.size() && (odds == 2 || one_in(odds)))
+    d.buyer_groups.assign(all.begin(), all.begin() + dice_.between(std::ssize(d.buyer_groups), std::ssize(all)));
+  for (auto draw :
+       {&sale_definitions::draw_ticket_types, &sale_definitions::draw_limits, &sale_definitions::draw_timetable,
+        &sale_definitions::draw_eligibility, &sale_definitions::draw_waiting_lists,
+        &sale_definitions::draw_waiting_lists, &sale_definitions::draw_seats})
+    if (one_in(odds))
+      (this->*draw)(d);
+  if (one_in(odds)) {
+    d.tickets = dice_.coin();
+    d.contact = static_cast<domain::contact_policy>(dice_.below(3));
+  }
+}
+
+/// Sells out at once, so that people wait for it.
+void sale_definitions::add_small_area(domain::event_definition& d) {
+  auto id = "course" + std::to_string(++areas_made_);
+  d.areas.push_back({id, "Course " + id, between(0, 2), between(1, 3)});
+}
+
+std::vector<std::string> sale_definitions::some_groups(const domain::event_definition& d) {
+  std::vector<std::string> ids;
+  for (const auto& group : d.buyer_groups)
+    if (one_in(5))
+      ids.push_back(group.id);
+  return ids;
+}
+
+/// In any order, so that the default changes and no index of a type lasts.
+void sale_definitions::draw_ticket_types(domain::event_definition& d) {
+  d.ticket_types.clear();
+  for (auto& category : d.categories) {
+    category.lists_ticket_types = false;
+    category.ticket_types.clear();
+  }
+  for (const char* id : {"adult", "child", "member"}) {
+    if (one_in(4))
+      continue;
+    domain::ticket_type_definition type{id};
+    if (auto choice = dice_.below(3); choice == 0)
+      type.price = dice_.between(0, 3'000);
+    else if (choice == 1)
+      type.prices = {{"front", dice_.between(0, 4'500)}, {dice_.coin() ? "back" : "press", dice_.between(0, 900)}};
+    if (dice_.coin())
+      type.quota = between(0, 5);
+    type.eligible = some_groups(d);
+    d.ticket_types.insert(d.ticket_types.begin() + dice_.between(0, std::ssize(d.ticket_types)), std::move(type));
+  }
+  if (!one_in(4))
+    return;
+  auto& category = dice_.one_of(d.categories);
+  category.lists_ticket_types = true;
+  for (const auto& type : d.ticket_types)
+    if (type.prices.empty() && dice_.coin())
+      category.ticket_types.push_back(type.id);
+}
+
+void sale_definitions::draw_limits(domain::event_definition& d) {
+  d.groups = {{"shirts", "Shirts", between(0, 2)}, {"labs", "Labs", between(1, 3)}};
+  if (dice_.coin())
+    std::swap(d.groups[0], d.groups[1]);
+  for (auto& category : d.categories)
+    category.limit_per_user = one_in(3) ? between(1, 3) : 0;
+  for (auto& area : d.areas) {
+    area.limit_per_user = one_in(3) ? between(1, 2) : 0;
+    area.groups.clear();
+    for (const auto& group : d.groups)
+      if (one_in(3))
+        area.groups.push_back(group.id);
+  }
+}
+
+/// Around the midnight at which the week ends.
+void sale_definitions::draw_timetable(domain::event_definition& d) {
+  using domain::time_slot;
+  constexpr std::uint32_t a_monday = 4 * time_slot::day_minutes + 3'000 * time_slot::week_minutes;
+  d.credits_per_user = dice_.coin() ? between(2, 6) : 0;
+  for (auto& area : d.areas) {
+    area.credits = between(0, 3);
+    area.slots.clear();
+    while (area.slots.size() < 2 && dice_.coin()) {
+      auto start = time_slot::week_minutes - 10 + 5 * between(0, 4);
+      auto minutes = 5 * between(1, 2);
+      area.slots.push_back(one_in(3)
+                               ? time_slot{a_monday + start + between(0, 1) * time_slot::week_minutes, minutes, true}
+                               : time_slot{start % time_slot::week_minutes, minutes});
+    }
+  }
+}
+
+void sale_definitions::draw_eligibility(domain::event_definition& d) {
+  for (auto& category : d.categories)
+    category.eligible = dice_.coin() ? some_groups(d) : std::vector<std::string>{};
+  for (auto& area : d.areas)
+    area.eligible = some_groups(d);
+}
+
+void sale_definitions::draw_waiting_lists(domain::event_definition& d) {
+  d.offer_seconds = between(10, 12);
+  for (auto& category : d.categories)
+    category.waiting_list = one_in(2);
+  for (auto& area : d.areas)
+    area.waiting_list = !one_in(4);
+}
+
+void sale_definitions::draw_seats(domain::event_definition& d) {
+  d.off_sale = {{"house", "House seats"}};
+  d.focal_point = dice_.coin() ? std::optional{domain::plan_point{static_cast<std::int32_t>(dice_.between(-99, 99)), 0}}
+                               : std::nullopt;
+  for (auto& block : d.sections.front().blocks)
+    for (auto& row : block.rows)
+      for (auto& seat : row.seats) {
+        seat.aisle_after = one_in(4);
+        seat.kind = one_in(6) ? static_cast<domain::seat_kind>(between(1, 2)) : domain::seat_kind::standard;
+        if (dice_.coin()) // most listings stay, so that what operators have released since must stay, too
+          seat.off_sale = one_in(3) ? 1 : 0;
+      }
+}
+
+} // namespace sluice::simulation

@@ -1,0 +1,165 @@
+#include "sales_buyer.hpp"
+
+#include "session_finder.hpp"
+
+#include "core/hash.hpp"
+
+namespace sluice::simulation {
+
+sales_buyer::sales_buyer(scene& run, checkers& all, network& net, user_client& user)
+    : run_{run}, checkers_{all}, net_{net}, user_{user}, dice_{mix(run.options.seed ^ hash_of(user.name()) ^ 0x5A1E2)},
+      wishes_{run, dice_.next()} {}
+
+void sales_buyer::begin() {
+  run_.time.after(dice_.about(2 * run_.settings.user_think), [this] {
+    if (!run_.stormy)
+      return;
+    if (const auto* plan = checkers_.placed(user_.present_event()); plan != nullptr && wishes_.is_active())
+      act(*plan);
+    begin();
+  });
+}
+
+void sales_buyer::act(const domain::placed_event& plan) {
+  auto choice = dice_.below(100);
+  if (choice < 12) {
+    hold_twice(plan);
+  } else if (choice < 27) {
+    exchange_hold(plan);
+  } else if (choice < 47) {
+    exchange_booking(plan);
+  } else if (choice < 51) {
+    return_items(plan.number);
+  } else if (choice < 55 && !exchanges_.empty()) {
+    auto [event, again] = dice_.one_of(exchanges_);
+    send_exchange(event, again);
+  } else if (choice < 75) {
+    join_list(plan);
+  } else {
+    read_lists(plan.number);
+  }
+}
+
+hold_id sales_buyer::fresh_hold(event_number event) {
+  return draw_id<hold_id>(dice_, event, checkers_.lines.ticket_of(event, user_.name()).value_or(ticket_number{}));
+}
+
+const std::pair<const reservation_id, booking>* sales_buyer::some_booking(event_number event) {
+  std::vector<const std::pair<const reservation_id, booking>*> own;
+  for (const auto& known : checkers_.money.bookings())
+    if (const auto& b = known.second; b.event == event && b.user == user_.name() &&
+                                      b.state == domain::reservation_state::confirmed && !b.parts.empty())
+      own.push_back(&known);
+  return own.empty() ? nullptr : dice_.one_of(own);
+}
+
+/// Mostly the same wish, which the rules allow once but not twice.
+void sales_buyer::hold_twice(const domain::placed_event& plan) {
+  if (!user_.admission())
+    return;
+  domain::request_hold wish{{}, *user_.admission(), {}, wishes_.some_items(plan, 1)};
+  wishes_.vary_hold(wish, plan);
+  for (int copy = 0; copy < 2; ++copy) {
+    wish.once = {fresh_key(), {dice_.next(), dice_.next()}};
+    net_.call(
+        session(plan.number),
+        [this, event = plan.number, wish]() mutable {
+          wish.hold = fresh_hold(event);
+          return wish;
+        },
+        [this](const outcome& o) {
+          if (const auto* h = o.as<domain::hold_reply>())
+            user_.note_hold(*h);
+        });
+    if (dice_.below(3) == 0)
+      wishes_.vary_hold(wish, plan);
+  }
+}
+
+void sales_buyer::exchange_hold(const domain::placed_event& plan) {
+  auto held = user_.hold_ids();
+  if (held.empty() || !user_.admission())
+    return;
+  domain::exchange_items wish{fresh_key(), *user_.admission(), {}, dice_.one_of(held)};
+  if (auto has = checkers_.sales.model.items_of_hold(*wish.of_hold); !has.empty()) {
+    wishes_.draw_exchange(wish, has, plan);
+    send_exchange(plan.number, exchanges_.emplace_back(plan.number, wish).second);
+  }
+}
+
+void sales_buyer::exchange_booking(const domain::placed_event& plan) {
+  const auto* chosen = some_booking(plan.number);
+  if (chosen == nullptr)
+    return;
+  domain::exchange_items wish{fresh_key(), user_.admission().value_or(admission_id{}), {}, std::nullopt, chosen->first};
+  wishes_.draw_exchange(wish, items_in(chosen->second.parts), plan);
+  send_exchange(plan.number, exchanges_.emplace_back(plan.number, wish).second);
+}
+
+void sales_buyer::send_exchange(event_number event, const domain::exchange_items& wish) {
+  net_.call(
+      session(event),
+      [this, event, again = wish]() mutable {
+        again.hold = fresh_hold(event);
+        return again;
+      },
+      [this](const outcome& o) {
+        if (const auto* h = o.as<domain::hold_reply>())
+          user_.note_hold(*h);
+      });
+}
+
+void sales_buyer::return_items(event_number event) {
+  const auto* chosen = some_booking(event);
+  if (chosen == nullptr)
+    return;
+  domain::refund_reservation wish{chosen->first, fresh_key(), wishes_.some_of(items_in(chosen->second.parts))};
+  wish.source = domain::refund_source::buyer;
+  net_.call(
+      session(event), [wish] { return wish; }, [](const outcome&) {});
+}
+
+void sales_buyer::join_list(const domain::placed_event& plan) {
+  if (!domain::has_waiting_lists(plan.definition) && dice_.below(10) != 0)
+    return;
+  auto wish = wishes_.some_list(plan.definition);
+  if (const auto* chosen = dice_.below(3) == 0 ? some_booking(plan.number) : nullptr) {
+    wish.reservation = chosen->first;
+    wish.give = wishes_.some_of(items_in(chosen->second.parts));
+  }
+  net_.call(
+      session(plan.number),
+      [this, event = plan.number, wish] {
+        return domain::join_waiting_list{wish, fresh_hold(event)};
+      },
+      [this, event = plan.number](const outcome& o) {
+        if (o.as<domain::waiting_list_reply>() != nullptr)
+          listed_at_.insert(event);
+      });
+}
+
+void sales_buyer::read_lists(event_number event) {
+  if (listed_at_.contains(event))
+    net_.ask(entity_ref::of_event(event), domain::ask_waiting_list{user_.name()}, [this, event](const outcome& o) {
+      if (const auto* own = o.as<domain::waiting_list_reply>(); own != nullptr && run_.stormy)
+        for (const auto& listed : own->entries)
+          answer_entry(event, listed.entry);
+    });
+}
+
+void sales_buyer::answer_entry(event_number event, const domain::waiting_entry& entry) {
+  auto choice = dice_.below(100);
+  auto send = [this](const entity_ref& to, test::any_message m) {
+    net_.call(
+        to, [m] { return m; }, [](const outcome&) {});
+  };
+  bool is_offered = entry.state == domain::waiting_state::offered;
+  if (choice < (is_offered ? 15 : 3))
+    send(entity_ref::of_event(event), domain::leave_waiting_list{user_.name(), entry.number});
+  else if (is_offered && choice < 30)
+    send(session(event), domain::release_hold{{}, entry.offer()});
+  else if (is_offered && choice < 90)
+    user_.pay_offer(entry.offer(), total_price(checkers_.sales.model.items_of_hold(entry.offer())));
+}
+
+} // namespace sluice::simulation

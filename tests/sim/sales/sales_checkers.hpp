@@ -1,0 +1,48 @@
+// The checkers of the scenario `sales`, and what reaches them.
+#pragma once
+
+#include "check_items.hpp"
+#include "check_seating.hpp"
+#include "check_tickets.hpp"
+#include "check_waiting_lists.hpp"
+#include "sale_model.hpp"
+
+#include "actors/entity_shell.hpp"
+
+namespace sluice::simulation {
+
+/// Owned by the run's `checkers`, which call it after their own models. In other scenarios it does nothing.
+class sales_checkers {
+public:
+  sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock)
+      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model}, purchases{run, asked, model,
+                                                                                             seating},
+        lists{run, asked, lines, stock, model, seating}, tickets{run}, run_{run}, lines_{lines}, stock_{stock} {}
+
+  sale_model model;
+  seating_checker seating;
+  item_checker purchases;
+  waiting_list_checker lists;
+  ticket_checker tickets;
+
+  bool is_active() const { return run_.settings.kind == scenario::sales; }
+
+  void on(const entry_stamp& at, event_number event, const domain::fact& fact);
+  void end_entry(const entry_stamp& at, event_number event);
+  void compare(const entry_stamp& at, const domain::board_update& board);
+  /// An event's machine, as of the entry that the models have reached.
+  void inspect(const entity_ref& event, const actors::entity_shell& shell);
+  /// Only answers of a leader that the models follow.
+  void answered(const entry_stamp& at, const entity_ref& to, const test::any_message& m, const domain::reply& r);
+  void at_the_end(event_number event, domain::event_phase phase);
+
+private:
+  template <class Asked, class Reply>
+  void answered_as(const entry_stamp& at, const entity_ref& to, const test::any_message& m, const domain::reply& r);
+
+  scene& run_;
+  const line_checker& lines_;
+  stock_checker& stock_;
+};
+
+} // namespace sluice::simulation
