@@ -235,7 +235,9 @@ private:
     auto from = take_clock();
     bool has_dash = from && (take("-") || take("~"));
     skip(" ");
-    auto until = has_dash ? take_clock() : std::nullopt;
+    std::optional<clock_reading> until;
+    if (has_dash)
+      until = take_clock();
     if (from && from->is_bare && (!until || until->is_bare))
       return fail("has a number that could be an hour or a class period: write times such as 09:00-10:30");
     if (!until)
