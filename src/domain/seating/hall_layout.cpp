@@ -111,11 +111,11 @@ private:
   std::int64_t block_gap() const { return 4 * size_; }
 
   void list_seats(const placed_event& placed) {
-    std::unordered_map<std::string_view, seat_ref> refs; // looked up only
+    // By block, and with retired seats: a forced file can list a seat that stays with its owner under its former number.
+    std::unordered_map<std::string_view, std::unordered_map<std::string_view, seat_ref>> refs; // looked up only
     for (const auto& block : placed.blocks)
       for (seat_index s = 0; s < block.seats.size(); ++s)
-        if (!block.seats[s].retired)
-          refs.emplace(block.seats[s].id, seat_ref{block.number, s});
+        refs[block.id].emplace(block.seats[s].id, seat_ref{block.number, s});
     std::size_t count = 0;
     for (const auto& section : placed.definition.sections)
       for (const auto& block : section.blocks)
@@ -127,7 +127,7 @@ private:
         auto& rows = blocks.emplace_back();
         for (const auto& row : block.rows) {
           for (std::size_t i = 0; i < row.seats.size(); ++i) {
-            auto ref = refs.at(row.seats[i].id);
+            auto ref = refs.at(block.id).at(row.seats[i].id);
             hall_seat seat{ref, 0, 0, placed.blocks[ref.block.value - 1].seats[ref.seat].category, row.seats[i].kind};
             seat.starts_segment = i == 0 || row.seats[i - 1].aisle_after;
             if (!row.at.empty()) {

@@ -34,16 +34,34 @@ seat_id_set now_off_sale(const placed_event* placed) {
   return ids;
 }
 
+/// Seats that a forced file left with their owners. They have no state of their own until a later file places them.
+seat_id_set only_kept(const placed_event* placed) {
+  seat_id_set ids;
+  if (placed == nullptr)
+    return ids;
+  for (const auto& block : placed->blocks)
+    for (const auto& seat : block.seats)
+      if (seat.kept)
+        ids.insert(seat.id);
+  for (const auto& block : placed->blocks)
+    for (const auto& seat : block.seats)
+      if (!seat.retired)
+        ids.erase(seat.id);
+  return ids;
+}
+
 } // namespace
 
 void place_off_sale(const placed_event* before, placed_event& made) {
   auto listed = listed_off_sale(made.definition);
   auto were_listed = before != nullptr ? listed_off_sale(before->definition) : seat_id_set{};
   auto were_off_sale = now_off_sale(before);
+  auto were_kept = only_kept(before);
   for (auto& block : made.blocks)
     for (auto& seat : block.seats) {
       bool is_listed = listed.contains(seat.id);
-      bool follows_file = is_listed != were_listed.contains(seat.id) || is_planted(planted::file_withholds_again);
+      bool follows_file = is_listed != were_listed.contains(seat.id) || were_kept.contains(seat.id) ||
+                          is_planted(planted::file_withholds_again);
       seat.off_sale = !seat.retired && (follows_file ? is_listed : were_off_sale.contains(seat.id));
     }
 }
@@ -56,6 +74,8 @@ result<std::vector<seat_ref>> seats_named_by(const placed_event& placed, const s
     if (group == nullptr)
       return error{errc::bad_value, "the event file has no offSale group '" + command.group + "'"};
     ids = listed_off_sale(placed.definition, static_cast<std::uint32_t>(group - groups.data()) + 1);
+    for (auto id : only_kept(&placed))
+      ids.erase(id);
   }
   ids.insert(command.seats.begin(), command.seats.end());
   std::vector<seat_ref> seats;
