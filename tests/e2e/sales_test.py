@@ -31,7 +31,7 @@ class DemoSales(ClusterCase):
 
     def test_theatre(self):
         sale, _ = self.run_sale(Theatre, 0.02)
-        for kind in "reservation.exchanged", "checkin.admitted", "seats.released":
+        for kind in "reservation.exchanged", "checkin.admitted", "stock.released":
             self.assertTrue(sale.seen[kind], kind)
         self.assertEqual((sale.folder / "imported/opera-house.yaml").read_text().partition("timeZone")[2],
                          (DEMOS / "imported/opera-house.yaml").read_text().partition("timeZone")[2], "the demo is what the import writes")
@@ -39,7 +39,7 @@ class DemoSales(ClusterCase):
         def repeat(kind):
             return lambda records: records.append(first(records, kind))
         for fault, tamper in (("sold twice", repeat("hold.made")), ("admitted twice", repeat("checkin.admitted")),
-                              ("off sale", lambda records: records.remove(first(records, "seats.released"))),
+                              ("off sale", lambda records: records.remove(first(records, "stock.released"))),
                               ("wrong price", lambda records: first(records, "reservation.confirmed")["data"]["items"][0].update(price=1))):
             self.assert_found(fault, sale.terms, sale.first, tamper)
 

@@ -2,17 +2,21 @@
 import collections
 import itertools
 import json
+import time
 
 Counter = collections.Counter
 
 
 def read_feed(node, event):
     client, position = node.client(node.key), "from=start"
+    deadline = time.monotonic() + 300
     while True:
         response = client.get(f"/api/v1/feed?event={event}&limit=10000&{position}")
-        assert response.status == 200 and "Feed-Missing" not in response.headers, response
+        assert response.status == 200 and time.monotonic() < deadline, (response.status, response.headers)
         yield from map(json.loads, response.body.splitlines())
-        if response.headers["Feed-More"] != "true":
+        if "Feed-Missing" in response.headers:  # leaders move after a restart
+            time.sleep(0.1)
+        elif response.headers["Feed-More"] != "true":
             return
         position = "after=" + response.headers["Feed-Offset"]
 
@@ -93,8 +97,8 @@ class FeedChecker:
     def on_stock_defined(self, data):
         self.capacity[data["block"]] = data["capacity"]
 
-    def on_seats_released(self, data):
-        self.off_sale -= set(data["seats"])
+    def on_stock_released(self, data):
+        self.off_sale -= set(data["seatIds"])
 
     def on_hold_itemized(self, data):
         self.holder[data["holdId"]] = data["userId"]

@@ -91,17 +91,20 @@ class University(Sale):
                 response = await http.call("POST", student.booking_path + "/exchange", student.token, body, (200, *FULL))
                 student.booking = student.booking if response.code else response.json
             return
-        body = {"area": self.random.choice(sorted(self.full))}
-        if body["area"] in (given, *kept):
+        gives_up, is_careless = self.random.random() < 0.3, self.random.random() < 0.2
+        beside = kept if gives_up else [given, *kept]
+        wanted = [course for course in self.awaited if course not in (given, *kept) and (is_careless or not self.broken_by(student, [*beside, course]))]
+        if not wanted:
             return
-        if self.random.random() < 0.5:
+        body = {"area": self.random.choice(wanted)}
+        if gives_up:
             body["give"] = {"reservationId": student.booking["reservationId"], "items": items([given])}
         response = await http.call("POST", student.path + "/waiting-list", student.token, body, (200, 201, "STILL_AVAILABLE", "NOT_ELIGIBLE"))
         if not response.code:
             self.listed.append(student)
 
     async def drop(self, http, student):
-        wanted_by_others = [course for course in self.courses_of(student) if course in self.full]
+        wanted_by_others = [course for course in self.courses_of(student) if course in self.awaited]
         if wanted_by_others:
             body = {"items": items(wanted_by_others[:1])}
             student.booking = (await http.call("POST", student.booking_path + "/returns", student.token, body)).json
@@ -132,8 +135,9 @@ class University(Sale):
         self.prepare()
         students = list(self.buyers)
         self.timed("registration", students, self.register, lambda: self.kill_leader(EVENT))
+        self.awaited = [course for course in self.popular if course in self.full]
         self.timed("swaps and waiting lists", students[::5], self.change)
-        self.timed("drops", students[1::10], self.drop)
+        self.timed("drops", students[1::5], self.drop)
         self.settle_offers()
         self.restart_killed()
         checker = self.judge(EVENT, self.terms)

@@ -1,0 +1,494 @@
+# Made from a table by sluicectl event import-areas.
+# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE
+# startsAt was not given and is assumed: change it.
+id: courses
+name: courses
+startsAt: "2027-01-25T19:00"
+timeZone: UTC
+currency: EUR
+categories:
+  - {id: Standard, price: 0}
+areas:
+  - {id: CS101-A, name: "Programming (A)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [CS101], credits: 4}
+  - {id: CS101-B, name: "Programming (B)", category: Standard, capacity: 240, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CS101], credits: 4}
+  - {id: CS102-A, name: "Data Structures (A)", category: Standard, capacity: 240, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [CS102], credits: 3}
+  - {id: CS102-B, name: "Data Structures (B)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CS102], credits: 3}
+  - {id: CS201-A, name: "Algorithms (A)", category: Standard, capacity: 400, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CS201], credits: 4}
+  - {id: CS201-B, name: "Algorithms (B)", category: Standard, capacity: 400, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CS201], credits: 4}
+  - {id: CS202-A, name: "Operating Systems (A)", category: Standard, capacity: 400, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [CS202], credits: 3}
+  - {id: CS202-B, name: "Operating Systems (B)", category: Standard, capacity: 480, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CS202], credits: 3}
+  - {id: CS203-A, name: "Databases (A)", category: Standard, capacity: 560, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [CS203], credits: 5}
+  - {id: CS203-B, name: "Databases (B)", category: Standard, capacity: 240, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CS203], credits: 5}
+  - {id: CS301-A, name: "Computer Networks (A)", category: Standard, capacity: 480, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [CS301], credits: 4}
+  - {id: CS301-B, name: "Computer Networks (B)", category: Standard, capacity: 560, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [CS301], credits: 4}
+  - {id: CS302-A, name: "Compilers (A)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CS302], credits: 3}
+  - {id: CS302-B, name: "Compilers (B)", category: Standard, capacity: 560, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CS302], credits: 3}
+  - {id: CS303-A, name: "Distributed Systems (A)", category: Standard, capacity: 480, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CS303], credits: 4}
+  - {id: CS303-B, name: "Distributed Systems (B)", category: Standard, capacity: 240, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [CS303], credits: 4}
+  - {id: CS401-A, name: "Machine Learning (A)", category: Standard, capacity: 160, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CS401], credits: 3}
+  - {id: CS401-B, name: "Machine Learning (B)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CS401], credits: 3}
+  - {id: CS402-A, name: "Computer Security (A)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CS402], credits: 3}
+  - {id: CS402-B, name: "Computer Security (B)", category: Standard, capacity: 160, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CS402], credits: 3}
+  - {id: MATH101-A, name: "Calculus I (A)", category: Standard, capacity: 320, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [MATH101], credits: 2}
+  - {id: MATH101-B, name: "Calculus I (B)", category: Standard, capacity: 400, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [MATH101], credits: 2}
+  - {id: MATH102-A, name: "Calculus II (A)", category: Standard, capacity: 400, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [MATH102], credits: 3}
+  - {id: MATH102-B, name: "Calculus II (B)", category: Standard, capacity: 400, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [MATH102], credits: 3}
+  - {id: MATH201-A, name: "Linear Algebra (A)", category: Standard, capacity: 320, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [MATH201], credits: 3}
+  - {id: MATH201-B, name: "Linear Algebra (B)", category: Standard, capacity: 400, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [MATH201], credits: 3}
+  - {id: MATH202-A, name: "Discrete Mathematics (A)", category: Standard, capacity: 560, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [MATH202], credits: 2}
+  - {id: MATH202-B, name: "Discrete Mathematics (B)", category: Standard, capacity: 320, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [MATH202], credits: 2}
+  - {id: MATH203-A, name: "Probability (A)", category: Standard, capacity: 480, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [MATH203], credits: 3}
+  - {id: MATH203-B, name: "Probability (B)", category: Standard, capacity: 320, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [MATH203], credits: 3}
+  - {id: MATH301-A, name: "Statistics (A)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [MATH301], credits: 5}
+  - {id: MATH301-B, name: "Statistics (B)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [MATH301], credits: 5}
+  - {id: MATH302-A, name: "Real Analysis (A)", category: Standard, capacity: 560, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [MATH302], credits: 4}
+  - {id: MATH302-B, name: "Real Analysis (B)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [MATH302], credits: 4}
+  - {id: MATH303-A, name: "Number Theory (A)", category: Standard, capacity: 480, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [MATH303], credits: 3}
+  - {id: MATH303-B, name: "Number Theory (B)", category: Standard, capacity: 240, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [MATH303], credits: 3}
+  - {id: MATH401-A, name: "Topology (A)", category: Standard, capacity: 160, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [MATH401], credits: 3}
+  - {id: MATH401-B, name: "Topology (B)", category: Standard, capacity: 160, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [MATH401], credits: 3}
+  - {id: MATH402-A, name: "Optimisation (A)", category: Standard, capacity: 160, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [MATH402], credits: 3}
+  - {id: MATH402-B, name: "Optimisation (B)", category: Standard, capacity: 160, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [MATH402], credits: 3}
+  - {id: PHYS101-A, name: "Mechanics (A)", category: Standard, capacity: 560, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PHYS101], credits: 3}
+  - {id: PHYS101-B, name: "Mechanics (B)", category: Standard, capacity: 560, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [PHYS101], credits: 3}
+  - {id: PHYS102-A, name: "Electricity and Magnetism (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PHYS102], credits: 4}
+  - {id: PHYS102-B, name: "Electricity and Magnetism (B)", category: Standard, capacity: 400, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHYS102], credits: 4}
+  - {id: PHYS201-A, name: "Waves and Optics (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PHYS201], credits: 4}
+  - {id: PHYS201-B, name: "Waves and Optics (B)", category: Standard, capacity: 240, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PHYS201], credits: 4}
+  - {id: PHYS202-A, name: "Thermodynamics (A)", category: Standard, capacity: 400, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [PHYS202], credits: 3}
+  - {id: PHYS202-B, name: "Thermodynamics (B)", category: Standard, capacity: 320, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PHYS202], credits: 3}
+  - {id: PHYS203-A, name: "Quantum Physics (A)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PHYS203], credits: 3}
+  - {id: PHYS203-B, name: "Quantum Physics (B)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [PHYS203], credits: 3}
+  - {id: PHYS301-A, name: "Relativity (A)", category: Standard, capacity: 240, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PHYS301], credits: 4}
+  - {id: PHYS301-B, name: "Relativity (B)", category: Standard, capacity: 240, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [PHYS301], credits: 4}
+  - {id: PHYS302-A, name: "Solid State Physics (A)", category: Standard, capacity: 480, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PHYS302], credits: 4}
+  - {id: PHYS302-B, name: "Solid State Physics (B)", category: Standard, capacity: 560, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PHYS302], credits: 4}
+  - {id: PHYS303-A, name: "Astrophysics (A)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHYS303], credits: 3}
+  - {id: PHYS303-B, name: "Astrophysics (B)", category: Standard, capacity: 480, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PHYS303], credits: 3}
+  - {id: PHYS401-A, name: "Particle Physics (A)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHYS401], credits: 3}
+  - {id: PHYS401-B, name: "Particle Physics (B)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHYS401], credits: 3}
+  - {id: PHYS402-A, name: "Fluid Dynamics (A)", category: Standard, capacity: 160, slots: ["Thu 15:00-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHYS402], credits: 4}
+  - {id: PHYS402-B, name: "Fluid Dynamics (B)", category: Standard, capacity: 160, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHYS402], credits: 4}
+  - {id: CHEM101-A, name: "General Chemistry (A)", category: Standard, capacity: 480, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CHEM101], credits: 3}
+  - {id: CHEM101-B, name: "General Chemistry (B)", category: Standard, capacity: 560, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CHEM101], credits: 3}
+  - {id: CHEM102-A, name: "Organic Chemistry (A)", category: Standard, capacity: 400, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CHEM102], credits: 4}
+  - {id: CHEM102-B, name: "Organic Chemistry (B)", category: Standard, capacity: 560, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CHEM102], credits: 4}
+  - {id: CHEM201-A, name: "Inorganic Chemistry (A)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CHEM201], credits: 3}
+  - {id: CHEM201-B, name: "Inorganic Chemistry (B)", category: Standard, capacity: 320, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CHEM201], credits: 3}
+  - {id: CHEM202-A, name: "Physical Chemistry (A)", category: Standard, capacity: 320, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [CHEM202], credits: 3}
+  - {id: CHEM202-B, name: "Physical Chemistry (B)", category: Standard, capacity: 560, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [CHEM202], credits: 3}
+  - {id: CHEM203-A, name: "Analytical Chemistry (A)", category: Standard, capacity: 480, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CHEM203], credits: 2}
+  - {id: CHEM203-B, name: "Analytical Chemistry (B)", category: Standard, capacity: 480, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [CHEM203], credits: 2}
+  - {id: CHEM301-A, name: "Biochemistry (A)", category: Standard, capacity: 320, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [CHEM301], credits: 2}
+  - {id: CHEM301-B, name: "Biochemistry (B)", category: Standard, capacity: 320, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [CHEM301], credits: 2}
+  - {id: CHEM302-A, name: "Polymers (A)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CHEM302], credits: 3}
+  - {id: CHEM302-B, name: "Polymers (B)", category: Standard, capacity: 320, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [CHEM302], credits: 3}
+  - {id: CHEM303-A, name: "Spectroscopy (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [CHEM303], credits: 5}
+  - {id: CHEM303-B, name: "Spectroscopy (B)", category: Standard, capacity: 240, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [CHEM303], credits: 5}
+  - {id: CHEM401-A, name: "Catalysis (A)", category: Standard, capacity: 160, slots: ["Fri 09:00-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CHEM401], credits: 2}
+  - {id: CHEM401-B, name: "Catalysis (B)", category: Standard, capacity: 160, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CHEM401], credits: 2}
+  - {id: CHEM402-A, name: "Electrochemistry (A)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CHEM402], credits: 3}
+  - {id: CHEM402-B, name: "Electrochemistry (B)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [CHEM402], credits: 3}
+  - {id: BIO101-A, name: "Cell Biology (A)", category: Standard, capacity: 480, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [BIO101], credits: 3}
+  - {id: BIO101-B, name: "Cell Biology (B)", category: Standard, capacity: 480, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [BIO101], credits: 3}
+  - {id: BIO102-A, name: "Genetics (A)", category: Standard, capacity: 320, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [BIO102], credits: 3}
+  - {id: BIO102-B, name: "Genetics (B)", category: Standard, capacity: 560, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BIO102], credits: 3}
+  - {id: BIO201-A, name: "Ecology (A)", category: Standard, capacity: 320, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [BIO201], credits: 4}
+  - {id: BIO201-B, name: "Ecology (B)", category: Standard, capacity: 480, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BIO201], credits: 4}
+  - {id: BIO202-A, name: "Evolution (A)", category: Standard, capacity: 400, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BIO202], credits: 4}
+  - {id: BIO202-B, name: "Evolution (B)", category: Standard, capacity: 320, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [BIO202], credits: 4}
+  - {id: BIO203-A, name: "Microbiology (A)", category: Standard, capacity: 240, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BIO203], credits: 3}
+  - {id: BIO203-B, name: "Microbiology (B)", category: Standard, capacity: 400, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [BIO203], credits: 3}
+  - {id: BIO301-A, name: "Physiology (A)", category: Standard, capacity: 560, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [BIO301], credits: 5}
+  - {id: BIO301-B, name: "Physiology (B)", category: Standard, capacity: 400, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [BIO301], credits: 5}
+  - {id: BIO302-A, name: "Botany (A)", category: Standard, capacity: 400, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [BIO302], credits: 3}
+  - {id: BIO302-B, name: "Botany (B)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BIO302], credits: 3}
+  - {id: BIO303-A, name: "Neuroscience (A)", category: Standard, capacity: 560, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [BIO303], credits: 2}
+  - {id: BIO303-B, name: "Neuroscience (B)", category: Standard, capacity: 400, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BIO303], credits: 2}
+  - {id: BIO401-A, name: "Immunology (A)", category: Standard, capacity: 160, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BIO401], credits: 3}
+  - {id: BIO401-B, name: "Immunology (B)", category: Standard, capacity: 160, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BIO401], credits: 3}
+  - {id: BIO402-A, name: "Bioinformatics (A)", category: Standard, capacity: 160, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BIO402], credits: 3}
+  - {id: BIO402-B, name: "Bioinformatics (B)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BIO402], credits: 3}
+  - {id: ECON101-A, name: "Microeconomics (A)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ECON101], credits: 5}
+  - {id: ECON101-B, name: "Microeconomics (B)", category: Standard, capacity: 560, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [ECON101], credits: 5}
+  - {id: ECON102-A, name: "Macroeconomics (A)", category: Standard, capacity: 320, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON102], credits: 4}
+  - {id: ECON102-B, name: "Macroeconomics (B)", category: Standard, capacity: 480, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON102], credits: 4}
+  - {id: ECON201-A, name: "Econometrics (A)", category: Standard, capacity: 320, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ECON201], credits: 2}
+  - {id: ECON201-B, name: "Econometrics (B)", category: Standard, capacity: 320, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON201], credits: 2}
+  - {id: ECON202-A, name: "Game Theory (A)", category: Standard, capacity: 320, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON202], credits: 3}
+  - {id: ECON202-B, name: "Game Theory (B)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ECON202], credits: 3}
+  - {id: ECON203-A, name: "Public Finance (A)", category: Standard, capacity: 480, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ECON203], credits: 3}
+  - {id: ECON203-B, name: "Public Finance (B)", category: Standard, capacity: 240, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ECON203], credits: 3}
+  - {id: ECON301-A, name: "Labour Economics (A)", category: Standard, capacity: 560, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON301], credits: 4}
+  - {id: ECON301-B, name: "Labour Economics (B)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ECON301], credits: 4}
+  - {id: ECON302-A, name: "International Trade (A)", category: Standard, capacity: 400, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ECON302], credits: 5}
+  - {id: ECON302-B, name: "International Trade (B)", category: Standard, capacity: 320, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [ECON302], credits: 5}
+  - {id: ECON303-A, name: "Money and Banking (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [ECON303], credits: 2}
+  - {id: ECON303-B, name: "Money and Banking (B)", category: Standard, capacity: 560, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ECON303], credits: 2}
+  - {id: ECON401-A, name: "Development Economics (A)", category: Standard, capacity: 160, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ECON401], credits: 3}
+  - {id: ECON401-B, name: "Development Economics (B)", category: Standard, capacity: 160, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ECON401], credits: 3}
+  - {id: ECON402-A, name: "Economic Policy (A)", category: Standard, capacity: 160, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ECON402], credits: 3}
+  - {id: ECON402-B, name: "Economic Policy (B)", category: Standard, capacity: 160, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ECON402], credits: 3}
+  - {id: BUS101-A, name: "Accounting (A)", category: Standard, capacity: 480, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BUS101], credits: 3}
+  - {id: BUS101-B, name: "Accounting (B)", category: Standard, capacity: 480, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [BUS101], credits: 3}
+  - {id: BUS102-A, name: "Marketing (A)", category: Standard, capacity: 400, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [BUS102], credits: 3}
+  - {id: BUS102-B, name: "Marketing (B)", category: Standard, capacity: 320, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [BUS102], credits: 3}
+  - {id: BUS201-A, name: "Corporate Finance (A)", category: Standard, capacity: 400, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [BUS201], credits: 3}
+  - {id: BUS201-B, name: "Corporate Finance (B)", category: Standard, capacity: 560, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BUS201], credits: 3}
+  - {id: BUS202-A, name: "Operations Management (A)", category: Standard, capacity: 240, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [BUS202], credits: 3}
+  - {id: BUS202-B, name: "Operations Management (B)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BUS202], credits: 3}
+  - {id: BUS203-A, name: "Business Law (A)", category: Standard, capacity: 480, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BUS203], credits: 2}
+  - {id: BUS203-B, name: "Business Law (B)", category: Standard, capacity: 320, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [BUS203], credits: 2}
+  - {id: BUS301-A, name: "Strategy (A)", category: Standard, capacity: 400, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [BUS301], credits: 3}
+  - {id: BUS301-B, name: "Strategy (B)", category: Standard, capacity: 400, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [BUS301], credits: 3}
+  - {id: BUS302-A, name: "Entrepreneurship (A)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [BUS302], credits: 4}
+  - {id: BUS302-B, name: "Entrepreneurship (B)", category: Standard, capacity: 400, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [BUS302], credits: 4}
+  - {id: BUS303-A, name: "Negotiation (A)", category: Standard, capacity: 240, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [BUS303], credits: 5}
+  - {id: BUS303-B, name: "Negotiation (B)", category: Standard, capacity: 240, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [BUS303], credits: 5}
+  - {id: BUS401-A, name: "Supply Chains (A)", category: Standard, capacity: 160, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BUS401], credits: 3}
+  - {id: BUS401-B, name: "Supply Chains (B)", category: Standard, capacity: 160, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BUS401], credits: 3}
+  - {id: BUS402-A, name: "Auditing (A)", category: Standard, capacity: 160, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BUS402], credits: 2}
+  - {id: BUS402-B, name: "Auditing (B)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [BUS402], credits: 2}
+  - {id: PSY101-A, name: "General Psychology (A)", category: Standard, capacity: 320, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PSY101], credits: 4}
+  - {id: PSY101-B, name: "General Psychology (B)", category: Standard, capacity: 560, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [PSY101], credits: 4}
+  - {id: PSY102-A, name: "Social Psychology (A)", category: Standard, capacity: 320, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PSY102], credits: 4}
+  - {id: PSY102-B, name: "Social Psychology (B)", category: Standard, capacity: 560, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PSY102], credits: 4}
+  - {id: PSY201-A, name: "Cognition (A)", category: Standard, capacity: 240, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PSY201], credits: 5}
+  - {id: PSY201-B, name: "Cognition (B)", category: Standard, capacity: 480, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PSY201], credits: 5}
+  - {id: PSY202-A, name: "Child Development (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [PSY202], credits: 4}
+  - {id: PSY202-B, name: "Child Development (B)", category: Standard, capacity: 560, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [PSY202], credits: 4}
+  - {id: PSY203-A, name: "Perception (A)", category: Standard, capacity: 400, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PSY203], credits: 5}
+  - {id: PSY203-B, name: "Perception (B)", category: Standard, capacity: 480, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PSY203], credits: 5}
+  - {id: PSY301-A, name: "Personality (A)", category: Standard, capacity: 240, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PSY301], credits: 5}
+  - {id: PSY301-B, name: "Personality (B)", category: Standard, capacity: 320, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PSY301], credits: 5}
+  - {id: PSY302-A, name: "Research Methods (A)", category: Standard, capacity: 320, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PSY302], credits: 3}
+  - {id: PSY302-B, name: "Research Methods (B)", category: Standard, capacity: 240, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PSY302], credits: 3}
+  - {id: PSY303-A, name: "Clinical Psychology (A)", category: Standard, capacity: 320, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [PSY303], credits: 3}
+  - {id: PSY303-B, name: "Clinical Psychology (B)", category: Standard, capacity: 320, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [PSY303], credits: 3}
+  - {id: PSY401-A, name: "Memory (A)", category: Standard, capacity: 160, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PSY401], credits: 4}
+  - {id: PSY401-B, name: "Memory (B)", category: Standard, capacity: 160, slots: ["Fri 09:00-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PSY401], credits: 4}
+  - {id: PSY402-A, name: "Counselling (A)", category: Standard, capacity: 160, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PSY402], credits: 2}
+  - {id: PSY402-B, name: "Counselling (B)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PSY402], credits: 2}
+  - {id: HIST101-A, name: "Ancient Worlds (A)", category: Standard, capacity: 240, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [HIST101], credits: 2}
+  - {id: HIST101-B, name: "Ancient Worlds (B)", category: Standard, capacity: 320, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [HIST101], credits: 2}
+  - {id: HIST102-A, name: "Medieval Europe (A)", category: Standard, capacity: 400, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [HIST102], credits: 3}
+  - {id: HIST102-B, name: "Medieval Europe (B)", category: Standard, capacity: 480, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [HIST102], credits: 3}
+  - {id: HIST201-A, name: "Modern East Asia (A)", category: Standard, capacity: 240, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [HIST201], credits: 5}
+  - {id: HIST201-B, name: "Modern East Asia (B)", category: Standard, capacity: 480, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [HIST201], credits: 5}
+  - {id: HIST202-A, name: "History of Science (A)", category: Standard, capacity: 480, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [HIST202], credits: 5}
+  - {id: HIST202-B, name: "History of Science (B)", category: Standard, capacity: 560, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [HIST202], credits: 5}
+  - {id: HIST203-A, name: "Empires (A)", category: Standard, capacity: 240, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [HIST203], credits: 4}
+  - {id: HIST203-B, name: "Empires (B)", category: Standard, capacity: 320, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [HIST203], credits: 4}
+  - {id: HIST301-A, name: "The Cold War (A)", category: Standard, capacity: 480, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [HIST301], credits: 2}
+  - {id: HIST301-B, name: "The Cold War (B)", category: Standard, capacity: 560, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [HIST301], credits: 2}
+  - {id: HIST302-A, name: "African History (A)", category: Standard, capacity: 560, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [HIST302], credits: 2}
+  - {id: HIST302-B, name: "African History (B)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [HIST302], credits: 2}
+  - {id: HIST303-A, name: "Urban History (A)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [HIST303], credits: 3}
+  - {id: HIST303-B, name: "Urban History (B)", category: Standard, capacity: 240, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [HIST303], credits: 3}
+  - {id: HIST401-A, name: "Oral History (A)", category: Standard, capacity: 160, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [HIST401], credits: 5}
+  - {id: HIST401-B, name: "Oral History (B)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [HIST401], credits: 5}
+  - {id: HIST402-A, name: "Historiography (A)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [HIST402], credits: 3}
+  - {id: HIST402-B, name: "Historiography (B)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [HIST402], credits: 3}
+  - {id: PHIL101-A, name: "Logic (A)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PHIL101], credits: 5}
+  - {id: PHIL101-B, name: "Logic (B)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PHIL101], credits: 5}
+  - {id: PHIL102-A, name: "Ethics (A)", category: Standard, capacity: 400, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHIL102], credits: 3}
+  - {id: PHIL102-B, name: "Ethics (B)", category: Standard, capacity: 560, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PHIL102], credits: 3}
+  - {id: PHIL201-A, name: "Ancient Philosophy (A)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [PHIL201], credits: 4}
+  - {id: PHIL201-B, name: "Ancient Philosophy (B)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHIL201], credits: 4}
+  - {id: PHIL202-A, name: "Theory of Knowledge (A)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHIL202], credits: 4}
+  - {id: PHIL202-B, name: "Theory of Knowledge (B)", category: Standard, capacity: 240, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [PHIL202], credits: 4}
+  - {id: PHIL203-A, name: "Philosophy of Mind (A)", category: Standard, capacity: 400, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [PHIL203], credits: 4}
+  - {id: PHIL203-B, name: "Philosophy of Mind (B)", category: Standard, capacity: 480, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [PHIL203], credits: 4}
+  - {id: PHIL301-A, name: "Aesthetics (A)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [PHIL301], credits: 3}
+  - {id: PHIL301-B, name: "Aesthetics (B)", category: Standard, capacity: 560, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHIL301], credits: 3}
+  - {id: PHIL302-A, name: "Political Philosophy (A)", category: Standard, capacity: 400, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [PHIL302], credits: 4}
+  - {id: PHIL302-B, name: "Political Philosophy (B)", category: Standard, capacity: 400, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [PHIL302], credits: 4}
+  - {id: PHIL303-A, name: "Metaphysics (A)", category: Standard, capacity: 320, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [PHIL303], credits: 4}
+  - {id: PHIL303-B, name: "Metaphysics (B)", category: Standard, capacity: 560, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [PHIL303], credits: 4}
+  - {id: PHIL401-A, name: "Philosophy of Language (A)", category: Standard, capacity: 160, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHIL401], credits: 3}
+  - {id: PHIL401-B, name: "Philosophy of Language (B)", category: Standard, capacity: 160, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHIL401], credits: 3}
+  - {id: PHIL402-A, name: "Bioethics (A)", category: Standard, capacity: 160, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHIL402], credits: 4}
+  - {id: PHIL402-B, name: "Bioethics (B)", category: Standard, capacity: 160, slots: ["Mon 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [PHIL402], credits: 4}
+  - {id: ENG101-A, name: "Academic Writing (A)", category: Standard, capacity: 240, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ENG101], credits: 5}
+  - {id: ENG101-B, name: "Academic Writing (B)", category: Standard, capacity: 320, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [ENG101], credits: 5}
+  - {id: ENG102-A, name: "Reading Poetry (A)", category: Standard, capacity: 480, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [ENG102], credits: 3}
+  - {id: ENG102-B, name: "Reading Poetry (B)", category: Standard, capacity: 320, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG102], credits: 3}
+  - {id: ENG201-A, name: "The Novel (A)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ENG201], credits: 3}
+  - {id: ENG201-B, name: "The Novel (B)", category: Standard, capacity: 560, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG201], credits: 3}
+  - {id: ENG202-A, name: "Shakespeare (A)", category: Standard, capacity: 480, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG202], credits: 5}
+  - {id: ENG202-B, name: "Shakespeare (B)", category: Standard, capacity: 320, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ENG202], credits: 5}
+  - {id: ENG203-A, name: "Public Speaking (A)", category: Standard, capacity: 240, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG203], credits: 5}
+  - {id: ENG203-B, name: "Public Speaking (B)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ENG203], credits: 5}
+  - {id: ENG301-A, name: "Linguistics (A)", category: Standard, capacity: 480, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG301], credits: 4}
+  - {id: ENG301-B, name: "Linguistics (B)", category: Standard, capacity: 480, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ENG301], credits: 4}
+  - {id: ENG302-A, name: "Creative Writing (A)", category: Standard, capacity: 480, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ENG302], credits: 2}
+  - {id: ENG302-B, name: "Creative Writing (B)", category: Standard, capacity: 400, slots: ["Tue 15:00-16:15", "Thu 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [ENG302], credits: 2}
+  - {id: ENG303-A, name: "World Literature (A)", category: Standard, capacity: 480, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [ENG303], credits: 5}
+  - {id: ENG303-B, name: "World Literature (B)", category: Standard, capacity: 560, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [ENG303], credits: 5}
+  - {id: ENG401-A, name: "Literary Theory (A)", category: Standard, capacity: 160, slots: ["Fri 09:00-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ENG401], credits: 3}
+  - {id: ENG401-B, name: "Literary Theory (B)", category: Standard, capacity: 160, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ENG401], credits: 3}
+  - {id: ENG402-A, name: "Translation (A)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ENG402], credits: 4}
+  - {id: ENG402-B, name: "Translation (B)", category: Standard, capacity: 160, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ENG402], credits: 4}
+  - {id: KOR101-A, name: "글쓰기의 기초 (A)", category: Standard, capacity: 400, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [KOR101], credits: 4}
+  - {id: KOR101-B, name: "글쓰기의 기초 (B)", category: Standard, capacity: 320, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [KOR101], credits: 4}
+  - {id: KOR102-A, name: "한국 현대시 (A)", category: Standard, capacity: 240, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [KOR102], credits: 3}
+  - {id: KOR102-B, name: "한국 현대시 (B)", category: Standard, capacity: 480, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [KOR102], credits: 3}
+  - {id: KOR201-A, name: "한국 현대소설 (A)", category: Standard, capacity: 480, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [KOR201], credits: 4}
+  - {id: KOR201-B, name: "한국 현대소설 (B)", category: Standard, capacity: 480, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [KOR201], credits: 4}
+  - {id: KOR202-A, name: "국어학 개론 (A)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [KOR202], credits: 2}
+  - {id: KOR202-B, name: "국어학 개론 (B)", category: Standard, capacity: 240, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [KOR202], credits: 2}
+  - {id: KOR203-A, name: "한국 고전문학 (A)", category: Standard, capacity: 400, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [KOR203], credits: 2}
+  - {id: KOR203-B, name: "한국 고전문학 (B)", category: Standard, capacity: 320, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [KOR203], credits: 2}
+  - {id: KOR301-A, name: "국어 음운론 (A)", category: Standard, capacity: 560, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [KOR301], credits: 3}
+  - {id: KOR301-B, name: "국어 음운론 (B)", category: Standard, capacity: 480, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [KOR301], credits: 3}
+  - {id: KOR302-A, name: "국어 문법론 (A)", category: Standard, capacity: 560, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [KOR302], credits: 5}
+  - {id: KOR302-B, name: "국어 문법론 (B)", category: Standard, capacity: 480, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [KOR302], credits: 5}
+  - {id: KOR303-A, name: "구비문학 (A)", category: Standard, capacity: 320, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [KOR303], credits: 3}
+  - {id: KOR303-B, name: "구비문학 (B)", category: Standard, capacity: 400, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [KOR303], credits: 3}
+  - {id: KOR401-A, name: "문학 비평 (A)", category: Standard, capacity: 160, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [KOR401], credits: 4}
+  - {id: KOR401-B, name: "문학 비평 (B)", category: Standard, capacity: 160, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [KOR401], credits: 4}
+  - {id: KOR402-A, name: "한국어 교육론 (A)", category: Standard, capacity: 160, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [KOR402], credits: 3}
+  - {id: KOR402-B, name: "한국어 교육론 (B)", category: Standard, capacity: 160, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [KOR402], credits: 3}
+  - {id: ART101-A, name: "Drawing (A)", category: Standard, capacity: 240, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [ART101], credits: 4}
+  - {id: ART101-B, name: "Drawing (B)", category: Standard, capacity: 560, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [ART101], credits: 4}
+  - {id: ART102-A, name: "Art History (A)", category: Standard, capacity: 560, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [ART102], credits: 3}
+  - {id: ART102-B, name: "Art History (B)", category: Standard, capacity: 320, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ART102], credits: 3}
+  - {id: ART201-A, name: "Photography (A)", category: Standard, capacity: 400, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ART201], credits: 3}
+  - {id: ART201-B, name: "Photography (B)", category: Standard, capacity: 400, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [ART201], credits: 3}
+  - {id: ART202-A, name: "Typography (A)", category: Standard, capacity: 400, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [ART202], credits: 4}
+  - {id: ART202-B, name: "Typography (B)", category: Standard, capacity: 240, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ART202], credits: 4}
+  - {id: ART203-A, name: "Sculpture (A)", category: Standard, capacity: 320, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [ART203], credits: 3}
+  - {id: ART203-B, name: "Sculpture (B)", category: Standard, capacity: 240, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [ART203], credits: 3}
+  - {id: ART301-A, name: "Film Studies (A)", category: Standard, capacity: 560, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ART301], credits: 3}
+  - {id: ART301-B, name: "Film Studies (B)", category: Standard, capacity: 320, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [ART301], credits: 3}
+  - {id: ART302-A, name: "Printmaking (A)", category: Standard, capacity: 400, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [ART302], credits: 3}
+  - {id: ART302-B, name: "Printmaking (B)", category: Standard, capacity: 560, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [ART302], credits: 3}
+  - {id: ART303-A, name: "Animation (A)", category: Standard, capacity: 320, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [ART303], credits: 2}
+  - {id: ART303-B, name: "Animation (B)", category: Standard, capacity: 480, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [ART303], credits: 2}
+  - {id: ART401-A, name: "Product Design (A)", category: Standard, capacity: 160, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ART401], credits: 5}
+  - {id: ART401-B, name: "Product Design (B)", category: Standard, capacity: 160, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ART401], credits: 5}
+  - {id: ART402-A, name: "Curating (A)", category: Standard, capacity: 160, slots: ["Fri 09:00-11:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ART402], credits: 3}
+  - {id: ART402-B, name: "Curating (B)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [ART402], credits: 3}
+  - {id: EE101-A, name: "Circuits (A)", category: Standard, capacity: 400, slots: ["Thu 15:00-17:45"], limitPerUser: 1, waitingList: true, groups: [EE101], credits: 3}
+  - {id: EE101-B, name: "Circuits (B)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [EE101], credits: 3}
+  - {id: EE102-A, name: "Digital Logic (A)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [EE102], credits: 2}
+  - {id: EE102-B, name: "Digital Logic (B)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [EE102], credits: 2}
+  - {id: EE201-A, name: "Signals and Systems (A)", category: Standard, capacity: 240, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [EE201], credits: 3}
+  - {id: EE201-B, name: "Signals and Systems (B)", category: Standard, capacity: 480, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [EE201], credits: 3}
+  - {id: EE202-A, name: "Electronics (A)", category: Standard, capacity: 400, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [EE202], credits: 2}
+  - {id: EE202-B, name: "Electronics (B)", category: Standard, capacity: 560, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [EE202], credits: 2}
+  - {id: EE203-A, name: "Control Systems (A)", category: Standard, capacity: 400, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [EE203], credits: 5}
+  - {id: EE203-B, name: "Control Systems (B)", category: Standard, capacity: 480, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [EE203], credits: 5}
+  - {id: EE301-A, name: "Power Systems (A)", category: Standard, capacity: 240, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [EE301], credits: 3}
+  - {id: EE301-B, name: "Power Systems (B)", category: Standard, capacity: 240, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [EE301], credits: 3}
+  - {id: EE302-A, name: "Communications (A)", category: Standard, capacity: 400, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [EE302], credits: 3}
+  - {id: EE302-B, name: "Communications (B)", category: Standard, capacity: 240, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [EE302], credits: 3}
+  - {id: EE303-A, name: "Embedded Systems (A)", category: Standard, capacity: 480, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [EE303], credits: 2}
+  - {id: EE303-B, name: "Embedded Systems (B)", category: Standard, capacity: 240, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [EE303], credits: 2}
+  - {id: EE401-A, name: "Semiconductors (A)", category: Standard, capacity: 160, slots: ["Tue 16:30-17:45", "Thu 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [EE401], credits: 5}
+  - {id: EE401-B, name: "Semiconductors (B)", category: Standard, capacity: 160, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [EE401], credits: 5}
+  - {id: EE402-A, name: "Robotics (A)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [EE402], credits: 3}
+  - {id: EE402-B, name: "Robotics (B)", category: Standard, capacity: 160, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [EE402], credits: 3}
+  - {id: SOC101-A, name: "General Sociology (A)", category: Standard, capacity: 320, slots: ["Mon 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [SOC101], credits: 3}
+  - {id: SOC101-B, name: "General Sociology (B)", category: Standard, capacity: 480, slots: ["Mon 12:00-13:15", "Wed 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [SOC101], credits: 3}
+  - {id: SOC102-A, name: "Social Research (A)", category: Standard, capacity: 560, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [SOC102], credits: 5}
+  - {id: SOC102-B, name: "Social Research (B)", category: Standard, capacity: 320, slots: ["Tue 12:00-13:15", "Thu 12:00-13:15"], limitPerUser: 1, waitingList: true, groups: [SOC102], credits: 5}
+  - {id: SOC201-A, name: "Family and Society (A)", category: Standard, capacity: 560, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [SOC201], credits: 4}
+  - {id: SOC201-B, name: "Family and Society (B)", category: Standard, capacity: 240, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [SOC201], credits: 4}
+  - {id: SOC202-A, name: "Inequality (A)", category: Standard, capacity: 240, slots: ["Tue 13:30-14:45", "Thu 13:30-14:45"], limitPerUser: 1, waitingList: true, groups: [SOC202], credits: 3}
+  - {id: SOC202-B, name: "Inequality (B)", category: Standard, capacity: 240, slots: ["Fri 13:00-15:45"], limitPerUser: 1, waitingList: true, groups: [SOC202], credits: 3}
+  - {id: SOC203-A, name: "Migration (A)", category: Standard, capacity: 400, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [SOC203], credits: 3}
+  - {id: SOC203-B, name: "Migration (B)", category: Standard, capacity: 320, slots: ["Mon 16:30-17:45", "Wed 16:30-17:45"], limitPerUser: 1, waitingList: true, groups: [SOC203], credits: 3}
+  - {id: SOC301-A, name: "Media and Society (A)", category: Standard, capacity: 400, slots: ["Tue 10:30-11:45", "Thu 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [SOC301], credits: 2}
+  - {id: SOC301-B, name: "Media and Society (B)", category: Standard, capacity: 480, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [SOC301], credits: 2}
+  - {id: SOC302-A, name: "Criminology (A)", category: Standard, capacity: 400, slots: ["Mon 15:00-16:15", "Wed 15:00-16:15"], limitPerUser: 1, waitingList: true, groups: [SOC302], credits: 3}
+  - {id: SOC302-B, name: "Criminology (B)", category: Standard, capacity: 480, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, waitingList: true, groups: [SOC302], credits: 3}
+  - {id: SOC303-A, name: "Demography (A)", category: Standard, capacity: 320, slots: ["Mon 10:30-11:45", "Wed 10:30-11:45"], limitPerUser: 1, waitingList: true, groups: [SOC303], credits: 5}
+  - {id: SOC303-B, name: "Demography (B)", category: Standard, capacity: 560, slots: ["Fri 09:00-11:45"], limitPerUser: 1, waitingList: true, groups: [SOC303], credits: 5}
+  - {id: SOC401-A, name: "Work and Society (A)", category: Standard, capacity: 160, slots: ["Tue 09:00-10:15", "Thu 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [SOC401], credits: 4}
+  - {id: SOC401-B, name: "Work and Society (B)", category: Standard, capacity: 160, slots: ["Fri 13:00-15:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [SOC401], credits: 4}
+  - {id: SOC402-A, name: "Social Theory (A)", category: Standard, capacity: 160, slots: ["Mon 13:30-14:45", "Wed 13:30-14:45"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [SOC402], credits: 3}
+  - {id: SOC402-B, name: "Social Theory (B)", category: Standard, capacity: 160, slots: ["Mon 09:00-10:15", "Wed 09:00-10:15"], limitPerUser: 1, eligible: [seniors], waitingList: true, groups: [SOC402], credits: 3}
+buyerGroups:
+  - {id: seniors}
+groups:
+  - {id: CS101, name: Programming, limitPerUser: 1}
+  - {id: CS102, name: Data Structures, limitPerUser: 1}
+  - {id: CS201, name: Algorithms, limitPerUser: 1}
+  - {id: CS202, name: Operating Systems, limitPerUser: 1}
+  - {id: CS203, name: Databases, limitPerUser: 1}
+  - {id: CS301, name: Computer Networks, limitPerUser: 1}
+  - {id: CS302, name: Compilers, limitPerUser: 1}
+  - {id: CS303, name: Distributed Systems, limitPerUser: 1}
+  - {id: CS401, name: Machine Learning, limitPerUser: 1}
+  - {id: CS402, name: Computer Security, limitPerUser: 1}
+  - {id: MATH101, name: Calculus I, limitPerUser: 1}
+  - {id: MATH102, name: Calculus II, limitPerUser: 1}
+  - {id: MATH201, name: Linear Algebra, limitPerUser: 1}
+  - {id: MATH202, name: Discrete Mathematics, limitPerUser: 1}
+  - {id: MATH203, name: Probability, limitPerUser: 1}
+  - {id: MATH301, name: Statistics, limitPerUser: 1}
+  - {id: MATH302, name: Real Analysis, limitPerUser: 1}
+  - {id: MATH303, name: Number Theory, limitPerUser: 1}
+  - {id: MATH401, name: Topology, limitPerUser: 1}
+  - {id: MATH402, name: Optimisation, limitPerUser: 1}
+  - {id: PHYS101, name: Mechanics, limitPerUser: 1}
+  - {id: PHYS102, name: Electricity and Magnetism, limitPerUser: 1}
+  - {id: PHYS201, name: Waves and Optics, limitPerUser: 1}
+  - {id: PHYS202, name: Thermodynamics, limitPerUser: 1}
+  - {id: PHYS203, name: Quantum Physics, limitPerUser: 1}
+  - {id: PHYS301, name: Relativity, limitPerUser: 1}
+  - {id: PHYS302, name: Solid State Physics, limitPerUser: 1}
+  - {id: PHYS303, name: Astrophysics, limitPerUser: 1}
+  - {id: PHYS401, name: Particle Physics, limitPerUser: 1}
+  - {id: PHYS402, name: Fluid Dynamics, limitPerUser: 1}
+  - {id: CHEM101, name: General Chemistry, limitPerUser: 1}
+  - {id: CHEM102, name: Organic Chemistry, limitPerUser: 1}
+  - {id: CHEM201, name: Inorganic Chemistry, limitPerUser: 1}
+  - {id: CHEM202, name: Physical Chemistry, limitPerUser: 1}
+  - {id: CHEM203, name: Analytical Chemistry, limitPerUser: 1}
+  - {id: CHEM301, name: Biochemistry, limitPerUser: 1}
+  - {id: CHEM302, name: Polymers, limitPerUser: 1}
+  - {id: CHEM303, name: Spectroscopy, limitPerUser: 1}
+  - {id: CHEM401, name: Catalysis, limitPerUser: 1}
+  - {id: CHEM402, name: Electrochemistry, limitPerUser: 1}
+  - {id: BIO101, name: Cell Biology, limitPerUser: 1}
+  - {id: BIO102, name: Genetics, limitPerUser: 1}
+  - {id: BIO201, name: Ecology, limitPerUser: 1}
+  - {id: BIO202, name: Evolution, limitPerUser: 1}
+  - {id: BIO203, name: Microbiology, limitPerUser: 1}
+  - {id: BIO301, name: Physiology, limitPerUser: 1}
+  - {id: BIO302, name: Botany, limitPerUser: 1}
+  - {id: BIO303, name: Neuroscience, limitPerUser: 1}
+  - {id: BIO401, name: Immunology, limitPerUser: 1}
+  - {id: BIO402, name: Bioinformatics, limitPerUser: 1}
+  - {id: ECON101, name: Microeconomics, limitPerUser: 1}
+  - {id: ECON102, name: Macroeconomics, limitPerUser: 1}
+  - {id: ECON201, name: Econometrics, limitPerUser: 1}
+  - {id: ECON202, name: Game Theory, limitPerUser: 1}
+  - {id: ECON203, name: Public Finance, limitPerUser: 1}
+  - {id: ECON301, name: Labour Economics, limitPerUser: 1}
+  - {id: ECON302, name: International Trade, limitPerUser: 1}
+  - {id: ECON303, name: Money and Banking, limitPerUser: 1}
+  - {id: ECON401, name: Development Economics, limitPerUser: 1}
+  - {id: ECON402, name: Economic Policy, limitPerUser: 1}
+  - {id: BUS101, name: Accounting, limitPerUser: 1}
+  - {id: BUS102, name: Marketing, limitPerUser: 1}
+  - {id: BUS201, name: Corporate Finance, limitPerUser: 1}
+  - {id: BUS202, name: Operations Management, limitPerUser: 1}
+  - {id: BUS203, name: Business Law, limitPerUser: 1}
+  - {id: BUS301, name: Strategy, limitPerUser: 1}
+  - {id: BUS302, name: Entrepreneurship, limitPerUser: 1}
+  - {id: BUS303, name: Negotiation, limitPerUser: 1}
+  - {id: BUS401, name: Supply Chains, limitPerUser: 1}
+  - {id: BUS402, name: Auditing, limitPerUser: 1}
+  - {id: PSY101, name: General Psychology, limitPerUser: 1}
+  - {id: PSY102, name: Social Psychology, limitPerUser: 1}
+  - {id: PSY201, name: Cognition, limitPerUser: 1}
+  - {id: PSY202, name: Child Development, limitPerUser: 1}
+  - {id: PSY203, name: Perception, limitPerUser: 1}
+  - {id: PSY301, name: Personality, limitPerUser: 1}
+  - {id: PSY302, name: Research Methods, limitPerUser: 1}
+  - {id: PSY303, name: Clinical Psychology, limitPerUser: 1}
+  - {id: PSY401, name: Memory, limitPerUser: 1}
+  - {id: PSY402, name: Counselling, limitPerUser: 1}
+  - {id: HIST101, name: Ancient Worlds, limitPerUser: 1}
+  - {id: HIST102, name: Medieval Europe, limitPerUser: 1}
+  - {id: HIST201, name: Modern East Asia, limitPerUser: 1}
+  - {id: HIST202, name: History of Science, limitPerUser: 1}
+  - {id: HIST203, name: Empires, limitPerUser: 1}
+  - {id: HIST301, name: The Cold War, limitPerUser: 1}
+  - {id: HIST302, name: African History, limitPerUser: 1}
+  - {id: HIST303, name: Urban History, limitPerUser: 1}
+  - {id: HIST401, name: Oral History, limitPerUser: 1}
+  - {id: HIST402, name: Historiography, limitPerUser: 1}
+  - {id: PHIL101, name: Logic, limitPerUser: 1}
+  - {id: PHIL102, name: Ethics, limitPerUser: 1}
+  - {id: PHIL201, name: Ancient Philosophy, limitPerUser: 1}
+  - {id: PHIL202, name: Theory of Knowledge, limitPerUser: 1}
+  - {id: PHIL203, name: Philosophy of Mind, limitPerUser: 1}
+  - {id: PHIL301, name: Aesthetics, limitPerUser: 1}
+  - {id: PHIL302, name: Political Philosophy, limitPerUser: 1}
+  - {id: PHIL303, name: Metaphysics, limitPerUser: 1}
+  - {id: PHIL401, name: Philosophy of Language, limitPerUser: 1}
+  - {id: PHIL402, name: Bioethics, limitPerUser: 1}
+  - {id: ENG101, name: Academic Writing, limitPerUser: 1}
+  - {id: ENG102, name: Reading Poetry, limitPerUser: 1}
+  - {id: ENG201, name: The Novel, limitPerUser: 1}
+  - {id: ENG202, name: Shakespeare, limitPerUser: 1}
+  - {id: ENG203, name: Public Speaking, limitPerUser: 1}
+  - {id: ENG301, name: Linguistics, limitPerUser: 1}
+  - {id: ENG302, name: Creative Writing, limitPerUser: 1}
+  - {id: ENG303, name: World Literature, limitPerUser: 1}
+  - {id: ENG401, name: Literary Theory, limitPerUser: 1}
+  - {id: ENG402, name: Translation, limitPerUser: 1}
+  - {id: KOR101, name: "글쓰기의 기초", limitPerUser: 1}
+  - {id: KOR102, name: "한국 현대시", limitPerUser: 1}
+  - {id: KOR201, name: "한국 현대소설", limitPerUser: 1}
+  - {id: KOR202, name: "국어학 개론", limitPerUser: 1}
+  - {id: KOR203, name: "한국 고전문학", limitPerUser: 1}
+  - {id: KOR301, name: "국어 음운론", limitPerUser: 1}
+  - {id: KOR302, name: "국어 문법론", limitPerUser: 1}
+  - {id: KOR303, name: "구비문학", limitPerUser: 1}
+  - {id: KOR401, name: "문학 비평", limitPerUser: 1}
+  - {id: KOR402, name: "한국어 교육론", limitPerUser: 1}
+  - {id: ART101, name: Drawing, limitPerUser: 1}
+  - {id: ART102, name: Art History, limitPerUser: 1}
+  - {id: ART201, name: Photography, limitPerUser: 1}
+  - {id: ART202, name: Typography, limitPerUser: 1}
+  - {id: ART203, name: Sculpture, limitPerUser: 1}
+  - {id: ART301, name: Film Studies, limitPerUser: 1}
+  - {id: ART302, name: Printmaking, limitPerUser: 1}
+  - {id: ART303, name: Animation, limitPerUser: 1}
+  - {id: ART401, name: Product Design, limitPerUser: 1}
+  - {id: ART402, name: Curating, limitPerUser: 1}
+  - {id: EE101, name: Circuits, limitPerUser: 1}
+  - {id: EE102, name: Digital Logic, limitPerUser: 1}
+  - {id: EE201, name: Signals and Systems, limitPerUser: 1}
+  - {id: EE202, name: Electronics, limitPerUser: 1}
+  - {id: EE203, name: Control Systems, limitPerUser: 1}
+  - {id: EE301, name: Power Systems, limitPerUser: 1}
+  - {id: EE302, name: Communications, limitPerUser: 1}
+  - {id: EE303, name: Embedded Systems, limitPerUser: 1}
+  - {id: EE401, name: Semiconductors, limitPerUser: 1}
+  - {id: EE402, name: Robotics, limitPerUser: 1}
+  - {id: SOC101, name: General Sociology, limitPerUser: 1}
+  - {id: SOC102, name: Social Research, limitPerUser: 1}
+  - {id: SOC201, name: Family and Society, limitPerUser: 1}
+  - {id: SOC202, name: Inequality, limitPerUser: 1}
+  - {id: SOC203, name: Migration, limitPerUser: 1}
+  - {id: SOC301, name: Media and Society, limitPerUser: 1}
+  - {id: SOC302, name: Criminology, limitPerUser: 1}
+  - {id: SOC303, name: Demography, limitPerUser: 1}
+  - {id: SOC401, name: Work and Society, limitPerUser: 1}
+  - {id: SOC402, name: Social Theory, limitPerUser: 1}
+admission:
+  usersPerMinute: 600
+  maxActiveUsers: 1000
+  activeTtlSeconds: 600
+  claimWindowSeconds: 120
+  waitingTtlSeconds: 86400
+  batchMs: 100
+  maxWaitingUsers: 0
+  awayAfterSeconds: 0
+  awayTtlSeconds: 0
+  admitByStock: false
+  mode: auto
+  queueAbovePerMinute: 0
+  adaptive: false
+  slowestPerMinute: 0
+holdTtlSeconds: 300
+holdExtensionsMax: 1
+limitPerUser: 8
+paymentWindowSeconds: 120
+keepActiveAfterBooking: false
+identity: trusted
+preQueueSeconds: 0
+receipts: false
+raffle: false
+partySize: 0
+gate: off
+gateWhenDown: closed
+challenge: never
+warmUp: warn
+history: off
