@@ -6,6 +6,7 @@
 #include "domain/placement.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace sluice::http {
 
@@ -20,6 +21,38 @@ domain::taken_places taken_places_of(const event_view& event, const plan_view& p
         taken.by_area[block.id] = b.counts.held + b.counts.confirmed;
     });
   return taken;
+}
+
+std::set<std::string_view> seats_listed_off_sale(const domain::event_definition& d) {
+  std::set<std::string_view> ids;
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats)
+          if (seat.off_sale != 0)
+            ids.insert(seat.id);
+  return ids;
+}
+
+/// Warns if seats that the file newly keeps off sale belong to buyers already.
+void doubt_taken_off_sale(const event_view& event, const plan_view& plan, const domain::event_definition& next,
+                          std::vector<domain::definition_error>& doubts) {
+  auto added = seats_listed_off_sale(next);
+  for (auto id : seats_listed_off_sale(plan.definition()))
+    added.erase(id);
+  if (added.empty())
+    return;
+  std::vector<std::string> taken;
+  for (const auto& block : plan.placed().blocks)
+    event.with_block(block.number, [&](const block_view& b) {
+      for (std::size_t s = 0; s < b.seats.size() && s < block.seats.size(); ++s)
+        if (domain::is_taken(b.seats[s]) && added.contains(block.seats[s].id))
+          taken.push_back(block.seats[s].id);
+    });
+  if (!taken.empty())
+    doubts.push_back({"/offSale", "lists held or sold seats (" + taken.front() +
+                                      (taken.size() > 1 ? " and " + std::to_string(taken.size() - 1) + " more" : "") +
+                                      "): they stay with their buyers, and go off sale only if they are returned"});
 }
 
 } // namespace
@@ -88,6 +121,7 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                                        ". Another performance needs an id of its own"});
   for (auto& doubt : domain::doubts_about_rule_change(current, next, taken_places_of(event, plan)))
     doubts.push_back(std::move(doubt));
+  doubt_taken_off_sale(event, plan, next, doubts);
   return doubts;
 }
 

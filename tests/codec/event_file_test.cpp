@@ -78,7 +78,7 @@ TEST_CASE("event_file: mistakes are pointed at", "[codec][event_file]") {
            {"\"seatsPerRow\": 3", "\"x\": 3", "/sections/0/blocks/0/seatsPerRow"},
            {"\"5-7\"", "\"7-5\"", "/sections/0/blocks/1/rows/0/seats"},
            {"\"special\"", "\"A-1-1\"", "/sections/0/blocks/1/rows/1/seats/0/id"},
-           {"\"capacity\": 10", "\"capacity\": 0", "/areas/0/capacity"},
+           {"\"capacity\": 10", "\"capacity\": 10000001", "/areas/0/capacity"},
            {"\"id\": \"f\", \"category\": \"b\"", "\"id\": \"f\", \"category\": \"z\"", "/areas/0/category"},
            {"\"usersPerMinute\": 1200", "\"usersPerMinute\": 0", "/admission/usersPerMinute"},
            {"\"usersPerMinute\": 1200", "\"usersPerSecond\": 5", "/admission/usersPerSecond"}}) {

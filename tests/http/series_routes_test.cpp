@@ -93,6 +93,21 @@ TEST_CASE("sale settings: buyers see prices and rules, but no codes", "[http][se
   CHECK_FALSE(viewers_plan.has("/changes/0"));
 }
 
+TEST_CASE("sale settings: a dry run warns about house seats that are held already", "[http][series]") {
+  test_node node;
+  node.put_event("show");
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  ann.hold({"A-1-2"});
+  node.pass(200ms);
+  auto plan = [&node](const std::string& seats) {
+    auto file = node.admin("GET", "/events/show").body.insert(1, R"("offSale":[{"id":"h","seats":")" + seats + "\"}],");
+    return node.admin("POST", "/events/show/plan", file).body;
+  };
+  CHECK_THAT(plan("A-1-1..A-1-3"), Contains("held or sold seats (A-1-2)"));
+  CHECK_THAT(plan("A-1-3"), !Contains("held or sold"));
+}
+
 TEST_CASE("sale settings: buyer groups keep their order, and stay once people have joined", "[http][series]") {
   test_node node;
   node.put_event("show", {}, R"("buyerGroups":[{"id":"a","codes":["A"]},{"id":"b","codes":["B"]}])");

@@ -213,7 +213,7 @@ TEST_CASE("ctl: every mistake in an event file has its line, and stops all files
             "e.yaml:15 /sections/0/blocks/1/rows/0/seats must be the number of seats, or which: \"1-12, 14-20\""},
            {"id: \"7\"", "id: [7]", "e.yaml:16 /sections/0/blocks/1/rows/1/id must be a string"},
            {"id: special", "id: A-1-1", "e.yaml:18 /sections/0/blocks/1/rows/1/seats/0/id "},
-           {"capacity: 10", "capacity: 0", "e.yaml:21 /areas/0/capacity "},
+           {"capacity: 10", "capacity: 10000001", "e.yaml:21 /areas/0/capacity "},
            {"category: b, capacity", "category: z, capacity", "e.yaml:21 /areas/0/category names no category"},
            {"usersPerMinute: 1200", "usersPerMinute: 0", "e.yaml:23 /admission/usersPerMinute "},
            {"usersPerMinute: 1200", "perMinute: 1200", "e.yaml:23 /admission/perMinute is not known here"},

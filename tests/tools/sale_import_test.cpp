@@ -85,6 +85,11 @@ TEST_CASE("import-areas: Korean Excel's CP949", "[tools][areas]") {
         "A1 A1 30 at 0; Mon 09:00-10:30; at most 1 per user\n");
 }
 
+TEST_CASE("import-areas: decomposed Hangul, as macOS saves it, gives usable ids and times", "[tools][areas]") {
+  CHECK_THAT(areas_in("상품명,옵션,재고,시간\n도자기,A,5,\u110B\u116F\u11AF 09:00-10:30\n"),
+             StartsWith("area-A~") && Contains("Mon 09:00-10:30"));
+}
+
 TEST_CASE("import-areas: the sizes of a product share its limit", "[tools][areas]") {
   CHECK(areas_in("Product,Size,Stock,Price\nHoodie,S,10,49.90\n,M,20,\nCap,,5,19\n", {1, {}, false}) ==
         "Hoodie-S Hoodie (S) 10 at 4990; at most 1 per user\nHoodie-M Hoodie (M) 20 at 4990; at most 1 per user\n"

@@ -67,7 +67,8 @@ TEST_CASE_METHOD(series_files, "series: each date is an event, in local time acr
 
 TEST_CASE_METHOD(series_files, "series: warnings are about single dates", "[tools][series]") {
   auto dates = read(with(hamlet, "03-31T15:00", "03-31T02:30"));
-  CHECK_THAT(lines(dates[1].doubts), Contains("the clocks skip"));
+  CHECK_THAT(lines(dates[1].doubts),
+             Contains("the clocks skip") && !Contains("minor units")); // each file has one notation
   CHECK_THAT(lines(domain::doubts_about(dates[0].definition, wall_time{})), !Contains("after the start"));
   CHECK_THAT(lines(domain::doubts_about(dates[2].definition, wall_time{})),
              Contains("the sale goes on after the start"));
@@ -75,7 +76,7 @@ TEST_CASE_METHOD(series_files, "series: warnings are about single dates", "[tool
 
 TEST_CASE_METHOD(series_files, "series: a mistake is reported once, where it is written", "[tools][series]") {
   const std::tuple<const char*, const char*, const char*, const char*> cases[] = {
-      {"closesAt: 30m", "closes: 30m", "e.yaml:5 /sale/closes", "did you mean closesAt?"},
+      {"opensAt:", "opens:", "e.yaml:5 /sale/opens", "did you mean opensAt?"},
       {"price: 25.00", "price: cheap", "e.yaml:9 /categories/0/price", "(in hamlet-2030-03-31-1500)"},
       {"2030-03-30T20:00", "2030-03-30", "e.yaml:8 /dates/0", "must be a time"},
       {"03-31T15:00", "03-31T20:00", "e.yaml:10 /dates/2", "the same id"},

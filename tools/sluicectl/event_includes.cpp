@@ -43,6 +43,28 @@ void merge_in_one_currency(codec::document& base, const codec::document& overrid
   codec::merge_event_file(base, overrides);
 }
 
+/// Whether any price is written as money (49.00) rather than in minor units (4900).
+bool writes_money(const codec::document& d, bool is_price = false) {
+  if (is_price && d.text.find_first_not_of("0123456789") != std::string::npos)
+    return true;
+  return std::ranges::any_of(d.items, [](const auto& item) { return writes_money(item); }) ||
+         std::ranges::any_of(d.fields, [is_price](const auto& field) {
+           return writes_money(field.value, is_price || field.name == "price" || field.name == "prices");
+         });
+}
+
+/// A file that mixes both notations gets a warning, but two files may each have their own.
+void rewrite_as_money(codec::document& d, const std::string& currency, bool is_price = false) {
+  if (is_price && d.is == codec::document::kind::integer && d.integer > 0) {
+    d.is = codec::document::kind::string;
+    d.text = domain::amount_text(d.integer, currency) + " " + currency;
+  }
+  for (auto& item : d.items)
+    rewrite_as_money(item, currency);
+  for (auto& field : d.fields)
+    rewrite_as_money(field.value, currency, is_price || field.name == "price" || field.name == "prices");
+}
+
 /// Why the file of this name cannot be included. Empty if nothing speaks against it.
 std::string objection_to_include(const std::string& name) {
   auto extension = ascii_lower_case(std::filesystem::path{name}.extension().string());
@@ -91,6 +113,9 @@ std::vector<included_file> resolve_includes(codec::document& event, const std::s
     included.push_back({file, lines});
     lines += static_cast<int>(std::ranges::count(text, '\n')) + 1;
     take_in_logo(part, file, errors);
+    if (std::string currency{domain::currency_meant(part.text_of("currency"))};
+        !currency.empty() && writes_money(event) && !writes_money(part))
+      rewrite_as_money(part, currency);
     for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
       codec::remove_field(part, own);
     merge_in_one_currency(merged, part, errors);

@@ -273,7 +273,8 @@ void put_import_summary(const plan_command& c, const imported_event& made,
   if (!made.unused_categories.empty())
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
   if (c.starts_at.empty())
-    tell("startsAt was not given; change it in the file, it is now " + codec::local_text(d.starts_at, d.time_zone));
+    tell("startsAt was not given; change it in the file or set it in one that includes it; it is now " +
+         codec::local_text(d.starts_at, d.time_zone));
 }
 
 /// What an input file has, as a step that builds the event once its earlier version is known.

@@ -33,6 +33,9 @@ public:
     for (const auto& item : earlier)
       kept.emplace(loose(item.name), &item.id);
     auto fresh = assign_ids(requests_, noun);
+    for (std::size_t i = 0; i < fresh.size(); ++i)
+      if (fresh[i].starts_with('-')) // such as of "후드티-S": a command line would take it for an option
+        requests_[i].kept = fresh[i].insert(0, noun);
     for (std::size_t i = 0; i < requests_.size(); ++i)
       if (domain::find_by_id(earlier, fresh[i]) != nullptr)
         requests_[i].kept = fresh[i];

@@ -126,7 +126,8 @@ private:
     if (made_.areas.empty() && made_.errors.empty())
       fail("has headings, but nothing below them");
     auto untimed = std::ranges::count_if(made_.areas, [](const listed_area& a) { return a.slots.empty(); });
-    if (untimed > 0 && std::ranges::any_of(header_.columns, [](const auto& c) { return is_about_time(c.first); }))
+    if (untimed > 0 && made_.errors.empty() &&
+        std::ranges::any_of(header_.columns, [](const auto& c) { return is_about_time(c.first); }))
       made_.notes.push_back("areas without times, which clash with nothing: " + std::to_string(untimed));
   }
 
@@ -140,7 +141,7 @@ private:
       bool is_price = role == area_column::price;
       auto cell = is_price && unformatted && !is_date(row.cell(column)) ? unformatted->cell(column) : row.cell(column);
       if (!cell.empty())
-        cells[role] = is_price || is_about_time(role) ? std::string{cell} : plain_cell(cell);
+        cells[role] = is_price || is_about_time(role) ? composed(cell) : plain_cell(composed(cell));
     }
     if (!is_usable(row, cells))
       return;
