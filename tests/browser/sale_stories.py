@@ -52,8 +52,9 @@ class SaleTest(PageSteps):
         self.ctl("event", "apply", "-f", file)
 
     def start(self, language, address=""):
-        self.browser.open(self.stack.url + "/healthz")
+        self.browser.open(self.stack.url + "/")
         self.browser.run("localStorage.clear(); localStorage.setItem('sluice.language', JSON.stringify(arguments[0]))", language)
+        self.browser.open("about:blank")
         self.browser.open(f"{self.stack.url}/#/{address}")
 
     def in_both_languages(self, name, ready):
@@ -258,7 +259,7 @@ class FlashSale(SaleTest):
         ahead, admission = self.stack.enter(self.event, None)
         self.start("en", f"event/{self.event}")
         self.join_line()
-        self.browser.press("summary", "Prepare your selection")
+        self.browser.press("button", "Prepare your selection")
         for size in ("hoodie-m", "hoodie-l", "sneaker-42"):  # a second size replaces the first
             self.browser.click(f'.size[data-area="{size}"]')
         self.assertEqual(self.browser.text(".total .amount"), "€248.00")
@@ -283,4 +284,4 @@ class FlashSale(SaleTest):
         self.in_both_languages("shop-4-booked", "[data-stage=CONFIRMED]")
         self.assertEqual(sorted(i["area"] for i in self.booked()), ["cap", "hoodie-xl", "sneaker-42"])
         self.assertNotIn("Exchange", self.browser.text(), "only the shop changes its orders")
-        self.no_complaints(allowed=["status of 409", "favicon.ico"])
+        self.no_complaints(allowed=[f"/{self.event}/holds", f"{shop.port}/favicon.ico"])  # the refused size, and the hold that was booked

@@ -67,7 +67,8 @@ export class Sluice {
    */
   resend(event, orderId, booked) {
     const { reservationId, userId, state, seats, area, quantity, amount, refundedAmount = 0 } = booked;
-    const kept = area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
+    const listed = booked.items?.map((item) => ({ seat: item.seat, area: item.area, quantity: item.area && item.quantity, ticketType: item.ticketType }));
+    const kept = listed ? { items: listed } : area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
     const items = state === 'CONFIRMED' ? kept : { cancelled: true };
     return this.send('POST', [event, 'orders'], { orderId, reservationId, userId, amount: amount - refundedAmount, ...items });
   }

@@ -16,6 +16,7 @@ const optional = {
     'css.at-rules.media.forced-colors': 'the same',
     'css.properties.overscroll-behavior-x': 'ignored',
     'css.properties.text-wrap': 'ignored: unbalanced headings',
+    'css.properties.user-select': 'prefixed',
     'css.selectors.focus-visible': "the browser's own focus ring",
   },
   'docs.css': { 'css.properties.overflow-wrap.anywhere': 'ignored: long paths scroll' },

@@ -99,6 +99,7 @@ export const korean = {
   'Payments cannot be taken at the moment. This is not a problem with your card.': '지금은 결제할 수 없습니다. 고객님 카드의 문제는 아닙니다.',
   'People are let in one after another.': '차례대로 입장하고 있습니다.',
   'People in line': '전체 대기 인원',
+  'Prepare your selection': '미리 담아 두기',
   'Prepare your selection while you wait': '기다리는 동안 미리 담아 두기',
   'Price': '가격',
   'Prices': '가격',

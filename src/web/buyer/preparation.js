@@ -16,6 +16,8 @@ export function preparation(event, signal) {
   const body = el('div', { class: 'view', 'data-loading': t`Loading…` });
   const node = el('details', { class: 'preparation' }, el('summary', { text: t`Prepare your selection while you wait` }), body);
   let open = new AbortController();
+  let isAsked = false; // opened by the person, not restored after a reload
+  node.firstChild.addEventListener('click', () => (isAsked = true));
   signal.addEventListener('abort', () => open.abort());
   node.addEventListener('toggle', async () => {
     open.abort();
@@ -28,6 +30,7 @@ export function preparation(event, signal) {
     try {
       const purchase = await loadPurchase(shown);
       if (!shown.aborted) await purchase.prepare(body, event, shown);
+      if (isAsked && !shown.aborted) node.scrollIntoView();
     } catch (problem) {
       if (shown.aborted) return;
       const box = problemBox();

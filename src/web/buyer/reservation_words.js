@@ -117,7 +117,7 @@ function sentences(r, known) {
       ];
     case 'CONFIRMED':
       if (known.hasTickets) return [t`Show your tickets below at the entrance.`];
-      return [r.amount ? t`The payment is complete. Show the number at the entrance.` : t`Confirmed. Show the number at the entrance.`];
+      return [r.amount ? t`The payment is complete. Keep the reservation number as your proof.` : t`Confirmed. Keep the reservation number as your proof.`];
     case 'ABANDONED':
     case 'FAILED':
       return [

@@ -1,7 +1,7 @@
 // One event, and the door to its line.
 import * as api from './api.js';
 import { busy, el, every, isBusy, setText } from './dom.js';
-import { count, lineOpening, money, opening, priceRange, t, tickets } from './format.js';
+import { count, lineOpening, money, opening, t, tickets } from './format.js';
 import { bookedAs } from './identity.js';
 import { hasWaitingLists, isFree, pricesIn } from './items.js';
 import { eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
@@ -18,12 +18,13 @@ function categories(event) {
     const cell = el('td', { class: 'muted', text: '…' });
     left.set(c.id, cell);
     const types = (event.ticketTypes ?? []).filter((type) => type.prices[c.id] !== undefined);
+    const listsTypes = hasPrices && types.length > 1;
     const typePrices = types.map((type) => `${type.name || type.id}\u00a0${money(type.prices[c.id], event.currency)}`).join(' · ');
     return el(
       'tr',
       {},
-      el('th', { scope: 'row' }, c.name, hasPrices && types.length > 1 && el('small', { class: 'muted', text: typePrices })),
-      hasPrices && el('td', { text: priceRange(types.length > 1 ? [] : pricesIn(event, c), event.currency) }),
+      el('th', { scope: 'row', colspan: listsTypes && 2 }, c.name, listsTypes && el('small', { class: 'muted', text: typePrices })),
+      hasPrices && !listsTypes && el('td', { text: money(pricesIn(event, c)[0], event.currency) }),
       cell,
     );
   });

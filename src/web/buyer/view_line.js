@@ -97,6 +97,7 @@ export async function mount(root, context) {
     why,
     lists,
     bar,
+    prepare && button(t`Prepare your selection`, () => (prepare.open ? prepare.scrollIntoView() : prepare.firstChild.click())),
     el(
       'dl',
       { class: 'facts' },

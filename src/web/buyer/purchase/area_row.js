@@ -100,7 +100,8 @@ function areaRow(selection, area) {
   const { event, choice } = selection;
   const types = typesFor(event, [area.category], selection.buyer().groups);
   const controls = isSingle(event, area) ? [toggle(selection, area)] : (types.length > 1 ? types : [undefined]).map((type) => stepper(selection, area, type));
-  const facts = [priceText(selection, [area]), area.credits && (area.credits === 1 ? t`1 credit` : t`${count(area.credits)} credits`), ...(area.slots ?? []).map(slotText)];
+  const code = area.credits && area.name && !area.name.includes(area.id) && area.id; // students know a course by it
+  const facts = [code, priceText(selection, [area]), area.credits && (area.credits === 1 ? t`1 credit` : t`${count(area.credits)} credits`), ...(area.slots ?? []).map(slotText)];
   const list = waitingListOf(event, area);
   const left = el('span', {});
   const why = el('p', { class: 'small conflict' });

@@ -77,7 +77,7 @@ export function basket(selection, action) {
       const n = countOf(chosen);
       const credits = event.creditsPerUser && t`${count(creditsOf(event, [...booked, ...chosen]))} of ${count(event.creditsPerUser)} credits`;
       list.hidden = !n;
-      setText(label, credits || (!n ? t`Nothing selected` : hasPrices ? t`Total` : t`${count(n)} selected`));
+      setText(label, credits || (!n ? t`Nothing selected` : t`${count(n)} selected`));
       setText(amount, n && hasPrices ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');
       if (action && !action.classList.contains('busy')) action.setAttribute('aria-disabled', String(!n));
     },

@@ -21,7 +21,7 @@ import { brokenRule } from './rules.js';
  * @typedef {object} Selection what the chooser's parts read and change
  * @property {import('../items.js').Sale} event
  * @property {Choice} choice
- * @property {boolean} mayWait whether the buyer has a token with which to join a waiting list
+ * @property {boolean} mayWait whether to link to waiting lists; somebody in line must stay on that page
  * @property {() => import('./rules.js').Buyer} buyer
  * @property {(area: string) => number | undefined} available undefined until it is known
  * @property {(item: Item) => import('./rules.js').Refusal | null} brokenRule

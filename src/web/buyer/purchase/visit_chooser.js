@@ -18,7 +18,7 @@ export function visitChooser(event, options) {
     save: (choice) => store.update(id, { choice }),
     booked: () => store.itemsAt(id),
     groups: () => store.journey(id).buyerGroups,
-    mayWait: Boolean(store.journey(id).token),
+    mayWait: Boolean(store.journey(id).admission),
   });
   const code = accessCode(event, options.signal, made.show);
   if (code) made.node.firstChild.append(code);
