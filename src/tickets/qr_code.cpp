@@ -14,21 +14,21 @@ std::string qr_svg(std::string_view text) {
       QRcode_free};
   if (!code)
     return {};
-  auto is_dark = [&](int x, int y) { return x < code->width && (code->data[y * code->width + x] & 1) != 0; };
+  auto is_dark = [&](int x, int y) { return (code->data[y * code->width + x] & 1) != 0; };
   auto size = std::to_string(code->width + 2 * quiet_zone);
   auto svg = R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 )" + size + ' ' + size +
-             R"(" shape-rendering="crispEdges"><rect width="100%" height="100%" fill="#fff"/><path fill="#000" d=")";
-  for (int y = 0; y < code->width; ++y)
-    for (int x = 0; x < code->width; ++x) {
+             R"(" shape-rendering="crispEdges"><rect width="100%" height="100%" fill="#fff"/><path stroke="#000" d=")";
+  // Each run of dark modules is a horizontal line, one module thick.
+  for (int y = 0; y < code->width; ++y) {
+    svg.append("M").append(std::to_string(quiet_zone)).append(" ").append(std::to_string(y + quiet_zone)).append(".5");
+    for (int x = 0; x < code->width;) {
       int start = x;
-      while (is_dark(x, y))
+      while (x < code->width && is_dark(x, y) == is_dark(start, y))
         ++x;
-      if (x == start)
-        continue;
       auto run = std::to_string(x - start);
-      svg.append("M").append(std::to_string(start + quiet_zone)).append(" ").append(std::to_string(y + quiet_zone));
-      svg.append("h").append(run).append("v1h-").append(run).append("z");
+      svg.append(is_dark(start, y) ? "h" + run : "m" + run + " 0");
     }
+  }
   return svg + R"("/></svg>)";
 }
 

@@ -47,6 +47,12 @@ constexpr std::uint32_t short_range(std::size_t size) {
   return size == 0 ? 1 : static_cast<std::uint32_t>(short_digits.size()) * short_range(size - 1);
 }
 
+/// What is added to the queue entry, so that neighbours in the queue have no similar codes. It is not the check itself, whose
+/// characters would then appear twice.
+std::uint64_t entry_offset(std::uint64_t check) {
+  return check * 2'654'435'761 >> 16;
+}
+
 std::string key_text(const domain::ticket_key& key) {
   std::string text;
   for (auto number : {key.block.value, key.seat, key.serial})
@@ -73,7 +79,8 @@ std::optional<short_code> read_short_code(std::string_view typed) {
   if (!shifted || !check)
     return std::nullopt;
   auto range = short_range(size);
-  return short_code{text.insert(short_group, "-"), {(*shifted + range - *check % range) % range}};
+  auto offset = static_cast<std::uint32_t>(entry_offset(*check) % range);
+  return short_code{text.insert(short_group, "-"), {(*shifted + range - offset) % range}};
 }
 
 std::string ticket_signer::code_of(const ticket_ref& ticket) {
@@ -108,8 +115,7 @@ std::string ticket_signer::short_code_of(const ticket_ref& ticket) {
     check = check << 8 | static_cast<std::uint8_t>(mac[i]);
   check %= short_range(check_characters);
   auto size = entry < short_range(entry_characters_min) ? entry_characters_min : entry_characters_max;
-  // Adding the check keeps neighbours in the queue from having similar codes.
-  return (digits_of(entry + check, short_digits, size) + digits_of(check, short_digits, check_characters))
+  return (digits_of(entry + entry_offset(check), short_digits, size) + digits_of(check, short_digits, check_characters))
       .insert(short_group, "-");
 }
 

@@ -49,6 +49,16 @@ class Tickets(PageTest):
         read = subprocess.run(["zbarimg", "--quiet", "--raw", "--nodbus", self.output(name)], capture_output=True, text=True, check=False)
         return sorted(read.stdout.split())
 
+    def printed_codes(self, name):
+        self.browser.size(720, 1000)
+        self.browser.cdp("Emulation.setEmulatedMedia", media="print")
+        try:
+            self.assertNotRegex(self.browser.text(), "Print tickets|Reservation number")
+            return self.codes_on_screen(name)
+        finally:
+            self.browser.cdp("Emulation.setEmulatedMedia", media="")
+            self.browser.size(390, 844, mobile=True)
+
     def verdict(self, *texts):
         for text in texts:
             self.browser.wait_text(text, ".latest")
@@ -63,11 +73,17 @@ class Tickets(PageTest):
         self.browser.dark(True)
         [link] = self.codes_on_screen("tickets-booked-dark")
         self.browser.dark(False)
+        self.assertEqual(self.printed_codes("tickets-booked-print"), [link])
         short_code = self.browser.text(".ticket code")
         self.browser.press("summary", "Send the mail again")
         self.browser.type("#mail-to", "ada@example.com")
         self.browser.press("button", "Send mail")
         self.browser.wait_text("A mail is on its way to ada@example.com.")
+
+        for _ in range(2):  # ends the buyer's token
+            self.stack.admin("POST", "/cluster/actions/renew-keys", {})
+        self.browser.reload()
+        self.browser.find(".view-tickets .qr")
 
         self.open_anew(link)
         self.browser.wait_text("This page is for door staff.")
@@ -88,7 +104,7 @@ class Tickets(PageTest):
         self.browser.press(".latest button", "Undo check-in")
         self.verdict("Check-in undone")
         self.browser.write(short_code.lower())  # as a hand scanner does, with the focus elsewhere
-        self.browser.keys("Enter")
+        self.browser.keys("enter")
         self.verdict("Admit")
         self.browser.reload()
         self.browser.wait_text("1 of 1 checked in")
@@ -106,12 +122,7 @@ class Tickets(PageTest):
         self.browser.press("button", "Add to calendar")
         self.assertIn("SUMMARY:String quartet by candlelight", self.browser.wait(lambda: self.browser.run("return window.saved?.text()"), "the file"))
 
-        self.browser.size(720, 1000)
-        self.browser.cdp("Emulation.setEmulatedMedia", media="print")
-        self.addCleanup(self.browser.cdp, "Emulation.setEmulatedMedia", media="")
-        self.assertEqual(self.codes_on_screen("tickets-print"), codes)
-        self.assertNotRegex(self.browser.text(), "Print tickets|Reservation number")
-        self.browser.cdp("Emulation.setEmulatedMedia", media="")
+        self.assertEqual(self.printed_codes("tickets-print"), codes)
         self.no_complaints()
 
         self.browser.run("location.hash = '#/'")
@@ -151,12 +162,12 @@ class Tickets(PageTest):
         self.sign_in()
         self.browser.run("const real = fetch; window.fetch = (...call) => real(...call).then(() => Promise.reject(new TypeError('lost')))")
         self.browser.type("#code", code)
-        self.browser.keys("Enter")
+        self.browser.keys("enter")
         self.verdict("No answer")
         self.assertEqual(self.stack.stats(self.event)["checkedIn"], 1)
         self.browser.reload()
         for expected in ("Admit", "Already checked in"):
             self.browser.type("#code", code)
-            self.browser.keys("Enter")
+            self.browser.keys("enter")
             self.verdict(expected)
         self.look("door-refused")

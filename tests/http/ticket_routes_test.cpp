@@ -97,7 +97,10 @@ TEST_CASE_METHOD(evening, "door: a void, foreign or invented ticket is refused w
 TEST_CASE_METHOD(evening, "door: a short code for another date of the series says which", "[http][tickets]") {
   auto series = std::string{with_tickets} + R"(,"series":{"id":"run","name":"Run"})";
   node.put_event("show", {}, series);
-  node.put_event("next", {}, series);
+  node.admin("PUT", "/events/next",
+             R"({"id":"next","name":"Show","venue":"Hall","startsAt":"2031-05-02T20:00",
+    "categories":[{"id":"c","name":"C","price":0}],"areas":[{"id":"a","name":"A","category":"c","capacity":1}],)" +
+                 series + "}");
   auto refused = scan(booked.text("/tickets/0/shortCode"), "s", "next");
   CHECK(refused.problem() == "409 WRONG_EVENT");
   CHECK(refused.text("/event/id") == "show");

@@ -74,7 +74,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
   const orderHeading = el('h2', {});
   const order = el('section', { class: 'card' });
   const tickets = ownTickets(root, { id, token, signal });
-  root.append(eventHead(event), el('div', { class: 'columns' }, state, order), tickets.node);
+  root.append(eventHead(event), el('div', { class: 'columns' }, state, tickets.node, order));
 
   const since = performance.now();
   const isSlow = () => r.state === 'PAYING' && performance.now() - since > slowAfter;

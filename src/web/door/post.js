@@ -66,11 +66,13 @@ export async function checkIn(event, code) {
   const open = () => (post().unanswered ?? []).filter((scan) => Date.now() - scan.at < retryWithin);
   const others = () => open().filter((scan) => scan.code !== code);
   const scanId = open().find((scan) => scan.code === code)?.scanId ?? newKey();
-  changePost({ unanswered: others() });
+  changePost({ unanswered: [...others(), { code, scanId, at: Date.now() }] }); // now, since the tab may be closed meanwhile
   try {
-    return await call('POST', `/${event}/check-ins`, { expect: 'ticket', body: { code, scanId } });
+    const answer = await call('POST', `/${event}/check-ins`, { expect: 'ticket', body: { code, scanId } });
+    changePost({ unanswered: others() });
+    return answer;
   } catch (problem) {
-    if (!problem.final) changePost({ unanswered: [...others(), { code, scanId, at: Date.now() }] });
+    if (problem.final) changePost({ unanswered: others() });
     throw problem;
   }
 }

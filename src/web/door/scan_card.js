@@ -6,6 +6,8 @@ import { checkIn, undoCheckIn } from './post.js';
 
 /** @typedef {import('../buyer/tickets/ticket_words.js').Ticket} Ticket */
 
+const admitsFor = 6_000; // after this, the green must not seem to be for the next person
+
 /**
  * @param {any} problem
  * @returns {[string, string]} the verdict, and more about it
@@ -82,6 +84,7 @@ export function scanCard(event, code, onChange) {
     try {
       const { ticket } = await checkIn(event, code);
       show('admit', [t`Admit`, ''], ticket, undoButton(ticket));
+      setTimeout(() => card.classList.add('past'), admitsFor);
       onChange();
     } catch (problem) {
       const ticket = problem.body?.ticket;

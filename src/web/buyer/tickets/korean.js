@@ -14,7 +14,7 @@ export const korean = {
   'Continue payment': '이어서 결제하기',
   'Copy the whole link from your mail.': '메일에 있는 링크 전체를 복사해서 열어 주세요.',
   'Get this booking by mail': '예매 내역 메일로 받기',
-  'Held for you for': '좌석 확보 남은 시간',
+  'Held for you for': '확보 남은 시간',
   'Book more': '추가로 예매하기',
   'Keep it': '취소하지 않기',
   'Load tickets': '티켓 불러오기',
