@@ -24,7 +24,8 @@ struct toured_show {
     REQUIRE(node.within(5s, [&] { return node.get(own, ann.token).text("/state") == "CONFIRMED"; }));
   }
 
-  http_response post(const std::string& path, const std::string& body, const std::string& token, std::string key = {}) {
+  http_response post(const std::string& path, const std::string& body, const std::string& token,
+                     const std::string& key = {}) {
     return node.post(path, body, token, {{"Idempotency-Key", key.empty() ? "k" + std::to_string(++keys) : key}});
   }
 

@@ -125,8 +125,13 @@ stock_counts event::public_stock() const {
   auto counts = stock_;
   if (!head_.lists.was_used())
     return counts;
-  counts.available -= static_cast<std::uint32_t>(std::min<std::uint64_t>(counts.available, head_.lists.reserved()));
-  counts.held -= static_cast<std::uint32_t>(std::min<std::uint64_t>(counts.held, head_.lists.offered_quantity()));
+  auto take = [](std::uint32_t& from, std::uint64_t amount) {
+    auto taken = static_cast<std::uint32_t>(std::min<std::uint64_t>(from, amount));
+    from -= taken;
+    return amount - taken;
+  };
+  auto attempted = take(counts.available, head_.lists.reserved());
+  take(counts.held, attempted + head_.lists.offered_quantity());
   return counts;
 }
 

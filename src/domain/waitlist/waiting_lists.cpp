@@ -114,10 +114,16 @@ void waiting_lists::reconsider(const std::string& user) {
 void waiting_lists::reconsider_skipped(errc why) {
   if (!was_used())
     return;
-  std::set<std::pair<list_id, std::uint32_t>> seen; // the pass goes on to later entries that want the same
-  for (auto number : indexed().skipped[why])
-    if (const auto& e = entries_.at(number); seen.emplace(e.list, e.wish.quantity).second)
-      rewind_for(e);
+  constexpr std::size_t looked_at_max = 100;
+  const auto& skipped = indexed().skipped[why];
+  if (skipped.size() <= looked_at_max) {
+    for (auto number : skipped)
+      rewind_for(entries_.at(number));
+    return;
+  }
+  for (auto& p : pools_) // the passes find them, a bounded number at a time
+    if ((p.next || p.available > 0) && is_awaited(p))
+      rewind(p, *skipped.begin());
 }
 
 void waiting_lists::rewind_for(const waiting_entry& e) {
@@ -161,8 +167,8 @@ bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity) cons
 
 std::uint64_t waiting_lists::reserved() const {
   std::uint64_t sum = 0;
-  for (const auto& id : indexed().passing)
-    sum += pool(id)->available;
+  for (const auto& id : indexed().passing) // with what attempts have just taken
+    sum += std::max(pool(id)->available, pool(id)->considered);
   return sum;
 }
 
@@ -297,7 +303,7 @@ const waiting_entry& waiting_lists::settle(const offer_settled& outcome) {
       rewind(*p, e.number); // that refuses everybody, so the entry has not had its turn
     return e;
   }
-  if (p != nullptr && p->next)
+  if (p != nullptr && p->next && outcome.state == waiting_state::offered) // it counts as offered from here on
     p->considered -= std::min(p->considered, e.wish.quantity);
   e.expires = outcome.expires;
   move(e, outcome.state);
