@@ -38,7 +38,7 @@ alert_machine::alert_machine(std::string self, alert_policy policy, const std::v
       break;
     entry e{.value = open.value, .has_fired = true};
     for (auto id : destinations)
-      e.deliveries.push_back({.sent = open.sent.contains(id) ? open.sent.at(id) : sent_record{}});
+      e.deliveries.push_back({.sent = open.sent.contains(id) ? open.sent.at(id) : sent_record{}, .is_doubtful = true});
     entries_[key_of(open.value.finding)] = std::move(e);
   }
 }
@@ -106,6 +106,8 @@ void alert_machine::follow(entry& e, const diagnosis::finding* present, const in
     a.is_firing = false;
     a.resolved_at = in.now - e.absent_for;
     e.present_for = {};
+    for (auto& d : e.deliveries)
+      d.is_doubtful = true;
     out.changed.push_back(a);
   } else if (e.absent_for >= gap_max) {
     e.present_for = {};
@@ -117,7 +119,8 @@ void alert_machine::follow(entry& e, const diagnosis::finding* present, const in
 bool alert_machine::is_due(const entry& e, const delivery& d, bool fires_elsewhere) const {
   if (!e.value.is_firing)
     return e.has_fired && (d.sent.as_firing || d.may_have_arrived) && !fires_elsewhere;
-  return e.value.finding.severity >= policy_.least_sent && (!d.sent.as_firing || d.sent_ago >= policy_.repeat_after);
+  bool needs_repeat = d.sent_ago >= policy_.repeat_after || (d.is_doubtful && e.present_for >= policy_.fire_after);
+  return e.value.finding.severity >= policy_.least_sent && (!d.sent.as_firing || needs_repeat);
 }
 
 std::optional<notification> alert_machine::plan(std::size_t destination, const input& in) {

@@ -114,6 +114,7 @@ private:
     sent_record sent{};
     milliseconds sent_ago{0};
     bool may_have_arrived = false; // a failed attempt said "firing"
+    bool is_doubtful = false;      // another node may have sent "resolved" without this one hearing of it
     std::optional<milliseconds> due_for{};
   };
 

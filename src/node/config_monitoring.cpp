@@ -20,8 +20,7 @@ void add_duration(CLI::App& app, const std::string& name, std::uint64_t& seconds
           CLI::AsNumberWithUnit{std::map<std::string, std::uint64_t>{{"s", 1}, {"m", 60}, {"h", 3'600}, {"d", 86'400}},
                                 CLI::AsNumberWithUnit::UNIT_REQUIRED})
       ->check(CLI::Range(std::uint64_t{1}, year).description(""))
-      ->type_name("TIME")
-      ->default_str(usual);
+      ->option_text(usual.empty() ? "TIME" : "TIME=" + usual);
 }
 
 /// No error repeats the URL, which may contain a secret.

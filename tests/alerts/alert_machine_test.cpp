@@ -197,6 +197,20 @@ TEST_CASE("alerts: one is not sent as resolved while another node sees it", "[al
   CHECK(w.run(10min) == texts{"n0 -MONEY_OWED"});
 }
 
+TEST_CASE("alerts: a restarted node sends a firing alert again, which may have been resolved meanwhile", "[alerts]") {
+  world w{2};
+  w.all_see({owed});
+  w.run(1min);
+  w.nodes[0].is_up = false;
+  w.all_see({});
+  CHECK(w.run(1min) == texts{"n1 -MONEY_OWED"});
+  w.all_see({owed});
+  w.nodes[1].is_up = false;
+  w.nodes[0].is_up = true;
+  w.restart(0);
+  CHECK(w.run(10min) == texts{"n0 +MONEY_OWED"});
+}
+
 TEST_CASE("alerts: a full table makes room for a critical finding", "[alerts]") {
   world w{1};
   for (std::size_t i = 0; i < 2 * alert_machine::alerts_max; ++i)

@@ -294,7 +294,7 @@ class Drill(AlertCase):
         late = self.await_alert("NOTICES_LATE", subject="webhook sms")
         receiver = Receiver()
         self.programs.append(receiver)
-        self.assertEqual(self.node.ctl("webhook", "set", "sms", "--url", f"http://127.0.0.1:{receiver.port}/sms").returncode, 0)
+        self.assertEqual(self.node.ctl("webhook", "set", "sms", f"http://127.0.0.1:{receiver.port}/sms").returncode, 0)
         self.await_resolved(late)
         self.assertTrue(receiver.taken("sms"))
         self.assert_recovers("timely")

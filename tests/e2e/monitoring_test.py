@@ -35,6 +35,7 @@ class Logs(ClusterCase):
     def setUpClass(cls):
         super().setUpClass()
         cls.member, cls.bridge = cls.cluster[1], cls.cluster.add("--role", "bridge")
+        cls.programs.append(cls.bridge)
         cls.cluster.put_event(definition("show"))
 
     def levels(self, *arguments):
@@ -43,7 +44,7 @@ class Logs(ClusterCase):
         return {n["name"]: n["level"] for n in json.loads(done.stdout)["nodes"]}
 
     def send(self, request, method, path, body, key=None):
-        return self.bridge.client(key).request(method, path, body, **{"X-Request-ID": request})
+        return self.bridge.client(key).request(method, path, body, headers={"X-Request-ID": request})
 
     def test_one_request_id_is_in_the_logs_of_both_nodes(self):
         queue = "/api/v1/events/show/queue"

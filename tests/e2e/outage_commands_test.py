@@ -26,6 +26,7 @@ class Outages(ClusterCase):
     def test_a_node_becomes_ready_while_the_partition_of_a_moved_event_is_down(self):
         cluster = self.make_cluster("single-copies", size=1)
         first, second, bridge = cluster[1], cluster.add(), cluster.add("--role", "bridge")
+        self.programs += [second, bridge]
 
         def homes():
             """The partitions of each node, once they are spread."""
