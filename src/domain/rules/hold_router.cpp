@@ -131,7 +131,7 @@ std::variant<std::vector<bool>, refusal> hold_router::categories_for(const best_
     for (seat_index i = 0; i < best.quantity; ++i)
       trial.push_back({unchosen, false, i, 1, category, best.types.empty() ? std::string{} : best.types[i]});
     if (auto why = decide(buyer, taken, trial)) {
-      if (!first)
+      if (!first || first->why == errc::ticket_type_unknown) // a category that sells the types has the better reason
         first = std::move(why);
       continue;
     }

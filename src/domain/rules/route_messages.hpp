@@ -105,7 +105,7 @@ struct hold_routed {
 /// Tell of the event: the user joined with these buyer groups.
 struct groups_granted {
   std::vector<std::string> groups;
-  bool adds = false; // to those of the same queue entry; otherwise they replace the user's groups
+  std::vector<std::string> revoked = {}; // removed before `groups` are added
 };
 
 /// Tell of a session: it has so many more or fewer tickets than the event has counted for it.

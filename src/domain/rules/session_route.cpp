@@ -54,8 +54,8 @@ void session::note_held(const hold_wish& wish, const session_hold& h, effects& o
 }
 
 void session::on(const moment&, const groups_granted& t, effects&) {
-  if (!t.adds)
-    state_.groups.clear();
+  for (const auto& group : t.revoked)
+    std::erase(state_.groups, group);
   for (const auto& group : t.groups)
     if (std::find(state_.groups.begin(), state_.groups.end(), group) == state_.groups.end())
       state_.groups.push_back(group);

@@ -172,7 +172,7 @@ TEST_CASE("rules: a party shares the event's limit, and no other", "[domain][rul
 
 TEST_CASE("rules: buyer groups come from access codes and claims, with each join", "[domain][rules]") {
   ruled_sale g;
-  g.file.buyer_groups = {{"club", "Club", {"CLUB-27"}}, {"year4", "Fourth year", {}, "year", {"4"}}};
+  g.file.buyer_groups = {{"club", "Club", {"CLUB-27"}}, {"year4", "Fourth year", {"YEAR-4"}}};
   g.area_at(maths).eligible = {"year4"};
   g.file.categories[0].eligible = {"club", "year4"};
   g.apply();
@@ -190,6 +190,15 @@ TEST_CASE("rules: buyer groups come from access codes and claims, with each join
   g.holds("bob", {one(maths)});
   g.leave("bob");
   g.enter("bob");
+  g.holds("bob", {one(maths)}); // the group has a code, which nobody must give twice
+  g.file.identity = identity_mode::signed_;
+  g.file.provider.jwks_url = "https://id.example/keys";
+  g.file.provider.issuer = "https://id.example";
+  g.file.provider.audiences = {"sluice"};
+  g.file.buyer_groups[1] = {"year4", "Fourth year", {}, "year", {"4"}};
+  g.apply();
+  g.leave("bob");
+  g.enter(join{"bob", true});
   CHECK(g.is_refused("bob", {one(maths)}).why == errc::not_eligible);
 }
 

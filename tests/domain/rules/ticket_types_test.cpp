@@ -145,6 +145,14 @@ TEST_CASE("ticket types: best available respects types, prices and rules", "[dom
   CHECK(g.is_refused("bob", {}, best_wish{2, {}, {}, 0, false, {"child"}}).why == errc::bad_value);
 }
 
+TEST_CASE("ticket types: best available says that a quota is used up, whichever category is first", "[domain][rules]") {
+  theatre g;
+  g.file.ticket_types[2].prices = {{"free", 0}};
+  g.file.ticket_types[2].quota = 0;
+  g.apply();
+  CHECK(g.is_refused("ann", {}, best_wish{1, {}, {}, 0, false, {"child"}}).why == errc::ticket_type_sold_out);
+}
+
 TEST_CASE("ticket types: a restored payment keeps its types, and counts against quota and rules", "[domain][rules]") {
   theatre g;
   g.area_at(theatre::art).limit_per_user = 1;

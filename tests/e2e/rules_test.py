@@ -1,0 +1,69 @@
+"""Ticket types and rules on a real node: groups from signed claims, a crash, and what sluicectl shows and refunds."""
+import base64
+import json
+import subprocess
+import time
+
+from harness import Case, Customer, definition, main
+from readers import facts
+
+
+def openssl(*arguments, given=None):
+    return subprocess.run(["openssl", *map(str, arguments)], check=True, capture_output=True, input=given).stdout
+
+
+def encoded(part):
+    return base64.urlsafe_b64encode(part if isinstance(part, bytes) else json.dumps(part).encode()).rstrip(b"=").decode()
+
+
+class Rules(Case):
+    def student(self, name, year):
+        text = encoded({"alg": "RS256"}) + "." + encoded({"exp": int(time.time()) + 600, "sub": name, "year": year})
+        token = text + "." + encoded(openssl("dgst", "-sha256", "-sign", self.key, given=text.encode()))
+        student = Customer(self.node, "term", name)
+        student.token = student.http.post(student.base + "/queue", {}, **{"X-User-Token": token}).json["token"]
+        student.claim()
+        return student
+
+    def ctl(self, *arguments):
+        done = self.node.ctl(*arguments)
+        self.assertEqual(done.returncode, 0, done)
+        return done.stdout
+
+    def test_rules_quotas_and_groups_survive_a_crash(self):
+        self.key = self.folder / "site.pem"
+        self.key.write_bytes(openssl("genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048"))
+        provider = self.make_provider()
+        provider.start()
+        self.node = self.make_node(provider=provider)
+        self.node.start()
+        self.node.put_event(definition(
+            "term", identity="signed", identityKey=openssl("pkey", "-in", self.key, "-pubout").decode(),
+            keepActiveAfterBooking=True, buyerGroups=[{"id": "year4", "claim": "year", "values": ["4"]}],
+            ticketTypes=[{"id": "full"}, {"id": "grant", "price": 500, "quota": 2}],
+            areas=[{"id": "thesis", "name": "Thesis", "category": "seat", "capacity": 9, "limitPerUser": 1, "eligible": ["year4"]},
+                   {"id": "trip", "name": "Trip", "category": "seat", "capacity": 9}]))
+        ann, bob = self.student("ann", 4), self.student("bob", 1)
+        thesis, grant = {"area": "thesis"}, {"area": "trip", "ticketType": "grant"}
+        hold = ann.try_hold({"items": [thesis, {"area": "trip"}, {**grant, "quantity": 2}]}).json
+        booking = ann.pay(hold["holdId"])
+        self.assertEqual(ann.await_state(booking, "CONFIRMED")["amount"], 11_000)
+
+        self.node.kill()
+        self.node.start()
+        ann.http, bob.http = self.node.client(), self.node.client()
+        self.assertEqual(self.assert_problem(ann.try_hold({"items": [thesis]}), 422, "LIMIT_PER_USER")["rule"]["id"], "thesis")
+        self.assert_problem(bob.try_hold({"items": [thesis]}), 422, "NOT_ELIGIBLE")
+        self.assert_problem(bob.try_hold({"items": [grant]}), 409, "TICKET_TYPE_SOLD_OUT")
+
+        self.assertIn("thesis × 1 (full),trip × 1 (full),trip × 2 (grant)", self.ctl("reservation", "show", booking))
+        self.ctl("refund", "create", booking, "--area", "trip", "--quantity", "1", "--ticket-type", "grant", "--reason", "ill", "--yes")
+        self.assertEqual(ann.reservation(booking)["refundedAmount"], 500)
+        self.assertEqual(bob.try_hold({"items": [grant]}).status, 201)
+        self.assertEqual([f["data"]["buyerGroups"] for f in facts(self.node, type="hold.itemized")], [["year4"], []])
+        self.assertEqual(facts(self.node, type="rules.defined")[0]["data"]["ticketTypes"][1], {"id": "grant", "quota": 2})
+        self.assertEqual(self.assert_adds_up(self.node, "term")["rulesBroken"], 0)
+
+
+if __name__ == "__main__":
+    main()
