@@ -153,6 +153,9 @@ private:
       return fail("must name a section, block, row or category, and a row if it names seats");
     if (!row.empty() && section.empty() && places.size() > 1 && places.front().section != places.back().section)
       return fail("names row " + row + ", which several sections have: add `section` or `block`");
+    if (numbers != nullptr && places.size() > 1)
+      return fail("names seats of row " + row + ", which several blocks have: add `block`, such as " +
+                  places[0].block->id);
     bool has_match = false;
     for (const auto& place : places)
       for (auto* seat : numbers != nullptr ? listed_seats(r, "seats", *place.row) : all_seats(*place.row))

@@ -171,6 +171,8 @@ TEST_CASE_METHOD(event_files, "sale settings: a mistake has its line, cause and 
     CHECK_THAT(told, StartsWith(where) && Contains(fix));
     CHECK(std::ranges::count(told, '\n') == 1);
   }
+  CHECK_THAT(mistakes(with(with(full, "id: R,", "id: 2,"), "A-R-5, A-R-7..A-R-8, {block: B, ", "{")),
+             Contains("add `block`"));
   CHECK_THAT(mistakes(plain + "buyerGroups: [{id: g, claim: year, values: 4}]"), Contains("needs `identity: signed`"));
 }
 

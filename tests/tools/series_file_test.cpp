@@ -66,6 +66,8 @@ TEST_CASE_METHOD(series_files, "series: each date is an event, in local time acr
 }
 
 TEST_CASE_METHOD(series_files, "series: warnings are about single dates", "[tools][series]") {
+  auto mistyped = read(with(hamlet, "name: Front row, price", "name: Frontrow, price"));
+  CHECK_THAT(lines(domain::doubts_about(mistyped[1].definition, wall_time{})), Contains("('Frontrow') has no seats"));
   auto dates = read(with(hamlet, "03-31T15:00", "03-31T02:30"));
   CHECK_THAT(lines(dates[1].doubts),
              Contains("the clocks skip") && !Contains("minor units")); // each file has one notation

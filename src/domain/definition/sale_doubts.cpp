@@ -4,6 +4,8 @@
 #include "domain/json_pointer.hpp"
 #include "domain/money.hpp"
 
+#include <set>
+
 namespace sluice::domain {
 
 namespace {
@@ -23,6 +25,23 @@ void doubt_sale_end(const event_definition& d, std::vector<definition_error>& do
         doubts, "/sale/closesAt",
         std::string{d.sale_closes_at ? "is after startsAt" : "is not set"} +
             ", so the sale goes on after the start: write `closesAt: startsAt`, or a duration before it such as 30m");
+}
+
+/// An override with a mistyped id adds a category, and leaves the price that it was meant to change.
+void doubt_unused_categories(const event_definition& d, std::vector<definition_error>& doubts) {
+  std::set<std::size_t> used;
+  for (const auto& area : d.areas)
+    used.insert(area.category);
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats)
+          used.insert(seat.category);
+  for (std::size_t i = 0; i < d.categories.size(); ++i)
+    if (!used.contains(i))
+      add_doubt(doubts, pointer_to("/categories", i),
+                "('" + d.categories[i].id +
+                    "') has no seats or areas: to change another category's price, correct the id");
 }
 
 void doubt_ticket_types(const event_definition& d, std::vector<definition_error>& doubts) {
@@ -175,6 +194,8 @@ void add_doubts_about_sale_settings(const event_definition& definition, std::vec
   if (definition.contact != contact_policy::off && definition.notices == notice_languages::off)
     add_doubt(doubts, "/contact",
               "asks for an e-mail address, but no mail is sent with `notices: off`: set a language");
+  if (sale_settings_level_of(definition) >= sale_settings_level)
+    doubt_unused_categories(definition, doubts);
   doubt_ticket_types(definition, doubts);
   doubt_rules(definition, doubts);
 }
