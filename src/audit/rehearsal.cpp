@@ -21,6 +21,7 @@ domain::event_definition hidden_copy(const domain::event_definition& of) {
   std::tie(d.id, d.name, d.starts_at, d.local_date, d.currency) =
       std::tie(of.id, of.name, of.starts_at, of.local_date, of.currency);
   std::tie(d.categories, d.sections, d.areas, d.gate) = std::tie(of.categories, of.sections, of.areas, of.gate);
+  d.off_sale = of.off_sale;
   for (auto& category : d.categories) // without rules, which would turn the rehearsal's buyers away
     category = {category.id, category.name, category.price};
   for (auto& area : d.areas)

@@ -206,7 +206,10 @@ std::string off_sale_json(const event_view& event, const plan_view& plan) {
   std::string text;
   codec::json_writer w{text};
   auto write_seat = [&](const domain::seat_definition& seat) {
-    auto [block, index] = plan.find_seat(seat.id).value();
+    auto found = plan.find_seat(seat.id);
+    if (!found)
+      return; // a forced file renumbered it, and it stays with its owner as it was
+    auto [block, index] = *found;
     bool is_off_sale = plan.block(block).seats[index].off_sale;
     if (!is_off_sale && seat.off_sale == 0)
       return;

@@ -85,6 +85,9 @@ class Hall(PageTest):
         self.touch(((0, 0), (0, 0)))
         self.browser.find('.seat.chosen[data-seat^="220-"]')
         self.look("hall-2-arena-seats")
+        self.browser.click('[aria-label="Zoom in"]')
+        self.browser.click('.block-picker option[value=""]')
+        self.browser.wait(lambda: not self.shown(), "the whole hall")
         self.no_complaints()
 
     def test_the_keyboard_goes_from_blocks_to_seats_and_back(self):

@@ -119,6 +119,23 @@ class EventCommands(CtlCase):
         told = [r["what"] for r in self.ctl_json("audit", "phases")[0]["records"]]
         self.assertEqual(told, ["defined", "pause", "pause", "resume", "drain", "close", "open", "message"])
 
+    def test_house_seats_are_listed_released_and_withheld(self):
+        self.apply("house", EVENT + "offSale: [{id: press, seats: [A-1-1..A-1-2]}]\n")
+
+        def off_sale():
+            return [s["id"] for s in self.ctl_json("seats", "list", "house")[0]["seats"] if s["offSale"]]
+        self.assertRegex(self.ctl("seats", "list", "house").stdout, r"A-1-2 +A +press +yes +BLOCKED")
+        rehearsed = self.ctl_json("event", "rehearse", "house", "--people", "4")[0]
+        self.assertEqual((rehearsed["ok"], rehearsed["sold"]), (True, 4), rehearsed)
+        self.ctl("seats", "release", "house", "--group", "press")
+        self.assertEqual(off_sale(), [])
+        Customer(self.node, "house").enter().hold("A-1-1")
+        self.assertIn("give them back: A-1-1\n", self.ctl("seats", "withhold", "house", "A-1-1", "A-1-3").stdout)
+        self.assertEqual(off_sale(), ["A-1-1", "A-1-3"])
+        self.assertIn("no seat 'Z'", self.ctl("seats", "release", "house", "Z", code=1).stderr)
+        self.ctl("seats", "release", "house", code=2)
+        self.ctl("verify", "house")
+
     def test_set_takes_effect_at_once(self):
         self.apply("knobs")
         done = self.ctl("event", "set", "knobs", "--users-per-minute", "1200", "--max-active", "300", "--claim-window", "60",

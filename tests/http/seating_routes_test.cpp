@@ -20,8 +20,8 @@ const std::string seats = "/admin/v1/events/show/seats/";
 struct small_theatre {
   small_theatre() { put(); }
 
-  void put(const std::string& more_rows = {}) {
-    node.admin("PUT", "/events/show",
+  void put(const std::string& more_rows = {}, const std::string& query = {}) {
+    node.admin("PUT", "/events/show" + query,
                R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
       "categories":[{"id":"seat","name":"Seat","price":5000}],"admission":{"usersPerMinute":600000},
       "offSale":[{"id":"house","name":"House seats","seats":["A-1-3","A-1-4"]}],
@@ -104,6 +104,17 @@ TEST_CASE_METHOD(small_theatre, "off sale: an operator releases and withholds se
                               Contains(R"({"id":"A-2-1","block":"A","offSale":true,"status":"BLOCKED"})"));
   CHECK(listed.number("/groups/0/seats") == 2);
   CHECK(listed.number("/groups/0/offSale") == 1);
+}
+
+TEST_CASE_METHOD(small_theatre, "plan: a held seat that a forced file renumbers is not available", "[http][seating]") {
+  put(R"(,{"id":"3","seats":[{"id":"box","number":"1"}]})");
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  ann.hold({"box"});
+  put(R"(,{"id":"3","seats":[{"id":"box","number":"2"}]})", "?force=true");
+  CHECK(node.get(plan).text("/blocks/0/rows/2/ids/0") == "box");
+  CHECK(node.get(plan + "/state").text("/statuses") == "0f04");
+  CHECK(node.get(seats + "off-sale", test_node::admin_key).number("/groups/0/seats") == 2);
 }
 
 TEST_CASE_METHOD(small_theatre, "off sale: a wrong request is refused", "[http][seating]") {

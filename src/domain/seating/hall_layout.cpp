@@ -5,6 +5,7 @@
 #include <span>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace sluice::domain {
 
@@ -83,14 +84,22 @@ public:
     measure_seats();
     bounding_box hall;
     std::vector<std::vector<const hall_block*>> unplaced(sections_.size());
-    for (std::size_t s = 0; s < sections_.size(); ++s)
-      for (const auto& block : sections_[s]) {
-        if (!complete_positions(block))
-          unplaced[s].push_back(&block);
+    std::vector<hall_block> covered; // each has the rows of a section that lies on top of an earlier one
+    for (std::size_t s = 0; s < sections_.size(); ++s) {
+      hall_block rows;
+      for (const auto& block : sections_[s])
+        if (complete_positions(block))
+          rows.insert(rows.end(), block.begin(), block.end());
         else
-          for (const auto& row : block)
-            hall.add(row.seats);
-      }
+          unplaced[s].push_back(&block);
+      if (!occupy(rows))
+        covered.push_back(std::move(rows));
+      else
+        for (const auto& row : rows)
+          hall.add(row.seats);
+    }
+    for (const auto& rows : covered)
+      move_behind(rows, hall);
     auto centre = hall.empty() ? 0 : hall.centre();
     auto front = hall.empty() ? 0 : hall.back + block_gap();
     for (const auto& blocks : unplaced)
@@ -184,6 +193,32 @@ private:
     return true;
   }
 
+  /// False if more than a tenth of the seats are where earlier sections have seats. Plans often draw each floor by itself.
+  bool occupy(const hall_block& rows) {
+    auto side = std::max<std::int64_t>(size_ * 7 / 10, 1); // seats that do not overlap never share such a square
+    std::vector<std::int64_t> squares;
+    for (const auto& row : rows)
+      for (const auto& seat : row.seats)
+        squares.push_back((seat.x + hall_extent) / side * 4 * hall_extent + (seat.y + hall_extent) / side);
+    auto taken = std::count_if(squares.begin(), squares.end(), [this](auto s) { return occupied_.contains(s); });
+    if (taken * 10 > std::ssize(squares))
+      return false;
+    occupied_.insert(squares.begin(), squares.end());
+    return true;
+  }
+
+  void move_behind(const hall_block& rows, bounding_box& hall) const {
+    bounding_box box;
+    for (const auto& row : rows)
+      box.add(row.seats);
+    auto by = hall.back + block_gap() - box.front;
+    for (const auto& row : rows) {
+      for (auto& seat : row.seats)
+        seat.y = within_hall(seat.y + by);
+      hall.add(row.seats);
+    }
+  }
+
   void place_row(const hall_row& row, std::int64_t centre, std::int64_t y) const {
     auto x = centre - row.span() * size_ / 2 - 2 * size_;
     for (auto& seat : row.seats) {
@@ -239,6 +274,7 @@ private:
 
   hall_layout made_;
   std::vector<std::vector<hall_block>> sections_;
+  std::unordered_set<std::int64_t> occupied_; // see `occupy`; looked up only
   std::int64_t size_ = default_seat_size;
 };
 

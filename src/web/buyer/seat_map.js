@@ -4,7 +4,7 @@ import { money, seatName, t } from './format.js';
 import { legend } from './seat_legend.js';
 import { kinds, lookOf, looks } from './seat_shape.js';
 import { BlockLayer, frontMark } from './seats/block_layer.js';
-import { boxOf, contains, distance, grown, nearest, nearestTowards, seatSize } from './seats/geometry.js';
+import { boxOf, contains, distance, grown, nearest, nearestTowards, pointText, seatSize } from './seats/geometry.js';
 import { listenForGestures } from './seats/gestures.js';
 import { arrows, SeatLayer } from './seats/seat_layer.js';
 import { seatPixels, Viewport } from './seats/viewport.js';
@@ -25,6 +25,7 @@ import { seatPixels, Viewport } from './seats/viewport.js';
  */
 
 const zoomStep = 1.6;
+const elsewhere = '?'; // the picker's value once the buyer has moved the map, so that every entry can be chosen again
 
 export class SeatMap {
   /**
@@ -40,6 +41,7 @@ export class SeatMap {
     /** @type {(() => void) | null} what to show once the map has a size */
     this.opening = () => this.open();
     this.svg = svg('svg', { class: 'seat-map', role: 'group', 'aria-label': t`Map of the hall` });
+    this.marks = svg('path', { class: 'marks' }); // the buyer's seats, seen from afar
     this.window = el('div', { class: 'seat-window' }, this.svg);
     this.picker = el('select', { class: 'block-picker', 'aria-label': t`Go to a block` });
     this.zoomOut = button('−', () => this.zoom(1 / zoomStep), { class: 'zoom', 'aria-label': t`Zoom out` });
@@ -74,8 +76,9 @@ export class SeatMap {
     });
     this.front = frontMark(plan);
     const { blocks, seats } = this;
-    this.svg.replaceChildren(...[this.front, blocks.shapes, blocks.labels, seats.grid, seats.ring, seats.names].filter(Boolean));
-    this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), ...blocks.options);
+    this.svg.replaceChildren(...[this.front, blocks.shapes, blocks.labels, this.marks, seats.grid, seats.ring, seats.names].filter(Boolean));
+    const prompt = el('option', { value: elsewhere, text: t`Go to a block`, disabled: true, hidden: true });
+    this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), prompt, ...blocks.options);
     const used = [...this.categories].filter(([id]) => plan.categories.includes(id)).map(([, category]) => category);
     this.legend.replaceChildren(legend(used, plan.kinds));
     const [width, height] = [plan.box.right - plan.box.left, plan.box.bottom - plan.box.top];
@@ -84,6 +87,7 @@ export class SeatMap {
     if (before) {
       this.view.resize(before.width, before.height);
       if (!before.showsAll) this.view.set(before.centre, before.scale);
+      this.moved();
     }
     this.paint();
   }
@@ -98,7 +102,7 @@ export class SeatMap {
       else this.paint();
     });
     listenForGestures(this.window, {
-      pan: (dx, dy) => (this.view.pan(dx, dy), this.drawSoon()),
+      pan: (dx, dy) => (this.view.pan(dx, dy), this.moved()),
       zoom: (factor, at) => this.zoom(factor, this.view.pointAt(at)),
       tap: (at, target, isTouch) => this.tap(at, target, isTouch),
       hover: (at, target) => this.inspect(at && (this.seatAt(at, target) ?? this.blockOf(target))),
@@ -170,7 +174,14 @@ export class SeatMap {
       if (document.activeElement !== this.picker) this.blocks.paintOptions(); // a phone closes a list that changes
       this.drawSoon();
     }
+    this.paintMarks();
     this.inspect(this.inspected);
+  }
+
+  paintMarks() {
+    if (this.view.showsSeats) return;
+    const marked = this.plan.seats.filter((seat) => this.options.mark?.(seat));
+    this.marks.setAttribute('d', marked.map((seat) => `M${pointText(seat)}h0`).join(''));
   }
 
   resize() {
@@ -209,6 +220,7 @@ export class SeatMap {
     this.zoomOut.setAttribute('aria-disabled', String(view.showsAll));
     this.zoomIn.setAttribute('aria-disabled', String(view.isClosest));
     if (!changesLevel) return;
+    this.paintMarks();
     if (hadFocus) (view.showsSeats ? seats : blocks).focus();
     else this.inspect(null);
   }
@@ -238,9 +250,13 @@ export class SeatMap {
     const before = this.view.scale;
     this.view.zoom(factor, around);
     if (this.view.scale === before) return false;
-    this.picker.value = '';
-    this.drawSoon();
+    this.moved();
     return true;
+  }
+
+  moved() {
+    this.picker.value = this.view.showsAll ? '' : elsewhere;
+    this.drawSoon();
   }
 
   showAll() {
@@ -258,7 +274,7 @@ export class SeatMap {
   showBlock(block, around) {
     const available = block.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
     const seat = around ? nearest(block.seats, around) : nearest(available, this.plan.front ?? block);
-    this.view.fit(grown(block.box, 2 * seatSize), seatPixels.touchable);
+    this.view.fit(grown(block.box, 2.2 * seatSize), seatPixels.touchable);
     this.view.include(seat ?? block.seats[0]);
     this.seats.setCurrent(seat ?? block.seats[0]);
     this.blocks.setCurrent(block);
@@ -287,7 +303,7 @@ export class SeatMap {
     if (!this.view.showsSeats || !seats.every((seat) => contains(this.view.box, seat))) {
       this.view.fit(grown(boxOf(seats), 6 * seatSize), seatPixels.touchable);
       this.view.include(seats[0]);
-      this.picker.value = seats[0].block;
+      this.moved();
     }
     this.seats.setCurrent(seats[0]);
     this.draw();
@@ -339,6 +355,7 @@ export class SeatMap {
       if ('rows' in to) blocks.setCurrent(to);
       else seats.setCurrent(to);
       view.include(to);
+      this.moved();
       this.draw();
       (view.showsSeats ? seats : blocks).focus();
     } else if (isPress && 'rows' in current) this.goTo(current);

@@ -217,6 +217,21 @@ TEST_CASE("off sale: a later file changes only the seats whose listing it change
   CHECK(g.last_change() == "-A1-5");
 }
 
+TEST_CASE("off sale: a forced file may renumber a held seat", "[domain][seating]") {
+  theatre g{{"HHo", "oo"}};
+  g.change(false, {"A1-1"});
+  CHECK(g.result(g.pick(0)) == ids{"A1-1"});
+  g.seat(0).number = "0";
+  g.get<event_reply>(the_event, define_event{g.file, 42, "root", {}, true});
+  REQUIRE(g.the_event().head().placed->blocks[0].seats[0].kept);
+  CHECK(g.result(g.best(2)) == ids{"A2-1", "A2-2"});
+  CHECK(g.change(false, {}, "house"));
+  CHECK(g.last_change() == "-A1-2");
+  g.expire_holds();
+  g.define(g.file);
+  CHECK(g.last_change() == "+A1-1");
+}
+
 TEST_CASE("off sale: an unknown seat or group changes nothing", "[domain][seating]") {
   theatre g{{"Ho"}};
   CHECK(g.refused(the_event, set_off_sale{false, {"A1-1", "Z"}, {}, "root"}) == errc::seat_unknown);

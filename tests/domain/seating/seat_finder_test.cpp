@@ -222,6 +222,20 @@ TEST_CASE("layout: blocks without positions do not overlap, and stand behind tho
   CHECK(layout.focal_point.y < 500);
 }
 
+TEST_CASE("layout: a section that lies on top of another is moved behind it", "[domain][seating]") {
+  auto d = hall_of({drawn_block("A", {"oo"})});
+  d.sections[0].blocks[0].rows[0].at = {0, 0, 10, 0};
+  for (auto [id, x] : {std::pair{"above", 11}, {"beside", 20}}) {
+    auto block = drawn_block(id, {"oo"});
+    block.rows[0].at = {x, 0, x + 10, 0};
+    d.sections.push_back({id, id, {std::move(block)}});
+  }
+  auto seats = lay_out(placed_hall(d)).seats;
+  CHECK(seats[2].x == 11);
+  CHECK(seats[2].y == 40);
+  CHECK(seats[4].y == 0);
+}
+
 TEST_CASE("best: extreme positions do not overflow", "[domain][seating]") {
   auto d = hall_of({drawn_block("A", {"ooo", "oo"}), drawn_block("B", {"oooo"})});
   constexpr auto far = std::numeric_limits<std::int32_t>::max();

@@ -540,8 +540,8 @@ sections:
               - {number: "7", id: box-l-1-7}
               - {number: "8", id: box-l-1-8}
               - {number: "9", id: box-l-1-9}
-            from: [904, 200]
-            to: [1096, 200]
+            from: [304, 200]
+            to: [496, 200]
           - id: Box 2
             seats:
               - {number: "1", id: box-l-2-1}
@@ -553,8 +553,8 @@ sections:
               - {number: "7", id: box-l-2-7}
               - {number: "8", id: box-l-2-8}
               - {number: "9", id: box-l-2-9}
-            from: [904, 228]
-            to: [1096, 228]
+            from: [304, 228]
+            to: [496, 228]
           - id: Box 3
             seats:
               - {number: "1", id: box-l-3-1}
@@ -566,8 +566,8 @@ sections:
               - {number: "7", id: box-l-3-7}
               - {number: "8", id: box-l-3-8}
               - {number: "9", id: box-l-3-9}
-            from: [904, 256]
-            to: [1096, 256]
+            from: [304, 256]
+            to: [496, 256]
           - id: Box 4
             seats:
               - {number: "1", id: box-l-4-1}
@@ -579,8 +579,8 @@ sections:
               - {number: "7", id: box-l-4-7}
               - {number: "8", id: box-l-4-8}
               - {number: "9", id: box-l-4-9}
-            from: [904, 284]
-            to: [1096, 284]
+            from: [304, 284]
+            to: [496, 284]
           - id: Box 5
             seats:
               - {number: "1", id: box-l-5-1}
@@ -592,8 +592,8 @@ sections:
               - {number: "7", id: box-l-5-7}
               - {number: "8", id: box-l-5-8}
               - {number: "9", id: box-l-5-9}
-            from: [904, 312]
-            to: [1096, 312]
+            from: [304, 312]
+            to: [496, 312]
           - id: Box 6
             seats:
               - {number: "1", id: box-l-6-1}
@@ -605,8 +605,8 @@ sections:
               - {number: "7", id: box-l-6-7}
               - {number: "8", id: box-l-6-8}
               - {number: "9", id: box-l-6-9}
-            from: [904, 340]
-            to: [1096, 340]
+            from: [304, 340]
+            to: [496, 340]
           - id: Box 7
             seats:
               - {number: "1", id: box-l-7-1}
@@ -618,8 +618,8 @@ sections:
               - {number: "7", id: box-l-7-7}
               - {number: "8", id: box-l-7-8}
               - {number: "9", id: box-l-7-9}
-            from: [904, 368]
-            to: [1096, 368]
+            from: [304, 368]
+            to: [496, 368]
           - id: Box 8
             seats:
               - {number: "1", id: box-l-8-1}
@@ -631,8 +631,8 @@ sections:
               - {number: "7", id: box-l-8-7}
               - {number: "8", id: box-l-8-8}
               - {number: "9", id: box-l-8-9}
-            from: [904, 396]
-            to: [1096, 396]
+            from: [304, 396]
+            to: [496, 396]
   - id: box-r
     name: Boxes right
     blocks:
@@ -651,8 +651,8 @@ sections:
               - {number: "7", id: box-r-1-7}
               - {number: "8", id: box-r-1-8}
               - {number: "9", id: box-r-1-9}
-            from: [904, 200]
-            to: [1096, 200]
+            from: [1504, 200]
+            to: [1696, 200]
           - id: Box 2
             seats:
               - {number: "1", id: box-r-2-1}
@@ -664,8 +664,8 @@ sections:
               - {number: "7", id: box-r-2-7}
               - {number: "8", id: box-r-2-8}
               - {number: "9", id: box-r-2-9}
-            from: [904, 228]
-            to: [1096, 228]
+            from: [1504, 228]
+            to: [1696, 228]
           - id: Box 3
             seats:
               - {number: "1", id: box-r-3-1}
@@ -677,8 +677,8 @@ sections:
               - {number: "7", id: box-r-3-7}
               - {number: "8", id: box-r-3-8}
               - {number: "9", id: box-r-3-9}
-            from: [904, 256]
-            to: [1096, 256]
+            from: [1504, 256]
+            to: [1696, 256]
           - id: Box 4
             seats:
               - {number: "1", id: box-r-4-1}
@@ -690,8 +690,8 @@ sections:
               - {number: "7", id: box-r-4-7}
               - {number: "8", id: box-r-4-8}
               - {number: "9", id: box-r-4-9}
-            from: [904, 284]
-            to: [1096, 284]
+            from: [1504, 284]
+            to: [1696, 284]
           - id: Box 5
             seats:
               - {number: "1", id: box-r-5-1}
@@ -703,8 +703,8 @@ sections:
               - {number: "7", id: box-r-5-7}
               - {number: "8", id: box-r-5-8}
               - {number: "9", id: box-r-5-9}
-            from: [904, 312]
-            to: [1096, 312]
+            from: [1504, 312]
+            to: [1696, 312]
           - id: Box 6
             seats:
               - {number: "1", id: box-r-6-1}
@@ -716,8 +716,8 @@ sections:
               - {number: "7", id: box-r-6-7}
               - {number: "8", id: box-r-6-8}
               - {number: "9", id: box-r-6-9}
-            from: [904, 340]
-            to: [1096, 340]
+            from: [1504, 340]
+            to: [1696, 340]
           - id: Box 7
             seats:
               - {number: "1", id: box-r-7-1}
@@ -729,8 +729,8 @@ sections:
               - {number: "7", id: box-r-7-7}
               - {number: "8", id: box-r-7-8}
               - {number: "9", id: box-r-7-9}
-            from: [904, 368]
-            to: [1096, 368]
+            from: [1504, 368]
+            to: [1696, 368]
           - id: Box 8
             seats:
               - {number: "1", id: box-r-8-1}
@@ -742,8 +742,8 @@ sections:
               - {number: "7", id: box-r-8-7}
               - {number: "8", id: box-r-8-8}
               - {number: "9", id: box-r-8-9}
-            from: [904, 396]
-            to: [1096, 396]
+            from: [1504, 396]
+            to: [1696, 396]
   - id: tier-1
     name: First tier
     blocks:
@@ -896,7 +896,7 @@ sections:
               - {number: "55", id: tier-2-K-55}
               - {number: "56", id: tier-2-K-56}
             at: [[340, 1582], [364, 1580], [388, 1578], [412, 1576], [436, 1574], [460, 1572], [484, 1570], [508, 1568], [532, 1567], [556, 1565], [580, 1564], [604, 1562], [628, 1561], [652, 1560], [676, 1559], [700, 1558], [724, 1557], [748, 1556], [772, 1555], [796, 1554], [820, 1554], [844, 1553], [868, 1553], [892, 1552], [916, 1552], [940, 1552], [964, 1552], [988, 1552], [1012, 1552], [1036, 1552], [1060, 1552], [1084, 1552], [1108, 1552], [1132, 1553], [1156, 1553], [1180, 1554], [1204, 1554], [1228, 1555], [1252, 1556], [1276, 1557], [1300, 1558], [1324, 1559], [1348, 1560], [1372, 1561], [1396, 1562], [1420, 1564], [1444, 1565], [1468, 1567], [1492, 1568], [1516, 1570], [1540, 1572], [1564, 1574], [1588, 1576], [1612, 1578], [1636, 1580], [1660, 1582]]
-focalPoint: [1000, 300]
+focalPoint: [1000, 80]
 admission:
   usersPerMinute: 600
   maxActiveUsers: 1000

@@ -1,7 +1,7 @@
 // The blocks of the hall, where they stand, with their price and how many seats are available.
 import { el, setText, svg } from '../dom.js';
 import { count, t } from '../format.js';
-import { seatSize } from './geometry.js';
+import { grown, overlap, pointText, seatSize } from './geometry.js';
 import { outlineOf } from './plan.js';
 
 /**
@@ -16,6 +16,20 @@ const lineHeight = 1.25;
 
 /** In ems. Hangul and other wide scripts take a whole one for each letter. */
 const widthOf = (/** @type {string} */ text) => [...text].reduce((sum, c) => sum + (c > '\u1100' && c !== '€' ? 1 : 0.58), 0);
+
+/**
+ * The transform that puts a line of text before the middle of the block's uppermost row, and along it.
+ * @param {Block} block
+ */
+function headingPosition({ rows, box, x }) {
+  const middle = (/** @type {Block['rows'][0]} */ { seats }) => [seats[(seats.length - 1) >> 1], seats[seats.length >> 1]];
+  const row = middle(rows[0])[0].y <= middle(rows[rows.length - 1])[0].y ? rows[0] : rows[rows.length - 1];
+  const [a, b] = middle(row);
+  const [first, last] = [row.seats[0], row.seats[row.seats.length - 1]];
+  const degrees = (Math.atan((last.y - first.y) / (last.x - first.x)) * 180) / Math.PI || 0;
+  if (Math.abs(degrees) > 60) return `translate(${pointText({ x, y: box.top - 2 * seatSize })})`; // above the rows' names
+  return `translate(${pointText({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })}) rotate(${degrees.toFixed(1)}) translate(0 ${-1.4 * seatSize})`;
+}
 
 /** @param {Plan} plan */
 export function frontMark({ front }) {
@@ -37,8 +51,8 @@ export class BlockLayer {
     this.drawn = new Map(
       plan.blocks.map((block) => {
         const shape = svg('path', { d: outlineOf(block), 'data-block': block.id, role: 'button', tabindex: -1 });
-        const label = svg('text', {}, [0, 1, 2].map(() => svg('tspan', { x: block.x })));
-        return [block, { shape, label, option: el('option', { value: block.id }), lines: [block.name] }];
+        const label = svg('text', {}, [0, 1, 2].map(() => svg('tspan', { x: 0 })));
+        return [block, { shape, label, option: el('option', { value: block.id }), lines: [block.name], scale: 0, isNear: false }];
       }),
     );
     const all = [...this.drawn.values()];
@@ -46,7 +60,6 @@ export class BlockLayer {
     this.labels = svg('g', { class: 'block-labels', 'aria-hidden': 'true' }, all.map((one) => one.label));
     this.options = all.map((one) => one.option);
     this.current = plan.blocks[0];
-    this.scale = 0; // that the labels were laid out for
   }
 
   /** @param {Block} block */
@@ -65,7 +78,7 @@ export class BlockLayer {
       one.shape.setAttribute('class', available ? `block c${colour % 6}` : 'block full');
       one.shape.style.setProperty('--share', (available / block.seats.length).toFixed(2));
       one.label.setAttribute('class', available ? '' : 'full');
-      this.scale = 0;
+      one.scale = 0;
     }
   }
 
@@ -88,11 +101,17 @@ export class BlockLayer {
   draw(view) {
     this.shapes.setAttribute('aria-hidden', String(view.showsSeats));
     this.setCurrent(this.current, !view.showsSeats);
-    if (this.scale === view.scale) return;
-    this.scale = view.scale;
+    const box = grown(view.box, 10 * seatSize);
     for (const [block, one] of this.drawn) {
-      const [shown, size] = view.showsSeats ? this.heading(block) : this.fitting(block, one.lines);
-      const top = view.showsSeats ? block.box.top - 1.4 * seatSize : block.y - (((shown.length - 1) / 2) * lineHeight * size) / view.scale;
+      const isInView = overlap(block.box, box);
+      one.label.style.display = isInView ? '' : 'none';
+      // Laying out text is the slow part of a frame, so a label grows a little with the map before it is fitted again.
+      if (!isInView || (one.isNear === view.showsSeats && Math.abs(one.scale / view.scale - 1) < 0.12)) continue;
+      one.scale = view.scale;
+      one.isNear = view.showsSeats;
+      const [shown, size] = view.showsSeats ? this.heading(block, view.scale) : this.fitting(block, one.lines, view.scale);
+      const top = (((1 - shown.length) / 2) * lineHeight * size) / view.scale;
+      one.label.setAttribute('transform', view.showsSeats ? headingPosition(block) : `translate(${pointText(block)})`);
       one.label.setAttribute('font-size', size / view.scale);
       [...one.label.children].forEach((span, i) => {
         setText(span, shown[i] ?? '');
@@ -104,12 +123,13 @@ export class BlockLayer {
   /**
    * One line above the block's seats, and its size in pixels.
    * @param {Block} block
+   * @param {number} scale
    * @returns {[string[], number]}
    */
-  heading(block) {
+  heading(block, scale) {
     const size = 12;
     const whole = this.describe(block);
-    const fits = widthOf(whole) * size <= (block.box.right - block.box.left + 4 * seatSize) * this.scale;
+    const fits = widthOf(whole) * size <= (block.box.right - block.box.left + 4 * seatSize) * scale;
     return [[fits ? whole : block.name], size];
   }
 
@@ -117,12 +137,13 @@ export class BlockLayer {
    * As many of the lines as fit into the block, and their size in pixels.
    * @param {Block} block
    * @param {string[]} lines
+   * @param {number} scale
    * @returns {[string[], number]}
    */
-  fitting({ box, seats }, lines) {
+  fitting({ box, seats }, lines, scale) {
     const sides = [box.right - box.left + seatSize, box.bottom - box.top + seatSize];
     const filled = Math.min(1, (seats.length * 1.3 * seatSize ** 2) / (sides[0] * sides[1])); // less for a slanted or curved block
-    const [width, height] = sides.map((units) => units * this.scale * Math.sqrt(filled));
+    const [width, height] = sides.map((units) => units * scale * Math.sqrt(filled));
     for (let n = lines.length; n > 0; --n) {
       const shown = lines.slice(0, n);
       const size = Math.min(textPixels.most, height / (n * lineHeight), ...shown.map((line) => width / widthOf(line)));
