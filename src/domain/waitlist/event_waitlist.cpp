@@ -312,6 +312,10 @@ void event::on(const moment&, const offer_settled& t, effects& out) {
 }
 
 void event::on(const moment&, const offer_ended& t, effects& out) {
+  if (!t.has_waited) { // otherwise its stock would count as held by the public, and a sold-out event would admit people
+    out.push_back(tell{entity_ref::of_event(number_), offer_ended{t.entry, t.state, t.by, true}});
+    return;
+  }
   const auto& list = head_.lists.find(t.entry)->list;
   bool is_closed = t.state == waiting_state::expired && !head_.lists.exists(list);
   end_entry(t.entry, is_closed ? waiting_state::closed : t.state, t.by, out);

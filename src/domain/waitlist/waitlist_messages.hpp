@@ -192,6 +192,7 @@ struct offer_ended {
   entry_number entry;
   waiting_state state{};
   std::string by = {};
+  bool has_waited = false; // a superstep, for the blocks to report the hold's end
 };
 
 /// Tell of the event, for `leave_waiting_list`. The session answers the command.

@@ -205,6 +205,16 @@ TEST_CASE_METHOD(listed_sale, "waiting list: a sold-out event stays so, and take
     if (const auto* board = std::get_if<board_update>(&p))
       CHECK(board->phase == event_phase::sold_out);
   CHECK(the_event().room().book().state_of(waits) == ticket_state::waiting);
+  SECTION("also when an offer is declined, expires or is booked") {
+    lists("cho", {"lab"});
+    auto dan = lists("dan", {"lab"});
+    get<done>(queue, leave_waiting_list{"bob", bob});
+    settles();
+    pass(std::chrono::seconds{file.offer_seconds});
+    settles();
+    pays(dan);
+    CHECK(all<users_admitted>().size() == 1); // ann
+  }
   SECTION("what nobody wants reopens the queue") {
     get<done>(queue, leave_waiting_list{"bob", bob});
     settles();
