@@ -87,7 +87,7 @@ void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& 
   ++run_.counts[deed::extended];
   // It may have ended in this very entry, after it was extended.
   bool may_be_gone = asked_.released(m.hold, to_->user) || lines_.visit_changed(to_->event, to_->user, at_.index) ||
-                     lines_.cancelled_at(to_->event);
+                     lines_.cancelled_at(to_->event) || stock_.has_reason_to_end(m.hold);
   if (is_current_ && !may_be_gone && !stock_.stage_of(m.hold))
     return fail("hold " + to_text(m.hold) + " was extended, but is gone");
   auto& ends = extended_to_[m.hold];

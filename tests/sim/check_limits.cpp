@@ -205,7 +205,7 @@ bool limit_checker::has_seat(event_number event, const std::string& user) const 
   auto s = sales_.find(event);
   return s != sales_.end() && !s->second.exempt.contains(user) &&
          std::ranges::any_of(s->second.purchases, [&user](const auto& known) {
-           return known.second.people.size() == 1 && known.second.people.front() == user;
+           return known.second.visit && known.second.people.size() == 1 && known.second.people.front() == user;
          });
 }
 

@@ -33,7 +33,7 @@ public:
   /// Checks the holds that the entry made.
   void end_entry(const entry_stamp& at, event_number event);
 
-  /// Whether a seat certainly counts for the user.
+  /// Whether the event certainly knows of a seat that counts for the user. It learns of an offer only at the next claim.
   bool has_seat(event_number event, const std::string& user) const;
   /// Whether a seat may have counted for the user at some time from the entry `since` on. Holds that the present visit has
   /// given up before the entry `now` do not count.

@@ -45,7 +45,7 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
-    if (known.stopped_at < at.index && sells && !is_restore)
+    if (known.stopped_at < at.index && sells && !is_restore && !(asked != nullptr && asked->is_by_staff))
       return fail(at, event, "block " + std::to_string(f.block.value) + " sells although it is stopped");
   } else if (sells && is_restore) {
     return fail(at, event, "a payment is restored in block " + std::to_string(f.block.value) + ", which is on sale");
@@ -128,7 +128,7 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   const auto* asked = asked_.hold(f.hold);
   if (asked == nullptr || asked->event != event)
     return fail(at, event, "hold " + to_text(f.hold) + " was made, but nobody asked for it");
-  if (!asked->is_restore && !asked->ignores_close)
+  if (!asked->is_restore && !asked->is_by_staff)
     check_sale(at, event);
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];
@@ -525,6 +525,10 @@ bool stock_checker::is_taken(event_number event, block_number number, seat_index
 
 bool stock_checker::is_stopped(event_number event, block_number number) const {
   return events_.contains(event) && events_.at(event).stopped.contains(number);
+}
+
+bool stock_checker::has_stopped_blocks(event_number event) const {
+  return events_.contains(event) && !events_.at(event).stopped.empty();
 }
 
 bool stock_checker::was_cancelled(event_number event, block_number number) const {

@@ -42,6 +42,9 @@ public:
   /// The hold is an offer from a waiting list, and stands until then.
   void offered(const hold_id& hold, log_time deadline);
 
+  /// It is withdrawn, or has had places in a cancelled area.
+  bool has_reason_to_end(const hold_id& hold) const;
+
   /// The offer is withdrawn in this entry.
   void may_end(const hold_id& hold) { withdrawn_.insert(hold); }
 
@@ -96,6 +99,7 @@ public:
   std::uint32_t available(event_number event, block_number number) const;
   bool is_taken(event_number event, block_number number, seat_index seat) const;
   bool is_stopped(event_number event, block_number number) const;
+  bool has_stopped_blocks(event_number event) const;
   bool has_holds_in(event_number event, block_number number) const;
   /// The user has seats there, in whatever stage.
   bool has_any(event_number event, const std::string& user) const;
@@ -157,8 +161,6 @@ private:
   std::uint32_t limit_for(const entry_stamp& at, event_number event, const std::string& user) const;
   /// What counts against it.
   std::uint64_t counted_for(event_number event, const std::string& user);
-  /// It is withdrawn, or has had places in a cancelled area.
-  bool has_reason_to_end(const hold_id& hold) const;
   const block* find(event_number event, block_number number) const;
   void check_sale(const entry_stamp& at, event_number event);
   void check_release(const entry_stamp& at, event_number event, const changes& c, const hold_id& hold);

@@ -11,22 +11,28 @@ namespace {
 
 static_assert(domain::removal_steps + 1 < partition::superstep::steps_max);
 
-bool is_removal(const entity_ref& to, const partition::inbound& m) {
-  const auto* told = static_cast<const domain::event_message*>(m.tell.body.get());
-  return to.kind == entity_kind::event && told != nullptr && std::holds_alternative<domain::put_off_removal>(*told);
+template <class Tell>
+std::size_t count_tells(const partition::delivery& d) {
+  if (d.to.kind != entity_kind::event)
+    return 0;
+  return static_cast<std::size_t>(std::ranges::count_if(d.messages, [](const partition::inbound& m) {
+    const auto* told = static_cast<const domain::event_message*>(m.tell.body.get());
+    return told != nullptr && std::holds_alternative<Tell>(*told);
+  }));
 }
 
 } // namespace
 
-void check_supersteps(scene& run, const partition::delivery& d) {
-  if (d.step <= run.counts.longest_chain ||
-      std::ranges::all_of(d.messages, [&d](const auto& m) { return is_removal(d.to, m); }))
+void superstep_checker::check(scene& run, const partition::delivery& d) {
+  if (count_tells<domain::put_off_definition>(d) > 0)
+    several_definitions_at_ = d.index;
+  if (count_tells<domain::put_off_removal>(d) == d.messages.size())
     return;
-  run.counts.longest_chain = d.step;
-  if (d.step > domain::removal_steps)
+  run.counts.longest_chain = std::max(run.counts.longest_chain, d.step);
+  auto limit = several_definitions_at_ == d.index ? partition::superstep::steps_max - 1 : domain::removal_steps;
+  if (d.step > limit)
     run.fail("supersteps", to_string(d.to) + " gets a message in superstep " + std::to_string(d.step) + " of index " +
-                               std::to_string(d.index) + ", but a removal waits for only " +
-                               std::to_string(domain::removal_steps));
+                               std::to_string(d.index) + ", beyond the limit of " + std::to_string(limit));
 }
 
 } // namespace sluice::simulation

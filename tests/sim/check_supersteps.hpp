@@ -1,4 +1,5 @@
-// No chain of messages within a log entry is longer than an event's removal waits.
+// No chain of messages within a log entry is longer than an event's removal waits. Only a hold that has to wait for several
+// definitions of one entry may take longer, and it must stay below the partition's limit.
 #pragma once
 
 #include "scene.hpp"
@@ -7,7 +8,14 @@
 
 namespace sluice::simulation {
 
-/// For every delivery to an entity. Also notes the longest chain in the run's tally.
-void check_supersteps(scene& run, const partition::delivery& d);
+/// Owned by one replica.
+class superstep_checker {
+public:
+  /// For every delivery to an entity. Also notes the longest chain in the run's tally.
+  void check(scene& run, const partition::delivery& d);
+
+private:
+  log_index several_definitions_at_ = 0;
+};
 
 } // namespace sluice::simulation

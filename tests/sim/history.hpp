@@ -21,7 +21,7 @@ struct asked_hold {
   bool is_restore = false; // of a payment that was found after a restore
   domain::hold_purpose purpose{};
   std::optional<domain::best_wish> best = {};
-  bool ignores_close = false; // an operator's exchange
+  bool is_by_staff = false; // an operator's exchange, which neither a closed sale nor a stopped block refuses
 };
 
 struct asked_payment {

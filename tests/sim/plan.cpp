@@ -140,10 +140,10 @@ void draw_clock_errors(plan& p, const run_options& options) {
     p.wall_jump_every = 0;
 }
 
-/// Runs that are limited to level 4 stay as they were released.
+/// A seed that is limited to level 4 chooses none, so that its run stays the same.
 scenario draw_scenario(const run_options& options) {
   if (options.level_max < domain::accounts_level)
-    return scenario::plain;
+    return options.kind == scenario::stalled_move ? scenario::stalled_move : scenario::plain;
   auto drawn = chance{mix(options.seed) ^ 0x5CE4A}.below(24);
   return options.kind.value_or(drawn < 6 ? scenario::sales : drawn == 6 ? scenario::stalled_move : scenario::plain);
 }

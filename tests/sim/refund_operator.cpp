@@ -132,6 +132,8 @@ void refund_operator::restore(const domain::placed_event& event, const domain::p
     wish.parts = {{block.number, true, {}, static_cast<std::uint32_t>(dice_.between(1, 2))}};
   else if (is_paid)
     wish.parts = {{block.number, false, {static_cast<seat_index>(dice_.below(block.seats.size()))}, 0}};
+  if (is_paid && !d.ticket_types.empty())
+    wish.parts.front().types.assign(wish.parts.front().count(), dice_.one_of(d.ticket_types).id);
   if (d.pays_externally()) {
     wish.method = domain::payment_method::external;
     wish.order_id = "lost-order";

@@ -1,6 +1,5 @@
 #include "replica.hpp"
 
-#include "check_supersteps.hpp"
 #include "raft_bytes.hpp"
 #include "sim_cluster.hpp"
 #include "sim_node.hpp"
@@ -253,7 +252,7 @@ void replica::deliver(entity& e, const partition::delivery& d) {
     node_.all_checkers().lines.addressed(stamps_[e.ref.event], e.ref.event);
   if (!core_->slots().is_shifted(e.ref.event)) // else it has a clock of its own
     node_.all_checkers().replay.stamped(id_, d.index, d.now);
-  check_supersteps(run_, d);
+  supersteps_.check(run_, d);
   if (auto& sales = node_.all_checkers().sales; sales.is_active() && d.step == 1)
     sales.model.commands_for(e.ref, d.as_of, d.messages.size());
   auto done = e.shell->deliver(d);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "check_line.hpp"
+#include "check_supersteps.hpp"
 #include "digest.hpp"
 #include "scene.hpp"
 
@@ -89,6 +90,7 @@ private:
   log_index executing_ = 0;              // the entry whose deliveries are being worked on
   entry_stamps stamps_;                  // of its events
   log_index reached_ = 0;
+  superstep_checker supersteps_;
   digest digest_;
   std::set<entity_ref> touched_; // since the digest was last taken
   static constexpr micros never = std::numeric_limits<micros>::max();

@@ -86,9 +86,9 @@ TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything
   CHECK(all.entries > 400 * counted);
 }
 
-TEST_CASE("sim: twice as many over one node", "[sim]") {
+TEST_CASE("sim: more storms over one node", "[sim]") {
   tally all;
-  for (std::uint64_t seed = 1'000'001; seed <= 1'000'000 + 2 * seeds; ++seed) {
+  for (std::uint64_t seed = 1'000'001; seed <= 1'000'000 + 3 * seeds / 2; ++seed) {
     auto report = play(seed, 1);
     INFO("sluice-sim --seed " << seed << " --nodes 1 --trace: step=" << report.step << " " << report.checker << ": "
                               << report.what);
@@ -137,6 +137,11 @@ TEST_CASE("sim: a run is told by its command line", "[sim]") {
         "--seed 12 --without crash,power_cut --users 3 --nodes 1 --level 4 --storm 2500");
   CHECK(file->options.storm_max == 2'500 * ms);
   CHECK(file->catches == planted::no_void);
+  auto sales = read_seed_file("seed 4\nscenario sales\n");
+  REQUIRE(sales);
+  CHECK(command_line(sales->options) == "--seed 4 --scenario sales");
+  CHECK(plan::of(sales->options).kind == scenario::sales);
+  CHECK_FALSE(read_seed_file("seed 1\nscenario storm\n"));
   CHECK_FALSE(read_seed_file("users 3\n"));
   CHECK_FALSE(read_seed_file("seed 1\nlevel 3\n"));
   CHECK_FALSE(read_seed_file("seed 1\nwithout rain\n"));

@@ -127,13 +127,15 @@ private:
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
-    for (int i = 0; i < 200 && going() && checkers_.sales.lists.has_offers(); ++i)
-      until(run_.time.now() + 5 * second); // each offer that expires goes to the next person
     reconciliation_.finish();
     for (int i = 0; i < 600 && going() && reconciliation_.is_at_work(); ++i)
       until(run_.time.now() + second);
     if (reconciliation_.is_at_work())
       run_.fail("liveness", "an operator's reconciliation does not end");
+    if (checkers_.sales.is_active())
+      until(run_.time.now() + second); // blocks that it has put on sale again make their offers
+    for (int i = 0; i < 200 && going() && checkers_.sales.lists.has_offers(); ++i)
+      until(run_.time.now() + 5 * second); // each offer that expires goes to the next person
     for (int i = 0; i < (run_.has_accounts_level() ? 60 : 20) && going() && is_money_moving(); ++i)
       until(run_.time.now() + 10 * second); // what was given up is looked after ever more rarely
   }

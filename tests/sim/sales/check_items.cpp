@@ -70,10 +70,13 @@ void item_checker::check_prices(const entry_stamp& at, event_number event, const
   auto is_priced_by = [&a](const naive_rules& rules) {
     return std::ranges::all_of(a.took, [&](const item& i) {
       const auto* category = rules.category_for_sale(i);
-      if (category == nullptr) // a seat that stays with its owner against the definition
-        return !a.gave.empty();
+      if (category == nullptr || rules.is_retired(i)) // it stays with its owner against the definition
+        return beyond({i}, a.gave).empty() || (category != nullptr && rules.price(*category, i.type).has_value());
       auto price = rules.price(*category, i.type);
-      return price && (!a.is_routed || *price == i.price);
+      auto was_paid = [&](const item& old) {
+        return a.reservation && old.category == i.category && old.type == i.type && old.price == i.price;
+      };
+      return price && (!a.is_routed || *price == i.price || std::ranges::any_of(a.gave, was_paid));
     });
   };
   if (!std::ranges::any_of(model_.rules(at, event), is_priced_by))

@@ -58,15 +58,22 @@ bool fits_wish(const naive_rules& rules, const domain::best_wish& wish, const it
 
 // ---- off sale ------------------------------------------------------------------------------------------------------
 
-/// A file changes only the seats whose listing it changes.
-void seating_checker::follow_definition(hall& h, const domain::event_definition& d) {
+/// A file changes only the seats whose listing it changes, and those that a forced file had left with their owners.
+void seating_checker::follow_definition(hall& h, const domain::event_definition& d,
+                                        const domain::placed_event* before) {
+  auto was_placed = [before](const std::string& id) {
+    return before == nullptr || std::ranges::any_of(before->blocks, [&id](const auto& block) {
+             const auto* seat = with_id(block.seats, id);
+             return seat != nullptr && !seat->retired;
+           });
+  };
   std::set<std::string> listed, off_sale;
   for (const auto& segment : segments_of(d))
     for (const auto* seat : segment) {
       bool is_listed = seat->off_sale != 0;
       if (is_listed)
         listed.insert(seat->id);
-      if (is_listed == h.listed.contains(seat->id) ? h.off_sale.contains(seat->id) : is_listed)
+      if (is_listed == h.listed.contains(seat->id) && was_placed(seat->id) ? h.off_sale.contains(seat->id) : is_listed)
         off_sale.insert(seat->id);
     }
   h.listed = std::move(listed);
@@ -77,7 +84,7 @@ void seating_checker::follow_definition(hall& h, const domain::event_definition&
 void seating_checker::on(const entry_stamp&, event_number event, const domain::event_changed& f) {
   auto& h = halls_[event];
   if (const auto* d = lines_.definition(event); d != nullptr && f.what == "defined")
-    follow_definition(h, *d);
+    follow_definition(h, *d, model_.placed(event));
   else if (f.what == "release" || f.what == "withhold")
     h.command = f.what == "withhold";
 }

@@ -35,7 +35,7 @@ private:
     std::optional<bool> command = {}; // the next record is of an operator, who withholds (true) or releases
   };
 
-  void follow_definition(hall& h, const domain::event_definition& d);
+  void follow_definition(hall& h, const domain::event_definition& d, const domain::placed_event* before);
   void check_none_found(const entry_stamp& at, const entity_ref& to, const domain::best_wish& wish, errc why);
 
   scene& run_;

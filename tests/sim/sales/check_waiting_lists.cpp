@@ -172,9 +172,10 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
   for (const auto& a : acquired) {
     if (a.entry)
       check_offer(at, event, l.entries.at(*a.entry), a);
-    bool is_after_close = a.source == domain::refund_source::admin && !lines_.sale_open(event, at.wall, false);
+    bool is_exempt = a.source == domain::refund_source::admin && // while no offers can be made
+                     (!lines_.sale_open(event, at.wall, false) || stock_.has_stopped_blocks(event));
     for (const auto& p : all)
-      if (is_settled && !is_after_close)
+      if (is_settled && !is_exempt)
         check_order(at, event, p, a);
   }
   l.free_before.clear();

@@ -32,6 +32,10 @@ public:
 
   /// Empty: `names` does not have it yet.
   std::string id_of(const item& i) const;
+
+  /// As `names` has it.
+  bool is_retired(const item& i) const { return !i.area && names_.blocks[i.block.value - 1].seats[i.seat].retired; }
+
   /// Null: a seat, or an area that the definition does not have.
   const domain::area_definition* area_of(const item& i) const;
   /// In which the definition sells it; null: it does not.

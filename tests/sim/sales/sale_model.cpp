@@ -88,6 +88,8 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::wai
 void sale_model::on(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
   auto& s = sales_[event];
   s.hold_of[f.reservation] = f.hold;
+  if (f.restored && f.state == domain::reservation_state::confirmed)
+    s.redefined_at = at.index;
   bool has_items = f.state == domain::reservation_state::paying || f.state == domain::reservation_state::confirmed;
   if (!has_items || f.parts.empty() || asked_.hold(f.hold) == nullptr)
     return;

@@ -57,7 +57,7 @@ public:
 
   /// One for each definition that counted in this entry; none if the event's names are unknown.
   std::vector<naive_rules> rules(const entry_stamp& at, event_number event) const;
-  /// Whether the entry changed the definition, the seats on sale or the stopped blocks.
+  /// Whether the entry changed the definition, the seats on sale or the stopped blocks, or restored a booking.
   bool is_redefined(const entry_stamp& at, event_number event) const;
   /// Whether the entry had one command and changed no stock, so that the model is as that command found the event.
   bool is_quiet(const entry_stamp& at, event_number event) const;
