@@ -8,6 +8,7 @@
 #include "core/text_id.hpp"
 #include "reconciliation/sale_book.hpp"
 #include "views/fact_view.hpp"
+#include "views/item_view.hpp"
 
 #include <algorithm>
 
@@ -77,9 +78,11 @@ void write_booking(codec::json_writer& w, const booking& b, const http::plan_vie
   w.end_array().key("placeNames").begin_array();
   for (const auto& p : places)
     w.string(p.name);
-  w.end_array()
-      .field("amount", r.amount)
-      .field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
+  w.end_array();
+  bool is_named = std::ranges::all_of(r.parts, [&](const auto& part) { return plan.has(part.block); });
+  if (is_named && http::needs_items(plan, r.parts))
+    http::write_items(w, plan, r.parts);
+  w.field("amount", r.amount).field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
   if (!r.reason.empty())
     w.field("reason", r.reason);
   if (!b.refunds.empty())
@@ -101,6 +104,12 @@ bool matches(const booking& b, const http::sale_request& asked) {
   return (asked.user.empty() || asked.user == b.last.user) &&
          (asked.state.empty() || is_word_for(asked.state, b.last.state)) && b.created >= asked.from &&
          (asked.until == wall_time{} || b.created < asked.until);
+}
+
+/// The index also has those who gave the place back, but a list of confirmed reservations is a list of its owners.
+bool has_left_place(const booking& b, const http::plan_view& plan, const http::sale_request& asked) {
+  return !asked.place.empty() && is_word_for(asked.state, domain::reservation_state::confirmed) &&
+         std::ranges::none_of(places_of(b, plan), [&](const named_place& place) { return place.is(asked.place); });
 }
 
 /// In whichever blocks the event's files have put it. Empty: in none.
@@ -275,7 +284,7 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
   std::uint64_t listed = 0;
   std::optional<std::uint64_t> next;
   all.each(asked.after, among, [&](std::uint64_t number, const booking& b) {
-    if (!matches(b, asked))
+    if (!matches(b, asked) || has_left_place(b, plan, asked))
       return true;
     if (listed++ == asked.count)
       next = number;

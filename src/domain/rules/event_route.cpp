@@ -3,6 +3,7 @@
 #include "domain/event.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -28,6 +29,26 @@ std::optional<refusal> why_area_is_full(const event_head& head, const std::vecto
       return refusal{
           errc::seat_not_available, {}, {}, broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
   return std::nullopt;
+}
+
+/// A booked item that moves within its category and ticket type keeps the price that was paid.
+std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<line_item> given) {
+  std::ranges::stable_sort(given, std::greater{}, &line_item::price);
+  std::vector<line_item> priced;
+  for (auto& item : taken) {
+    for (auto& old : given) {
+      if (old.category != item.category || old.type != item.type || old.quantity == 0 || item.quantity == 0)
+        continue;
+      auto& moved = priced.emplace_back(item);
+      moved.quantity = std::min(old.quantity, item.quantity);
+      moved.price = old.price;
+      old.quantity -= moved.quantity;
+      item.quantity -= moved.quantity;
+    }
+    if (item.quantity > 0)
+      priced.push_back(std::move(item));
+  }
+  return priced;
 }
 
 const char* why_not_found(errc why) {
@@ -87,7 +108,8 @@ std::optional<refusal> event::price_hold(const moment& at, const route_hold& t, 
       return why;
   if (auto why = router_.decide(buyer, head_.types_taken, *items))
     return why;
-  priced = parts_of(std::move(*items));
+  priced =
+      parts_of(t.wish.terms.is_booking ? at_paid_prices(std::move(*items), std::move(buyer.gives)) : std::move(*items));
   return std::nullopt;
 }
 

@@ -216,6 +216,10 @@ std::optional<refusal> event::why_not_list(const moment& at, const list_user& t,
     return refusal{errc::ticket_type_unknown, "the event has no such ticket type", {}};
   if (wish.quantity > d.limit_per_user)
     return refusal{errc::limit_per_user, "at most " + std::to_string(d.limit_per_user) + " per user", {}};
+  if (const auto* area = find_by_id(d.areas, wish.area);
+      area != nullptr && area->limit_per_user != 0 && wish.quantity > area->limit_per_user)
+    return refusal{
+        errc::limit_per_user, "at most " + std::to_string(area->limit_per_user) + " of this area per user", {}};
   if (t.cannot_give)
     return refusal{t.cannot_give->code, t.cannot_give->detail, {}};
   if (head_.lists.is_on_sale(*list, wish.quantity))

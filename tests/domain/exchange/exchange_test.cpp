@@ -57,6 +57,16 @@ TEST_CASE_METHOD(booked_sale, "exchange: a booking gets other seats, and the dif
     CHECK(counts.available == counts.capacity());
 }
 
+TEST_CASE_METHOD(booked_sale, "exchange: a move within a category keeps the price that was paid",
+                 "[domain][exchange]") {
+  file.categories.at(0).price += GENERATE(1'000, -1'000);
+  apply();
+  auto after = exchanges({seats(1, {0, 1})}, {seats(1, {5, 6})});
+  CHECK(after.refunds.empty());
+  CHECK(price_of(after.parts) == 15'000);
+  CHECK(why_not({seats(1, {5})}, {seats(1, {7, 8})}) == errc::exchange_costs_more);
+}
+
 TEST_CASE_METHOD(booked_sale, "exchange: a refusal leaves everything as it was", "[domain][exchange]") {
   buys("bob", {seats(1, {5})});
   CHECK(why_not({seats(1, {0, 1})}, {seats(1, {5}), one(art)}) == errc::seat_not_available);
