@@ -9,6 +9,15 @@ namespace sluice::domain {
 
 namespace {
 
+/// Every join brings its claims, but a code is given only once. Only these groups end with a new queue entry.
+std::vector<std::string> groups_without_codes(const event_definition& d) {
+  std::vector<std::string> ids;
+  for (const auto& group : d.buyer_groups)
+    if (group.codes.empty())
+      ids.push_back(group.id);
+  return ids;
+}
+
 refusal unknown_access_code() {
   return {errc::bad_value, "accessCode: there is no such code", {}};
 }
@@ -61,8 +70,9 @@ void event::on(const moment& at, const join& c, effects& out) {
   auto joined =
       room_.join(c.user, at.now.log, may_pass(at.now.wall) && room_in_stock(at.now) > 0, c.party, lane.value_or(0));
   auto groups = groups_of(c);
-  if (!groups.empty() || (known && !live && !definition().buyer_groups.empty()))
-    out.push_back(tell{entity_ref::of_session(number_, c.user), groups_granted{groups, live}});
+  auto revoked = known && !live ? groups_without_codes(definition()) : std::vector<std::string>{};
+  if (!groups.empty() || !revoked.empty())
+    out.push_back(tell{entity_ref::of_session(number_, c.user), groups_granted{groups, std::move(revoked)}});
   if (joined.created) {
     out.push_back(fact{user_joined{joined.ticket, c.user, c.party, lane.value_or(0), groups}});
     if (joined.passed_at_once) {

@@ -78,7 +78,7 @@ struct session_state {
   std::deque<hold_id> lapsed;           // the last few, so that their owner hears "lapsed", not "unknown"
   std::deque<hold_id> released;         // by their owner, the last few, so that a repeated release is answered alike
   party_shares shares = {};             // since feature level 5
-  std::vector<std::string> groups = {}; // buyer groups, from the latest join
+  std::vector<std::string> groups = {}; // buyer groups, from the user's joins
   type_counts types_counted = {};       // this user's part of the event's counts
   buyer_contact offer_contact = {};
   std::map<hold_id, exchange_log> exchanges = {};
