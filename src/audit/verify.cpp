@@ -223,7 +223,7 @@ void write_conflicts(codec::json_writer& w, const http::event_view& event, const
 void write_breaches(codec::json_writer& w, const rule_recount& rules) {
   w.field("rulesBroken", rules.breaches()).key("brokenRules").begin_array();
   for (const auto& breach : rules.listed()) {
-    w.begin_object().field("index", breach.index).field("holdId", to_text(breach.hold));
+    w.begin_object().field("index", breach.index); // no hold id: viewers read this
     w.field("kind", word_of(breach.kind)).field("id", breach.id).end_object();
   }
   w.end_array();

@@ -5,10 +5,13 @@
 #include "core/text_id.hpp"
 #include "core/wall_clock.hpp"
 #include "crypto/crypto.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 #include "domain/restores.hpp"
 #include "rpc/request_id.hpp"
 
 #include <spdlog/spdlog.h>
+
+#include <algorithm>
 
 namespace sluice::node {
 
@@ -22,8 +25,9 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
     return "lacks the definition, the queue's state or a part of the stock";
   if (plan->placed().revision < q.revision)
     return "lacks the current definition with its prices and limits";
+  auto cancelled = domain::cancelled_areas(plan->placed());
   for (const auto& block : plan->placed().blocks) {
-    bool is_whole = block.retired;
+    bool is_whole = block.retired || std::ranges::binary_search(cancelled, block.number);
     event->with_block(block.number, [&](const http::block_view& b) {
       is_whole =
           is_whole || (block.area ? b.counts.capacity() >= block.capacity

@@ -52,6 +52,7 @@ class Exchanges(Case):
 
         self.assertIn("tour: cancelled", self.ctl("area", "cancel", "show", "tour", "--reason", "rain", "--yes"))
         cho.await_state(tour, "REFUNDED")
+        self.ctl("event", "warm-up", "show")
         wait_for(lambda: "nobody is waiting" in self.ctl("waiting-list", "list", "show"), what="the list is closed")
         path = self.make_folder("file") / "show.json"
         path.write_text(json.dumps(file))

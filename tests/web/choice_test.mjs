@@ -9,6 +9,7 @@ import { seeded } from './world.mjs';
 
 const monday = (from, until) => [{ weekday: 0, from, until }];
 const event = {
+  featureLevel: 5,
   limitPerUser: 4,
   creditsPerUser: 6,
   categories: [{ id: 'course', price: 0 }, { id: 'stalls', price: 5000 }, { id: 'shop', price: 900, limitPerUser: 2 }],
@@ -75,6 +76,10 @@ test('sizes are one entry, but the sections of a course are not', () => {
   assert.deepEqual(entries.map(({ group, areas }) => group?.id ?? areas[0].id), ['maths-a', 'maths-b', 'art', 'law', 'hoodie', 'cap']);
   assert.deepEqual(entries[4].areas.map((area) => sizeName(area, entries[4].group)), ['S', 'M']);
   assert.equal(sizeName({ name: 'Hoodies for two' }, entries[4].group), 'Hoodies for two');
+});
+
+test('a stored request for the best seats is dropped while the cluster does not know them', () => {
+  for (const featureLevel of [4, undefined]) assert.equal(new Choice({ ...event, featureLevel }, { best: { counts: { '': 2 } } }).body(), null);
 });
 
 test('a hold has the form of version 0.2 wherever there is one', () => {

@@ -211,8 +211,8 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     if (auto over = number_in(p, "seatsOverLimit"); over > 0)
       put_line("  seats booked beyond their buyers' limits: " + grouped(over));
     for (const auto& rule : list_in(p, "brokenRules"))
-      put_line("  " + printable("hold " + text_in(rule, "holdId") + " breaks a rule: " + text_in(rule, "kind") + " " +
-                                text_in(rule, "id")));
+      put_line("  " + printable("a hold at index " + figure_in(rule, "index") +
+                                " breaks a rule: " + text_in(rule, "kind") + " " + text_in(rule, "id")));
     put_line("oversold " + figure_in(p, "oversold") + ", seats with two owners " + figure_in(p, "seatsWithTwoOwners") +
              ", admitted out of order " + figure_in(p, "admissionInversions") + ", unreadable records " +
              figure_in(p, "unreadable"));

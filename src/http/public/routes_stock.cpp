@@ -83,6 +83,8 @@ void show_event(bridge& b, const call_ptr& c) {
   std::string text;
   codec::json_writer w{text};
   write_event(w, *c->event, *c->plan, true, offer_of(b.services().node.accounts, c->plan->definition()));
+  // The last member is the cluster's: pages must not offer what its level refuses.
+  text.insert(text.size() - 1, R"(,"featureLevel":)" + std::to_string(b.services().models.catalogue()->feature_level));
   answer_shared(b, c, std::move(text));
 }
 

@@ -69,7 +69,9 @@ void open_own_booking(bridge& b, const call_ptr& c) {
     return;
   if (!c->plan || (!is_link && c->who.event != event))
     return b.fail(c, errc::reservation_unknown, "there is no such reservation");
-  if (!b.passes_limits(c, domain::limited_call::poll, is_link ? to_text(*id) : c->who.user))
+  constexpr auto kind =
+      TakesLink ? domain::limited_call::poll : domain::limited_call::pay; // a blocked client sends no mail
+  if (!b.passes_limits(c, kind, is_link ? to_text(*id) : c->who.user))
     return;
   if (is_link)
     return read_any_booking(b, c, *id, booking_reader::link, Then);

@@ -3,7 +3,7 @@
 /**
  * A seat, or a quantity of an area. `price` is that of one.
  * @typedef {{seat?: string, block?: string, row?: string, number?: string, area?: string, quantity?: number, category?: string,
- *   ticketType?: string, ticketTypeName?: string, name?: string, price?: number}} Item
+ *   ticketType?: string, ticketTypeName?: string, name?: string, price?: number, isOffered?: boolean}} Item
  * @typedef {{id: string, name?: string}} Named
  * @typedef {Named & {name: string, price: number, limitPerUser?: number, eligible?: string[], waitingList?: boolean}} Category
  * @typedef {Named & {prices: Record<string, number>, eligible?: string[]}} TicketType
@@ -62,3 +62,9 @@ export const isFree = (event) =>
 
 /** @param {Sale} event */
 export const hasWaitingLists = (event) => [...event.categories, ...event.areas].some((one) => one.waitingList);
+
+/**
+ * During an upgrade, the cluster knows neither best seats, nor mixed holds, nor exchanges.
+ * @param {Sale & {featureLevel?: number}} event
+ */
+export const takesItems = (event) => (event.featureLevel ?? 0) >= 5;

@@ -1,5 +1,5 @@
 // What a buyer has chosen but does not hold yet: seats, quantities of areas, and a request for the best seats.
-import { byId, countOf, itemsOf } from '../items.js';
+import { byId, countOf, itemsOf, takesItems } from '../items.js';
 import { priceOf, typesFor } from './catalogue.js';
 
 /**
@@ -29,7 +29,7 @@ export class Choice {
       return offered && !offered.cancelled ? [{ ...item, category: offered.category }] : [];
     });
     /** @type {Best} */
-    this.best = stored?.best ?? { counts: {} };
+    this.best = (takesItems(event) && stored?.best) || { counts: {} };
   }
 
   /** @returns {Stored} a copy */

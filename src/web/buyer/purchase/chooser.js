@@ -2,7 +2,7 @@
 import * as api from '../api.js';
 import { button, el, say } from '../dom.js';
 import { count, seatName, t } from '../format.js';
-import { byId, nameOf } from '../items.js';
+import { byId, nameOf, takesItems } from '../items.js';
 import { SeatMap } from '../seat_map.js';
 import { looks } from '../seat_shape.js';
 import { Stock } from '../stock.js';
@@ -83,6 +83,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       const one = item.seat ? item : { ...item, quantity: 1 };
       let why = null;
       choice.drop(replaces);
+      if (!takesItems(event)) choice.drop((other) => other.area !== item.area); // a hold has either seats or one area
       if (item.quantity < 0) choice.add(item);
       for (let n = item.quantity ?? 1; n > 0 && !(why = selection.whyNot(one)); --n) choice.add(one);
       if (why && before.some(replaces)) choice.items = before;
@@ -221,7 +222,8 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       const price = (/** @type {string} */ id) => typesFor(event, [id], known.groups)[0]?.prices[id] ?? byId(event.categories, id)?.price;
       best = bestSeats(selection, stock.plan);
       map = new SeatMap(event, stock, { signal, mark, toggle, price, block: choice.seats()[0]?.block });
-      hall.append(best.node, el('h2', { class: 'or', text: t`Or choose on the map` }), map.node, lists);
+      if (takesItems(event)) hall.append(best.node, el('h2', { class: 'or', text: t`Or choose on the map` }));
+      hall.append(map.node, lists);
       offerLists(stock.plan.categories);
       show();
       dropTaken();
