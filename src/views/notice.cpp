@@ -25,7 +25,7 @@ struct notice_wording {
   notice_phrase resent, exchanged, offered, area_cancelled, area_refunded;
   std::string_view booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, previous_start, sale_opens;
-  std::string_view event, begins, enter_before, seats, cancelled_seats, amount, refund, booking;
+  std::string_view event, begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking;
   std::string (*seat)(const domain::placed_seat&);
 };
 
@@ -97,6 +97,8 @@ constexpr notice_wording in_english{
     .enter_before = "Enter before",
     .seats = "Tickets",
     .cancelled_seats = "Cancelled tickets",
+    .items = "Tickets",
+    .cancelled_items = "Cancelled tickets",
     .amount = "Amount",
     .refund = "Refund",
     .booking = "Reservation number",
@@ -118,9 +120,9 @@ constexpr notice_wording in_korean{
                         "아래 금액이 환불됩니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
     .seats_refunded =
         {"부분 환불이 접수되었습니다",
-         "아래 좌석이 취소되어 환불됩니다. 나머지 좌석은 그대로 이용하실 수 있습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+         "아래 항목이 취소되어 환불됩니다. 나머지 예매는 그대로 이용하실 수 있습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
     .seats_cancelled = {"예매가 부분 취소되었습니다",
-                        "아래 좌석이 취소되었습니다. 나머지 좌석은 그대로 이용하실 수 있습니다."},
+                        "아래 항목이 취소되었습니다. 나머지 예매는 그대로 이용하실 수 있습니다."},
     .refund_failed =
         {"환불이 처리되지 않았습니다",
          "아래 금액의 환불이 처리되지 않았습니다. 예매 번호와 함께 주최 측에 문의하시면 환불받으실 수 있습니다."},
@@ -142,8 +144,8 @@ constexpr notice_wording in_korean{
     .resent = {"예매 내역 안내", "예매 내역을 다시 보내 드립니다."},
     .exchanged = {"예매가 변경되었습니다",
                   "티켓이 아래와 같이 변경되었습니다. 반납하신 티켓은 더 이상 사용할 수 없습니다."},
-    .offered = {"취소표가 배정되었습니다",
-                "아래 티켓이 배정되었습니다. 예매하시려면 취소표 대기를 신청하신 브라우저에서 페이지를 열어 주세요."},
+    .offered = {"대기 신청하신 항목이 배정되었습니다",
+                "아래 항목이 배정되었습니다. 예매하시려면 대기를 신청하신 브라우저에서 페이지를 열어 주세요."},
     .area_cancelled = {"행사 일부가 취소되었습니다",
                        "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다."},
     .area_refunded =
@@ -162,6 +164,8 @@ constexpr notice_wording in_korean{
     .enter_before = "입장 마감",
     .seats = "좌석",
     .cancelled_seats = "취소된 좌석",
+    .items = "항목",
+    .cancelled_items = "취소된 항목",
     .amount = "금액",
     .refund = "환불 금액",
     .booking = "예매 번호",
@@ -324,6 +328,7 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     if (!value.empty())
       to.text.append(label).append(": ").append(value).append("\n");
   };
+  bool has_area = std::ranges::any_of(told.parts, &domain::priced_part::area); // a course or a product is no seat
   auto when = [&](wall_time t) { return codec::local_digits(t, d.time_zone); };
   line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
   if (const auto* moved = told.moved) {
@@ -336,7 +341,7 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   }
   if (told.phrase == &notice_wording::offered) {
     line(words.begins, when(d.starts_at));
-    line(words.seats, tickets_text(told.parts, event, words));
+    line(has_area ? words.items : words.seats, tickets_text(told.parts, event, words));
     line(words.accept_before, when(told.claim_before));
     return line(words.offer_link, link);
   }
@@ -344,7 +349,8 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     return line(words.enter_before, when(told.claim_before));
   auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
   line(words.begins, when(d.starts_at));
-  line(told.is_refund ? words.cancelled_seats : words.seats, tickets_text(told.parts, event, words));
+  auto cancelled = has_area ? words.cancelled_items : words.cancelled_seats;
+  line(told.is_refund ? cancelled : has_area ? words.items : words.seats, tickets_text(told.parts, event, words));
   if (told.amount > 0)
     line(told.is_refund ? words.refund : words.amount, domain::amount_text(told.amount, currency) + " " + currency);
   line(words.booking, to_text(*told.reservation));

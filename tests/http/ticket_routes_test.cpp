@@ -150,6 +150,13 @@ TEST_CASE_METHOD(evening, "contact: the checkout needs a usable address", "[http
   CHECK_FALSE(node.get(paid.field("Location") + "/tickets", bob.token).has("/email"));
 }
 
+TEST_CASE_METHOD(evening, "contact: a waiting list needs an address, too", "[http][tickets]") {
+  CHECK(node.post(ann.base + "/waiting-list", R"({"category":"seat"})", ann.token).text("/errors/0/pointer") ==
+        "/email");
+  CHECK(node.post(ann.base + "/waiting-list", R"({"category":"seat","email":"a@example.org"})", ann.token).problem() ==
+        "422 NO_WAITING_LIST");
+}
+
 TEST_CASE("contact: a client's free bookings are muted after 60 addresses, and still succeed", "[http][tickets]") {
   test_node node;
   node.admin("PUT", "/events/talk", R"({"id":"talk","name":"Talk","venue":"Hall","startsAt":"2031-05-01T20:00",

@@ -566,6 +566,8 @@ void show_stats(const settings& s, const std::string& event) {
   for (const auto& [name, value] : stats.body.fields)
     if (name == "cancellation")
       t.add({name, flag_in(value, "finished") ? "finished" : "under way"});
+    else if (name == "waitingList")
+      t.add({name, figure_in(value, "waiting") + " waiting, " + figure_in(value, "offered") + " offered"});
     else if (name == "revenue" || name == "moneyOwed")
       t.add({name, money(value.integer, text_in(stats.body, "currency"))});
     else if (name != "currency")

@@ -50,6 +50,17 @@ void issue_tickets(std::vector<issued_ticket>& tickets, const ticket_demand& nee
   }
 }
 
+/// Whoever is given another seat after entering is still inside, so the new ticket must not admit a second person. The check-in
+/// moves to one of the tickets from `first_new` on, of the same block if there is one.
+void move_check_ins(std::vector<issued_ticket>& tickets, const std::vector<std::size_t>& voided,
+                    std::size_t first_new) {
+  for (bool needs_same_block : {true, false})
+    for (auto old : voided)
+      for (auto i = first_new; i < tickets.size() && tickets[old].used; ++i)
+        if (!tickets[i].used && (!needs_same_block || tickets[i].key.block == tickets[old].key.block))
+          std::swap(tickets[i].used, tickets[old].used);
+}
+
 } // namespace
 
 std::vector<issued_ticket> ticket_ledger::list(const std::vector<priced_part>& parts) const {
@@ -71,10 +82,13 @@ void ticket_ledger::replace(const std::vector<priced_part>& before, const std::v
   if (issued_.empty())
     issued_ = list(before);
   auto needed = tickets_needed_for(after);
-  for (auto i : match_tickets(issued_, needed))
+  auto voided = match_tickets(issued_, needed);
+  for (auto i : voided)
     if (!is_planted(planted::keeps_returned_ticket))
       issued_[i].status = why;
+  auto first_new = issued_.size();
   issue_tickets(issued_, needed);
+  move_check_ins(issued_, voided, first_new);
 }
 
 bool ticket_ledger::would_void_used(const std::vector<priced_part>& /*before*/,

@@ -161,7 +161,7 @@ std::string terms_json(bridge& b, const std::string& name, const domain::consume
     doubts.emplace_back("feed records contain customer data, and http:// sends them unencrypted");
   if (!terms.sender.empty())
     doubts.emplace_back(
-        "mail goes out only for events with `notices` and identity keyed or signed, to users whose id is an e-mail address");
+        "mail goes out only for events with `notices`: to the address from the checkout (`contact`), or with identity keyed or signed to users whose id is an e-mail address");
   std::string text;
   codec::json_writer w{text};
   w.begin_object().field("name", name);

@@ -3,6 +3,7 @@
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "delivery/webhook.hpp"
 #include "http/public/contact_request.hpp"
 #include "views/exchange_view.hpp"
 
@@ -45,6 +46,13 @@ void read_waiting_wish(const plan_view& plan, codec::object_reader& r, domain::w
   read_entry_give(plan, r, wish, mistakes);
 }
 
+/// An offer that nobody hears of keeps its seats from everybody until it ends.
+bool needs_offer_address(const call& c) {
+  const auto& d = c.plan->definition();
+  bool is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
+  return d.contact == domain::contact_policy::required && !(is_vouched && is_mail_address(c.who.user));
+}
+
 void join_list(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
@@ -56,6 +64,8 @@ void join_list(bridge& b, const call_ptr& c) {
   codec::object_reader r{*body, "", mistakes};
   read_waiting_wish(*c->plan, r, command.wish, mistakes);
   auto contact = read_contact(r, *c->plan);
+  if (mistakes.empty() && contact.email.empty() && needs_offer_address(*c))
+    r.fail("email", "is required by this event, so that an offer can be announced", errc::missing_field);
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return;

@@ -101,6 +101,19 @@ TEST_CASE_METHOD(door, "check-in: an exchange voids only the ticket that was giv
   CHECK(scan(5, "d") == errc::ok);
 }
 
+TEST_CASE_METHOD(door, "check-in: it moves to the new ticket when an operator exchanges a used seat", "[tickets]") {
+  exchange_items wish{"x", {}, hold_named(7), std::nullopt, first, {seats(1, {1})}, {seats(1, {5})}};
+  wish.source = refund_source::admin;
+  scan(1, "a");
+  get<reservation_reply>(alice, wish);
+  CHECK(scan(1, "b") == errc::ticket_exchanged);
+  CHECK(scan(5, "b") == errc::already_checked_in);
+  CHECK(undo(1, "a") == errc::not_checked_in);
+  CHECK(head().checked_in == 1);
+  CHECK(undo(5, "a") == errc::ok);
+  CHECK(head().checked_in == 0);
+}
+
 TEST_CASE("check-in: random scans, repeats, undoing and refunds agree with a naive door", "[tickets]") {
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     INFO("seed " << seed);

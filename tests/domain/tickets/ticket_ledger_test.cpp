@@ -106,7 +106,7 @@ TEST_CASE("tickets: after random changes and scans, the valid tickets are exactl
           valid.emplace(t.key.block, t.key.seat, t.ticket_type);
         if (i < before.size() && before[i].status != t.status) {
           ++voided;
-          voided_used = voided_used || t.used;
+          voided_used = voided_used || before[i].used;
           revived = revived || t.status == ticket_status::valid;
         }
       }
@@ -116,6 +116,8 @@ TEST_CASE("tickets: after random changes and scans, the valid tickets are exactl
       REQUIRE(all.size() == after.size());
       REQUIRE(voided == gone.size());
       REQUIRE(warned == voided_used);
+      auto is_used = [](const issued_ticket& t) { return t.used.has_value(); };
+      REQUIRE(std::ranges::count_if(after, is_used) == std::ranges::count_if(before, is_used));
       REQUIRE_FALSE(revived);
     }
   }

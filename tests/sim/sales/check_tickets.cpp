@@ -74,8 +74,21 @@ void ticket_checker::on(const entry_stamp& at, event_number, const domain::refun
 void ticket_checker::on(const entry_stamp& at, event_number, const domain::items_exchanged& f) {
   if (!f.reservation || !bookings_.contains(*f.reservation))
     return;
+  auto& all = bookings_.at(*f.reservation);
+  const auto before = all;
   withdraw(at, *f.reservation, with_other_tickets(items_in(f.gave), items_in(f.took)), f.source);
-  issue(bookings_.at(*f.reservation), with_other_tickets(items_in(f.took), items_in(f.gave)));
+  issue(all, with_other_tickets(items_in(f.took), items_in(f.gave)));
+  // The check-in of a ticket that is given up passes to a new one, first within its block.
+  for (bool in_block : {true, false})
+    for (std::size_t old = 0; old < before.size(); ++old)
+      for (auto fresh = before.size(); fresh < all.size(); ++fresh) {
+        if (!before[old].is_valid || all[old].is_valid || all[old].used_by.empty() || !all[fresh].used_by.empty() ||
+            (in_block && all[old].key.block != all[fresh].key.block))
+          continue;
+        all[fresh].used_by = std::exchange(all[old].used_by, {});
+        all[fresh].scans.insert(all[fresh].used_by);
+        all[fresh].changed_at = at.index;
+      }
 }
 
 void ticket_checker::on(const entry_stamp& at, event_number event, const domain::ticket_scanned& f) {
