@@ -16,7 +16,7 @@ class Appearance(PageTest):
         self.browser.wait_text("available")
         self.assertEqual(self.browser.run("return document.getAnimations().length"), 0)
         self.join()
-        self.browser.find(".seat-map .seat")
+        self.wait_seat_map("seats")
         self.assertEqual(self.browser.run("return document.getAnimations().length"), 0)
 
     def test_korean(self):
@@ -46,7 +46,7 @@ class Appearance(PageTest):
         self.stack.complete(self.event, inside)
         self.browser.click('[data-seat="room-1-1"]')
         self.look(f"{name}-3-seats")
-        self.browser.press("button", "이 좌석으로 진행하기")
+        self.browser.press("button", "다음 단계")
         self.wait_seat_map("checkout")
         self.look(f"{name}-4-checkout")
         self.browser.press("button.test-card", "거절됨")
@@ -64,7 +64,7 @@ class Appearance(PageTest):
         become()
         self.sell(CONCERT)
         _, others = self.stack.enter(self.event, "somebody else")
-        hold = self.stack.hold(self.event, others, {"seats": [f"A-4-{n}" for n in range(5, 9)]})[1]["holdId"]
+        hold = self.stack.hold(self.event, others, {"seats": [f"A-4-{n}" for n in range(11, 15)]})[1]["holdId"]
         self.stack.pay(self.event, others, hold, {"method": "card", "card": GOOD})
         _, others = self.stack.enter(self.event, "yet another")
         self.stack.hold(self.event, others, {"seats": [f"A-5-{n}" for n in range(8, 13)]})

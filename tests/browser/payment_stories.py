@@ -107,7 +107,7 @@ class Redirect(PaymentTest):
         self.browser.run("localStorage.clear(); sessionStorage.clear()")
         self.browser.open(page)
         self.browser.click("#pay")
-        self.look_in_both_languages("5-other-browser", "Please do not pay again", "좌석을 선택했던 화면에서")
+        self.look_in_both_languages("5-other-browser", "Please do not pay again", "선택을 진행하던 화면에서")
         wait_for(lambda: self.stack.reservations(token)[0]["state"] == "CONFIRMED")
 
     def test_a_refused_key_is_not_blamed_on_the_card(self):

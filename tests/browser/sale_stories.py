@@ -240,6 +240,10 @@ class University(SaleTest):
         self.browser.wait_text("내 대기 순번: 1번")
         self.in_both_languages("university-6-listed", "[data-state=WAITING]")
         release()
+        self.browser.find("[data-state=OFFERED]")
+        self.browser.press("a", "행사 화면으로")
+        self.browser.wait_text("10 / 18학점", ".total")  # the offer counts
+        self.browser.press("a", "배정되었습니다")
         self.in_both_languages("university-7-offer", "[data-state=OFFERED]")
         self.assertRegex(self.browser.text(".timer"), r"59:\d\d|1:00:00")
         self.browser.press("button", "수락하기")

@@ -84,7 +84,7 @@ export const moment = (time) => parts(time, undefined, { dateStyle: 'medium', ti
 /// In the event's zone, and where that is another, also as clocks say here.
 function eventMoment(event, time) {
   const there = parts(time, event.timeZone, { dateStyle: 'full', timeStyle: 'short' });
-  return there === parts(time, undefined, { dateStyle: 'full', timeStyle: 'short' }) ? there : t`${there} there, ${timeOfDay(time)} on your clock`;
+  return there === parts(time, undefined, { dateStyle: 'full', timeStyle: 'short' }) ? there : t`${there} local time (${timeOfDay(time)} your time)`;
 }
 export const opening = (event) => eventMoment(event, event.saleWindow.opensAt);
 export const lineOpening = (event) => eventMoment(event, event.saleWindow.lineOpensAt);

@@ -6,7 +6,7 @@ import { canCancel, cancelTerms, t } from './format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
 import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
 import { refundList } from './refund_list.js';
-import { headings, stageOf, words } from './reservation_words.js';
+import { headingOf, stageOf, words } from './reservation_words.js';
 import { seatPictures } from './seat_legend.js';
 import * as store from './store.js';
 import { follow } from './stream.js';
@@ -121,7 +121,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     const eventCancelled = Boolean(event.cancelled || r.reason === 'EVENT_CANCELLED' || isForEvent);
     const known = { kept, ended, away, slow: isSlow(), leaving, justPaid: hasJustPaid(r), abandoning, eventCancelled, hasTickets: event.tickets };
     const stage = stageOf(r, known);
-    setText(heading, headings[stage] ?? stage);
+    setText(heading, headingOf(stage, event) ?? stage);
     setText(text, words(r, known));
     note.hidden = !eventCancelled;
     left.node.hidden = !kept;
@@ -141,7 +141,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     toPay.until(toPay.node.hidden ? null : r.payBefore);
     wait.hidden = !waiting.includes(stage);
     number.hidden = r.state === 'FAILED' || r.state === 'PAYING'; // nothing to show at a door yet
-    title(headings[stage] ?? t`Booking`);
+    title(headingOf(stage, event) ?? t`Booking`);
     const changes = [stage === 'CONFIRMED' && bookingChanges({ event, order: r }), offersCancel && cancelButton()].filter(Boolean);
     buttons.replaceChildren(...payButtons(stage), ...actions(r, kept, eventCancelled), ...changes);
     say(`${heading.textContent}. ${text.textContent}`, r.state !== 'PAYING');

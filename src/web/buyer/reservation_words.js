@@ -41,6 +41,14 @@ export const headings = {
 };
 
 /**
+ * @param {string} stage
+ * @param {{areas?: {credits?: number}[]}} event
+ * @returns {string | undefined} courses, which have credits, are registered for
+ */
+export const headingOf = (stage, event) =>
+  stage === 'CONFIRMED' && event.areas?.some((area) => area.credits) ? t`Your registration is confirmed` : headings[stage];
+
+/**
  * The reservation's state, or a finer stage of it.
  * @param {Reservation} r
  * @param {Circumstances} known

@@ -6,7 +6,7 @@ import * as store from './store.js';
 /**
  * @typedef {import('./items.js').Named} Named
  * @typedef {import('./items.js').Sale} Sale
- * @typedef {{holdId: string, expiresInSeconds: number, offer?: boolean}} Hold
+ * @typedef {import('./items.js').Order & {holdId: string, expiresInSeconds: number, offer?: boolean}} Hold
  * @typedef {import('./items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
  *   createdAt: string}} Reservation
  */
@@ -52,6 +52,9 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold 
   const orders = await api.reservations(token, options).catch(() => []);
   const journey = store.journey(event.id);
   if (signal.aborted || journey.token !== token) return false;
+  // Open offers of waiting lists count against the buyer's limits, as bookings do.
+  const offered = holds.flatMap((h) => (h.offer ? itemsOf(h).map((item) => ({ ...item, isOffered: true })) : []));
+  if (offered.length || journey.offered) store.update(event.id, { offered: offered.length ? offered : undefined });
   if (buyerGroups) store.update(event.id, { buyerGroups });
   for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
   if (journey.hold || journey.holding || journey.reservation) return false; // this browser's own order goes first

@@ -1,7 +1,7 @@
 // One entry of the list of areas: an area with its quantity, or a product with its sizes.
 import { button, el, setText } from '../dom.js';
 import { count, money, priceRange, t } from '../format.js';
-import { byId, countOf, isFree, nameOf } from '../items.js';
+import { byId, isFree, nameOf } from '../items.js';
 import { priceOf, sizeName, typesFor, waitingListOf } from './catalogue.js';
 import { ruleWords } from './refusals.js';
 import { slotText } from './timetable.js';
@@ -21,6 +21,9 @@ import { slotText } from './timetable.js';
 export function oneOf({ event, buyer }, area, ticketType) {
   return { area: area.id, quantity: 1, category: area.category, ticketType: ticketType ?? typesFor(event, [area.category], buyer().groups)[0]?.id };
 }
+
+/** @param {import('../items.js').Item} item */
+const ownText = (item) => (item.isOffered ? t`You have an offer from a waiting list` : t`You have booked this.`);
 
 /**
  * Whether a buyer can have only one, so that there is no quantity to choose.
@@ -126,11 +129,11 @@ function areaRow(selection, area) {
     show() {
       const available = selection.available(area.id);
       const isChosen = choice.quantityOf(area.id) > 0;
-      const booked = countOf(selection.buyer().booked.filter((item) => item.area === area.id));
+      const booked = selection.buyer().booked.find((item) => item.area === area.id);
       const broken = isChosen ? null : selection.brokenRule(oneOf(selection, area));
-      const isDone = booked > 0 && Boolean(broken);
+      const isDone = Boolean(booked && broken);
       setText(left, available === undefined ? '…' : available ? t`${count(available)} available` : t`sold out`);
-      setText(why, isDone ? t`You have booked this.` : broken && broken.rule.kind !== 'event' ? ruleWords(event, broken).text : '');
+      setText(why, isDone ? ownText(booked) : broken && broken.rule.kind !== 'event' ? ruleWords(event, broken).text : '');
       why.hidden = !why.textContent;
       choose.hidden = isDone || (available === 0 && !isChosen);
       wait.hidden = !list || isDone || available !== 0 || !selection.mayWait;
@@ -181,9 +184,9 @@ function productRow(selection, { group, areas }) {
       node.classList.toggle('out', available === 0);
       setText(note, chosen && !isOne ? ` × ${count(chosen)}` : available === 0 ? ` ${t`sold out`}` : available ? ` ${t`${count(available)} available`}` : '');
     }
-    const isBooked = isOne && selection.buyer().booked.some(isOwn);
-    setText(why, isBooked ? t`You have booked this.` : '');
-    why.hidden = !isBooked;
+    const booked = isOne && selection.buyer().booked.find(isOwn);
+    setText(why, booked ? ownText(booked) : '');
+    why.hidden = !booked;
     open?.row.show();
   }
 

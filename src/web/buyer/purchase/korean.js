@@ -233,6 +233,7 @@ export const korean = {
   'Your refund is complete': '환불이 완료되었습니다',
   'Your refund is on its way': '환불을 진행하고 있습니다',
   'Your refund is on its way to your card: {0}': '카드로 환불 중인 금액: {0}',
+  'Your registration is confirmed': '신청이 완료되었습니다',
   'Your selection': '선택한 항목',
   'Your selection is saved for your turn. Nothing is reserved until then.': '담아 둔 항목은 차례가 되면 그대로 불러옵니다. 그 전에는 확보되지 않습니다.',
   'Your tickets are sent to this address.': '티켓을 이 주소로 보내 드립니다.',

@@ -99,6 +99,7 @@ export async function mount(root, { id, signal, go, title }) {
     const answer = await api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).catch(() => {});
     const state = answer && answer.body.state;
     if (state && (await adoptOrders(event, { signal, state }))) return go();
+    if (state) chooser.show();
     if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
   };
   const showMessage = async () => note.show((await api.status(id, { signal, tries: 1 })).message);

@@ -16,7 +16,7 @@ export function visitChooser(event, options) {
     ...options,
     stored: store.journey(id).choice,
     save: (choice) => store.update(id, { choice }),
-    booked: () => store.itemsAt(id),
+    booked: () => [...store.itemsAt(id), ...(store.journey(id).offered ?? [])],
     groups: () => store.journey(id).buyerGroups,
     mayWait: Boolean(store.journey(id).admission),
   });
