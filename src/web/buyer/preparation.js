@@ -29,8 +29,10 @@ export function preparation(event, signal) {
     const shown = open.signal;
     try {
       const purchase = await loadPurchase(shown);
-      if (!shown.aborted) await purchase.prepare(body, event, shown);
-      if (isAsked && !shown.aborted) node.scrollIntoView();
+      if (shown.aborted) return;
+      const started = purchase.prepare(body, event, shown);
+      if (isAsked) node.scrollIntoView(); // now: once the stock has arrived, the person may be choosing already
+      await started;
     } catch (problem) {
       if (shown.aborted) return;
       const box = problemBox();
