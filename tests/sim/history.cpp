@@ -62,7 +62,8 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
                                                 hold_purpose::exchange,
                                                 c->best,
                                                 c->source == domain::refund_source::admin});
-    exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(c->key, *c);
+    exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(
+        to.user + " " + c->key, *c); // a restored booking has had several owners
   }
   if (const auto* c = m.get_if<domain::join_waiting_list>()) {
     offers_.emplace(without_attempt(c->hold), asked_hold{event, to.user, {}, {}, false, hold_purpose::offer});
