@@ -36,6 +36,10 @@ void item_checker::end_entry(const entry_stamp& at, event_number event, const st
 bool item_checker::fulfils(const entry_stamp& at, const acquisition& a, const std::vector<domain::wanted_part>& wanted,
                            const std::optional<domain::best_wish>& best) const {
   auto chosen = a.took;
+  for (auto& i : chosen) // a booking keeps the price that was paid, which `maxPrice` does not limit
+    for (const auto& old : a.gave)
+      if (a.reservation && old.category == i.category && old.type == i.type && old.price == i.price)
+        i.price = 0;
   return remove_wanted(chosen, items_in(wanted)) &&
          (best ? seating_.is_valid_choice(at, a.hold.event(), *best, chosen) : chosen.empty());
 }
