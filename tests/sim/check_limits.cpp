@@ -49,6 +49,13 @@ private:
   std::map<std::string, std::vector<const people*>> seats_; // a seat is known by who may have it
 };
 
+/// An offer counts against its owner's limit alone, but like any hold of a visit it serves the whole party.
+std::vector<std::string> served_by(const line_checker& lines, const hold_id& hold, ticket_number visit,
+                                   const std::vector<std::string>& people) {
+  const auto* listed_with = visit ? nullptr : lines.find(hold.event(), hold.queue_entry());
+  return listed_with == nullptr ? people : listed_with->people();
+}
+
 } // namespace
 
 void limit_checker::on(const entry_stamp& at, event_number event, const domain::turn_claimed& f) {
@@ -141,7 +148,7 @@ void limit_checker::remove_seats(const entry_stamp& at, event_number event, sale
   if (p.seats > 0)
     return;
   bool is_given_up = !p.was_confirmed && p.visit && lines_.find(event, p.visit)->state == domain::ticket_state::active;
-  for (const auto& person : p.people)
+  for (const auto& person : served_by(lines_, hold, p.visit, p.people))
     (is_given_up ? s.gave_up : s.had_seat)[person] = at.index;
   s.purchases.erase(found);
 }
@@ -219,8 +226,8 @@ bool limit_checker::may_have_seat(event_number event, const std::string& user, l
     return known != entries.end() && known->second >= index;
   };
   return s.exempt.contains(user) || s.assignees.contains(user) || is_since(s.had_seat, since) ||
-         is_since(s.gave_up, now) || std::ranges::any_of(s.purchases, [&user](const auto& known) {
-           return std::ranges::count(known.second.people, user) > 0;
+         is_since(s.gave_up, now) || std::ranges::any_of(s.purchases, [&](const auto& known) {
+           return std::ranges::count(served_by(lines_, known.first, known.second.visit, known.second.people), user) > 0;
          });
 }
 
