@@ -12,7 +12,9 @@
 #include "core/assert.hpp"
 #include "core/overloaded.hpp"
 #include "domain/effects.hpp"
+#include "domain/feature_level.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -55,6 +57,15 @@ void carry(domain::effects& effects, std::uint32_t ordinal, partition::delivered
   effects.clear();
 }
 
+/// A bridge can hear of an activation before the leader that stamps the entry. The machine would then execute a new command by
+/// the rules of the old level. Released levels must replay as they did.
+template <class Message>
+bool is_ahead_of(const entry_time& now, const Message& command) {
+  constexpr std::uint32_t checked_since = 5;
+  return now.level < domain::feature_level() && std::visit([](const auto& body) { return domain::level_of(body); },
+                                                           command) >= std::max(checked_since, now.level + 1);
+}
+
 template <class Machine>
 class hosted final : public entity_shell {
 public:
@@ -73,7 +84,10 @@ public:
       if (m.tell.body) {
         machine_.apply(at, *static_cast<const typename Machine::message*>(m.tell.body.get()), effects_);
       } else if (auto command = codec::decode<typename Machine::message>(m.command)) {
-        machine_.apply(at, *command, effects_);
+        if (is_ahead_of(d.now, *command)) // the bridge sends it again
+          effects_.push_back(domain::answer{domain::refusal{errc::not_leader, {}, {}}});
+        else
+          machine_.apply(at, *command, effects_);
       } else {
         SLUICE_ASSERT(!codec::is_from_newer_version(m.command),
                       "a command at index " + std::to_string(d.index) + " for " + to_string(d.to) +

@@ -21,15 +21,15 @@ struct words {
 
 constexpr words all_words[] = {
     {web::status::service_unavailable, "SITE_AWAY",
-     "The site does not answer at the moment. You keep your place, and this page tries again by itself.",
+     "The site does not answer at the moment. You keep your position, and this page tries again by itself.",
      "지금 사이트가 응답하지 않습니다. 순서는 유지되며, 이 화면이 자동으로 다시 시도합니다.", true},
     {web::status::service_unavailable, "SITE_AWAY",
-     "The site does not answer at the moment, and did not get what you sent. You keep your place. Go back, and send it "
+     "The site does not answer at the moment, and did not get what you sent. You keep your position. Go back, and send it "
      "again in a moment.",
      "지금 사이트가 응답하지 않아 보내신 내용이 전달되지 않았습니다. 순서는 유지됩니다. 뒤로 가서 잠시 후 다시 보내 주세요.",
      true},
     {web::status::service_unavailable, "SITE_AWAY",
-     "The site did not answer in time, and may have got what you sent. You keep your place: look there before you send it "
+     "The site did not answer in time, and may have got what you sent. You keep your position: look there before you send it "
      "again.",
      "사이트가 제때 응답하지 않았지만 보내신 내용은 전달되었을 수 있습니다. 순서는 유지됩니다. 다시 보내기 전에 먼저 확인해 주세요.",
      true},

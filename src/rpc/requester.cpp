@@ -142,9 +142,17 @@ void requester::drain() {
     answers.swap(answers_);
     refusals.swap(refusals_);
   }
-  for (const auto& a : answers)
-    if (auto* w = find(actors::router::number_of(a.to)))
-      finish(*w, actors::unbox(a.body), a.index);
+  for (const auto& a : answers) {
+    auto* w = find(actors::router::number_of(a.to));
+    if (w == nullptr)
+      continue;
+    const auto& reply = actors::unbox(a.body);
+    if (const auto* refused = std::get_if<domain::refusal>(&reply);
+        refused != nullptr && refused->why == errc::not_leader)
+      w->retry_at = next_tick; // the leader has yet to hear of the command's feature level
+    else
+      finish(*w, reply, a.index);
+  }
   for (const auto& r : refusals) {
     auto* w = find(actors::router::number_of(r.to));
     if (w == nullptr)

@@ -65,8 +65,8 @@ class Exchanges(Case):
                           "closed dan"])
         notices = {(f["notice"]["userId"], f["notice"]["subject"].split(":")[0]) for f in facts(self.node, event="show", type="notice")}
         self.assertLessEqual({("ann", "Your booking has changed"), ("cho", "Tickets from the waiting list")}, notices)
-        self.assertIn(booking, self.ctl("reservations", "show", "--seat", "A-1-1"))
-        self.assertNotIn(booking, self.ctl("reservations", "show", "--seat", "A-1-1", "--state", "CONFIRMED"))
+        self.assertIn(booking, self.ctl("reservations", "show", "--seat", "tour"))
+        self.assertNotIn(booking, self.ctl("reservations", "show", "--seat", "tour", "--state", "CONFIRMED"))
         owner, = self.node.admin("GET", "/events/show/reservations?seat=A-2-1&state=CONFIRMED")["reservations"]
         self.assertEqual([(item["seat"], item["price"]) for item in owner["items"]], [("A-1-3", 5000), ("A-2-1", 5000)])
         self.assertIn("exchange", self.ctl("audit", "show"))

@@ -351,9 +351,10 @@ class Gate(Case):
         """Every route of openapi.json, which a unit test keeps equal to the route table. Only a node echoes X-Request-ID."""
         described = self.node.client().get("/openapi.json").json["paths"]
 
-        def needs_operator(operation):  # a shop's calls are part of a purchase, like its joins with a caller key
-            return operation.get("security") == [{"adminKey": []}] and operation["tags"] != ["external checkout"]
-        routes = [(method.upper(), path, needs_operator(operation) or path == "/metrics")
+        def needs_operator(path, operation):  # a shop's calls are part of a purchase, and door staff use their phones
+            has_own_role = operation["tags"] == ["external checkout"] or path.startswith("/api/v1/door/")
+            return operation.get("security") == [{"adminKey": []}] and not has_own_role
+        routes = [(method.upper(), path, needs_operator(path, operation) or path == "/metrics")
                   for path, item in described.items() for method, operation in item.items()
                   if method in ("get", "put", "post", "patch", "delete")]
         self.assertIn(("GET", "/api/v1/feed", True), routes)

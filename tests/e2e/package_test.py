@@ -132,7 +132,7 @@ class Contents(PackageCase):
                "'sluicectl event apply --dry' 'sluicectl event show concert --js'; do read -ra COMP_WORDS <<<\"$line\"; "
                "COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); COMPREPLY=(); _sluicectl; echo \"${COMPREPLY[*]}\"; done")
         done = subprocess.run(["bash", "-c", ask], capture_output=True, text=True, timeout=20)
-        self.assertEqual(done.stdout.splitlines(), ["event", "import-plan import-seats", "--dry-run", "--json"], done.stderr)
+        self.assertEqual(done.stdout.splitlines(), ["event", "import-plan import-seats import-areas", "--dry-run", "--json"], done.stderr)
 
     def test_control_fields(self):
         field = lambda name: self.dpkg_deb("-f", self.package, name).strip()

@@ -6,13 +6,22 @@ import tempfile
 PIXELS = 4  # of a module
 
 
+def dark_modules(svg):
+    """The path has one line for each row: `h` draws, and `m` skips."""
+    for start, y, runs in re.findall(r"M(\d+) (\d+)\.5([^M\"]*)", svg):
+        x = int(start)
+        for command, length in re.findall(r"([hm])(\d+)", runs):
+            if command == "h":
+                yield from ((x + step, int(y)) for step in range(int(length)))
+            x += int(length)
+
+
 def read_qr(svg):
-    """zbarimg cannot rely on an SVG renderer, so the path's horizontal runs are drawn into a bitmap."""
-    size = int(re.search(r'viewBox="0 0 (\d+)', svg)[1])
-    dark = {(int(x) + step, int(y)) for x, y, run in re.findall(r"M(\d+)[ ,](\d+)(?:\.5)?h(\d+)", svg) for step in range(int(run))}
-    side = range(size * PIXELS)
-    with tempfile.NamedTemporaryFile("w", suffix=".pbm") as picture:
-        picture.write(f"P1 {len(side)} {len(side)}\n")
-        picture.writelines(" ".join("01"[(x // PIXELS, y // PIXELS) in dark] for x in side) + "\n" for y in side)
+    """zbarimg needs no SVG renderer for a bitmap. The browser tests read what Chromium draws."""
+    dark = set(dark_modules(svg))
+    side = range(int(re.search(r'viewBox="0 0 (\d+)', svg)[1]) * PIXELS)
+    with tempfile.NamedTemporaryFile(suffix=".pgm") as picture:
+        picture.write(f"P5 {len(side)} {len(side)} 255\n".encode())
+        picture.write(bytes(0 if (x // PIXELS, y // PIXELS) in dark else 255 for y in side for x in side))
         picture.flush()
         return subprocess.run(["zbarimg", "--quiet", "--raw", "--nodbus", picture.name], capture_output=True, text=True, check=True).stdout.strip()

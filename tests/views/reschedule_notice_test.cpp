@@ -38,7 +38,7 @@ TEST_CASE("notices: somebody who waits is told the new opening of the sale", "[v
   auto english = notice_for(moved, domain::notice_languages::english);
   CHECK(english.subject == "The ticket sale is postponed: Show");
   CHECK_THAT(english.text,
-             Contains("You keep your place") && Contains("Sale opens: 2029-12-31 09:00") && !Contains("Previously"));
+             Contains("You keep your position") && Contains("Sale opens: 2029-12-31 09:00") && !Contains("Previously"));
 }
 
 } // namespace reschedule_notice_test
