@@ -149,9 +149,9 @@ std::variant<session_hold, refusal> session::outcome_of(const moment& at, asked_
     return refusal{errc::node_not_ready, "the event has just changed its currency; try again", {}};
   session_hold h;
   h.parts = std::move(is_routed ? a.routed.parts : a.held);
-  auto& currency = is_routed ? a.routed.currency : a.currency;
+  const auto& currency = is_routed ? a.routed.currency : a.currency;
   bool is_old = currency.empty() || (is_planted(planted::charges_old_currency) && state_.admission);
-  h.currency = is_old ? state_.admission->terms.currency : std::move(currency);
+  h.currency = is_old ? state_.admission->terms.currency : currency;
   h.deadline = a.wish.deadline;
   h.expires = at.now.wall + (h.deadline - at.now.log);
   h.amount = price_of(h.parts);

@@ -1,6 +1,7 @@
 """The line: places that move, turns that come, and a network that goes."""
 import base64
 import hashlib
+import json
 import re
 import time
 import urllib.request
@@ -34,10 +35,10 @@ class Line(PageTest):
         inside, *others = self.crowd(3)
         self.join()
         self.place(4)
-        ticket = self.browser.run("return document.querySelector('.view-line').innerText.match(/ticket (\\d+)/)[1]")
+        ticket = self.browser.run("return document.querySelector('.view-line').innerText.match(/queue number (\\d+)/)[1]")
         self.reload_at("line")
         self.place(4)
-        self.assertIn(f"ticket {ticket} ", self.browser.text())
+        self.assertIn(f"queue number {ticket} ", self.browser.text())
         for place, token in zip((3, 2, 1), [inside] + others):
             self.stack.complete(self.event, token)
             self.place(place)
@@ -351,7 +352,9 @@ class Line(PageTest):
         self.assertIn("script-src 'self'", policy)
         self.assertNotIn("unsafe", policy)
         inline = r"(?s)<(script|style)[^>]*>(.*?)</\1>"
-        hashes = [base64.b64encode(hashlib.sha256(code.encode()).digest()).decode() for _, code in re.findall(inline, text)]
+        with urllib.request.urlopen(self.stack.url + "/pages/" + re.search(r"purchase-\w+\.json", text)[0]) as answer:
+            allowed = [*json.load(answer).values(), *(code for _, code in re.findall(inline, text))]
+        hashes = [base64.b64encode(hashlib.sha256(code.encode()).digest()).decode() for code in allowed]
         self.assertCountEqual(re.findall(r"'sha256-([^']+)'", policy), hashes)
         self.assertNotRegex(re.sub(inline, "", text), r"<script|<style|stylesheet| style=| on\w+=|//")
         self.assertRegex(text, r'<html lang="\w+')

@@ -53,7 +53,12 @@ std::vector<reply> one_of_each() {
           registered_reply{{11}, {4095}, true},
           joined_reply{{12}, 13, 5},
           consumers_reply{{consumer{}}},
-          owner_reply{"alice"}};
+          owner_reply{"alice"},
+          tickets_reply{{{a_reservation(reservation_state::confirmed), {issued_ticket{}}, {"a@example.com", false}}}},
+          scan_reply{errc::already_checked_in, true},
+          contact_reply{{"b@example.com", true}},
+          owners_reply{{"alice", "bob"}},
+          waiting_list_reply{{listed_entry{}}, true, true}};
 }
 
 template <class Change>

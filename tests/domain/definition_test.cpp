@@ -10,7 +10,7 @@ TEST_CASE("definition: every mistake is found, and pointed at", "[domain][defini
   auto d = test::group::two_blocks_and_a_floor();
   CHECK(check(d).empty());
   d.categories[0].price = -1;
-  d.areas[0].capacity = 0;
+  d.areas[0].capacity = 10'000'001;
   d.areas[0].id = "A";
   d.admission.users_per_minute = 0;
   d.hold_ttl_seconds = 1;

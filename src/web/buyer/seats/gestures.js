@@ -45,6 +45,10 @@ export function listenForGestures(node, on) {
     on.zoom(distance(to, other) / Math.max(distance(from, other), 1), { x: (to.x + other.x) / 2, y: (to.y + other.y) / 2 });
   });
 
+  // Chromium turns a quick drag into a fling although nothing scrolls, and then ignores the next tap.
+  const isOwnDrag = () => isDragging && getComputedStyle(node).touchAction === 'none';
+  node.addEventListener('touchmove', (e) => e.cancelable && isOwnDrag() && e.preventDefault(), { passive: false });
+
   /** @param {PointerEvent} e */
   function release(e) {
     pointers.delete(e.pointerId);
