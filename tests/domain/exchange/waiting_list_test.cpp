@@ -64,6 +64,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: an offer goes on when it expires or
   pays(e[4]);
   settles();
   std::vector<waiting_state> states;
+  states.reserve(e.size());
   for (auto n : e)
     states.push_back(state(n));
   CHECK(states == std::vector{left, expired, declined, removed, accepted, waiting});

@@ -149,7 +149,7 @@ void sales_buyer::read_lists(event_number event) {
 
 void sales_buyer::answer_entry(event_number event, const domain::waiting_entry& entry) {
   auto choice = dice_.below(100);
-  auto send = [this](const entity_ref& to, test::any_message m) {
+  auto send = [this](const entity_ref& to, const test::any_message& m) {
     net_.call(
         to, [m] { return m; }, [](const outcome&) {});
   };
