@@ -69,6 +69,8 @@ public:
   /// The next checkpoint deletes the group's records.
   void forget(event_number event) { forgotten_.push_back(event); }
 
+  bool has_forgotten() const { return !forgotten_.empty(); }
+
   /// Whether a slot is back, or coming back, whose old pieces are still in the store. Execution waits until a
   /// checkpoint has deleted them.
   bool awaits_cleaning() const;

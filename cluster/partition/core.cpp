@@ -76,6 +76,7 @@ void core::on(const reading& now, start in, outputs& out) {
         "the partition record of the checkpoint cannot be read. Move this node's data folder aside and replace the "
         "node: sluicectl cluster replace NAME. If it is the only node, restore a backup",
         out);
+  checkpointed_ = now.host;
   checkpoints_.start(in.checkpoint, in.attempts, in.consensus.log);
   leader_.start_at(state_.applied);
   out.homes = state_.slots.homes();
@@ -309,7 +310,7 @@ void core::set_timer(const reading& now, outputs& out) {
   consider(moves_.next_pull());
   if (leader_.leads() && state_.sent.size() > 0)
     consider(courier_.began() + config_.resend);
-  if (entities_.active() > 0 && !step_.running())
+  if ((entities_.active() > 0 || checkpoints_.has_forgotten()) && !step_.running())
     consider(passivated_ + std::chrono::seconds{1});
   if (checkpoints_.is_taking() && entities_.owes())
     consider(now.host + milliseconds{1});

@@ -160,6 +160,7 @@ private:
   std::vector<std::string_view> steps_; // slot steps in this entry
   std::uint64_t entry_hash_ = 0;        // of this entry's notes that no entity received
   host_time passivated_{};              // when idle entities were last looked for
+  host_time checkpointed_{};            // when the last checkpoint began, or the replica started
   bool shrink_due_ = false;
   std::uint64_t entries_total_ = 0;
   std::uint64_t commands_total_ = 0;

@@ -46,14 +46,36 @@ void entity_table::passivate_idle(host_time now, std::size_t most, outputs& out,
 void entity_table::passivate_idle_shared(host_time now, std::size_t most, outputs& out) {
   if (checkpoint_ != 0)
     return;
-  for (auto at = shared_.begin(); most > 0 && at != shared_.end(); --most) {
+  for (auto at = shared_.begin(); most > 0 && at != shared_.end();) {
     auto& of = *at++;
     auto& s = entities_.at(of);
     if (s.used + limits_.shared_idle > now)
       return;
-    if (!s.dirty)
-      stop(of, s, out);
+    if (s.dirty)
+      continue;
+    stop(of, s, out);
+    --most;
   }
+}
+
+void entity_table::expire(const entity_ref& of) {
+  if (!is_active(of))
+    return;
+  auto& s = entities_.at(of);
+  s.used -= std::max(limits_.idle, limits_.shared_idle);
+  recent_of(of).splice(recent_of(of).begin(), recent_of(of), s.recent);
+}
+
+bool entity_table::wants_checkpoint(host_time now) const {
+  std::size_t changed = 0;
+  for (const auto& of : shared_) {
+    const auto& s = entities_.at(of);
+    if (s.used + limits_.shared_idle > now)
+      break;
+    if (s.dirty && (++changed >= limits_.idle_changed_max || s.used + limits_.changed_idle <= now))
+      return true;
+  }
+  return false;
 }
 
 void entity_table::stop(const entity_ref& of, tracked& s, outputs& out) {

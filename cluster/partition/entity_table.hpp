@@ -25,8 +25,12 @@ class entity_table {
 public:
   struct limits {
     std::size_t active_sessions_max = 50'000;
-    std::chrono::seconds idle{60};         // a session is passivated after this time without use
-    std::chrono::seconds shared_idle{600}; // the same for events, blocks and areas
+    std::chrono::seconds idle{60};        // a session is passivated after this time without use
+    std::chrono::seconds shared_idle{60}; // the same for events, blocks and areas
+    // Changed ones wait for a checkpoint. It is worth taking for so many of them, or for one that has waited so long.
+    std::size_t idle_changed_max = 32;
+    std::chrono::seconds changed_idle{1'800};
+    std::chrono::seconds checkpoint_pause{60}; // between any checkpoint and one that only frees memory or disk
   };
 
   explicit entity_table(const limits& settings) : limits_{settings} {}
@@ -42,7 +46,13 @@ public:
   void passivate_idle(host_time now, std::size_t most, outputs& out,
                       std::optional<std::chrono::seconds> idle_session = std::nullopt);
 
+  /// An entity that was woken only to publish needs no idle time before it is passivated.
+  void expire(const entity_ref& of);
+
   // ---- checkpoints ----
+
+  /// Whether idle events, blocks and areas should get the checkpoint that lets them be passivated.
+  bool wants_checkpoint(host_time now) const;
 
   /// Makes the cut: every entity that changed since the last one owes its share.
   void begin_checkpoint(std::uint64_t number, outputs& out);

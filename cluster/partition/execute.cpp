@@ -213,8 +213,10 @@ void core::at_boundary(const reading& now, outputs& out) {
     publisher_.run(now, out);
   answer_queries(now, out);
   passivate(now, out);
-  if (checkpoints_.is_due(hashes_.disputed()))
+  if (checkpoints_.is_due(hashes_.disputed())) {
+    checkpointed_ = now.host;
     checkpoints_.begin(raft_.members_at(state_.applied), out);
+  }
 }
 
 /// Called only between entries: within one, a session may be waiting for its blocks.
@@ -226,6 +228,11 @@ void core::passivate(const reading& now, outputs& out) {
     passivated_ = now.host;
   if (due || entities_.active_sessions() > config_.entities.active_sessions_max)
     entities_.passivate_idle(now.host, due ? 1000 : 256, out);
+  // A quiet partition never writes enough log for a checkpoint. Without one, changed entities would stay in memory and
+  // removed ones on disk.
+  if (due && !checkpoints_.is_busy() && checkpointed_ + config_.entities.checkpoint_pause <= now.host &&
+      (checkpoints_.has_forgotten() || entities_.wants_checkpoint(now.host)))
+    checkpoints_.force();
 }
 
 void core::answer_queries(const reading& now, outputs& out) {

@@ -16,8 +16,11 @@ void publisher::run(const reading& now, outputs& out) {
   while (!woken_ && !asleep_.empty()) {
     const auto& next = *asleep_.begin();
     if (state_.roster.contains(next) && state_.slots.is_here(next.event)) {
+      bool was_active = entities_.is_active(next);
       if (!ask(now, next, out))
         return; // try again at the next boundary
+      if (!was_active)
+        entities_.expire(next);
       woken_ = next;
     }
     asleep_.erase(asleep_.begin());

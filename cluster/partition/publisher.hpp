@@ -11,7 +11,8 @@
 namespace sluice::partition {
 
 /// Owned by one partition core. Active entities publish immediately; inactive ones are woken one at a time: waking a long
-/// waiting room takes a core for tens of milliseconds, and dozens at once would block everyone else.
+/// waiting room takes a core for tens of milliseconds, and dozens at once would block everyone else. Unless they are
+/// used meanwhile, they are passivated again within a second, so an election does not fill the memory with idle events.
 class publisher {
 public:
   publisher(const state& replicated, entity_table& entities) : state_{replicated}, entities_{entities} {}

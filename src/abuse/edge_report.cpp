@@ -14,7 +14,7 @@ std::string edge_report(const abuse::state& state, const read_models& models, co
   codec::json_writer w{text};
   auto begin = [&](const edge_book::total& t) {
     auto event = models.find(t.event);
-    auto plan = event ? event->plan() : nullptr;
+    auto plan = event ? event->summary() : nullptr;
     w.begin_object().field("event", plan ? std::string_view{plan->definition().id} : std::string_view{});
     w.field("deed", edge_deed_words[static_cast<std::size_t>(t.deed)]).field("why", t.why).field("calls", t.calls);
   };

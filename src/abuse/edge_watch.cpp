@@ -74,7 +74,7 @@ void edge_watch::audit(const abuse::state& state) {
   audited_ = clock::now();
   for (const auto& [number, text] : audit_.news(state.book, wall_now())) {
     auto event = parts_.models->find(number);
-    auto plan = event ? event->plan() : nullptr;
+    auto plan = event ? event->summary() : nullptr;
     parts_.note(
         {"calls kept off", plan ? plan->definition().id : std::string{}, text, parts_.name, rpc::new_request_id()});
   }

@@ -18,7 +18,7 @@ void admission_job::step(time_point now) {
   auto others = parts_.reachable_others();
   bool are_visitors_reconnecting = grace_.update(now, others);
   std::vector<std::shared_ptr<http::event_view>> led;
-  for (const auto& event : parts_.models.all()) {
+  for (const auto& event : parts_.models.polled(polled_to_)) {
     visits_.look(now, *event);
     audit_unchecked(*event);
     if (!parts_.leads(event->number()))
@@ -35,7 +35,7 @@ void admission_job::step(time_point now) {
 
 /// Warns when the gate begins to fail open, and writes the audit entry once the event's partition has a leader again.
 void admission_job::audit_unchecked(http::event_view& event) const {
-  auto plan = event.plan();
+  auto plan = event.summary();
   if (!plan)
     return;
   if (event.passed_unchecked().has_begun())

@@ -48,6 +48,7 @@ private:
   node::order_watch order_;
   node::visit_watch visits_;
   cap_controller caps_;
+  event_number polled_to_{};
 };
 
 } // namespace sluice::admission

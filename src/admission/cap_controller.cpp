@@ -39,7 +39,7 @@ void cap_controller::step(clock::time_point now, const std::vector<std::shared_p
   std::map<event_number, event_memory> kept;
   payment_budget::purchase_demands demands;
   for (const auto& view : events) {
-    auto plan = view->plan();
+    auto plan = view->summary();
     auto event = plan ? paying_event_of(*view, plan->definition()) : std::nullopt;
     if (!event)
       continue;

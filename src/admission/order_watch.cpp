@@ -38,7 +38,7 @@ stated read_statement(const std::string& statement) {
 } // namespace
 
 void order_watch::look(clock::time_point now, const std::shared_ptr<http::event_view>& event) {
-  auto plan = event->plan();
+  auto plan = event->summary();
   if (!plan || !plan->definition().shows_order())
     return;
   auto board = event->with_board([](const http::serving_board& b) { return b.figures(); });
@@ -78,7 +78,7 @@ order_watch::line& order_watch::read_on(const event_feed& feed, const http::cred
                                         const std::string& event) {
   std::erase_if(lines_, [&](const auto& known) {
     auto view = parts_.models->find(known.first);
-    return !view || !view->plan(); // the event was removed
+    return !view || !view->summary(); // the event was removed
   });
   auto& l = lines_[feed.event];
   if (l.partition != feed.partition)

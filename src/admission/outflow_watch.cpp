@@ -6,7 +6,7 @@ namespace sluice::node {
 
 void outflow_watch::look(clock::time_point now, const http::event_view& event) {
   constexpr std::chrono::seconds at_most_every{10};
-  auto plan = event.plan();
+  auto plan = event.summary();
   if (!plan || !plan->definition().admission.adaptive)
     return;
   auto& last = steered_.try_emplace(event.number(), now).first->second;

@@ -8,7 +8,7 @@ namespace sluice::node {
 
 void visit_watch::look(clock::time_point now, http::event_view& event) {
   constexpr std::size_t visits_per_command = 10'000;
-  auto plan = event.plan();
+  auto plan = event.summary();
   if (!plan || plan->definition().gate != domain::gate_mode::renewed) {
     told_.erase(event.number());
     return;

@@ -43,7 +43,7 @@ void history_watch::look() {
 void history_watch::record() {
   std::map<event_number, history::recorder::wish> wishes;
   for (const auto& event : parts_.models->all())
-    if (auto plan = event->plan(); plan && plan->definition().history != domain::history_span::off)
+    if (auto plan = event->summary(); plan && plan->definition().history != domain::history_span::off)
       wishes[event->number()] = {parts_.routes->partition_of(event->number()), length_of(plan->definition().history)};
     else if (plan)
       recorder_.forget(event->number());
@@ -76,7 +76,7 @@ void history_watch::log_beginnings() {
     if (logged[number] == s.number || (before != nullptr && before->overlaps(s)))
       continue;
     auto event = parts_.models->find(number);
-    if (auto plan = event ? event->plan() : nullptr)
+    if (auto plan = event ? event->summary() : nullptr)
       spdlog::info("history.began event={} partition={} index={}", plan->definition().id, s.partition.value, s.first);
   }
 }

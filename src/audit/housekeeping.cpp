@@ -48,18 +48,19 @@ void housekeeping::look() {
 /// Only those that this node saw closing: after a restart or a failover, old events wait for their first search.
 void housekeeping::archive_closed() {
   constexpr std::chrono::seconds leader_wait{10}; // leadership may be changing at that moment
-  for (const auto& event : parts_.models->all()) {
+  for (const auto& event : parts_.models->active()) {
     auto number = event->number();
-    auto plan = event->plan();
+    auto plan = event->summary();
     if (!plan)
       continue;
     if (event->with_board([](const auto& b) { return b.figures().phase; }) != domain::event_phase::closed) {
-      on_sale_[number] = clock::now();
+      on_sale_[number].reset();
     } else if (auto seen = on_sale_.find(number); seen != on_sale_.end()) {
+      auto closed_at = *(seen->second = seen->second.value_or(clock::now()));
       bool is_archived = parts_.leads(number) && update_archive(number);
       if (is_archived)
         spdlog::info("event.archived event={}", plan->definition().id);
-      if (is_archived || clock::now() - seen->second > leader_wait)
+      if (is_archived || clock::now() - closed_at > leader_wait)
         on_sale_.erase(seen);
     }
   }
@@ -107,6 +108,10 @@ void housekeeping::expire_facts() {
       auto found = feed::find_expired(*parts_.store, p, expired_to_[p], until, now, is_gone);
       if (std::exchange(expired_to_[p], found.last) == found.last)
         break;
+      auto expiring = found.dropped;
+      for (const auto& emptied : found.emptied)
+        expiring.push_back(emptied.index);
+      parts_.before_expiry(p, expiring);
       parts_.store->put_feed(p, found.emptied);
       parts_.store->drop_feed(p, found.dropped);
       records += found.cleared;

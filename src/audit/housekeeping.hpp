@@ -23,6 +23,7 @@ public:
     std::chrono::seconds retention{}; // 0: facts never expire
     std::function<bool(event_number)> leads;
     const audit::event_feed_source* feeds = nullptr;
+    std::function<void(partition_id, const std::vector<log_index>&)> before_expiry;
   };
 
   explicit housekeeping(parts p) : parts_{std::move(p)} {}
@@ -43,7 +44,7 @@ private:
   parts parts_;
   std::atomic<bool> stopping_{false};
   // On `worker_` only:
-  std::map<event_number, clock::time_point> on_sale_; // when each was last seen open
+  std::map<event_number, std::optional<clock::time_point>> on_sale_; // were seen open; when first seen closed
   std::set<event_number> deleted_;
   std::shared_ptr<const domain::catalogue_update> noted_; // the one that `deleted_` was taken from
   std::map<partition_id, log_index> expired_to_;

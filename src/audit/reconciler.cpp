@@ -17,12 +17,13 @@ reconciler::reconciler(parts p)
 std::vector<reconciliation::sale_status> reconciler::sales(bool only_led) const {
   std::vector<reconciliation::sale_status> all;
   for (const auto& event : parts_.models.all()) {
-    auto plan = !only_led || parts_.leads(event->number()) ? event->plan() : nullptr;
+    auto plan = !only_led || parts_.leads(event->number()) ? event->summary() : nullptr;
     if (!plan)
       continue;
     auto status = event->with_board([&](const http::serving_board& b) {
       return reconciliation::status_of({plan, &plan->placed()}, b.figures());
     });
+    status.is_idle = event->is_idle();
     if (status.sale_key != 0 || !only_led)
       all.push_back(std::move(status));
   }

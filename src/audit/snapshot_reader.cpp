@@ -21,12 +21,14 @@ void snapshot_reader::take(event_number event, on_snapshot done) {
   auto failure = std::make_shared<std::string>("the event is changing its leader");
   auto fill = [this, sale, failure](const node::event_feed& feed) -> result<std::string> {
     auto view = models_.find(feed.event);
-    auto plan = view ? view->plan() : nullptr;
+    auto began = thread_cpu();
+    auto plan = view ? view->borrow_plan() : nullptr;
     if (!plan)
       return rpc::declined();
     try {
       sale->placed = {plan, &plan->placed()};
       read(feed, *view, *plan, *sale);
+      sale->cost = std::chrono::duration_cast<std::chrono::microseconds>(thread_cpu() - began);
       return std::string{};
     } catch (const std::exception& e) {
       *failure = e.what();
@@ -42,7 +44,6 @@ void snapshot_reader::take(event_number event, on_snapshot done) {
 
 void snapshot_reader::read(node::event_feed feed, const http::event_view& event, const http::plan_view& plan,
                            reconciliation::sale_snapshot& to) {
-  auto began = thread_cpu();
   if (std::lock_guard lock{lock_}; feed.since == 0 && feed.before.empty() && first_records_.contains(feed.event))
     feed.since = first_records_[feed.event];
   auto board = event.with_board([](const http::serving_board& b) { return std::pair{b.version(), b.figures()}; });
@@ -65,7 +66,6 @@ void snapshot_reader::read(node::event_feed feed, const http::event_view& event,
     event.with_block(block.number, [&](const http::block_view& b) {
       to.stock[block.number] = {b.counts.available, b.seats};
     });
-  to.cost = std::chrono::duration_cast<std::chrono::microseconds>(thread_cpu() - began);
   std::lock_guard lock{lock_};
   if (first_records_.insert_or_assign(feed.event, first).second)
     std::erase_if(first_records_, [this](const auto& known) { return !models_.find(known.first); });

@@ -66,8 +66,8 @@ void warm_up::run_due() {
   constexpr std::chrono::minutes ahead{10};
   constexpr std::chrono::seconds every{5};
   std::erase_if(rests_until_, [](const auto& rest) { return rest.second <= std::chrono::steady_clock::now(); });
-  for (const auto& event : parts_.models->all()) {
-    auto plan = event->plan();
+  for (const auto& event : parts_.models->polled(polled_to_)) {
+    auto plan = event->summary();
     auto [phase, last] = event->with_board([](const http::serving_board& b) {
       return std::pair{b.figures().phase, b.figures().warm.at};
     });

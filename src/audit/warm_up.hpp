@@ -49,6 +49,7 @@ private:
   parts parts_;
   std::atomic<bool> stopping_{false};
   std::map<event_number, std::chrono::steady_clock::time_point> rests_until_; // on `worker_` only
+  event_number polled_to_{};                                                  // on `worker_` only
   actors::worker worker_{"warm-up"};
 };
 

@@ -1,6 +1,8 @@
 // How components report their metrics, independent of the exposition format.
 #pragma once
 
+#include "core/event_filter.hpp"
+
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -30,10 +32,14 @@ struct sample {
 /// The samples of one scrape.
 class scrape {
 public:
-  explicit scrape(bool with_revenue) : with_revenue_{with_revenue} {}
+  explicit scrape(bool with_revenue, event_filter events = {})
+      : with_revenue_{with_revenue}, events_{std::move(events)} {}
 
   /// Whether the caller is authorised to see revenue.
   bool with_revenue() const { return with_revenue_; }
+
+  /// Whoever writes series with an `event` label asks this first.
+  const event_filter& events() const { return events_; }
 
   void gauge(std::string name, std::string help, const auto& value, labels l = {}) {
     samples_.push_back({kind::gauge, std::move(name), std::move(help), std::move(l), static_cast<double>(value), {}});
@@ -51,6 +57,7 @@ public:
 
 private:
   bool with_revenue_;
+  event_filter events_;
   std::vector<sample> samples_;
 };
 
@@ -60,8 +67,8 @@ public:
   /// `collector` is called for every scrape, on any thread, and must not block.
   void add(std::function<void(scrape&)> collector) { collectors_.push_back(std::move(collector)); }
 
-  scrape collect(bool with_revenue) const {
-    scrape all{with_revenue};
+  scrape collect(bool with_revenue, event_filter events = {}) const {
+    scrape all{with_revenue, std::move(events)};
     for (const auto& collector : collectors_)
       collector(all);
     return all;

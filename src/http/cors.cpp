@@ -34,7 +34,7 @@ std::optional<response> cors_preflight(const read_models& models, const request&
   if (segments.size() < 3 || segments[0] != "api" || segments[1] != "v1")
     return std::nullopt;
   auto may_call = [&](const std::shared_ptr<event_view>& event) {
-    auto plan = event ? event->plan() : nullptr;
+    auto plan = event ? event->summary() : nullptr;
     return plan && lists_origin(plan->definition(), r.origin);
   };
   auto all = names_event ? std::vector{models.find(segments[3])} : models.all();

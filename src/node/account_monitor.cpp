@@ -57,7 +57,7 @@ void account_monitor::find_users(actors::job_scheduler::time_point now) {
   auto events = parts_.models.all();
   account_users found;
   for (const auto& event : events) {
-    auto plan = event->plan();
+    auto plan = event->summary();
     auto is_closed = [](const http::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
     if (plan && payments::uses_account(plan->definition()) && !event->with_board(is_closed))
       found[plan->definition().payment].push_back(plan->definition().id);

@@ -21,8 +21,8 @@ std::vector<metrics::bucket> wait_buckets(const http::serving_board& board) {
 } // namespace
 
 void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
-  auto plan = event.plan();
-  if (!plan)
+  auto plan = event.summary();
+  if (!plan || !out.events().includes(plan->definition().id, event.is_idle()))
     return;
   metrics::labels label{{"event", plan->definition().id}};
   domain::stock_counts total;

@@ -182,8 +182,8 @@ diagnosis::observation health_monitor::observe() const {
                            .cluster = observe_peers(),
                            .consumer_warnings = parts_.consumers.warnings(),
                            .alert_destinations = parts_.alerts.failing_destinations()};
-  for (const auto& event : parts_.models.all())
-    if (auto plan = event->plan())
+  for (const auto& event : parts_.models.active()) // an event with a finding is never idle
+    if (auto plan = event->summary())
       o.sales.push_back(observe_sale(*event, plan->definition()));
   return o;
 }
@@ -265,8 +265,8 @@ void health_monitor::write_metrics(metrics::scrape& out) const {
               {{"code", std::string{info.name}}, {"severity", std::string{diagnosis::name_of(info.severity)}}});
 }
 
-std::string health_monitor::metrics(bool with_revenue) const {
-  return prometheus_text(parts_.metrics.collect(with_revenue));
+std::string health_monitor::metrics(bool with_revenue, const sluice::metrics::event_filter& events) const {
+  return prometheus_text(parts_.metrics.collect(with_revenue, events));
 }
 
 proto::NodeStatus health_monitor::status() const {

@@ -61,7 +61,7 @@ public:
 
   bool is_removed() const override { return parts_.peers.is_removed(); }
 
-  std::string metrics(bool with_revenue) const override;
+  std::string metrics(bool with_revenue, const sluice::metrics::event_filter& events) const override;
 
   diagnosis::readiness_observation observe_readiness() const;
   proto::NodeStatus status() const;

@@ -1,6 +1,7 @@
 #include "node/http_server.hpp"
 
 #include "control/folder_lock.hpp"
+#include "net/descriptor_limit.hpp"
 #include "node/payment_service.hpp"
 
 #include <spdlog/spdlog.h>
@@ -8,25 +9,21 @@
 #include <algorithm>
 #include <thread>
 
-#include <sys/resource.h>
-
 namespace sluice::node {
 
 namespace {
 
 /// The limit on client connections that the limit on open files allows.
-std::size_t default_connections_max() {
-  rlimit files{};
-  getrlimit(RLIMIT_NOFILE, &files);
-  constexpr rlim_t reserve = 512 + provider_connections_max; // for the store, the log and the provider
-  return files.rlim_cur > 2 * reserve ? files.rlim_cur - reserve : files.rlim_cur / 2;
+std::size_t default_connections_max(std::size_t files) {
+  constexpr std::size_t reserve = 512 + provider_connections_max; // for the store, the log and the provider
+  return files > 2 * reserve ? files - reserve : files / 2;
 }
 
 void write_abuse_metrics(metrics::scrape& out, const http::bridge_services& services) {
   for (const auto& t : services.abuse.book.totals()) {
     auto event = services.models.find(t.event);
-    auto plan = event ? event->plan() : nullptr;
-    if (plan)
+    auto plan = event ? event->summary() : nullptr;
+    if (plan && out.events().includes(plan->definition().id, event->is_idle()))
       out.counter("sluice_edge_calls_total", "calls beyond a limit, challenged or blocked", t.calls,
                   {{"event", plan->definition().id},
                    {"deed", std::string{http::edge_deed_words[static_cast<std::size_t>(t.deed)]}},
@@ -51,8 +48,9 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
   }
   edge_.insecure_admin = settings.insecure_admin;
   edge_.limits = settings.limits;
+  auto files = http::raise_descriptor_limit();
   if (edge_.limits.connections_max == 0)
-    edge_.limits.connections_max = default_connections_max();
+    edge_.limits.connections_max = default_connections_max(files);
   constexpr unsigned threads_max = 48; // each takes one of the router's 64 ports
   auto threads =
       std::clamp(settings.io_threads ? settings.io_threads : std::thread::hardware_concurrency() / 2, 1U, threads_max);

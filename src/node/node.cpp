@@ -15,6 +15,7 @@
 #include "node/data_folder.hpp"
 #include "node/health_monitor.hpp"
 #include "node/http_server.hpp"
+#include "node/idle_monitor.hpp"
 #include "node/inspection_service.hpp"
 #include "node/monitoring/log_level_service.hpp"
 #include "node/news_monitor.hpp"
@@ -23,6 +24,7 @@
 #include "node/resource_monitor.hpp"
 #include "node/sale_report_service.hpp"
 #include "node/startup_job.hpp"
+#include "support/customer_service.hpp"
 #include "version/version.hpp"
 
 #include <spdlog/spdlog.h>
@@ -42,6 +44,7 @@ struct node::components {
   void stop();
 
   cluster& attach_cluster();
+  std::vector<log_index> applied_indexes();
   void read_node(event_number event, sale_reading& r) const;
 
   const config settings;
@@ -86,9 +89,13 @@ struct node::components {
                             &routes,
                             &metrics}};
   audit::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
-  audit::audit_jobs audits{{folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds,
-                            payments.accounts(), job_actors.system(), std::chrono::seconds{settings.reconcile_seconds},
-                            feed_retention, leads, secrets}};
+  indexing::follower indexes{
+      {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
+  support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds}};
+  audit::audit_jobs audits{
+      {folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds, payments.accounts(),
+       job_actors.system(), std::chrono::seconds{settings.reconcile_seconds}, feed_retention, leads, secrets,
+       [this](partition_id partition, const auto& records) { indexes.retract(partition, records); }}};
   admission::admission_job queues{{who.name, models, routes, calls, event_feeds, jobs, leads,
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
                                    write_audit, [this](event_number event, sale_reading& r) { read_node(event, r); },
@@ -97,8 +104,10 @@ struct node::components {
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 
   news_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
+  idle_monitor idle{models, jobs};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
-  alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, metrics}};
+  alert_service alerting{
+      {settings, who, peers, [this] { return health.latest_findings(); }, jobs, metrics, server.advertised_address()}};
   log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
   health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
                          resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); }, jobs,
@@ -130,12 +139,19 @@ cluster& node::components::attach_cluster() {
   return *cluster_storage;
 }
 
+std::vector<log_index> node::components::applied_indexes() {
+  std::vector<log_index> applied;
+  for (const auto& replica : replicas.statuses().all())
+    applied.push_back(replica.applied);
+  return applied;
+}
+
 /// Collects the inputs of the admission rate that do not come from the event itself.
 void node::components::read_node(event_number event, sale_reading& r) const {
   auto usage = resources.usage();
   auto replica = replicas.statuses().of(routes.partition_of(event));
   auto view = models.find(event);
-  auto plan = view ? view->plan() : nullptr;
+  auto plan = view ? view->summary() : nullptr;
   r.is_provider_away = plan && !plan->definition().pays_externally() &&
                        peers.payments_away_since(plan->definition().payment).has_value();
   r.load_percent = usage.load_percent;
@@ -152,6 +168,7 @@ void node::components::start() {
                  .health = &health,
                  .cluster = &admin,
                  .reports = &reports,
+                 .customers = &customers,
                  .backups = &backups,
                  .inspection = &inspection,
                  .alerts = &alerting,
@@ -168,6 +185,8 @@ void node::components::start() {
     consumers.look();
   });
   replicas.start(sale_actors.system(), payments, [this] { feed_pages.records_appended(); });
+  if (!settings.bridge)
+    indexes.start();
   peers.start();
   server.start(routes);
   resources.watch_certificates();
@@ -188,12 +207,15 @@ void node::components::stop() {
   calls.stop();
   commands.stop();
   audits.stop();
+  customers.stop();
+  indexes.stop();
   feed.stop();
   scheduled_backups.stop();
   backups.stop();
   alerting.stop();
   pools.stop();
   resources.stop();
+  idle.stop();
   replicas.take_checkpoints();
   budget.gate().stop();
   payments.stop();

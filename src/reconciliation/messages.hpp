@@ -24,13 +24,14 @@ struct account_status {
 };
 
 struct sale_status {
-  std::shared_ptr<const domain::placed_event> placed = {};
+  std::shared_ptr<const domain::placed_event> placed = {}; // may lack its seats
   std::uint64_t sale_key = 0;
   bool is_closed = false;
   bool has_revenue = false;
   bool awaits_list = false;
   std::uint32_t checkouts_open = 0;
   std::uint64_t checkouts_total = 0;
+  bool is_idle = false; // nobody has used or changed it lately
 
   /// It is closed and has taken place, so nothing more will be sold.
   bool is_over(wall_time now) const { return is_closed && placed->definition.starts_at < now; }

@@ -12,6 +12,13 @@ error not_led_here() {
   return {errc::node_not_ready, "the event is changing its leader; try again"};
 }
 
+/// The index of the share of time that a sale's comparisons use.
+std::size_t time_share_of(const sale_status& status) {
+  if (status.is_idle)
+    return 2;
+  return status.is_closed ? 1 : 0;
+}
+
 } // namespace
 
 void reconciler::on(const instant& now, const input& in, outputs& out) {
@@ -182,7 +189,7 @@ void reconciler::start_due_jobs(const instant& now) {
     auto at = s.checked_at + node_.every * (status.is_closed ? closed_factor : 1);
     if (is_urgent(s) && now.host >= s.retry_at)
       due.emplace(std::pair{false, s.checked_at}, event);
-    else if (now.host >= std::max(at, rests_until_.at(status.is_closed ? 1 : 0)) && status.placed->definition.sells())
+    else if (now.host >= std::max(at, rests_until_.at(time_share_of(status))) && status.placed->definition.sells())
       due.emplace(std::pair{true, at}, event);
   }
   for (auto next = due.begin(); next != due.end() && running_.size() < jobs_max; ++next)
@@ -207,14 +214,14 @@ void reconciler::advance_jobs(const instant& now, outputs& out) {
 }
 
 void reconciler::finish_job(const context& c, sale& s, result<sale_report> report) {
-  constexpr int rest_factor = 50;
+  const int rest_factor = s.state.status.is_idle ? 400 : 50;
   constexpr milliseconds retry_delay{500};
   auto request = s.job->request();
   s.job.reset();
   may_start_jobs_ = true;
   s.checked_at = c.now.host;
   auto cost = std::exchange(s.state.cost, {});
-  if (auto& rest = rests_until_.at(s.state.status.is_closed ? 1 : 0); !request)
+  if (auto& rest = rests_until_.at(time_share_of(s.state.status)); !request)
     rest = std::max(rest, c.now.host) + cost * rest_factor;
   bool has_failed = !report || report->compared.provider == list_outcome::away;
   milliseconds delay = has_failed ? retry_delay * (1 << std::min(s.failures, 6U)) : std::max(retry_delay, c.lag_left());

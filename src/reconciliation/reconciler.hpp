@@ -64,8 +64,8 @@ private:
   std::set<event_number> running_; // the sales that have a job
   bool may_start_jobs_ = false;    // something happened that can make one due
   std::size_t requests_ = 0;
-  /// Of open and of closed events: they have separate shares of time, so that old events never delay a sale's turn.
-  std::array<host_time, 2> rests_until_{host_time::min(), host_time::min()};
+  /// Of open, closed and idle events: they have separate shares of time, so that old events never delay a sale's turn.
+  std::array<host_time, 3> rests_until_{host_time::min(), host_time::min(), host_time::min()};
   hint_sender hints_;
   std::optional<restore_guard> restore_;
 };

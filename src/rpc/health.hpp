@@ -1,6 +1,7 @@
 // A node's readiness, findings and metrics.
 #pragma once
 
+#include "core/event_filter.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "diagnosis/finding.hpp"
@@ -31,8 +32,8 @@ public:
   virtual bool is_leaderless(event_number event) const = 0;
   /// Whether the cluster has removed this node.
   virtual bool is_removed() const = 0;
-  /// All metrics in Prometheus' text format.
-  virtual std::string metrics(bool with_revenue) const = 0;
+  /// The metrics of the node and of those events, in Prometheus' text format.
+  virtual std::string metrics(bool with_revenue, const sluice::metrics::event_filter& events) const = 0;
 };
 
 } // namespace sluice::rpc

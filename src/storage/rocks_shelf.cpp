@@ -35,6 +35,19 @@ void rocks_store::put(const items& all) {
   must(db_->Write(unlogged(), &batch), "writing history", settings_.folder);
 }
 
+void rocks_store::apply(const changes& all) {
+  if (all.empty())
+    return;
+  wait_for_room(feed_);
+  rocksdb::WriteBatch batch;
+  for (const auto& [key, value] : all)
+    if (value)
+      batch.Put(feed_, on_shelf(key), *value);
+    else
+      batch.Delete(feed_, on_shelf(key));
+  must(db_->Write(unlogged(), &batch), "writing an index", settings_.folder);
+}
+
 void rocks_store::scan(const std::string& prefix, std::string_view from, const visitor& visit) const {
   auto first = on_shelf(prefix);
   auto end = end_of(first);
@@ -86,19 +99,23 @@ void rocks_store::reclaim(std::atomic<bool>& stopping) {
   constexpr std::uint64_t worth_it = 1024 * 1024; // a compaction writes whole files again
   std::unique_lock lock{deleted_lock_};
   auto ranges = std::exchange(deleted_, {});
+  auto groups = std::exchange(deleted_groups_, {});
   lock.unlock();
   rocksdb::CompactRangeOptions options;
   options.exclusive_manual_compaction = false;
   options.canceled = &stopping;
-  for (const auto& [first, last] : ranges) {
-    rocksdb::Range range{first, last};
+  auto compact = [&](rocksdb::ColumnFamilyHandle* family, const rocksdb::Range& range) {
     std::uint64_t bytes = 0;
-    must(db_->GetApproximateSizes(feed_, &range, 1, &bytes), "measuring", settings_.folder);
+    must(db_->GetApproximateSizes(family, &range, 1, &bytes), "measuring", settings_.folder);
     if (bytes < worth_it || stopping)
-      continue;
-    if (auto status = db_->CompactRange(options, feed_, &range.start, &range.limit); !status.IsIncomplete())
+      return;
+    if (auto status = db_->CompactRange(options, family, &range.start, &range.limit); !status.IsIncomplete())
       must(status, "freeing disk space", settings_.folder);
-  }
+  };
+  for (const auto& [first, last] : ranges)
+    compact(feed_, {first, last});
+  for (const auto& [first, last] : groups)
+    compact(state_, {first, last});
 }
 
 } // namespace sluice::storage

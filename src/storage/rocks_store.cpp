@@ -144,6 +144,7 @@ void rocks_store::add_install(rocksdb::WriteBatch& out, const log_batch& b, piec
   out.DeleteRange(log_, index_key(b.partition, 0), index_key(b.partition, ~log_index{0}));
   // Facts of entries behind the image can only be of a history that did not happen.
   out.DeleteRange(feed_, index_key(b.partition, c.index + 1), index_key(b.partition, ~log_index{0}));
+  out.Put(meta_, "N" + installed_fact(b.partition), std::to_string(c.number));
   out.Put(meta_, meta_key('D', b.partition), "");
   out.Put(meta_, meta_key('C', b.partition), encode_checkpoint(c, versions.aborted, versions.base));
   std::lock_guard lock{replicas_lock_};
@@ -169,6 +170,10 @@ void rocks_store::add_checkpoint(rocksdb::WriteBatch& out, const log_batch& b, p
 void rocks_store::take_over(const log_batch& b) {
   if (!b.install && !b.checkpoint)
     return;
+  for (auto event : b.forgotten) {
+    std::lock_guard deleting{deleted_lock_};
+    deleted_groups_.emplace_back(group_prefix(b.partition, event.value), group_prefix(b.partition, event.value + 1ULL));
+  }
   std::lock_guard lock{replicas_lock_};
   auto& r = known(b.partition);
   if (b.install) {

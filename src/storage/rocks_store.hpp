@@ -55,13 +55,14 @@ public:
   figures count() const override;
 
   void put(const items& all) override;
+  void apply(const changes& all) override;
   void scan(const std::string& prefix, std::string_view from, const visitor& visit) const override;
   void erase(const std::string& prefix) override;
   std::optional<std::string> get(const std::string& key) const override;
 
   /// `records` ascend. Housekeeping: may be lost.
   void drop_feed(partition_id partition, const std::vector<log_index>& records);
-  /// Gives back the disk space of what `erase` and `drop_feed` deleted. Takes long, unless `stopping` is set.
+  /// Gives back the disk space of what `erase` and `drop_feed` deleted, and of removed events. Takes long, unless `stopping` is set.
   void reclaim(std::atomic<bool>& stopping);
 
   /// Damaged records in an older file of the log were skipped, of whichever partitions: no replica is whole. Until
@@ -115,7 +116,8 @@ private:
   std::map<partition_id, replica> replicas_;
 
   std::mutex deleted_lock_;
-  std::vector<std::pair<std::string, std::string>> deleted_; // ranges of keys, until `reclaim`
+  std::vector<std::pair<std::string, std::string>> deleted_;        // ranges of keys, until `reclaim`
+  std::vector<std::pair<std::string, std::string>> deleted_groups_; // the same for the pieces of events that are gone
 
   std::atomic<std::uint64_t> syncs_{0};
   std::atomic<std::uint64_t> batches_{0};

@@ -15,7 +15,8 @@ namespace sluice::http {
 // ---- plan_view -------------------------------------------------------------------------------------------------------
 
 plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed)
-    : placed_{std::move(placed)}, has_rules_{domain::uses_routed_holds(placed_->definition)} {
+    : placed_{std::move(placed)}, capacity_{placed_->definition.capacity()}, has_rules_{domain::uses_routed_holds(
+                                                                                 placed_->definition)} {
   for (const auto& block : placed_->blocks) {
     if (!block.retired)
       places_.emplace(block.id, &block);
@@ -38,6 +39,27 @@ plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed)
   if (std::none_of(polls.begin(), polls.end(),
                    [](const auto& l) { return l.per == domain::limit_scope::identity && !l.dry_run; }))
     polls.insert(polls.begin(), steady_polls);
+}
+
+std::shared_ptr<const plan_view> plan_view::summary() const {
+  auto placed = std::make_shared<domain::placed_event>(*placed_);
+  auto drop = [](auto& container) { std::decay_t<decltype(container)>{}.swap(container); };
+  for (auto& block : placed->blocks)
+    drop(block.seats);
+  auto& d = placed->definition;
+  for (auto& section : d.sections)
+    for (auto& block : section.blocks)
+      drop(block.rows);
+  for (auto& lane : d.lanes)
+    drop(lane.codes);
+  for (auto& group : d.buyer_groups)
+    drop(group.codes);
+  drop(d.organiser.logo);
+  auto made = std::make_shared<plan_view>(std::move(placed));
+  made->gone_ = gone_;
+  made->capacity_ = capacity_;
+  made->has_rules_ = has_rules_;
+  return made;
 }
 
 const hall_view& plan_view::hall() const {
@@ -66,8 +88,20 @@ const domain::placed_block* plan_view::find_place(std::string_view id) const {
 // ---- event_view ------------------------------------------------------------------------------------------------------
 
 std::shared_ptr<const plan_view> event_view::plan() const {
-  std::lock_guard lock{lock_};
-  return plan_;
+  activity_.note_use();
+  return plan_.get();
+}
+
+void event_view::release_if_idle() {
+  auto [has_visitors, needs_attention] = with_board([](const serving_board& board) {
+    const auto& f = board.figures();
+    bool has_open_money = f.charges_open > 0 || f.checkouts_open > 0 || f.payments_stuck > 0 || f.refunds_failed > 0;
+    bool has_problem = f.found.count > 0 || !f.found.stopped.empty() || f.found.awaits_list || f.found.awaits_orders ||
+                       (!f.warm.failure.empty() && f.phase < domain::event_phase::open);
+    return std::pair{f.waiting > 0 || f.active > 0, has_open_money || has_problem};
+  });
+  if (activity_.sample(clock_.steady(), has_visitors || needs_attention) && !has_visitors)
+    plan_.release();
 }
 
 void event_view::show_if_loaded() {
@@ -76,7 +110,7 @@ void event_view::show_if_loaded() {
   for (const auto& block : loading_->placed().blocks)
     if (const auto& b = blocks_[block.number.value - 1]; b.version == 0 || b.seats.size() < block.seats.size())
       return;
-  plan_ = std::exchange(loading_, nullptr);
+  plan_.set(std::exchange(loading_, nullptr));
 }
 
 void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
@@ -85,16 +119,20 @@ void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
   {
     std::lock_guard lock{lock_};
     board_.set_outline(std::move(outline));
-    (plan_ ? plan_ : loading_) = std::move(made);
+    if (plan_.summary())
+      plan_.set(std::move(made));
+    else
+      loading_ = std::move(made);
     show_if_loaded();
   }
+  activity_.note_change();
   board_changes_.fetch_add(1, std::memory_order_release); // the opening may have moved
 }
 
 void event_view::end() {
   {
     std::lock_guard lock{lock_};
-    plan_.reset();
+    plan_.set(nullptr);
     loading_.reset();
   }
   board_changes_.fetch_add(1, std::memory_order_release);
@@ -139,6 +177,7 @@ void event_view::apply(log_index version, const domain::board_update& u) {
     watches_presence_.store(watches, std::memory_order_relaxed);
     show_if_loaded();
   }
+  activity_.note_change();
   board_changes_.fetch_add(1, std::memory_order_release);
 }
 
@@ -161,6 +200,7 @@ void event_view::apply(log_index version, const domain::block_update& u) {
     }
     show_if_loaded();
   }
+  activity_.note_change();
   stock_changes_.fetch_add(1, std::memory_order_release);
 }
 
@@ -251,7 +291,7 @@ bool read_models::exists(std::string_view slug) const {
 std::vector<domain::catalogue_entry> read_models::not_loaded() const {
   std::vector<domain::catalogue_entry> missing;
   for (auto shared = catalogue(); const auto& entry : shared->events)
-    if (auto event = find(entry.number); (!event || !event->plan()) && exists(entry.number))
+    if (auto event = find(entry.number); (!event || !event->summary()) && exists(entry.number))
       missing.push_back(entry);
   return missing;
 }
@@ -263,6 +303,44 @@ std::vector<std::shared_ptr<event_view>> read_models::all(bool rehearsals) const
     if (is_rehearsal(number) == rehearsals)
       views.push_back(view);
   return views;
+}
+
+std::vector<std::shared_ptr<event_view>> read_models::active() const {
+  std::vector<std::shared_ptr<event_view>> views;
+  for (auto number : active_->all())
+    if (auto view = is_rehearsal(number) ? nullptr : find(number))
+      views.push_back(std::move(view));
+  return views;
+}
+
+std::vector<std::shared_ptr<event_view>> read_models::polled(event_number& cursor) const {
+  constexpr std::size_t calls_per_round = 30;
+  constexpr std::size_t share_min = 64;
+  auto views = active();
+  std::shared_lock lock{lock_};
+  auto share = std::min(events_.size(), std::max(share_min, events_.size() / calls_per_round));
+  for (auto next = events_.upper_bound(cursor); share > 0; --share, ++next) {
+    next = next == events_.end() ? events_.begin() : next;
+    cursor = next->first;
+    if (!is_rehearsal(cursor))
+      views.push_back(next->second);
+  }
+  lock.unlock();
+  std::ranges::sort(views, {}, [](const auto& view) { return view->number(); });
+  views.erase(std::unique(views.begin(), views.end()), views.end());
+  return views;
+}
+
+void read_models::release_idle() {
+  for (auto number : active_->all()) {
+    if (auto view = find(number)) {
+      view->release_if_idle();
+      continue;
+    }
+    std::shared_lock lock{lock_}; // so that no view of that number is created meanwhile
+    if (!events_.contains(number))
+      active_->remove(number);
+  }
 }
 
 std::shared_ptr<const domain::catalogue_update> read_models::catalogue() const {
@@ -298,7 +376,7 @@ std::shared_ptr<event_view> read_models::view_of(event_number number) {
   std::unique_lock lock{lock_};
   auto& view = events_[number];
   if (!view)
-    view = std::make_shared<event_view>(number, news_, *clock_);
+    view = std::make_shared<event_view>(number, news_, *clock_, active_);
   return view;
 }
 

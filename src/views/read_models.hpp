@@ -5,10 +5,12 @@
 #include "core/clock_source.hpp"
 #include "domain/publications.hpp"
 #include "views/ban_list.hpp"
+#include "views/event_activity.hpp"
 #include "views/leader_news.hpp"
 #include "views/life_signs.hpp"
 #include "views/newcomers.hpp"
 #include "views/pass_users.hpp"
+#include "views/plan_cache.hpp"
 #include "views/serving_board.hpp"
 #include "views/site_use.hpp"
 #include "views/unchecked_passes.hpp"
@@ -50,6 +52,12 @@ public:
 
   const domain::event_definition& definition() const { return placed_->definition; }
 
+  /// A small copy without rows, seats, logo and access codes.
+  std::shared_ptr<const plan_view> summary() const;
+
+  /// Seats and places. Unlike the definition's figure, it is also right in a summary.
+  std::uint64_t capacity() const { return capacity_; }
+
   /// Whether the event has ticket types, rules per buyer or waiting lists.
   bool has_rules() const { return has_rules_; }
 
@@ -85,6 +93,7 @@ private:
   std::vector<std::uint32_t> gone_; // by block: retired seats that nobody owns
   std::array<std::vector<domain::call_limit>, std::size(domain::limited_call_words)> limits_;
   std::vector<domain::call_limit> own_polls_;
+  std::uint64_t capacity_ = 0;
   bool has_rules_ = false;
 };
 
@@ -100,8 +109,8 @@ class event_view {
 public:
   /// `news` null: the view never becomes stale.
   explicit event_view(event_number number, std::shared_ptr<const leader_news> news = nullptr,
-                      const clock_source& clock = machine_clock())
-      : number_{number}, news_{std::move(news)}, clock_{clock} {}
+                      const clock_source& clock = machine_clock(), std::shared_ptr<active_events> active = nullptr)
+      : number_{number}, news_{std::move(news)}, clock_{clock}, activity_{number, std::move(active)} {}
 
   event_number number() const { return number_; }
 
@@ -114,8 +123,20 @@ public:
   void set_source(partition_id partition) { source_.store(partition, std::memory_order_relaxed); }
 
   /// Null: not defined yet, or removed. Also until the board and every block have arrived: they come one by one, and a part
-  /// of the stock would read as sold out.
+  /// of the stock would read as sold out. This counts as a use: it wakes an idle event, and decodes its plan.
   std::shared_ptr<const plan_view> plan() const;
+
+  /// The same for a background job that needs the seats once. It wakes nothing.
+  std::shared_ptr<const plan_view> borrow_plan() const { return plan_.borrow(); }
+
+  /// For lists and periodic jobs: the plan or its `plan_view::summary`. It wakes and decodes nothing.
+  std::shared_ptr<const plan_view> summary() const { return plan_.summary(); }
+
+  /// For `event_idle_time` it has had no use, no change, no visitor, no open payment and no problem.
+  bool is_idle() const { return activity_.is_idle(); }
+
+  /// Decides whether it is idle, and compresses its plan if that is unused. Called by one thread.
+  void release_if_idle();
 
   /// Returns `look(board)`, run under the lock; keep it short.
   template <class Look>
@@ -172,7 +193,8 @@ private:
   const clock_source& clock_;
   std::atomic<partition_id> source_{};
   mutable std::mutex lock_;
-  std::shared_ptr<const plan_view> plan_;
+  mutable event_activity activity_;
+  mutable plan_cache plan_;
   std::shared_ptr<const plan_view> loading_; // at most one of the two is set
   serving_board board_;
   std::vector<block_view> blocks_;
@@ -213,6 +235,14 @@ public:
   std::vector<domain::catalogue_entry> not_loaded() const;
   /// The events, or else their hidden copies.
   std::vector<std::shared_ptr<event_view>> all(bool rehearsals = false) const;
+  /// The events that are not idle.
+  std::vector<std::shared_ptr<event_view>> active() const;
+  /// For a job that runs every second: the active events, and enough of the idle ones to see each within about 30 calls.
+  /// The job keeps `cursor` between calls.
+  std::vector<std::shared_ptr<event_view>> polled(event_number& cursor) const;
+
+  /// Finds the events that have become idle, and compresses unused plans. Blocks; one thread calls it once a second.
+  void release_idle();
 
   std::shared_ptr<const domain::catalogue_update> catalogue() const;
   std::shared_ptr<const domain::ranking_update> ranking() const;
@@ -241,6 +271,7 @@ private:
   std::shared_ptr<const ban_list> bans_ = std::make_shared<ban_list>();
   std::vector<reservation_listener*> listeners_;
   std::shared_ptr<leader_news> news_ = std::make_shared<leader_news>();
+  std::shared_ptr<active_events> active_ = std::make_shared<active_events>(); // may name removed ones
 };
 
 } // namespace sluice::http

@@ -58,7 +58,7 @@ std::int64_t refundable(const domain::reservation_reply& r) {
 
 void write_operator_details(codec::json_writer& w, const domain::reservation_reply& r) {
   w.field("refundableAmount", refundable(r));
-  if (r.amount > 0 && r.method != domain::payment_method::external)
+  if (r.amount > 0 && !domain::is_paid_outside(r.method))
     w.field("account", r.account.name.empty() ? "default" : r.account.name);
   if (r.account.mode != domain::account_mode::unknown)
     w.field("mode", word_of(r.account.mode));
@@ -366,7 +366,7 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   w.begin_object().field("id", d.id).field("name", d.name).field("venue", d.venue);
   w.field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
   w.field("phase", event.with_board([](const serving_board& b) { return word_of(b.figures().phase); }));
-  w.field("currency", d.currency).field("capacity", d.capacity());
+  w.field("currency", d.currency).field("capacity", plan.capacity());
   if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
     w.field("cancelled", true);
   if (auto stopped =
@@ -505,6 +505,16 @@ void write_refund(codec::json_writer& w, const plan_view& plan, const reservatio
   w.field("createdAt", codec::to_text(refund.created)).end_object();
 }
 
+void write_box_office(codec::json_writer& w, const domain::box_office_sale& sale, detail_level level) {
+  w.key("boxOffice").begin_object().field("payment", word_of(sale.paid_by));
+  if (level == detail_level::operators) {
+    w.field("ignoreLimits", sale.ignores_limits);
+    write_unless_empty(w, "by", sale.by);
+    write_unless_empty(w, "reason", sale.reason);
+  }
+  w.end_object();
+}
+
 void write_reservation_fields(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                               detail_level level) {
   w.field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
@@ -512,6 +522,8 @@ void write_reservation_fields(codec::json_writer& w, const plan_view& plan, cons
   write_unless_empty(w, "reason", r.reason);
   if (r.method != domain::payment_method::free)
     w.field("method", word_of(r.method));
+  if (r.box_office)
+    write_box_office(w, *r.box_office, level);
   write_unless_empty(w, "redirectUrl", r.redirect_url);
   if (r.pay_before)
     w.field("payBefore", codec::to_text(*r.pay_before));
@@ -519,7 +531,7 @@ void write_reservation_fields(codec::json_writer& w, const plan_view& plan, cons
   if (r.silent_since)
     w.field("providerSilentSince", codec::to_text(*r.silent_since));
   if (r.state == domain::reservation_state::confirmed)
-    write_cancel_deadline(w, plan.definition(), r.method == domain::payment_method::external);
+    write_cancel_deadline(w, plan.definition(), domain::is_paid_outside(r.method));
   write_parts(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency);
   if (!r.refunds.empty()) {

@@ -162,6 +162,7 @@ void replay_from_the_beginning(scene& run, replay_checker& replay, partition::co
   settings.checkpoint_entries = ~log_index{0};
   settings.checkpoint_log_bytes = ~std::size_t{0};
   settings.entities = {};
+  settings.entities.checkpoint_pause = std::chrono::days{3'650};
   settings.consensus.self = {1};
   ++run.counts[deed::replays_checked];
   replayer{run, replay, std::move(settings)}.run(std::move(log), term);

@@ -44,6 +44,10 @@ void draw_limits(plan& p, chance& dice, bool overload) {
   c.entities.active_sessions_max = static_cast<std::size_t>(dice.coin() ? dice.between(1, 4) : 1000);
   c.entities.idle = std::chrono::seconds{dice.coin() ? dice.between(0, 2) : 60};
   c.entities.shared_idle = std::chrono::seconds{dice.coin() ? dice.between(0, 3) : 600};
+  if (c.entities.shared_idle.count() % 2 == 1) { // idle and removed entities cause checkpoints
+    c.entities.idle_changed_max = 3;
+    c.entities.changed_idle = c.entities.checkpoint_pause = 2 * c.entities.shared_idle;
+  }
   if (overload) {
     c.waiting_commands_max = static_cast<std::size_t>(dice.between(1, 4));
     c.waiting_bytes_max = dice.coin() ? 600 : 8 * 1024 * 1024;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "http/node_services.hpp"
+#include "rpc/customers.hpp"
 #include "support/fake_accounts.hpp"
 
 namespace sluice::test {
@@ -30,7 +31,9 @@ struct fake_health final : rpc::health {
 
   bool is_removed() const override { return removed; }
 
-  std::string metrics(bool with_revenue) const override { return with_revenue ? "up 1\nrevenue 0\n" : "up 1\n"; }
+  std::string metrics(bool with_revenue, const sluice::metrics::event_filter&) const override {
+    return with_revenue ? "up 1\nrevenue 0\n" : "up 1\n";
+  }
 };
 
 /// A cluster of one node.
@@ -86,7 +89,7 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
 
   void send_test(const std::string&, rpc::on_text done) override { done(reply); }
 
-  void set(const std::string&, std::chrono::seconds, rpc::on_text done) override { done(reply); }
+  void set(const std::string&, std::chrono::seconds, const std::string&, rpc::on_text done) override { done(reply); }
 
   void list_entities(bool, rpc::on_text done) override { done(reply); }
 
@@ -97,7 +100,24 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
   void abuse_reports(std::size_t, std::function<void(std::vector<std::string>)> done) override { done({*reply}); }
 };
 
+struct fake_customers final : rpc::customers {
+  result<std::string> reply{std::string{"{}"}};
+  rpc::customer_request last;
+
+  void search(const rpc::customer_request& request, rpc::on_text done) override {
+    last = request;
+    done(reply);
+  }
+
+  void history(const rpc::customer_request& request, rpc::on_text done) override { search(request, done); }
+
+  void export_all(const std::string& user, rpc::on_text done) override { search({user}, done); }
+
+  std::string reference_of(const std::string&) const override { return "cus_test"; }
+};
+
 struct fake_services {
+  fake_customers customers;
   fake_health health;
   fake_cluster cluster;
   fake_documents documents;
@@ -110,6 +130,7 @@ struct fake_services {
     services.health = &health;
     services.cluster = &cluster;
     services.reports = &documents;
+    services.customers = &customers;
     services.backups = &documents;
     services.inspection = &documents;
     services.alerts = &documents;

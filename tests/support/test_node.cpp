@@ -189,6 +189,8 @@ public:
       models.news().heard({0});
     machines.tick();
     bridge.tick(clock.steady());
+    if (clock.passed % std::chrono::seconds{1} < time)
+      models.release_idle();
     if (clock.passed / http::push_hub::tick_every != hub_ticks)
       pushes.tick();
     run_until_idle();

@@ -4,8 +4,10 @@
 #include "core/facts_seal.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
+#include "customer/customer_commands.hpp"
 #include "domain/event_definition.hpp"
 #include "event_series.hpp"
+#include "export/event_export.hpp"
 #include "feed_options.hpp"
 #include "monitoring_commands.hpp"
 #include "refund_options.hpp"
@@ -101,6 +103,7 @@ struct arguments {
   std::string role;
   std::string output;
   std::vector<std::pair<std::string, std::optional<std::string>>> admission;
+  event_list_options listing;
   watch_options watch;
   plan_command plan;
   unsigned wait_seconds = 0;
@@ -248,10 +251,16 @@ void add_event_commands(CLI::App& app, arguments& a) {
   add_files(add(event, a, "check", "Validate event files; contacts a node only to check a named payment account",
                 [&a] { check_events(a.common, a.files); }),
             a);
-  add(event, a, "list", "List all events, or the dates of a series", [&a] { list_events(a.common, a.event); })
-      ->add_option("series", a.event, "Series ID")
-      ->check(is_id)
+  auto* list =
+      add(event, a, "list", "List all events, or the dates of a series", [&a] { list_events(a.common, a.listing); });
+  list->add_option("series", a.listing.series, "Series ID")->check(is_id)->type_name("");
+  list->add_option("--search", a.listing.search, "Only events whose ID or name contains this text")
+      ->check(is_text)
       ->type_name("");
+  list->add_option("--phase", a.listing.phases, "Only events in these phases, such as open,queueing")
+      ->type_name("PHASES");
+  list->add_option("--limit", a.listing.limit, "List at most this many")->check(CLI::Range(1, 1000))->type_name("");
+  list->add_option("--after", a.listing.after, "Continue a list that --limit cut off")->type_name("CURSOR");
   add_event(
       add(event, a, "show", "Print an event's definition as an event file", [&a] { show_event(a.common, a.event); }),
       a);
@@ -703,7 +712,9 @@ exit_code run_command_line(int argc, const char* const* argv) {
   refund_options refunds{a.common, a.run, is_id, is_text};
   refunds.add_to(app);
   add_ticket_commands(app, a.common, a.run, is_id);
+  add_customer_commands(app, a.common, a.run, is_id, is_text);
   add_seat_commands(app, a.common, a.run, is_id);
+  add_export_command(app, a.common, a.run, is_id);
   add_cluster_commands(app, a);
   add_edge_commands(app, a);
   add_payment_commands(app, a);

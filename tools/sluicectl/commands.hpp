@@ -19,8 +19,17 @@ void check_events(const settings& s, const std::vector<std::string>& files);
 /// `force`: apply files even if they would take held or sold seats from their owners; these seats stay as they are. `yes`: do
 /// not ask about warnings, which happens only at a terminal.
 void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes);
-/// `series`: list only its dates; empty: all events.
-void list_events(const settings& s, const std::string& series);
+
+/// What is empty or 0 does not restrict the list.
+struct event_list_options {
+  std::string series;
+  std::string search;
+  std::string phases;
+  unsigned limit = 0;
+  std::string after;
+};
+
+void list_events(const settings& s, const event_list_options& options);
 void show_event(const settings& s, const std::string& event);
 /// `action`: open, pause, resume, drain or close.
 void act_on_event(const settings& s, const std::string& event, const std::string& action);

@@ -348,9 +348,31 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
   applier.throw_if_refused("would be refused in the event's current state");
 }
 
-void list_events(const settings& s, const std::string& series) {
-  admin_api api{s};
-  auto all = api.get(series.empty() ? "/api/v1/events" : "/api/v1/events?series=" + url_part(series));
+namespace {
+
+std::string event_list_path(const event_list_options& options) {
+  auto phases = options.phases;
+  for (auto& c : phases)
+    c = c == '-' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  std::string query;
+  for (const auto& [name, value] : {std::pair{"series", options.series},
+                                    {"q", options.search},
+                                    {"phase", phases},
+                                    {"limit", options.limit == 0 ? "" : std::to_string(options.limit)},
+                                    {"after", options.after}})
+    if (!value.empty())
+      query.append(query.empty() ? "?" : "&").append(name).append("=").append(url_part(value));
+  return "/api/v1/events" + query;
+}
+
+} // namespace
+
+void list_events(const settings& s, const event_list_options& options) {
+  const auto& series = options.series;
+  auto all = admin_api{s}.get(event_list_path(options));
+  bool is_narrowed = !options.search.empty() || !options.phases.empty() || !options.after.empty();
+  if ((is_narrowed || options.limit > 0) && all.body.find("total") == nullptr)
+    throw failure{exit_code::refused, "this node's version cannot search or page the list of events; upgrade it"};
   if (s.json)
     return put_line(all.text);
   const auto& events = list_in(all.body, "events");
@@ -368,11 +390,16 @@ void list_events(const settings& s, const std::string& series) {
             e.find("series") != nullptr ? text_in(*e.find("series"), "id") : "-"));
   for (const auto& id : list_in(all.body, "unavailable"))
     t.add(row({printable(id.text), "UNAVAILABLE", "-", "-", "-"}, "-"));
+  if (t.size() == 0 && is_narrowed)
+    return put_line("no event matches");
   if (t.size() == 0 && !series.empty())
     throw failure{exit_code::refused, "there is no series '" + series + "'; see: sluicectl event list"};
   if (t.size() == 0)
     return put_line("no events; create one with: sluicectl event apply -f event.yaml");
   t.print();
+  if (auto next = text_in(all.body, "next"); !next.empty())
+    say("sluicectl: " + std::to_string(events.size()) + " of " + grouped(number_in(all.body, "total")) +
+        " events; for the next ones, use --after " + printable(next));
   for (const auto& e : events)
     if (auto stopped = text_in(e, "saleStopped"); !stopped.empty())
       say("sluicectl: " + text_in(e, "id") + ": " + stop_text(text_in(e, "id"), stopped));

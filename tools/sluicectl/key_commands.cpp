@@ -4,6 +4,7 @@
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "fields.hpp"
+#include "private_file.hpp"
 
 #include <cerrno>
 #include <cstring>
@@ -17,40 +18,6 @@
 namespace sluice::ctl {
 
 namespace {
-
-/// A new file that only its owner can read. It is removed again unless `keep` is called.
-class new_private_file {
-public:
-  explicit new_private_file(std::filesystem::path path)
-      : path_{std::move(path)}, descriptor_{::open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)} {
-    if (descriptor_ < 0)
-      throw failure{exit_code::refused, "cannot create " + path_.string() + ": " + std::strerror(errno)};
-  }
-
-  ~new_private_file() {
-    ::close(descriptor_);
-    if (!is_kept_)
-      ::unlink(path_.c_str());
-  }
-
-  new_private_file(const new_private_file&) = delete;
-  new_private_file& operator=(const new_private_file&) = delete;
-
-  /// Returns once the line is on the disk; false if that fails.
-  bool write_line(const std::string& text) const {
-    auto line = text + "\n";
-    return ::write(descriptor_, line.data(), line.size()) == std::ssize(line) && ::fsync(descriptor_) == 0;
-  }
-
-  bool give_to(uid_t user) const { return ::fchown(descriptor_, user, static_cast<gid_t>(-1)) == 0; }
-
-  void keep() { is_kept_ = true; }
-
-private:
-  std::filesystem::path path_;
-  int descriptor_;
-  bool is_kept_ = false;
-};
 
 /// The user that the folder's node runs as. Every node has a cluster.key, which only that user may read.
 uid_t user_of_node(const std::filesystem::path& data) {

@@ -25,7 +25,8 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.field("sold", f.sold).field("revenue", f.revenue).field("currency", c->plan->definition().currency);
     w.field("unsettledPayments", f.charges_open)
         .field("stuckPayments", f.payments_stuck)
-        .field("mismatches", f.found.count);
+        .field("mismatches", f.found.count)
+        .field("eventNumber", c->event->number().value);
     write_payment_figures(w, f);
     if (f.list_offered > 0 || domain::has_waiting_lists(c->plan->definition()))
       w.key("waitingList")

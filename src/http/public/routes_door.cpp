@@ -116,7 +116,7 @@ void write_door_event(codec::json_writer& w, const event_view& event, const plan
 void list_door_events(bridge& b, const call_ptr& c) {
   std::vector<std::pair<std::shared_ptr<event_view>, std::shared_ptr<const plan_view>>> events;
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->plan(); plan && plan->definition().tickets)
+    if (auto plan = event->summary(); plan && plan->definition().tickets)
       events.emplace_back(event, std::move(plan));
   std::ranges::stable_sort(events, {}, [](const auto& one) { return one.second->definition().starts_at; });
   std::string text;

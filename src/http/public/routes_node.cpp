@@ -41,13 +41,16 @@ std::string security_policy(bridge& b, const embedded_file& file) {
 std::string_view cache_control_of(std::string_view name) {
   if (name.starts_with("purchase-")) // named after its content
     return "max-age=31536000, immutable";
+  if (name ==
+      "index.html") // a CDN takes the crowd; after an upgrade, its copy names a bundle that is gone for 5 s at most
+    return "max-age=0, s-maxage=5";
   return name == "icon.svg" ? "max-age=3600" : "no-cache"; // every page asks for the icon twice
 }
 
 void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   auto files = embedded_files();
   auto file = std::find_if(files.begin(), files.end(), [name](const auto& f) { return f.name == name; });
-  if (file == files.end())
+  if (file == files.end() || name.starts_with(admin_file_prefix))
     return b.fail(c, errc::not_found, "there is nothing at this path");
   // A gate's waiting page stands in for a page of the site: neither a search engine nor a cache may keep it.
   bool is_waiting_page =
@@ -105,10 +108,13 @@ void readyz(bridge& b, const call_ptr& c) {
 }
 
 void metrics(bridge& b, const call_ptr& c) {
+  auto events = sluice::metrics::event_filter::from(c->req.parameter("events").value_or("all"));
+  if (!events)
+    return b.fail(c, errc::bad_value, "events must be all, active, none, or event ids separated by commas");
   response r;
   r.content_type = "text/plain; version=0.0.4";
   bool has_key = !c->req.authorization.empty() && b.auth().key_of(c->req, domain::key_role::viewer);
-  r.body = b.services().node.health->metrics(has_key);
+  r.body = b.services().node.health->metrics(has_key, *events);
   b.answer(c, std::move(r));
 }
 

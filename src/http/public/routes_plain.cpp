@@ -334,7 +334,7 @@ void events(bridge& b, const call_ptr& c) {
   auto query = link_query(c->req.query, own_parameter(c->req.query, "lang"));
   page.add("<ul>");
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->plan())
+    if (auto plan = event->summary())
       page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" + html_escaped(plan->definition().name) +
                "</a></li>");
   page.add("</ul>").answer(b, page.say("Events", "행사"));

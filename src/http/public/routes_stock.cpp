@@ -2,8 +2,10 @@
 #include "codec/times.hpp"
 #include "http/content_coding.hpp"
 #include "http/public/payment_request.hpp"
+#include "http/public/stock_cache.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
+#include "views/event_list.hpp"
 #include "views/hall_view.hpp"
 #include "views/views.hpp"
 
@@ -54,29 +56,11 @@ bool knows_too_little(bridge& b, const call_ptr& c) {
 }
 
 void list_events(bridge& b, const call_ptr& c) {
-  if (knows_too_little(b, c))
-    return;
-  std::string text;
-  codec::json_writer w{text};
-  auto missing = b.services().models.not_loaded(); // first: an event that loads meanwhile must be in one of the lists
-  auto series = c->req.parameter("series");
-  if (series)
-    std::erase_if(missing, [&](const auto& entry) { return entry.series != *series; });
-  w.begin_object().key("events").begin_array();
-  for (const auto& event : b.services().models.all())
-    if (auto plan = event->plan(); plan && (!series || plan->definition().series.id == *series)) {
-      write_event(w, *event, *plan, false);
-      std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
-    }
-  w.end_array();
-  if (!missing.empty()) {
-    w.key("unavailable").begin_array();
-    for (const auto& entry : missing)
-      w.string(entry.slug);
-    w.end_array();
-  }
-  w.end_object();
-  answer_shared(b, c, std::move(text));
+  auto query = read_event_list_query(c->req);
+  if (!query)
+    return b.fail(c, query.why());
+  if (!knows_too_little(b, c))
+    answer_shared(b, c, event_list_json(b.services().models, *query));
 }
 
 void show_event(bridge& b, const call_ptr& c) {
@@ -89,7 +73,8 @@ void show_event(bridge& b, const call_ptr& c) {
 }
 
 void availability(bridge& b, const call_ptr& c) {
-  answer_shared(b, c, availability_json(*c->event, *c->plan));
+  thread_local stock_cache cache;
+  answer_shared(b, c, cache.get(c->event, c->plan, [&] { return availability_json(*c->event, *c->plan); }));
 }
 
 void show_block(bridge& b, const call_ptr& c) {
@@ -123,7 +108,8 @@ void show_plan(bridge& b, const call_ptr& c) {
 }
 
 void show_plan_state(bridge& b, const call_ptr& c) {
-  answer_shared(b, c, hall_state{*c->event, c->plan}.json());
+  thread_local stock_cache cache;
+  answer_shared(b, c, cache.get(c->event, c->plan, [&] { return hall_state{*c->event, c->plan}.json(); }));
 }
 
 void stream_plan_state(bridge& b, const call_ptr& c) {
@@ -141,7 +127,7 @@ std::string fastest_json(const read_models& models, std::size_t limit) {
 
   std::vector<sold_out> all;
   for (const auto& event : models.all())
-    if (auto plan = event->plan())
+    if (auto plan = event->summary())
       event->with_board([&](const serving_board& board) {
         if (const auto& f = board.figures(); f.sold_out != wall_time{})
           all.push_back({std::max(f.sold_out - f.opened, milliseconds{0}), f.sold_out, f.sold, plan});

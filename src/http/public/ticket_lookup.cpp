@@ -97,7 +97,7 @@ private:
     if (own.series.id.empty())
       return;
     for (const auto& view : bridge_.services().models.all())
-      if (auto plan = view->plan();
+      if (auto plan = view->summary();
           plan && view->number() != event_ && !view->is_stale() && plan->definition().series.id == own.series.id)
         dates_.emplace_back(std::chrono::abs(plan->definition().starts_at - own.starts_at), view->number());
     std::sort(dates_.begin(), dates_.end());

@@ -11,6 +11,8 @@ scrape_configs:
   - job_name: sluice
     static_configs:
       - targets: ["127.0.0.1:8080"]
+    # With hundreds of events, leave out the series of idle ones. The rules need none of them.
+    #params: {events: [active]}
     # Revenue and money owed need a key of role viewer, and HTTPS unless Prometheus runs on the node's machine.
     #scheme: https
     #authorization: {credentials_file: /etc/prometheus/sluice.key}

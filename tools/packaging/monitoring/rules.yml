@@ -1,5 +1,6 @@
 # Prometheus rules for Sluice. The nodes diagnose themselves, so two rules cover every finding of the runbook. The others
 # cover what a node cannot know: whether it can be scraped, and what counts as too slow for your sale.
+# No rule uses an event's series, so they all work with /metrics?events=active or none; see prometheus.yml.
 groups:
   - name: sluice-findings
     rules:

@@ -1,0 +1,126 @@
+#include "views/event_list.hpp"
+
+#include "views/views.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace sluice::http {
+
+namespace {
+
+char in_lower_case(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+bool has_part(std::string_view text, std::string_view lower_case_part) {
+  return lower_case_part.empty() || !std::ranges::search(text, lower_case_part, {}, in_lower_case).empty();
+}
+
+bool matches_names(const event_list_query& query, std::string_view id, std::string_view name, std::string_view series) {
+  return (!query.series || series == *query.series) && (has_part(id, query.text) || has_part(name, query.text));
+}
+
+bool matches_phase(const event_list_query& query, const event_view& event) {
+  return query.phases.empty() ||
+         std::ranges::count(query.phases, event.with_board([](const auto& b) { return b.figures().phase; })) > 0;
+}
+
+/// 0: it is none.
+std::uint32_t positive_number_in(std::string_view text) {
+  std::uint32_t number = 0;
+  auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
+  return parsed.ec == std::errc{} && parsed.ptr == text.data() + text.size() ? number : 0;
+}
+
+std::optional<domain::event_phase> phase_named(std::string_view word) {
+  using enum domain::event_phase;
+  for (auto phase : {scheduled, prequeue, open, queueing, paused, draining, sold_out, closed})
+    if (domain::word_of(phase) == word)
+      return phase;
+  return std::nullopt;
+}
+
+/// Empty: a word is no phase.
+std::vector<domain::event_phase> phases_named(std::string_view words) {
+  std::vector<domain::event_phase> phases;
+  for (std::size_t from = 0; from <= words.size();) {
+    auto end = std::min(words.find(',', from), words.size());
+    auto phase = phase_named(words.substr(from, end - from));
+    if (!phase)
+      return {};
+    if (std::ranges::count(phases, *phase) == 0)
+      phases.push_back(*phase);
+    from = end + 1;
+  }
+  return phases;
+}
+
+} // namespace
+
+result<event_list_query> read_event_list_query(const request& r) {
+  constexpr std::size_t text_bytes_max = 200;
+  auto text = r.parameter("q");
+  auto phases = r.parameter("phase");
+  auto limit = r.parameter("limit");
+  auto after = r.parameter("after");
+  event_list_query query;
+  query.series = r.parameter("series");
+  query.has_total = text || phases || limit || after;
+  query.text = text.value_or("");
+  if (query.text.size() > text_bytes_max)
+    return error{errc::bad_value, "q must be at most 200 bytes"};
+  std::ranges::transform(query.text, query.text.begin(), in_lower_case);
+  if (phases && (query.phases = phases_named(*phases)).empty())
+    return error{errc::bad_value, "phase must be one or more of SCHEDULED, PREQUEUE, OPEN, QUEUEING, PAUSED, DRAINING, "
+                                  "SOLD_OUT and CLOSED, separated by commas"};
+  if (limit && ((query.limit = positive_number_in(*limit)) == 0 || query.limit > event_list_query::limit_max))
+    return error{errc::bad_value, "limit must be between 1 and 1000"};
+  if (after && !(query.after = event_number{positive_number_in(*after)}))
+    return error{errc::bad_value, "after must be the value of `next` in the previous page"};
+  return query;
+}
+
+std::string event_list_json(const read_models& models, const event_list_query& query) {
+  // These first: an event that loads meanwhile must be in one of the lists.
+  auto missing = query.after ? std::vector<domain::catalogue_entry>{} : models.not_loaded();
+  std::erase_if(missing,
+                [&](const auto& entry) { return !matches_names(query, entry.slug, entry.name, entry.series); });
+  std::string text;
+  codec::json_writer w{text};
+  std::size_t total = 0;
+  std::size_t listed = 0;
+  event_number last{};
+  bool has_more = false;
+  w.begin_object().key("events").begin_array();
+  for (const auto& event : models.all()) {
+    auto plan = event->summary();
+    if (!plan)
+      continue;
+    std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
+    const auto& d = plan->definition();
+    if (!matches_names(query, d.id, d.name, d.series.id) || !matches_phase(query, *event))
+      continue;
+    ++total;
+    if (event->number() <= query.after || (has_more = listed == query.limit))
+      continue;
+    write_event(w, *event, *plan, false);
+    last = event->number();
+    ++listed;
+  }
+  w.end_array();
+  if (!missing.empty()) {
+    w.key("unavailable").begin_array();
+    for (const auto& entry : missing)
+      w.string(entry.slug);
+    w.end_array();
+  }
+  if (query.has_total)
+    w.field("total", total);
+  if (has_more)
+    w.field("next", std::to_string(last.value));
+  w.end_object();
+  return text;
+}
+
+} // namespace sluice::http

@@ -1,0 +1,32 @@
+// The list of events: its search and its pages.
+#pragma once
+
+#include "core/result.hpp"
+#include "net/request.hpp"
+#include "views/read_models.hpp"
+
+#include <cstddef>
+#include <limits>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::http {
+
+struct event_list_query {
+  static constexpr std::size_t limit_max = 1'000;
+
+  std::optional<std::string> series;
+  std::string text;                        // part of the id or the name; ASCII letters are in lower case
+  std::vector<domain::event_phase> phases; // empty: all
+  std::size_t limit = std::numeric_limits<std::size_t>::max();
+  event_number after{}; // numbers rise and are not reused, so that pages are stable while events come and go
+  bool has_total = false;
+};
+
+result<event_list_query> read_event_list_query(const request& r);
+
+/// One page, in the order of creation. Wakes no idle event.
+std::string event_list_json(const read_models& models, const event_list_query& query);
+
+} // namespace sluice::http

@@ -1,0 +1,126 @@
+"""Many events on one node, with sluicectl: paging their list, filtering their metrics, and exporting and deleting finished ones."""
+import datetime
+import hashlib
+import json
+import re
+import stat
+
+from harness import Case, Customer, definition, main, wait_for
+from hosted_provider import HostedProvider
+from readers import facts
+
+YESTERDAY = f"{datetime.date.today() - datetime.timedelta(days=1)}T10:00"
+
+
+class Season(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.provider = HostedProvider.start_for(cls)
+        cls.node = cls.make_node(provider=cls.provider)
+        cls.provider.attach(cls.node)
+        cls.node.start()
+
+    def ctl(self, *arguments, expect=0):
+        done = self.node.ctl(*map(str, arguments))
+        self.assertEqual(done.returncode, expect, done)
+        return done.stdout + done.stderr
+
+    def refund(self, reservation, *arguments, expect=0):
+        self.ctl("refund", "create", reservation, *arguments, "--reason", "ill", "--yes", "--wait", "60", expect=expect)
+
+    def read_export(self, file):
+        """The data of its lines by kind, after checking what the last line says of the others."""
+        *lines, last = file.read_bytes().splitlines(keepends=True)
+        parts = {}
+        for line in map(json.loads, lines):
+            parts.setdefault(line["kind"], []).append(line["data"])
+        end = json.loads(last)["data"]
+        self.assertEqual(end["sha256"], hashlib.sha256(b"".join(lines)).hexdigest())
+        self.assertEqual(end["lines"], {kind: len(items) for kind, items in parts.items()})
+        self.assertEqual((end["consistent"], end["allRecords"]), (True, True))
+        self.assertEqual(stat.S_IMODE(file.stat().st_mode), 0o600)
+        return parts
+
+    def assert_kept(self, event, why):
+        file = self.folder / f"{event}-refused.jsonl"
+        self.assertIn(why, self.ctl("event", "export", event, file, "--delete", "--yes", expect=1))
+        self.assertFalse(file.exists())
+        self.assertEqual(self.node.stats(event)["id"], event)
+
+    def test_the_list_has_pages_and_the_metrics_a_filter(self):
+        for number in range(3):
+            self.node.put_event(definition(f"tour-{number}"))
+        self.node.act("tour-1", "close")
+        first = self.ctl("event", "list", "--search", "TOUR", "--limit", 2)
+        self.assertEqual(re.findall(r"tour-\d", first), ["tour-0", "tour-1"])
+        cursor = re.search(r"2 of 3 events; .* --after (\S+)", first)[1]
+        self.assertEqual(re.findall(r"tour-\d|--after", self.ctl("event", "list", "--search", "tour", "--limit", 2, "--after", cursor)), ["tour-2"])
+        self.assertEqual(re.findall(r"tour-\d", self.ctl("event", "list", "--phase", "closed,sold-out")), ["tour-1"])
+        self.assertIn("no event matches", self.ctl("event", "list", "--search", "opera"))
+        for query, wanted in (("", "012"), ("?events=active", "012"), ("?events=tour-0,tour-2", "02"), ("?events=none", "")):
+            text = self.node.client().get("/metrics" + query).body.decode()
+            self.assertEqual(set(re.findall(r'event="tour-(\d)"', text)), set(wanted), query)
+            self.assertIn("sluice_findings{", text)
+
+    def test_an_export_answers_for_the_deleted_event(self):
+        self.node.put_event(definition("gala"))  # an earlier event with the same id
+        Customer(self.node, "gala", "earlier").join()
+        self.ctl("event", "delete", "gala", "--yes")
+        wait_for(lambda: self.node.client(self.node.key).request("PUT", "/admin/v1/events/gala", definition("gala", startsAt=YESTERDAY)).status == 201)
+        ann = Customer(self.node, "gala", "안나").enter().buy("A-1-1", "A-1-2")["reservationId"]
+        self.refund(ann, "--seat", "A-1-2")
+        bob = Customer(self.node, "gala", "bob").enter()
+        hold = bob.hold("A-2-1")
+        self.assert_kept("gala", "not closed")
+        self.node.act("gala", "close")
+        self.assert_kept("gala", "holds and payments")
+        bob.await_state(bob.pay(hold), "CONFIRMED")
+        wait_for(lambda: self.node.stats("gala")["unsettledPayments"] == 0)
+
+        file = self.folder / "gala.jsonl"
+        self.assertIn("needs confirmation", self.ctl("event", "export", "gala", file, "--delete", expect=2))
+        self.assertIn("and deleted (reservations: 2, refunds: 1", self.ctl("event", "export", "gala", file, "--delete", "--yes"))
+        self.assertEqual(self.node.client().get("/api/v1/events/gala").status, 404)
+        parts = self.read_export(file)
+        self.assertEqual([(r["userId"], r["places"]) for r in parts["reservation"]], [("안나", ["A-1-1"]), ("bob", ["A-2-1"])])
+        self.assertEqual(sum(r["amount"] - r.get("refundedAmount", 0) for r in parts["reservation"]), parts["certificate"][0]["claims"]["revenue"])
+        self.assertEqual([(r["reservationId"], r["refund"]["amount"]) for r in parts["refund"]], [(ann, 5000)])
+        self.assertEqual([r["data"]["userId"] for r in parts["record"] if r["type"] == "ticket.joined"], ["안나", "bob"])
+        self.assertEqual(len(parts["attendee"]), 2)
+        self.assertTrue(parts["sales.day"] and parts["keys"][0]["keys"] and parts["verification"][0]["ok"])
+        self.node.put_event({**parts["definition"][0], "id": "gala-again"})
+        Customer(self.node, "gala-again").enter().buy("A-1-1")
+
+    def test_an_event_on_sale_can_be_exported_but_not_deleted(self):
+        self.node.put_event(definition("future"))
+        Customer(self.node, "future").enter().buy("A-1-1")
+        wait_for(lambda: self.node.stats("future")["unsettledPayments"] == 0)
+        file = self.folder / "future.jsonl"
+        self.assertEqual(json.loads(self.ctl("--json", "event", "export", "future", file))["reservations"], 1)
+        self.assertIn("File exists", self.ctl("event", "export", "future", file, expect=1))
+        self.assertNotIn("certificate", self.read_export(file))
+        self.node.act("future", "close")
+        self.assert_kept("future", "has not taken place")
+
+    def test_money_owed_or_disputed_prevents_the_deletion(self):
+        self.node.put_event(definition("owed", payment="stripe", startsAt=YESTERDAY))
+        bookings = []
+        for seat in ("A-1-1", "A-1-2"):
+            buyer = Customer(self.node, "owed").enter()
+            begun = buyer.try_pay(buyer.hold(seat), {"method": "redirect"}, wait=20).json
+            self.provider.pay(begun["redirectUrl"])
+            bookings.append(buyer.await_state(begun["reservationId"], "CONFIRMED")["reservationId"])
+        self.node.act("owed", "close")
+        self.provider.habits(refunds="refuse")
+        self.refund(bookings[0], expect=1)
+        self.provider.behave()
+        self.assert_kept("owed", "money is owed")
+        self.ctl("refund", "resolve", bookings[0] + "-1", "--reason", "bank transfer", "--yes")
+        self.provider.dispute(bookings[1])
+        wait_for(lambda: self.node.act("owed", "reconcile") and facts(self.node, event="owed", type="payment.disputed"), 40, "the dispute is known", 0.2)
+        self.assert_kept("owed", "dispute about reservation " + bookings[1])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,237 @@
+#include "export/event_export.hpp"
+
+#include "confirmation.hpp"
+#include "core/wall_clock.hpp"
+#include "export/export_file.hpp"
+#include "fields.hpp"
+
+#include <memory>
+#include <set>
+
+namespace sluice::ctl {
+
+namespace {
+
+struct export_arguments {
+  std::string event;
+  std::string file;
+  bool deletes = false;
+  bool yes = false;
+};
+
+class event_exporter {
+public:
+  event_exporter(const settings& s, const export_arguments& given)
+      : settings_{s}, given_{given}, api_{s}, path_{"/admin/v1/events/" + url_part(given.event)} {}
+
+  void run() {
+    auto stats = api_.get(path_ + "/stats").body;
+    if (given_.deletes)
+      check_finished(stats);
+    export_file file{given_.file};
+    if (given_.deletes && !given_.yes)
+      confirm("event export --delete",
+              "After the export, '" + given_.event +
+                  "' is deleted. Its bookings can then no longer be shown or refunded through Sluice.",
+              given_.event);
+    copy_overview(file, stats);
+    copy_lists(file);
+    copy_records(file, number_in(stats, "eventNumber"));
+    bool is_consistent = text_in(api_.get(path_ + "/verify", "verifying", true).body, "seal") == seal_;
+    if (given_.deletes && !is_consistent)
+      refuse_deletion("it changed during the export; try again");
+    if (given_.deletes && !open_disputes_.empty())
+      refuse_deletion("the dispute about reservation " + printable(*open_disputes_.begin()) + " is not decided");
+    file.finish(is_consistent, has_all_records_);
+    if (!is_consistent)
+      say("sluicectl: the event changed during the export, so the parts of the file may disagree");
+    if (!has_all_records_)
+      say("sluicectl: the file lacks the feed records that are older than --feed-retention; it has all reservations");
+    if (given_.deletes)
+      delete_exported();
+    report_result(file);
+  }
+
+private:
+  [[noreturn]] void refuse_deletion(const std::string& why) const {
+    throw failure{exit_code::refused, given_.event + " was neither exported nor deleted: " + why};
+  }
+
+  /// The certificate and the node's own checks cover holds, payments and mismatches.
+  void check_finished(const codec::document& stats) {
+    if (text_in(stats, "phase") != "CLOSED")
+      refuse_deletion("its sale is not closed; see: sluicectl event close");
+    if (number_in(stats, "refundsFailed") > 0)
+      refuse_deletion("money is owed; see: sluicectl refund list " + given_.event + " --owed");
+    auto shown = api_.get("/api/v1/events/" + url_part(given_.event)).body;
+    auto starts_at = codec::time_from(text_in(shown, "startsAt"), "UTC");
+    bool has_started = starts_at && *starts_at <= wall_now();
+    if (number_in(stats, "sold") > 0 && !has_started && !flag_in(shown, "cancelled"))
+      refuse_deletion("it has not taken place, and its buyers still need their bookings");
+  }
+
+  /// Empty: the node refuses, as it does for a sale that is not over, or a version that lacks the route.
+  std::optional<admin_api::answer> get_if_offered(const std::string& target, const std::string& doing) {
+    try {
+      return api_.get(target, doing, true);
+    } catch (const failure& why) {
+      if (why.is_temporary())
+        throw;
+      return std::nullopt;
+    }
+  }
+
+  void copy_certificate(export_file& file) {
+    try {
+      file.add("certificate", api_.get(path_ + "/certificate", "comparing with the payment provider", true).text);
+    } catch (const failure& why) {
+      if (given_.deletes)
+        throw failure{why.code(), given_.event + " was neither exported nor deleted: " + why.message()};
+      say("sluicectl: the file has no end-of-sale certificate: " + why.message());
+    }
+  }
+
+  void copy_overview(export_file& file, const codec::document& stats) {
+    std::string header;
+    codec::json_writer w{header};
+    w.begin_object().field("format", "sluice-event-export").field("version", 1).field("event", given_.event);
+    w.field("exportedAt", codec::to_text(wall_now())).end_object();
+    file.add("export", header);
+    if (text_in(stats, "phase") == "CLOSED")
+      copy_certificate(file); // first, since its comparison can add records
+    file.add("keys", codec::canonical_json(api_.get("/.well-known/jwks.json").body));
+    auto verified = api_.get(path_ + "/verify", "verifying", true);
+    seal_ = text_in(verified.body, "seal");
+    file.add("verification", verified.text);
+    file.add("definition", codec::canonical_json(api_.get(path_, "reading the event file").body));
+    file.add("stats", api_.get(path_ + "/stats").text);
+    file.add("fairness", api_.get(path_ + "/fairness", "reading the queue's order", true).text);
+    auto audit = api_.get(path_ + "/audit", "reading the audit log", true).body;
+    for (const auto& entry : list_in(audit, "records")) {
+      created_at_ = created_at_.empty() ? text_in(entry, "at") : created_at_;
+      file.add("audit", codec::canonical_json(entry));
+    }
+  }
+
+  /// Copies the items of `list` from `page` and the pages after it. `target` has a query.
+  void copy_pages(export_file& file, const std::string& kind, const std::string& target, std::string_view list,
+                  admin_api::answer page) {
+    while (true) {
+      for (const auto& item : list_in(page.body, list))
+        file.add(kind, codec::canonical_json(item));
+      const auto* next = page.body.find("next");
+      if (next == nullptr || next->is == codec::document::kind::null)
+        return;
+      auto after = next->is == codec::document::kind::string ? next->text : std::to_string(next->integer);
+      page = api_.get(target + "&after=" + url_part(after), "reading " + std::string{list}, true);
+    }
+  }
+
+  void copy_lists(export_file& file) {
+    auto reservations = path_ + "/reservations?limit=10000";
+    copy_pages(file, "reservation", reservations, "reservations", api_.get(reservations, "reading reservations", true));
+    // These need feature level 5. Below it, the reservations and the records have the same facts.
+    auto copy_if_offered = [&](const std::string& kind, const std::string& target, std::string_view list) {
+      if (auto first = get_if_offered(path_ + target, "reading " + std::string{list}))
+        copy_pages(file, kind, path_ + target, list, std::move(*first));
+    };
+    copy_if_offered("refund", "/refunds?limit=10000", "refunds");
+    copy_if_offered("attendee", "/reports/attendees?format=json", "rows");
+    for (const char* by : {"day", "category", "ticketType", "payment"})
+      copy_if_offered(std::string{"sales."} + by, std::string{"/reports/sales?by="} + by, "rows");
+  }
+
+  void take_record(export_file& file, std::string_view line, std::int64_t event_number) {
+    auto record = codec::parse_json(line, {.values_max = line.size()});
+    if (!record)
+      throw failure{exit_code::refused, "the node sent a feed record that is not JSON; check --url"};
+    auto number = number_in(*record, "eventNumber");
+    if (event_number != 0 && number != 0 && number != event_number)
+      return; // of a deleted event with the same id
+    has_all_records_ = has_all_records_ || text_in(*record, "timestamp") == created_at_;
+    auto type = text_in(*record, "type");
+    if (const auto* data = record->find("data"); data != nullptr && type == "payment.disputed")
+      open_disputes_.insert(text_in(*data, "reservationId"));
+    else if (data != nullptr && type.starts_with("payment.dispute_"))
+      open_disputes_.erase(text_in(*data, "reservationId"));
+    file.add("record", line);
+  }
+
+  void copy_records(export_file& file, std::int64_t event_number) {
+    auto target = "/api/v1/feed?limit=10000&event=" + url_part(given_.event);
+    for (std::string after;;) {
+      auto page = api_.get_text(target + after, "reading the feed");
+      if (!page.fields["feed-missing"].empty())
+        throw failure{exit_code::not_ready, "partitions " + printable(page.fields["feed-missing"]) +
+                                                " have no leader, so records may be missing; try again"};
+      for (std::string_view rest = page.text; !rest.empty();) {
+        auto line = rest.substr(0, rest.find('\n'));
+        rest.remove_prefix(std::min(rest.size(), line.size() + 1));
+        if (!line.empty())
+          take_record(file, line, event_number);
+      }
+      if (page.fields["feed-more"] != "true")
+        return;
+      after = "&after=" + url_part(page.fields["feed-offset"]);
+    }
+  }
+
+  /// Force would also end the checks of abandoned payments. It is used only if the sold seats are the sole obstacle,
+  /// which the event checks last.
+  void delete_exported() {
+    try {
+      try {
+        api_.send(verb::delete_, path_);
+      } catch (const failure& why) {
+        if (why.problem().find("seats are sold") == std::string::npos)
+          throw;
+        api_.send(verb::delete_, path_ + "?force=true");
+      }
+    } catch (const failure& why) {
+      throw failure{why.code(),
+                    given_.event + " was exported to " + given_.file + ", but deleting it failed: " + why.message(),
+                    {},
+                    why.problem()};
+    }
+  }
+
+  void report_result(const export_file& file) const {
+    auto figure = [&](const char* kind) { return grouped(static_cast<std::int64_t>(file.count(kind))); };
+    if (!settings_.json)
+      return put_line(given_.event + ": exported to " + printable(given_.file) +
+                      (given_.deletes ? " and deleted" : "") + " (reservations: " + figure("reservation") +
+                      ", refunds: " + figure("refund") + ", records: " + figure("record") + ")");
+    std::string text;
+    codec::json_writer w{text};
+    w.begin_object().field("id", given_.event).field("file", given_.file).field("deleted", given_.deletes);
+    w.field("reservations", file.count("reservation")).field("refunds", file.count("refund"));
+    w.field("records", file.count("record")).end_object();
+    put_line(text);
+  }
+
+  const settings& settings_;
+  const export_arguments& given_;
+  admin_api api_;
+  std::string path_;
+  std::string seal_;       // of the event's records, before the rest was read
+  std::string created_at_; // the time of its first record
+  bool has_all_records_ = false;
+  std::set<std::string> open_disputes_; // by reservation
+};
+
+} // namespace
+
+void add_export_command(CLI::App& app, const settings& common, std::function<void()>& run,
+                        const CLI::Validator& is_id) {
+  auto a = std::make_shared<export_arguments>();
+  auto* command = app.get_subcommand("event")->add_subcommand(
+      "export", "Write an event with its reservations, refunds and records to a file, and optionally delete it");
+  command->callback([&run, &common, a] { run = [&common, a] { event_exporter{common, *a}.run(); }; });
+  command->add_option("event", a->event, "Event ID")->required()->check(is_id)->type_name("");
+  command->add_option("file", a->file, "File to create; it will contain personal data")->required()->type_name("");
+  auto* deletes = command->add_flag("--delete", a->deletes,
+                                    "Then delete the event; refused unless it is over and no money is open or owed");
+  command->add_flag("--yes", a->yes, "Do not ask for confirmation")->needs(deletes);
+}
+
+} // namespace sluice::ctl
