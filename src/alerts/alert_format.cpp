@@ -2,6 +2,7 @@
 
 #include "codec/times.hpp"
 #include "core/ascii.hpp"
+#include "core/host_port.hpp"
 #include "core/letters.hpp"
 #include "diagnosis/finding_json.hpp"
 
@@ -54,6 +55,13 @@ std::string paragraph(const alert& a, const alert_settings& settings) {
 }
 
 } // namespace
+
+std::string own_runbook_url(const std::string& address, bool has_tls, const std::string& host_name) {
+  auto at = host_port_from(address);
+  if (at && (at->host == "0.0.0.0" || at->host == "::"))
+    at->host = host_name;
+  return (has_tls ? "https://" : "http://") + (at ? at->text() : address) + "/admin/runbook";
+}
 
 std::string runbook_link(const std::string& runbook_url, std::string_view code) {
   return runbook_url + '#' + (code == test_code ? "test-alerts" : ascii_lower_case(std::string{code}));

@@ -15,6 +15,9 @@ struct origin {
   std::string cluster{}; // its id; empty before the bootstrap
 };
 
+/// Where a node with this HTTP address serves the runbook. `host_name` replaces an address that stands for all interfaces.
+std::string own_runbook_url(const std::string& address, bool has_tls, const std::string& host_name);
+
 /// The section of the runbook at `runbook_url` about this code.
 std::string runbook_link(const std::string& runbook_url, std::string_view code);
 

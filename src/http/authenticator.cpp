@@ -41,7 +41,7 @@ claims claims_for(const call& c, claims::kind kind, const token_times& times, wa
 
 authenticator::signers::signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified)
     : tokens{secrets.keys, secrets.cluster_id, secrets.epoch, std::move(verified)},
-      fingerprints{secrets.cluster_keys}, order{*secrets.keys}, gate{*secrets.keys, secrets.epoch} {}
+      fingerprints{secrets.cluster_keys}, order{*secrets.keys}, gate{*secrets.keys, secrets.epoch}, sessions{secrets} {}
 
 void authenticator::set_secrets(const credentials& secrets) {
   signers_ = std::make_unique<signers>(secrets, services_.verified);
@@ -61,24 +61,44 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
   if (services_.node.health->is_removed())
     return error{errc::node_removed,
                  "this node was removed from its cluster and no longer knows the current keys; use another node"};
-  auto given = bearer_token(r);
-  if (given.empty())
-    return error{errc::unauthenticated, "a key is needed: Authorization: Bearer <key>"};
-  auto hash = sha256_hex(given);
-  auto shared = services_.models.catalogue();
-  for (const auto& key : shared->keys) {
-    if (!equal_secrets(key.hash, hash))
-      continue;
-    if (!domain::covers(key.role, needed))
-      return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key.role)} +
-                                        "; this call needs " + std::string{domain::word_of(needed)}};
-    if (in_the_clear && !is_public(key.role))
-      return wants_tls;
+  auto key = proven_key(r);
+  if (!key)
     return key;
+  if (!domain::covers(key->role, needed))
+    return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key->role)} +
+                                      "; this call needs " + std::string{domain::word_of(needed)}};
+  if (in_the_clear && !is_public(key->role))
+    return wants_tls;
+  return key;
+}
+
+result<domain::key_entry> authenticator::proven_key(const request& r) const {
+  if (auto session = session_of(r))
+    return std::move(session->key);
+  auto given = bearer_token(r);
+  if (given.empty() && r.csrf_token.empty())
+    return error{errc::unauthenticated, "a key is needed: Authorization: Bearer <key>"};
+  auto shared = services_.models.catalogue();
+  if (!given.empty()) {
+    auto hash = sha256_hex(given);
+    for (const auto& key : shared->keys)
+      if (equal_secrets(key.hash, hash))
+        return key;
   }
-  if (!shared->founded)
+  if (!shared->founded || (given.empty() && !has_secrets()))
     return error{errc::node_not_ready, services_.why_not_ready()};
-  return error{errc::unauthenticated, "the key is not known"};
+  return error{errc::unauthenticated, given.empty() ? "the session has ended; sign in again" : "the key is not known"};
+}
+
+/// A page of another origin can neither read the CSRF token nor send its header, since /admin allows no preflight.
+std::optional<admin_session> authenticator::session_of(const request& r) const {
+  bool is_same_origin = r.fetch_site.empty() || r.fetch_site == "same-origin";
+  if (r.csrf_token.empty() || !bearer_token(r).empty() || !is_same_origin || !r.path.starts_with("/admin/v1/") ||
+      !has_secrets())
+    return std::nullopt;
+  auto shared = services_.models.catalogue();
+  return signers_->sessions.verify(r.cookie_named(session_cookie_name(r.csrf_token)), r.csrf_token, shared->keys,
+                                   services_.clock.wall());
 }
 
 std::optional<error> authenticator::authorise(call& c, domain::key_role needed) const {
@@ -154,6 +174,7 @@ claims authenticator::admission_claims(const call& c, const domain::visit_reply&
   who.user = c.who.user;
   who.ticket = visit.ticket;
   who.id = visit.id;
+  who.is_internal = d.internal_tokens;
   return who;
 }
 

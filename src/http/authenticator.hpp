@@ -1,6 +1,7 @@
 // Establishes who sends a request: an operator or server by API key, a visitor by token.
 #pragma once
 
+#include "auth/admin_session.hpp"
 #include "auth/gate_pass.hpp"
 #include "auth/order_proof.hpp"
 #include "auth/request_seal.hpp"
@@ -21,7 +22,7 @@ public:
 
   void set_secrets(const credentials& secrets);
 
-  /// False until the node knows the cluster's secrets. The four accessors below require them.
+  /// False until the node knows the cluster's secrets. The five accessors below require them.
   bool has_secrets() const { return signers_ != nullptr; }
 
   token_office& tokens() { return signers_->tokens; }
@@ -32,7 +33,11 @@ public:
 
   gate_seal& gate() { return signers_->gate; }
 
-  /// The request's API key, if its role covers `needed`.
+  session_seal& sessions() { return signers_->sessions; }
+
+  /// The valid console session of a request that has no API key of its own.
+  std::optional<admin_session> session_of(const request& r) const;
+  /// The request's API key, or that of its session, if its role covers `needed`.
   result<domain::key_entry> key_of(const request& r, domain::key_role needed) const;
   /// The same check; on success it fills c.key_name and c.role.
   [[nodiscard]] std::optional<error> authorise(call& c, domain::key_role needed) const;
@@ -58,7 +63,11 @@ private:
     request_seal fingerprints;
     order_secrets order;
     gate_seal gate;
+    session_seal sessions;
   };
+
+  /// The key that the request proves, whatever its role.
+  result<domain::key_entry> proven_key(const request& r) const;
 
   const bridge_services& services_;
   std::unique_ptr<signers> signers_;

@@ -11,6 +11,9 @@ namespace sluice::http {
 /// How a link to the pages without JavaScript begins. The node completes such links for each request.
 inline constexpr std::string_view plain_link = "href=\"plain";
 
+/// Files whose names begin with this are served only below /admin, which the gate and the proxy samples do not forward.
+inline constexpr std::string_view admin_file_prefix = "admin-";
+
 struct embedded_file {
   std::string_view name; // "index.html"
   std::string_view bytes;

@@ -12,6 +12,7 @@ std::vector<route> gate_routes();
 std::vector<route> stock_routes();
 std::vector<route> hold_routes();
 std::vector<route> payment_routes();
+std::vector<route> purchase_routes();
 std::vector<route> provider_routes();
 std::vector<route> checkout_routes();
 std::vector<route> refund_routes();
@@ -23,8 +24,14 @@ std::vector<route> account_routes();
 std::vector<route> event_routes();
 std::vector<route> series_routes();
 std::vector<route> seat_routes();
+std::vector<route> box_office_routes();
+std::vector<route> table_routes();
 std::vector<route> report_routes();
+std::vector<route> analytics_routes();
+std::vector<route> customer_routes();
 std::vector<route> key_routes();
+std::vector<route> console_routes();
+std::vector<route> upload_routes();
 std::vector<route> inspect_routes();
 std::vector<route> cluster_routes();
 std::vector<route> backup_routes();
@@ -81,6 +88,7 @@ struct joiner {
   std::string intent; // JSON
   std::string access_code;
   std::vector<std::string> groups; // by the claims of the signed identity
+  bool claims_turn = false;        // claim the turn within the join, if it has come
 };
 
 /// The row of queue_routes that needs a file of its own, and two of its parts.

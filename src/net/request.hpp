@@ -44,6 +44,7 @@ struct request {
   std::string accept_encoding;
   std::string accept_language;
   std::string cookie;
+  std::string csrf_token;       // of a console session
   std::string origin;           // the site whose page sends it
   std::string forwarded_uri;    // what a proxy that asks for leave was asked for
   std::string forwarded_method; // and with which method

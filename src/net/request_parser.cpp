@@ -155,6 +155,8 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
   }
   if (beast::iequals(name_text, "X-Challenge"))
     return assign(request_.challenge, value);
+  if (beast::iequals(name_text, "X-CSRF-Token"))
+    return assign(request_.csrf_token, value);
   if (beast::iequals(name_text, "X-Device"))
     return assign(request_.device, value);
   if (beast::iequals(name_text, "X-User-Token"))

@@ -61,7 +61,8 @@ void monitoring_options::add_alert_options(CLI::App& app) {
   app.add_option("--alert-severity", severity_, "Lowest severity of the alerts that are sent: warning or critical")
       ->capture_default_str()
       ->check(CLI::IsMember({"warning", "critical"}));
-  app.add_option("--alert-runbook-url", runbook_url_, "URL of the runbook that alerts link to")->capture_default_str();
+  app.add_option("--alert-runbook-url", runbook_url_,
+                 "URL of the runbook that alerts link to (default: /admin/runbook at this node's HTTP address)");
   app.add_option("--alert-heartbeat", heartbeat_, "URL of an outside monitor that the node requests regularly");
   add_duration(app, "--alert-heartbeat-every", heartbeat_seconds_, "1m", "Interval of --alert-heartbeat");
   add_duration(app, "--alert-after", after_seconds_, "20s",

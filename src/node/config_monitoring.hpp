@@ -31,7 +31,7 @@ private:
   std::string login_file_;
   std::string language_ = "en";
   std::string severity_ = "warning";
-  std::string runbook_url_ = alerts::alert_settings{}.runbook_url;
+  std::string runbook_url_;
   std::string heartbeat_;
   std::uint64_t after_seconds_ = 20;
   std::uint64_t repeat_seconds_ = 14'400;

@@ -2,6 +2,7 @@
 
 #include "actors/runtime.hpp"
 #include "admission/admission_job.hpp"
+#include "analytics/analytics_service.hpp"
 #include "audit/audit_jobs.hpp"
 #include "delivery/consumer_watch.hpp"
 #include "delivery/feed_reader.hpp"
@@ -91,6 +92,9 @@ struct node::components {
   audit::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   indexing::follower indexes{
       {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
+  analytics::analytics_service timelines{
+      {models, routes, calls, event_feeds, indexes,
+       [this](const std::string& account) { return peers.payments_away_since(account).has_value(); }}};
   support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds}};
   audit::audit_jobs audits{
       {folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds, payments.accounts(),
@@ -168,6 +172,7 @@ void node::components::start() {
                  .health = &health,
                  .cluster = &admin,
                  .reports = &reports,
+                 .analytics = &timelines,
                  .customers = &customers,
                  .backups = &backups,
                  .inspection = &inspection,
@@ -208,6 +213,7 @@ void node::components::stop() {
   commands.stop();
   audits.stop();
   customers.stop();
+  timelines.stop();
   indexes.stop();
   feed.stop();
   scheduled_backups.stop();

@@ -34,8 +34,8 @@ public:
   virtual ~log_levels() = default;
 
   virtual void list(on_text done) = 0;
-  /// After `duration` each node returns to its configured level; 0: at its next start.
-  virtual void set(const std::string& level, std::chrono::seconds duration, on_text done) = 0;
+  /// After `duration` each node returns to its configured level; 0: at its next start. `by` names the API key.
+  virtual void set(const std::string& level, std::chrono::seconds duration, const std::string& by, on_text done) = 0;
 };
 
 } // namespace sluice::rpc

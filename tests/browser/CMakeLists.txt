@@ -12,6 +12,13 @@ set_tests_properties(openapi_live_tests PROPERTIES LABELS e2e TIMEOUT 120 ENVIRO
 add_test(NAME browser_payment_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/payments_test.py")
 set_tests_properties(browser_payment_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 600 PROCESSORS 2
                      ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+file(GLOB console_tests CONFIGURE_DEPENDS console*_test.py)
+foreach(file IN LISTS console_tests)
+  get_filename_component(name "${file}" NAME_WE)
+  add_test(NAME browser_${name}s COMMAND "${Python3_EXECUTABLE}" "${file}")
+  set_tests_properties(browser_${name}s PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 600 PROCESSORS 2
+                       ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
+endforeach()
 # The connection layer, without a browser.
 find_program(NODE_JS node)
 file(GLOB connection_tests CONFIGURE_DEPENDS ../web/*_test.mjs)

@@ -203,7 +203,7 @@ class Walk(Running):
         left = {f"{m.upper()} {p}" for p, item in self.specification.document["paths"].items() for m in item}
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
-        text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|/calendar$|openapi.json|/logo$|/order/log$|embed.js| /plain"
+        text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$|/order/log$|embed.js| /plain"
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 
@@ -231,6 +231,7 @@ class Walk(Running):
         self.ask("POST", "/admin/v1/events/concert/actions/message", 204, {"message": "Hello"}, key)
         self.ask("POST", "/admin/v1/keys", 201, {"name": "door", "role": "viewer"}, key)
         for path in ("keys", "cluster", "cluster/audit", "events/concert/stats", "events/concert/verify", "events/concert/fairness", "events/concert/audit",
+                     "events/concert/timeline?last=600&step=30", "events/concert/forecast?rate=100&maxActive=5&stock=50",
                      "events/concert/place", "inspect/entities", "inspect/entity?kind=catalogue", "inspect/log?limit=3"):
             self.ask("GET", "/admin/v1/" + path, 200, token=key)
         self.ask("DELETE", "/admin/v1/keys/door", 204, token=key)
@@ -254,6 +255,11 @@ class Walk(Running):
         self.ask("POST", "/admin/v1/alerts/test", 409, {}, key)
         self.ask("PUT", "/admin/v1/log-level", 200, {"level": "info", "durationSeconds": 60}, key)
         self.ask("GET", "/admin/v1/log-level", 200, token=key)
+        for method, status in (("POST", 200), ("GET", 200), ("DELETE", 204)):
+            self.ask(method, "/admin/v1/session", status, token=key)
+        convert = self.specification.document["paths"]["/admin/v1/event-files/convert"]["post"]
+        self.ask("POST", "/admin/v1/event-files/convert", 200, convert["requestBody"]["content"]["application/json"]["example"], key)
+        self.ask("POST", "/admin/v1/event-files/convert", 422, {"text": "include: hall.yaml"}, key)
         self.ask("POST", actions + "replication", 204, {"factor": 1}, key)
         self.ask("POST", actions + "replication", 409, {"factor": 3}, key)
         self.ask("POST", actions + "activate-feature", 409, {"level": 4_000_000_000}, key)

@@ -29,6 +29,7 @@ class World:
     """Made once for all stories."""
     stack = None
     browser = None
+    options: tuple = ()  # of the node
 
     @classmethod
     def begin(cls):
@@ -36,7 +37,7 @@ class World:
             return
         OUTPUT.mkdir(parents=True, exist_ok=True)
         cls.folder = tempfile.mkdtemp(prefix="sluice-page-")
-        cls.stack = Stack(programs_folder(), cls.folder, OUTPUT)
+        cls.stack = Stack(programs_folder(), cls.folder, OUTPUT, cls.options)
         cls.browser = webdriver.Browser(free_port(), cls.folder + "/profile", OUTPUT / "chromedriver.log")
 
     @classmethod

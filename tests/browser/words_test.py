@@ -78,6 +78,11 @@ class Words(unittest.TestCase):
     def test_the_door_page(self):
         self.check(modules("door/door.js", "door/door.html"), modules("buyer/app.js"))
 
+    def test_each_folder_of_the_console(self):
+        for table in sorted(WEB.glob("console/*/korean.js")):
+            with self.subTest(table.parent.name):
+                self.check(set(table.parent.rglob("*.js")))
+
 
 if __name__ == "__main__":
     unittest.main()

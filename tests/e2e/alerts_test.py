@@ -118,7 +118,7 @@ class InACluster(AlertCase):
         first.kill()
         missing = self.await_alert("NODE_UNREACHABLE", node="n1")
         self.assertEqual((missing["sender"], missing["title"]["ko"]), ("n2", "노드가 응답하지 않습니다"))
-        self.assertTrue(missing["runbook"].endswith("runbook.md#node_unreachable"))
+        self.assertEqual(missing["runbook"], f"http://{second.host}:{second.port}/admin/runbook#node_unreachable")
 
         second.kill()
         leaderless = self.await_alert("PARTITION_LEADERLESS", subject="partition 0", sender="n3")

@@ -56,6 +56,9 @@ class Logs(ClusterCase):
         self.assertEqual((events_of(self.bridge, "quiet"), events_of(self.member, "quiet")), ({}, {}))
         self.assertNotIn("bob", self.bridge.log_text())
 
+        changes = [json.loads(line) for line in self.member.log_text().splitlines() if "log.level-changed" in line]
+        self.assertEqual((changes[-1]["to"], changes[-1]["key"]), ("debug", "admin"))
+
         self.levels("warn", "--for", "1s")
         wait_for(lambda: self.levels() == {"n1": "info", "n2": "info"}, PATIENCE, "the configured level returns", 0.2)
         self.assertEqual(self.send("change", "POST", "/admin/v1/events/show/actions/reconcile", {}, self.bridge.key).status, 200)

@@ -116,7 +116,26 @@ struct fake_customers final : rpc::customers {
   std::string reference_of(const std::string&) const override { return "cus_test"; }
 };
 
+struct fake_analytics final : rpc::sale_analytics {
+  rpc::timeline_request timeline_asked;
+  rpc::forecast_request forecast_asked;
+  bool provider_away = false;
+
+  void timeline(const rpc::timeline_request& request, rpc::on_text done) override {
+    timeline_asked = request;
+    done(std::string{"{}"});
+  }
+
+  void forecast(const rpc::forecast_request& request, rpc::on_text done) override {
+    forecast_asked = request;
+    done(std::string{"{}"});
+  }
+
+  bool is_provider_away(const std::string&) const override { return provider_away; }
+};
+
 struct fake_services {
+  fake_analytics analytics;
   fake_customers customers;
   fake_health health;
   fake_cluster cluster;
@@ -136,6 +155,7 @@ struct fake_services {
     services.alerts = &documents;
     services.log_levels = &documents;
     services.accounts = &accounts;
+    services.analytics = &analytics;
     return services;
   }
 };

@@ -1,12 +1,12 @@
 // What sluicectl makes of files, names and figures before a node hears of it.
 #include "admin_api.hpp"
 #include "codec/event_file.hpp"
+#include "codec/yaml.hpp"
 #include "event_summary.hpp"
 #include "event_text.hpp"
 #include "http_client.hpp"
 #include "output.hpp"
 #include "support/temp_folder.hpp"
-#include "yaml.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -19,6 +19,8 @@ namespace ctl_test {
 
 using namespace sluice;
 using namespace sluice::ctl;
+using codec::text_error;
+using codec::text_limits;
 using kind = codec::document::kind;
 
 namespace {

@@ -25,6 +25,7 @@ const optional = {
   'checkout.css': { 'css.selectors.has': 'less scroll padding' },
   'calling.js': { 'api.Notification': 'tested for; the sound remains' },
   'camera.js': { 'api.BarcodeDetector': "tested for; the phone's camera app opens the code's link" },
+  'dialog.js': { 'api.HTMLDialogElement': 'the console needs iOS 15.4' },
   'embed.js': {
     'api.CSSStyleSheet.CSSStyleSheet': 'tested for; a style element instead',
     'api.CSSStyleSheet.replaceSync': 'the same',

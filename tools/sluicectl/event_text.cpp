@@ -2,14 +2,13 @@
 
 #include "codec/event_file.hpp"
 #include "codec/event_file_series.hpp"
+#include "codec/event_text.hpp"
 #include "core/edited_text.hpp"
 #include "core/text_id.hpp"
 #include "logo.hpp"
-#include "yaml.hpp"
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <tuple>
 
@@ -21,52 +20,12 @@ namespace sluice::ctl {
 namespace {
 
 using codec::document;
-using kind = document::kind;
-
-/// The value a JSON pointer names. If there is none, the innermost existing value on its path.
-const document& value_at(const document& root, std::string_view pointer, bool& whole_way) {
-  const auto* at = &root;
-  while (pointer.starts_with('/')) {
-    pointer.remove_prefix(1);
-    auto end = std::min(pointer.find('/'), pointer.size());
-    std::string name;
-    for (std::size_t i = 0; i < end; ++i) {
-      bool escaped = pointer[i] == '~' && i + 1 < end && (pointer[i + 1] == '0' || pointer[i + 1] == '1');
-      name += escaped ? (pointer[i + 1] == '1' ? '/' : '~') : pointer[i];
-      i += escaped ? 1 : 0;
-    }
-    pointer.remove_prefix(end);
-    const document* next = nullptr;
-    if (at->is == kind::object) {
-      next = at->find(name);
-    } else if (at->is == kind::array) {
-      std::size_t index = 0;
-      auto parsed = std::from_chars(name.data(), name.data() + name.size(), index);
-      if (parsed.ec == std::errc{} && index < at->items.size())
-        next = &at->items[index];
-    }
-    if (next == nullptr) {
-      whole_way = false;
-      return *at;
-    }
-    at = next;
-  }
-  whole_way = true;
-  return *at;
-}
 
 mistake locate(const event_file& file, std::string pointer, std::string detail, int line) {
-  bool whole_way = false;
-  const auto& value = value_at(file.document, pointer, whole_way);
-  if (line == 0)
-    line = value.line;
-  // The most common mistake: a row or seat number without quotes.
-  if (whole_way && detail == "must be a string" && value.is == kind::integer)
-    detail += ": put it in quotes, \"" + std::to_string(value.integer) + "\"";
-  else if (whole_way && detail == "must be a string" && value.is != kind::array && value.is != kind::object)
-    detail += ": put it in quotes";
-  auto [path, own_line] = source_of(line, file.path, file.included);
-  return {std::move(path), own_line, std::move(pointer), std::move(detail)};
+  codec::document_error error{errc::definition_invalid, std::move(pointer), std::move(detail), line};
+  codec::locate_mistake(file.document, error);
+  auto [path, own_line] = source_of(error.line, file.path, file.included);
+  return {std::move(path), own_line, std::move(error.pointer), std::move(error.detail)};
 }
 
 [[noreturn]] void can_not_read(const std::string& path, const std::string& why) {
@@ -133,14 +92,8 @@ std::string read_text(const std::string& path, std::size_t bytes_max) {
 }
 
 document parse_text(const std::string& path, std::string_view text) {
-  auto first = text.find_first_not_of(" \t\r\n");
-  bool is_json =
-      first != std::string_view::npos && text[first] == '{' && !path.ends_with(".yaml") && !path.ends_with(".yml");
   document d;
-  std::string plain{text};
-  if (!is_json)
-    replace_all(plain, "\u00a0", " "); // from web pages: YAML takes them for letters
-  if (auto why = is_json ? parse_json_with_lines(text, d) : parse_yaml(plain, d))
+  if (auto why = codec::parse_event_text(path, text, d))
     throw failure{exit_code::refused,
                   "1 mistake; nothing was done",
                   {{path == "-" ? "standard input" : path, why->line, {}, std::move(why->detail)}}};
@@ -148,22 +101,6 @@ document parse_text(const std::string& path, std::string_view text) {
 }
 
 namespace {
-
-/// In `name: Show #2` YAML takes #2 for a comment. Comments proper have a blank behind the sign.
-std::vector<domain::definition_error> cut_by_comments(std::string_view text) {
-  std::vector<domain::definition_error> doubts;
-  for (int line = 1; !text.empty(); ++line) {
-    auto row = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), row.size() + 1));
-    auto sign = row.find(" #");
-    bool is_text = sign != std::string_view::npos && sign + 2 < row.size() && row.find(": ") < sign &&
-                   std::string_view{" \t\r#"}.find(row[sign + 2]) == std::string_view::npos;
-    if (is_text && row.substr(0, sign).find_first_of("\"'#") == std::string_view::npos)
-      doubts.push_back({"line " + std::to_string(line), "ends before " + std::string{row.substr(sign + 1, 20)} +
-                                                            ", which is a comment: put text with a # in quotes"});
-  }
-  return doubts;
-}
 
 /// Returns the dates of a series. Any other file gets its own definition, and the result is empty.
 std::vector<event_file> read_definitions(event_file& file, std::vector<codec::document_error>& errors) {
@@ -190,7 +127,7 @@ std::vector<event_file> read_event(const std::string& path, std::vector<mistake>
   auto text = read_text(path);
   event_file file{path, parse_text(path, text), {}, {}};
   if (text.find_first_not_of(" \t\r\n") != text.find('{'))
-    file.doubts = cut_by_comments(text);
+    file.doubts = codec::cut_by_comments(text);
   std::vector<codec::document_error> errors;
   file.included = resolve_includes(file.document, path, static_cast<int>(std::ranges::count(text, '\n')) + 1, errors);
   bool is_complete = errors.empty(); // otherwise all that an included file has would be reported as missing

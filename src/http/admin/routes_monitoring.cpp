@@ -37,7 +37,7 @@ void set_log_level(bridge& b, const call_ptr& c) {
     r.fail("level", R"(must be "trace", "debug", "info", "warn" or "error")");
   r.finish();
   if (b.accept(c, mistakes))
-    b.services().node.log_levels->set(level, std::chrono::seconds{seconds}, answer_from_elsewhere(b, c));
+    b.services().node.log_levels->set(level, std::chrono::seconds{seconds}, c->key_name, answer_from_elsewhere(b, c));
 }
 
 } // namespace

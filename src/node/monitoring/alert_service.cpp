@@ -1,18 +1,32 @@
 #include "node/monitoring/alert_service.hpp"
 
 #include "codec/times.hpp"
+#include "control/cluster_observer.hpp"
 #include "core/letters.hpp"
 #include "core/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <array>
 #include <fstream>
 #include <iterator>
+
+#include <unistd.h>
 
 namespace sluice::node {
 
 namespace {
+
+alerts::alert_settings alert_settings_of(const alert_service::parts& p) {
+  auto settings = p.settings.alerting;
+  std::array<char, 256> host_name{};
+  if (settings.runbook_url.empty())
+    settings.runbook_url = alerts::own_runbook_url(
+        p.http_address, !p.settings.tls_certificate.empty(),
+        ::gethostname(host_name.data(), host_name.size() - 1) == 0 ? host_name.data() : "localhost");
+  return settings;
+}
 
 std::vector<alerts::destination_id> destination_ids(const alerts::alert_settings& settings) {
   std::vector<alerts::destination_id> ids;
@@ -57,7 +71,7 @@ std::string test_result(const std::string& node, const alerts::alert_settings& s
 } // namespace
 
 alert_service::alert_service(const parts& p)
-    : parts_{p}, settings_{p.settings.alerting}, file_{p.settings.data / "alerts.json"},
+    : parts_{p}, settings_{alert_settings_of(p)}, file_{p.settings.data / "alerts.json"},
       machine_{p.who.name, settings_.policy, destination_ids(settings_), read_open_alerts(file_)},
       outcomes_(settings_.destinations.size()) {
   saved_ = alerts::encode_open_alerts(machine_.open_alerts());

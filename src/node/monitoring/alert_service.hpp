@@ -23,6 +23,7 @@ public:
     std::function<diagnosis::findings()> findings;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
+    std::string http_address;
   };
 
   explicit alert_service(const parts& p);
@@ -56,7 +57,7 @@ private:
   void write_metrics(metrics::scrape& out) const;
 
   parts parts_;
-  const alerts::alert_settings& settings_;
+  const alerts::alert_settings settings_;
   const std::filesystem::path file_;
 
   // Used by the job only.

@@ -1,6 +1,7 @@
 #include "node/monitoring/log_level_service.hpp"
 
 #include "codec/document.hpp"
+#include "control/cluster_observer.hpp"
 #include "rpc/monitoring_calls.hpp"
 
 #include <spdlog/spdlog.h>
@@ -55,13 +56,15 @@ log_level_service::log_level_service(parts p) : parts_{std::move(p)}, level_{par
     if (!until_ || now < *until_)
       return;
     until_.reset();
-    switch_to(parts_.configured_level);
+    switch_to(parts_.configured_level, {});
   });
 }
 
-void log_level_service::set(const std::string& level, std::chrono::seconds duration, rpc::on_text done) {
+void log_level_service::set(const std::string& level, std::chrono::seconds duration, const std::string& by,
+                            rpc::on_text done) {
   question::log_level q;
   q.body.set_level(level);
+  q.body.set_by(by);
   q.body.set_seconds(static_cast<std::uint32_t>(duration.count()));
   auto view = parts_.peers.observer().view();
   std::map<node_id, std::string> asked{{parts_.who.self, parts_.who.name}};
@@ -84,7 +87,7 @@ std::string log_level_service::apply(const proto::LogLevel& change) {
   std::lock_guard lock{lock_};
   if (rpc::is_log_level(change.level())) {
     until_ = change.seconds() > 0 ? std::optional{now + std::chrono::seconds{change.seconds()}} : std::nullopt;
-    switch_to(change.level());
+    switch_to(change.level(), change.by());
   }
   std::string text;
   codec::json_writer w{text};
@@ -97,9 +100,9 @@ std::string log_level_service::apply(const proto::LogLevel& change) {
 }
 
 /// The change is logged at either level, so that a gap in the log has its explanation.
-void log_level_service::switch_to(const std::string& level) {
+void log_level_service::switch_to(const std::string& level, const std::string& by) {
   spdlog::set_level(spdlog::level::info);
-  spdlog::info("log.level-changed from={} to={}", level_, level);
+  spdlog::info("log.level-changed from={} to={}{}", level_, level, by.empty() ? "" : " key=" + by);
   spdlog::set_level(spdlog::level::from_str(level));
   level_ = level;
 }

@@ -22,15 +22,15 @@ public:
 
   explicit log_level_service(parts p);
 
-  void list(rpc::on_text done) override { set({}, {}, std::move(done)); }
+  void list(rpc::on_text done) override { set({}, {}, {}, std::move(done)); }
 
-  void set(const std::string& level, std::chrono::seconds duration, rpc::on_text done) override;
+  void set(const std::string& level, std::chrono::seconds duration, const std::string& by, rpc::on_text done) override;
 
 private:
   /// Returns this node's level as JSON.
   std::string apply(const proto::LogLevel& change);
-  /// Call with the lock held.
-  void switch_to(const std::string& level);
+  /// Call with the lock held. `by` is empty when a temporary level ends.
+  void switch_to(const std::string& level, const std::string& by);
 
   parts parts_;
   std::mutex lock_;

@@ -1,0 +1,24 @@
+// Turns the text of an event or series file into the JSON that the routes for events and series take. Pure.
+#pragma once
+
+#include "codec/document.hpp"
+#include "domain/event_definition.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sluice::http {
+
+struct converted_file {
+  std::string id; // of the event or series
+  bool is_series = false;
+  std::string json;
+  std::vector<domain::definition_error> doubts; // about the text; a dry run reports those about the event
+};
+
+/// The result must not be used if `mistakes` grew. Their details end with the line, where it is known.
+converted_file convert_event_text(std::string_view file_name, std::string text,
+                                  std::vector<codec::document_error>& mistakes);
+
+} // namespace sluice::http

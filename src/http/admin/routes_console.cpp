@@ -1,0 +1,116 @@
+// The console: its page, the runbook, and signing in. None of these routes writes to the replicated log.
+#include "codec/times.hpp"
+#include "http/content_coding.hpp"
+#include "http/pages.hpp"
+#include "http/routes.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// Unlike the buyer's pages, these may load no script or style at all: a site on the same origin could supply them.
+std::string console_policy(const embedded_file& file) {
+  std::string policy = "default-src 'none'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; "
+                       "frame-ancestors 'none'; require-trusted-types-for 'script'; style-src";
+  policy.append(file.style_hashes);
+  if (!file.script_hashes.empty())
+    policy.append("; script-src").append(file.script_hashes);
+  return policy;
+}
+
+/// With no-store, which keeps a page that shows customers out of the cache of the Back button.
+void answer_admin_page(bridge& b, const call_ptr& c, std::string_view name) {
+  auto files = embedded_files();
+  const auto& file = *std::ranges::find(files, name, &embedded_file::name);
+  auto coding = best_coding(c->req.accept_encoding);
+  response r;
+  r.content_type = file.content_type;
+  r.field("Content-Security-Policy", console_policy(file)).field("Cross-Origin-Opener-Policy", "same-origin");
+  r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "same-origin");
+  r.body = encoded_body(file, std::string{file.bytes.substr(file.fixed_size)}, coding);
+  if (coding != content_coding::identity)
+    r.field("Content-Encoding", coding_name(coding));
+  b.answer(c, std::move(r));
+}
+
+void console_page(bridge& b, const call_ptr& c) {
+  answer_admin_page(b, c, "admin-console.html");
+}
+
+void runbook_page(bridge& b, const call_ptr& c) {
+  answer_admin_page(b, c, "admin-runbook.html");
+}
+
+void redirect_to_console(bridge& b, const call_ptr& c) {
+  response r;
+  r.status = 303;
+  r.field("Location", "../admin");
+  b.answer(c, std::move(r));
+}
+
+/// Without Path, the browser limits the cookie to the request's folder, /admin/v1, also behind a proxy that adds a prefix.
+/// Origin tells of a proxy that terminates TLS.
+std::string session_cookie(const request& r, std::string_view csrf_token, const std::string& value, milliseconds life) {
+  bool is_https = r.secure || r.origin.starts_with("https://");
+  return session_cookie_name(csrf_token) + '=' + value + "; Max-Age=" + std::to_string(life / std::chrono::seconds{1}) +
+         "; HttpOnly; SameSite=Strict" + (is_https ? "; Secure" : "");
+}
+
+void show_session(bridge& b, const call_ptr& c) {
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
+  if (auto session = b.auth().session_of(c->req))
+    w.field("expiresAt", codec::to_text(session->expires));
+  w.end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+void begin_or_renew_session(bridge& b, const call_ptr& c) {
+  if (!b.has_secrets(c))
+    return;
+  auto now = b.clock().wall();
+  auto session = b.auth().session_of(c->req);
+  if (session) {
+    session->renew(now);
+  } else {
+    auto key = b.auth().key_of(c->req, domain::key_role::viewer);
+    if (!key)
+      return b.fail(c, key.why());
+    session = admin_session::begin(*key, now);
+  }
+  response r;
+  r.field("Set-Cookie", session_cookie(c->req, session->csrf_token, b.auth().sessions().cookie_value(*session),
+                                       session->expires - now));
+  codec::json_writer w{r.body};
+  w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
+  w.field("expiresAt", codec::to_text(session->expires)).field("csrfToken", session->csrf_token).end_object();
+  b.answer(c, std::move(r));
+}
+
+void end_session(bridge& b, const call_ptr& c) {
+  response r;
+  r.status = 204;
+  r.field("Set-Cookie", session_cookie(c->req, c->req.csrf_token, {}, {}));
+  b.answer(c, std::move(r));
+}
+
+} // namespace
+
+std::vector<route> console_routes() {
+  using enum boost::beast::http::verb;
+  using kind = body_kind;
+  constexpr auto viewer = domain::key_role::viewer;
+  return {
+      {get, "/admin", kind::none, {}, console_page},
+      {get, "/admin/", kind::none, {}, redirect_to_console},
+      {get, "/admin/runbook", kind::none, {}, runbook_page},
+      {get, "/admin/v1/session", kind::none, viewer, show_session},
+      {post, "/admin/v1/session", kind::none, viewer, begin_or_renew_session},
+      {delete_, "/admin/v1/session", kind::none, viewer, end_session},
+  };
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,8 @@
+// Alerts: a banner above every view, and the list.
+import { showAlerts } from './list.js';
+import { t } from './words.js';
+
+export { showAlertBanner } from './banner.js';
+
+/** @type {import('../frame/index.js').View[]} */
+export const views = [{ path: '/alerts', menu: 'main', title: t`Alerts`, show: showAlerts }];

@@ -1,0 +1,12 @@
+// The operator's console, /admin.
+import { showAlertBanner, views as alerts } from './alerts/index.js';
+import { views as cluster } from './cluster/index.js';
+import { views as events } from './events/index.js';
+import { start } from './frame/shell.js';
+import { views as live } from './live/index.js';
+import { views as reports } from './reports/index.js';
+import { views as support } from './support/index.js';
+
+const [home, ...aboutEvents] = events;
+
+start([home, ...live, ...reports, ...support, ...aboutEvents, ...cluster, ...alerts], showAlertBanner);

@@ -1,0 +1,75 @@
+// What applying a file would do: differences, warnings and refusals.
+import { badge, count, el, facts, moment, money, note, table } from '../frame/index.js';
+import { t } from './words.js';
+
+/** @typedef {{pointer: string, detail: string}} Warning */
+
+export const wouldChange = (/** @type {any} */ plan) => !plan.exists || plan.changes.length > 0 || plan.leftOut > 0 || Boolean(plan.seatsChange);
+
+/**
+ * The node reports prices in minor units, and times in milliseconds.
+ * @param {string} pointer
+ * @param {string | undefined} value
+ * @param {{currency?: string, timeZone?: string}} event
+ */
+function valueText(pointer, value, { currency, timeZone }) {
+  if (!/^\d{1,15}$/.test(value ?? '')) return value ?? '–';
+  if (/\/price$|\/prices\//.test(pointer) && /^[A-Z]{3}$/.test(currency ?? '')) return money(Number(value), currency);
+  return /^\/(startsAt|cancelUntil|sale\/\w+At)$/.test(pointer) ? `${moment(Number(value), timeZone ?? 'UTC')} (${timeZone ?? 'UTC'})` : value;
+}
+
+/** @returns {HTMLElement | false} each warning once */
+export function warningNote(/** @type {Warning[]} */ warnings) {
+  const distinct = [...new Map(warnings.map((w) => [w.pointer + w.detail, w])).values()];
+  const lines = distinct.map(({ pointer, detail }) => el('li', {}, el('code', { text: pointer }), ` ${detail}`));
+  return lines.length > 0 && el('div', { class: 'note warn' }, el('strong', { text: t`Warnings` }), el('ul', { lang: 'en' }, lines));
+}
+
+/** @type {(text: string, detail: string, tone: string) => HTMLElement} */
+const explained = (text, detail, tone) => el('p', { class: `note ${tone}` }, el('strong', { text }), ' ', el('span', { lang: 'en', text: detail }));
+
+function outcomeBadge(/** @type {any} */ plan) {
+  if (plan.refusal) return badge(t`Would be refused`, 'bad');
+  if (!plan.exists) return badge(t`Would be created`, 'good');
+  return wouldChange(plan) ? badge(t`Would change`, 'warn') : badge(t`No changes`);
+}
+
+/**
+ * @param {any} plan of one event, with its `id`
+ * @param {any} file
+ */
+function planDetails(plan, file) {
+  const currencyBefore = plan.changes.find((/** @type {any} */ c) => c.pointer === '/currency')?.before ?? file.currency;
+  const columns = [
+    { title: t`Setting`, cell: (/** @type {any} */ c) => el('code', { text: c.pointer }) },
+    { title: t`Now`, cell: (/** @type {any} */ c) => valueText(c.pointer, c.before, { ...file, currency: currencyBefore }) },
+    { title: t`In the file`, cell: (/** @type {any} */ c) => valueText(c.pointer, c.after, file) },
+  ];
+  return el(
+    'div',
+    { class: 'stack' },
+    el('h3', {}, `${plan.id} `, outcomeBadge(plan), ' ', el('span', { class: 'muted small', text: t`Capacity ${count(plan.capacity)}` })),
+    plan.refusal && explained(t`The event would refuse this file:`, plan.refusal.detail, 'bad'),
+    plan.conflicts && explained(t`These seats stay with their owners:`, plan.conflicts, 'warn'),
+    plan.changes.length > 0 && table(t`Changes to ${plan.id}`, columns, plan.changes),
+    plan.leftOut > 0 && el('p', { class: 'muted', text: t`Changes not shown: ${count(plan.leftOut)}` }),
+    plan.seatsChange && !plan.changes.length && note(t`The file is unchanged, but some seats would go on or off sale.`),
+  );
+}
+
+/**
+ * @param {any} answer of the dry run of an event or a series
+ * @param {any[]} plans of each event
+ * @param {any} file the uploaded file, parsed
+ * @param {Warning[]} warnings about its text
+ */
+export const dryRunReport = (answer, plans, file, warnings) => [
+  facts([
+    [t`Name`, String(file.name ?? '')],
+    [t`Dates`, answer.dates && count(answer.dates.length)],
+    [t`Admitted per minute, all dates together`, answer.dates && count(answer.usersPerMinute)],
+    [t`Not in the file, and left as they are`, answer.dropped?.join(', ')],
+  ]),
+  warningNote([...warnings, ...plans.flatMap((plan) => plan.warnings ?? [])]),
+  ...plans.map((plan) => planDetails(plan, file)),
+];

@@ -1,0 +1,11 @@
+// The list of events, and event files.
+import { showList } from './list.js';
+import { showFile, showUpload } from './upload.js';
+import { t } from './words.js';
+
+/** @type {import('../frame/index.js').View[]} */
+export const views = [
+  { path: '/events', menu: 'main', title: t`Events`, show: showList },
+  { path: '/events/upload', title: t`Upload an event file`, show: showUpload },
+  { path: '/events/:event/file', menu: 'event', title: t`Event file`, show: showFile },
+];

@@ -1,0 +1,97 @@
+// Events, searched and paged by the node.
+import { actions, api, button, card, count, el, empty, field, href, moment, note, phaseBadge, poll, setQuery, setText, table, update } from '../frame/index.js';
+import { t } from './words.js';
+
+const pageSize = 50;
+
+const phaseChoices = () => [
+  ['', t`All phases`],
+  ['PREQUEUE,OPEN,QUEUEING,PAUSED,DRAINING', t`Running`],
+  ['SCHEDULED', t`Scheduled`],
+  ['SOLD_OUT,CLOSED', t`Sold out or closed`],
+];
+
+const startOf = (/** @type {any} */ event) => moment(event.startsAt, event.timeZone);
+
+const nameCell = (/** @type {any} */ event) => [
+  el('a', { class: 'events-name', href: href('/events/:event/live', { event: event.id }), text: event.name }),
+  el('small', { class: 'muted', text: `${event.id} · ${event.venue}` }),
+  el('small', { class: 'muted events-phone', text: startOf(event) }),
+];
+
+const eventTable = (/** @type {any[]} */ events) =>
+  table(
+    t`Events`,
+    [
+      { title: t`Event`, cell: nameCell },
+      { title: t`Starts (local time)`, cell: startOf },
+      { title: t`Capacity`, numeric: true, cell: (event) => count(event.capacity) },
+      { title: t`Phase`, cell: (event) => [phaseBadge(event.cancelled ? 'CANCELLED' : event.phase), event.saleStopped && el('small', { text: t`Stopped by a check` })] },
+    ],
+    events,
+  );
+
+export function showList(/** @type {import('../frame/index.js').Context} */ { root, signal, query }) {
+  const search = { q: query.get('q') ?? '', phase: query.get('phase') ?? '' };
+  let cursors = ['']; // of the pages up to the one that is shown
+  let next = '';
+  let typing = 0;
+  const list = el('div', { class: 'stack events-list' }, el('p', { class: 'muted', text: t`Loading…` }));
+  const position = el('p', { class: 'muted', role: 'status' });
+  const back = button(t`Previous`, () => cursors.length > 1 && turnTo(cursors.slice(0, -1)), { class: 'small' });
+  const forward = button(t`Next`, () => next && turnTo([...cursors, next]), { class: 'small' });
+  const paging = actions(back, forward);
+
+  async function load() {
+    const asked = cursors;
+    const page = await api('GET', '/events', { base: '/api/v1', query: { ...search, limit: pageSize, after: asked[asked.length - 1] }, signal });
+    if (asked !== cursors) return;
+    if (!page.events.length && asked.length > 1) return turnTo(asked.slice(0, -1)); // its events were deleted
+    next = page.next ?? '';
+    const nothing = () =>
+      search.q || search.phase ? empty(t`No event matches.`, t`Search for a part of its name or id.`) : empty(t`There are no events yet.`, t`Upload an event file to create one.`);
+    update(
+      list,
+      page.unavailable?.length > 0 && note(t`This node is still loading some events (${count(page.unavailable.length)}).`, 'warn'),
+      page.events.length ? eventTable(page.events) : nothing(),
+    );
+    const before = (asked.length - 1) * pageSize;
+    const total = page.total ?? page.events.length;
+    setText(position, total ? t`${count(before + 1)}–${count(before + page.events.length)} of ${count(total)}` : '');
+    paging.hidden = asked.length === 1 && !next;
+    back.setAttribute('aria-disabled', String(asked.length === 1));
+    forward.setAttribute('aria-disabled', String(!next));
+  }
+
+  function turnTo(/** @type {string[]} */ pages) {
+    cursors = pages;
+    next = '';
+    refresh();
+  }
+
+  function changeSearch(/** @type {{target: HTMLInputElement}} */ { target }) {
+    clearTimeout(typing);
+    typing = window.setTimeout(() => {
+      if (signal.aborted) return;
+      const typed = /** @type {typeof search} */ (Object.fromEntries(new FormData(target.form)));
+      if (typed.q === search.q && typed.phase === search.phase) return;
+      setQuery(Object.assign(search, typed));
+      turnTo(['']);
+    }, 200);
+  }
+
+  const phase = field(t`Phase`, { name: 'phase', options: phaseChoices(), value: search.phase });
+  phase.classList.add('events-phase');
+  paging.hidden = true;
+  root.append(
+    el(
+      'form',
+      { class: 'toolbar', role: 'search', on: { input: changeSearch, change: changeSearch, submit: (/** @type {Event} */ e) => e.preventDefault() } },
+      field(t`Name or id`, { name: 'q', type: 'search', maxlength: 60, value: search.q }),
+      phase,
+      el('a', { class: 'button main', href: href('/events/upload'), text: t`Upload an event file` }),
+    ),
+    card('', list, el('div', { class: 'events-paging' }, position, paging)),
+  );
+  const refresh = poll(load, 10_000, signal);
+}

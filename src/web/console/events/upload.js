@@ -1,0 +1,89 @@
+// Uploading an event file: the node converts it, a dry run shows what it would do, and the operator applies it.
+import { actionButton, actions, api, button, can, card, confirmAction, download, el, field, forgetEvent, href, note, path, problemNote, say } from '../frame/index.js';
+import { dryRunReport, wouldChange } from './dry_run.js';
+import { t } from './words.js';
+
+/** @typedef {import('../frame/index.js').Context} Context */
+
+const fileBytesMax = 32 * 2 ** 20;
+
+async function readText(/** @type {File} */ file) {
+  if (file.size > fileBytesMax) throw new Error(t`The file is too large. Apply it with sluicectl.`);
+  const content = await file.arrayBuffer();
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(content);
+  } catch {
+    throw new Error(t`The file is not UTF-8 text. Save it as plain text in UTF-8.`);
+  }
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @param {any} [event] the event whose page this is
+ */
+function uploadCards(signal, event) {
+  const result = el('div');
+  let latest = {}; // the upload whose result is shown
+
+  /** @param {string} name of the file @param {(show: (...content: any[]) => void) => Promise<void>} task */
+  async function work(name, task) {
+    const own = (latest = {});
+    const show = (/** @type {any[]} */ ...content) => own === latest && !signal.aborted && result.replaceChildren(card(name, ...content));
+    show(el('p', { class: 'muted', text: t`Checking the file…` }));
+    await task(show).catch((error) => show(problemNote(error)));
+  }
+
+  /** @type {(name: string, file: any, force: boolean, show: (...content: any[]) => void) => Promise<void>} */
+  async function dryRun(name, file, force, show) {
+    const target = file.isSeries ? path`/series/${file.id}` : path`/events/${file.id}`;
+    const request = { body: file.json, query: { force: force || undefined } };
+    const answer = await api('POST', `${target}/plan`, { ...request, signal });
+    /** @type {any[]} */
+    const plans = answer.dates ?? [{ ...answer, id: file.id }];
+    const isRefused = plans.some((plan) => plan.refusal);
+    const canApply = !isRefused && plans.some(wouldChange);
+    const forceHelps = !force && plans.some((plan) => plan.refusal?.detail.includes('would be taken from'));
+    async function apply() {
+      const text = t`The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.`;
+      if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, request) }))) return;
+      const link = file.isSeries ? href('/events', {}, { q: file.id }) : href('/events/:event/live', { event: file.id });
+      const next = el('a', { class: 'button main', href: link, text: file.isSeries ? t`Show the dates` : t`Go to the sale` });
+      forgetEvent();
+      show(note(t`The file was applied.`, 'good'), actions(next));
+      say(t`The file was applied.`);
+      next.focus();
+    }
+    show(
+      event && !plans.some((plan) => plan.id === event.id) && note(t`This file is for ${file.id}, not for ${event.id}.`, 'warn'),
+      dryRunReport(answer, plans, JSON.parse(file.json), file.warnings),
+      canApply && !can('operator') && note(t`Applying a file needs a key with the role operator.`),
+      actions(
+        canApply && can('operator') && button(t`Apply…`, apply, { class: 'main' }),
+        forceHelps && button(t`Try again, leaving sold seats with their owners`, () => work(name, (next) => dryRun(name, file, true, next))),
+      ),
+    );
+    say(t`The dry run is ready.`);
+  }
+
+  function choose(/** @type {{target: HTMLInputElement}} */ { target }) {
+    const [chosen] = target.files;
+    if (!chosen) return;
+    const text = readText(chosen);
+    target.value = ''; // so that the same file can be chosen again after an edit
+    work(chosen.name, async (show) => {
+      const file = await api('POST', '/event-files/convert', { body: { name: chosen.name, text: await text }, signal });
+      await dryRun(chosen.name, file, false, show);
+    });
+  }
+
+  const hint = t`Nothing changes until you apply it. A file that names other files (include, or a logo) needs sluicectl.`;
+  return [card('', field(t`Event or series file, in YAML or JSON`, { name: 'file', type: 'file', hint, on: { change: choose } })), result];
+}
+
+export const showUpload = (/** @type {Context} */ { root, signal }) => root.append(...uploadCards(signal));
+
+export function showFile(/** @type {Context} */ { root, signal, event }) {
+  const save = actionButton(t`Download the current file`, () => download(path`/events/${event.id}`, `${event.id}.json`));
+  const reconcile = can('operator') && el('a', { class: 'button', href: href('/events/:event/reconcile', { event: event.id }), text: t`Check for mismatches` });
+  root.append(actions(save, reconcile), ...uploadCards(signal, event));
+}

@@ -1,0 +1,45 @@
+// Calls of the admin API. When the session has ended, a call waits for the operator to sign in again, and is then repeated.
+import { el } from '../../buyer/dom.js';
+import { readJson, send } from './http.js';
+import { credentials, session } from './session.js';
+import { signInAgain } from './sign_in.js';
+
+/** A template tag that percent-encodes its values. */
+export const path = (/** @type {TemplateStringsArray} */ parts, /** @type {(string | number)[]} */ ...values) =>
+  parts.reduce((text, part, i) => text + encodeURIComponent(values[i - 1]) + part);
+
+/** @type {typeof send} */
+async function sendSignedIn(method, target, options, read) {
+  const name = session()?.name;
+  for (;;) {
+    const used = session();
+    // What one person began is not continued in another's name.
+    if (!used || used.name !== name) throw new DOMException('The user has signed out', 'AbortError');
+    try {
+      return await send(method, target, { ...options, headers: { ...options.headers, ...credentials() } }, read);
+    } catch (problem) {
+      if (problem.status !== 401) throw problem;
+      if (session() === used) await signInAgain();
+    }
+  }
+}
+
+/**
+ * @param {string} method
+ * @param {string} target below /admin/v1
+ * @param {import('./http.js').Options} [options]
+ */
+export const api = (method, target, options = {}) => sendSignedIn(method, target, options, readJson);
+
+/**
+ * Saves a response as a file.
+ * @param {string} target
+ * @param {string} fileName
+ * @param {import('./http.js').Options & {method?: string}} [options]
+ */
+export async function download(target, fileName, options = {}) {
+  const content = await sendSignedIn(options.method ?? 'GET', target, { timeout: 300_000, ...options }, (response) => response.blob());
+  const url = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  el('a', { href: url, download: fileName }).click();
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
+}

@@ -1,0 +1,59 @@
+// Numbers, money and times for operators.
+import { count, language, money as price } from '../../buyer/format.js';
+import { t } from './words.js';
+
+const locale = navigator.languages.find((tag) => /^[a-z]+(-[A-Z]{2})?$/.test(tag) && tag.split('-')[0] === language) ?? language;
+
+/** Unlike a price, a sum of 0 is not "free". */
+export const money = (/** @type {number} */ minor, /** @type {string} */ currency) =>
+  minor ? price(minor, currency) : new Intl.NumberFormat(locale, { style: 'currency', currency }).format(0);
+
+/**
+ * '12.50' → 1250. NaN unless the text is digits, with at most the currency's decimals after a point or a comma.
+ * @param {string} text
+ * @param {string} currency
+ */
+export function toMinor(text, currency) {
+  const decimals = [...price(1, currency).matchAll(/\p{Nd}/gu)].length - 1;
+  const [, whole, fraction = ''] = /^(\d{1,12})(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
+  return whole === undefined || fraction.length > decimals ? NaN : Number(whole + fraction.padEnd(decimals, '0'));
+}
+
+export const percent = (/** @type {number} */ share) => new Intl.NumberFormat(locale, { style: 'percent' }).format(share);
+
+export function bytes(/** @type {number} */ size) {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(size, 1)) / 3));
+  return `${count(Number((size / 1000 ** power).toPrecision(3)))} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
+}
+
+export function duration(/** @type {number} */ ms) {
+  const seconds = Math.max(0, Math.round(ms / 1000));
+  const minutes = Math.round(seconds / 60);
+  if (seconds < 90) return t`${seconds} s`;
+  if (minutes < 60) return t`${minutes} min`;
+  return minutes < 48 * 60 ? t`${Math.floor(minutes / 60)} h ${minutes % 60} min` : t`${count(Math.round(minutes / 1440))} days`;
+}
+
+/** @type {Map<string, Intl.DateTimeFormat>} making one costs far more than using it */
+const formats = new Map();
+
+/**
+ * In UTC, and saying so, if the browser does not know the zone.
+ * @param {string | number} time
+ * @param {Intl.DateTimeFormatOptions} options
+ * @returns {string}
+ */
+export function timeText(time, options) {
+  const key = JSON.stringify(options);
+  try {
+    if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(locale, options));
+  } catch {
+    return `${timeText(time, { ...options, timeZone: 'UTC' })} UTC`;
+  }
+  return formats.get(key).format(new Date(time));
+}
+
+/** @type {(time: string | number, timeZone?: string) => string} */
+export const moment = (time, timeZone) => timeText(time, { dateStyle: 'medium', timeStyle: 'short', timeZone });
+/** @type {(time: string | number, timeZone?: string) => string} */
+export const timeOfDay = (time, timeZone) => timeText(time, { timeStyle: 'short', timeZone });

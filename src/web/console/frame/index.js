@@ -1,0 +1,34 @@
+// What a view may use.
+export { button, el, say, setText, svg } from '../../buyer/dom.js';
+export { count, language } from '../../buyer/format.js';
+export { newKey } from '../../buyer/store.js';
+export { Problem } from '../../connection/request.js';
+export { go, href, redraw, setQuery } from './address.js';
+export { api, download, path } from './api.js';
+export { chart } from './chart.js';
+export { confirmAction, inform } from './dialog.js';
+export { bytes, duration, moment, money, percent, timeOfDay, toMinor } from './format.js';
+export { actionButton, field, form } from './forms.js';
+export { nodeUrl } from './http.js';
+export { actions, badge, card, empty, facts, figures, note, phaseBadge, table, toast, update } from './parts.js';
+export { poll } from './poll.js';
+export { problemNote } from './problems.js';
+export { can } from './session.js';
+export { forgetEvent } from './shell.js';
+
+/**
+ * @typedef {object} Context
+ * @property {HTMLElement} heading contains the h1
+ * @property {HTMLElement} root
+ * @property {AbortSignal} signal aborted when the view is left
+ * @property {Record<string, string>} params of the path
+ * @property {URLSearchParams} query
+ * @property {any} event the event file, if the path has `:event`
+ *
+ * @typedef {object} View
+ * @property {string} path `:name` matches one segment
+ * @property {string} title
+ * @property {'main' | 'event'} [menu]
+ * @property {import('./session.js').Role} [role] the least; viewer by default
+ * @property {(context: Context) => unknown} show
+ */

@@ -1,0 +1,62 @@
+// Who is signed in. A session is an HttpOnly cookie and a token in this origin's storage; the node requires both.
+import { readJson, send } from './http.js';
+
+/**
+ * @typedef {'viewer' | 'operator' | 'admin'} Role
+ * @typedef {{name: string, role: Role, csrfToken: string}} Session
+ */
+
+const storageKey = 'sluice.console';
+const roles = ['viewer', 'operator', 'admin'];
+/** @type {((before: Session | null) => void)[]} */
+const listeners = [];
+let current = stored();
+
+/** @returns {Session | null} */
+function stored() {
+  try {
+    return JSON.parse(localStorage.getItem(storageKey) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+function change(/** @type {Session | null} */ next) {
+  const before = current;
+  current = next;
+  for (const listener of [...listeners]) listener(before);
+}
+
+function keep(/** @type {Session | null} */ next) {
+  try {
+    if (next) localStorage.setItem(storageKey, JSON.stringify(next));
+    else localStorage.removeItem(storageKey);
+  } catch {
+    // Storage is blocked: the session lasts until the page is reloaded.
+  }
+  change(next);
+}
+
+addEventListener('storage', ({ key }) => key === storageKey && change(stored()));
+
+export const session = () => current;
+export const can = (/** @type {Role} */ role) => roles.indexOf(current?.role) >= roles.indexOf(role);
+export const credentials = () => ({ 'X-CSRF-Token': current?.csrfToken ?? '' });
+
+/** Also reports what other tabs do. */
+export const onSessionChange = (/** @type {(before: Session | null) => void} */ listener) => listeners.push(listener);
+
+export async function signIn(/** @type {string} */ key) {
+  const { name, role, csrfToken } = await send('POST', '/session', { headers: { Authorization: `Bearer ${key}` }, timeout: 20_000 }, readJson);
+  keep({ name, role, csrfToken });
+}
+
+/** Extends the cookie's life. A failure needs no handling: the next call finds out. */
+export const renew = () => current && send('POST', '/session', { headers: credentials() }, readJson).catch(() => {});
+
+/** Without its token the cookie is useless, so this signs out even if the node cannot be reached. */
+export async function signOut() {
+  const headers = credentials();
+  keep(null);
+  await send('DELETE', '/session', { headers }, readJson).catch(() => {});
+}
