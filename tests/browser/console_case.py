@@ -43,7 +43,7 @@ class ConsoleTest(unittest.TestCase):
 
     def enter_key(self, key):
         self.browser.type("input[name=key]", key)
-        self.browser.keys("Enter")
+        self.browser.keys("enter")
 
     def open(self, path, role="operator", language="en"):
         self.open_signed_out(path, language)

@@ -31,7 +31,7 @@ class SignIn(ConsoleTest):
         self.open_signed_out("/cluster/maintenance")
         self.browser.find("input[name=key]:focus")
         self.browser.write("wrong")
-        self.browser.keys("Enter")
+        self.browser.keys("enter")
         self.browser.wait_text("This key is not known")
         self.look("sign-in")
         self.enter_key(self.key("door"))
@@ -201,15 +201,13 @@ class Operations(ConsoleTest):
         self.browser.wait_text("Given up")
         self.look("delivery")
         self.browser.press("button", "Discard…")
-        self.browser.keys("Enter", "Escape")  # neither confirms
+        self.browser.keys("enter", "\ue00c")  # neither Enter nor Escape confirms
         self.assertEqual(len(self.stack.admin("GET", "/deadletters")["letters"]), 1)
         self.browser.press("button", "Discard…")
         self.confirm()
         self.browser.wait_text("No delivery has failed")
-        for action, state in (("Resume…", None), ("Pause…", "PAUSED")):
-            if state or action in self.buttons():
-                self.browser.press("button", action)
-                self.confirm()
+        self.browser.press("button", "Pause…")
+        self.confirm()
         self.browser.wait_text("Paused")
         self.browser.press("button", "Rewind…")
         self.browser.run("document.querySelector('dialog input').value = '2020-01-01T00:00'")

@@ -49,8 +49,10 @@ export function table(caption, columns, rows, emptyText) {
   if (!rows.length && emptyText) return el('p', { class: 'muted', text: emptyText });
   const shown = columns.flatMap((column) => (column ? [column] : []));
   const head = shown.map((c) => el('th', { scope: 'col', class: c.numeric && 'numeric', text: c.title }));
-  const body = rows.map((row) => el('tr', {}, shown.map((c) => el('td', { class: c.numeric && 'numeric' }, c.cell(row)))));
+  const body = rows.map((row) => el('tr', {}, shown.map((c) => el('td', { class: c.numeric && 'numeric', 'data-title': c.title }, c.cell(row)))));
   const content = el('table', {}, el('thead', {}, el('tr', {}, head)), el('tbody', {}, body));
+  // On a phone, a wide table scrolls sideways, which would hide its buttons.
+  if (content.querySelector('button')) content.classList.add('stacked');
   return el('div', { class: 'table', role: 'group', 'aria-label': caption, tabindex: 0 }, content);
 }
 
