@@ -1,0 +1,268 @@
+#include "analytics/forecast.hpp"
+
+#include "analytics/forecast_inputs.hpp"
+#include "views/vacancy_forecast.hpp"
+
+#include <cmath>
+#include <limits>
+
+namespace sluice::analytics {
+
+namespace {
+
+constexpr double horizon_max = 90 * 86'400.0;
+
+using bound = double estimate::*;
+
+/// The room and the stock when the forecast begins. Times are in seconds from then.
+struct starting_point {
+  double rate = 0; // admissions per second; infinite: nobody has to wait
+  double cap = 0;
+  double active = 0;
+  double choosing = 0;
+  double available = 0;
+  double visit_max = 0;
+  double horizon = 0;
+  bool admits_by_stock = false;
+  std::vector<visit_bin> open_visits;
+};
+
+/// How many people the rate and the cap let in, while enough are waiting.
+class admission_curve {
+public:
+  /// `pace`: `low` for slow admission, `high` for fast.
+  admission_curve(const starting_point& from, const buyer_behaviour& buyers, bound pace)
+      : rate_{from.rate * estimate{0.92, 0.98, 1.01}.*pace}, free_{from.cap - from.active},
+        sigmas_{estimate{-1.5, 0, 1.5}.*pace}, lengths_{lengths_of(from, buyers, pace)},
+        vacancies_{lengths_, occupancy_of(from, buyers)} {}
+
+  double until(double time) const {
+    if (std::isinf(rate_))
+      return std::numeric_limits<float>::max() * time;
+    auto freed = vacancies_.until(time);
+    return std::clamp(free_ + freed.count + sigmas_ * std::sqrt(std::max(freed.variance, 0.0)), 0.0, rate_ * time);
+  }
+
+  double mean_visit() const { return lengths_.summary().mean; }
+
+private:
+  static http::survival_curve lengths_of(const starting_point& from, const buyer_behaviour& buyers, bound pace) {
+    auto curve = survival_of(buyers.visits);
+    auto speed = estimate::around(1, buyers.pace_spread).*pace;
+    for (auto& age : curve.ages)
+      age /= speed;
+    curve.oldest /= speed;
+    curve.limit = std::max(from.visit_max, curve.oldest * 1.02);
+    // Nothing is known of visits that outlast all observed ones: they may end soon, or use up their time.
+    curve.residual =
+        estimate{10 * curve.residual, 2 * curve.residual, std::min(curve.residual, curve.oldest + 0.1) / 2}.*pace;
+    return curve;
+  }
+
+  http::vacancy_forecast::occupancy occupancy_of(const starting_point& from, const buyer_behaviour& buyers) const {
+    constexpr double sample_max = 256;
+    http::vacancy_forecast::occupancy room;
+    room.cap = from.cap;
+    room.active = from.active;
+    room.rate = std::min(rate_, 1e9);
+    room.stride = std::max(from.active / sample_max, 1.0);
+    double seen = 0;
+    for (const auto& bin : from.open_visits) {
+      seen += static_cast<double>(bin.open);
+      while (bin.open > 0 && (static_cast<double>(room.ages.size()) + 0.5) * room.stride < seen)
+        room.ages.push_back(static_cast<double>(bin.open_ms) / static_cast<double>(bin.open) / 1'000);
+    }
+    for (const auto& bin : buyers.visits)
+      room.measured += static_cast<double>(bin.ended);
+    return room;
+  }
+
+  double rate_;
+  double free_;
+  double sigmas_;
+  http::survival_curve lengths_;
+  http::vacancy_forecast vacancies_;
+};
+
+/// Which end of each estimate a run takes.
+struct scenario {
+  const admission_curve& admissions;
+  bound crowd;
+  bound giving_up;
+  bound appetite;
+};
+
+struct run_result {
+  std::optional<double> wait;
+  std::optional<double> sell_out;
+};
+
+run_result run_scenario(const starting_point& from, const buyer_behaviour& buyers, const expected_demand& demand,
+                        const scenario& s) {
+  auto queue = demand.queue.*s.crowd;
+  auto ahead = queue;
+  auto available = from.available;
+  auto decay = std::max(demand.decay_seconds.*s.crowd, 1.0);
+  // With admission by stock, seats are set aside for every visitor until the visit ends.
+  auto choosing = from.admits_by_stock ? from.active : from.choosing;
+  auto choice_seconds = std::max(from.admits_by_stock ? s.admissions.mean_visit() : buyers.choice_seconds, 0.1);
+  run_result result;
+  if (ahead < 0.5)
+    result.wait = 0;
+  double allowed = 0;
+  for (double time = 0; time < from.horizon && !(result.wait && result.sell_out);) {
+    auto step = std::min(std::max(time / 50, 1.0), from.horizon - time);
+    auto stay = std::exp(-(buyers.give_up_rate.*s.giving_up) * step);
+    queue = queue * stay + demand.arrivals.*s.crowd * decay * std::exp(-time / decay) * -std::expm1(-step / decay);
+    ahead *= stay;
+    time += step;
+    auto room = std::max(s.admissions.until(time) - allowed, 0.0);
+    allowed += room;
+    if (from.admits_by_stock && !result.sell_out) {
+      auto servable = available / buyers.seats_per_purchase + 0.5;
+      room = std::clamp(servable * (1 + step / choice_seconds) - choosing, 0.0, room);
+    }
+    auto admitted = std::min(room, queue);
+    queue -= admitted;
+    ahead -= room;
+    auto done = -std::expm1(-step / choice_seconds);
+    auto chosen = choosing * done + admitted * (1 - done * choice_seconds / step);
+    choosing += admitted - chosen;
+    available -= chosen * buyers.seats_per_visit.*s.appetite;
+    if (!result.wait && ahead < 0.5)
+      result.wait = time;
+    if (!result.sell_out && available < 0.5)
+      result.sell_out = time;
+  }
+  return result;
+}
+
+seconds whole(double time) {
+  return seconds{std::llround(time)};
+}
+
+void choose_settings(sale_forecast& f, const http::sale_state& sale, const rpc::forecast_request& asked) {
+  auto wished = asked.rate.value_or(sale.configured_rate);
+  f.users_per_minute = asked.rate.value_or(sale.admission.users_per_minute);
+  if (sale.provider_rate > 0)
+    f.users_per_minute = std::min(f.users_per_minute, sale.provider_rate);
+  f.is_rate_lowered = f.users_per_minute < wished;
+  f.max_active_users = asked.max_active.value_or(sale.admission.max_active_users);
+  f.stock = asked.stock.value_or(sale.stock.available + sale.stock.held + sale.stock.confirmed);
+}
+
+starting_point start_of(const sale_forecast& f, const http::sale_state& sale, const sale_profile& own) {
+  const auto& a = sale.admission;
+  bool is_off = a.mode == domain::admission_mode::off;
+  starting_point from;
+  from.rate = is_off ? std::numeric_limits<double>::infinity() : f.users_per_minute / 60.0;
+  from.cap = f.max_active_users;
+  from.active = sale.active;
+  from.choosing = static_cast<double>(own.choosing);
+  from.available = static_cast<double>(f.stock) - sale.stock.held - sale.stock.confirmed;
+  from.visit_max = 1.02 * std::max(a.active_ttl_seconds, a.claim_window_seconds);
+  from.horizon = horizon_max;
+  if (sale.closes_at)
+    from.horizon = std::min(from.horizon, std::chrono::duration<double>{*sale.closes_at - f.start}.count());
+  from.admits_by_stock = sale.sells && a.admit_by_stock && !is_off;
+  from.open_visits = own.visits;
+  return from;
+}
+
+/// Without measurements: visits take no time, or all of theirs.
+void bound_by_settings(sale_forecast& f, const starting_point& from, double waiting) {
+  f.wait.low = whole(waiting / from.rate);
+  auto rounds = std::isinf(from.rate) ? 0 : std::ceil(std::max(waiting + from.active - from.cap, 0.0) / from.cap);
+  if (!from.admits_by_stock)
+    f.wait.high = waiting > 0 ? whole(1.1 * waiting / from.rate + rounds * from.visit_max) : seconds{};
+}
+
+void project(sale_forecast& f, const starting_point& from, const buyer_behaviour& buyers,
+             const expected_demand& demand) {
+  constexpr bound low = &estimate::low;
+  constexpr bound likely = &estimate::likely;
+  constexpr bound high = &estimate::high;
+  const admission_curve slow{from, buyers, low};
+  const admission_curve usual{from, buyers, likely};
+  const admission_curve fast{from, buyers, high};
+  auto run = [&](const scenario& s) { return run_scenario(from, buyers, demand, s); };
+  auto middle = run({usual, likely, likely, likely});
+  auto wait = [](std::optional<double> time) { return time ? std::optional{whole(*time)} : std::nullopt; };
+  f.wait = {wait(run({fast, low, high, low}).wait), wait(middle.wait), wait(run({slow, high, low, likely}).wait)};
+  if (f.wait.likely) { // the runs take discrete steps, and stock can reverse their order
+    f.wait.low = std::min(f.wait.low.value_or(*f.wait.likely), *f.wait.likely);
+    f.wait.high = f.wait.high ? std::max(f.wait.high, f.wait.likely) : std::nullopt;
+  }
+  f.visit_seconds = usual.mean_visit();
+  f.seats_per_visit = buyers.seats_per_visit.likely;
+  if (from.available < 1)
+    return;
+  auto moment = [&](std::optional<double> time) { return time ? std::optional{f.start + whole(*time)} : std::nullopt; };
+  f.sell_out = {moment(run({fast, high, low, high}).sell_out), moment(middle.sell_out),
+                moment(run({slow, low, high, low}).sell_out)};
+  if (f.sell_out.likely) {
+    f.sell_out.low = std::min(f.sell_out.low.value_or(*f.sell_out.likely), *f.sell_out.likely);
+    f.sell_out.high = f.sell_out.high ? std::max(f.sell_out.high, f.sell_out.likely) : std::nullopt;
+  } else {
+    f.sell_out.high.reset();
+  }
+  f.outlook = f.sell_out.likely ? sell_out_outlook::likely
+              : f.sell_out.low  ? sell_out_outlook::possible
+                                : sell_out_outlook::unlikely;
+  f.sells_out_first = middle.sell_out && (!middle.wait || *middle.sell_out < *middle.wait);
+}
+
+} // namespace
+
+bool needs_earlier_sales(const http::sale_state& sale, const timeline_reader& timeline) {
+  return sale.phase != domain::event_phase::closed && (sale.is_early() || timeline.head().sums.vacated < visits_needed);
+}
+
+sale_forecast forecast_of(const http::sale_state& sale, const timeline_reader& timeline,
+                          std::span<const sale_profile> earlier, const rpc::forecast_request& asked, wall_time now) {
+  sale_forecast f;
+  choose_settings(f, sale, asked);
+  f.start = sale.is_early() ? std::max(now, sale.opens_at.value_or(now)) : now;
+  f.is_closed = sale.phase == domain::event_phase::closed;
+  if (f.is_closed)
+    return f;
+
+  auto own = profile_of(timeline, now, sale.sells && sale.stock.available == 0);
+  auto from = start_of(f, sale, own);
+  if (!needs_earlier_sales(sale, timeline))
+    earlier = {};
+  f.visits = own.visits_ended();
+  f.earlier_sales = earlier.size();
+  f.basis = f.visits >= visits_needed ? forecast_basis::this_sale
+            : earlier.empty()         ? forecast_basis::none
+                                      : forecast_basis::earlier_sales;
+
+  auto demand = sale.is_early() ? demand_like(sale.present(), earlier)
+                                : demand_in(sale.present(), recent_joins_of(timeline, now));
+  if (sale.phase == domain::event_phase::draining || sale.admission.mode == domain::admission_mode::reject)
+    demand.arrivals = {};
+  if (sale.is_early() && earlier.empty())
+    f.queue.low = sale.present();
+  else if (sale.is_early())
+    f.queue = {std::llround(demand.queue.low), std::llround(demand.queue.likely), std::llround(demand.queue.high)};
+
+  if (f.basis == forecast_basis::none)
+    bound_by_settings(f, from, sale.present());
+  else if (f.basis == forecast_basis::this_sale)
+    project(f, from, behaviour_in(own, sale.away), demand);
+  else
+    project(f, from, behaviour_like(earlier), demand);
+  if (sale.is_early() && earlier.empty())
+    f.wait.high.reset(); // the queue can still grow by any amount
+  if (!sale.sells) {
+    f.outlook = sell_out_outlook::unknown;
+    f.sell_out = {};
+    f.sells_out_first = false;
+  } else if (from.available < 1) {
+    f.outlook = sell_out_outlook::reached;
+    f.sells_out_first = true;
+  }
+  return f;
+}
+
+} // namespace sluice::analytics

@@ -1,0 +1,70 @@
+// The hall filling up: a map of its seats, and a bar for each area.
+import { Plan, statusCodes } from '../../buyer/seats/plan.js';
+import { card, count, el, note, poll, table, update } from '../frame/index.js';
+import { bar } from './bar.js';
+import { hallMap } from './hall_map.js';
+import { load, loadPlan, pause } from './requests.js';
+import { t } from './words.js';
+
+const barsMax = 8;
+
+const onSale = (/** @type {any} */ place) => place.available + place.held + place.confirmed;
+const takenShare = (/** @type {any} */ place) => (place.held + place.confirmed) / (onSale(place) || 1);
+
+/**
+ * @param {any} event
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement}
+ */
+export function hall(event, signal) {
+  const map = hallMap(signal);
+  const remark = el('div', { class: 'live-remark' });
+  const areas = el('div', { class: 'stack live-remark' });
+  const rows = el('div');
+  const details = el('details', { class: 'chart', on: { toggle: fillTable } }, el('summary', { text: t`Show as a table` }), rows);
+  const names = new Map((event.areas ?? []).map((/** @type {any} */ area) => [area.id, area.name]));
+  const nameOf = (/** @type {any} */ place) => names.get(place.id) || place.id;
+  /** @type {Plan | null} */
+  let plan = null;
+  /** @type {any[]} blocks and areas */
+  let places = [];
+
+  function fillTable() {
+    const number = (/** @type {string} */ title, /** @type {string} */ name) => ({ title, numeric: true, cell: (/** @type {any} */ p) => count(p[name]) });
+    const columns = [{ title: t`Block or area`, cell: nameOf }, number(t`Sold`, 'confirmed'), number(t`Held`, 'held'), number(t`Available`, 'available')];
+    if (details.open) update(rows, table(t`Hall`, columns, places));
+  }
+
+  function showAreas() {
+    const blocks = new Set(plan.blocks.map((block) => block.id));
+    const all = places.filter((place) => !blocks.has(place.id) && onSale(place) > 0);
+    const shown = all.length > barsMax ? [...all].sort((a, b) => takenShare(b) - takenShare(a)).slice(0, barsMax) : all;
+    const bars = shown.map((p) => bar(nameOf(p), t`${count(p.confirmed)} of ${count(onSale(p))} sold`, [p.confirmed / onSale(p), p.held / onSale(p)]));
+    update(
+      areas,
+      bars.length ? el('ul', { class: 'live-bars' }, bars) : null,
+      shown.length < all.length ? el('p', { class: 'muted small', text: t`The fullest ${barsMax} of ${count(all.length)} areas. The table has all.` }) : null,
+    );
+  }
+
+  async function loadSeats() {
+    let state;
+    try {
+      state = await load('seats', event.id, signal);
+      if (state.plan !== plan?.tag) plan = new Plan(await loadPlan(event.id, signal));
+    } catch {
+      return update(remark, note(t`The hall is not up to date.`, 'warn'));
+    }
+    if (state.plan !== plan.tag) return; // the event file changed between the two requests
+    update(remark);
+    plan.blocks.forEach((block) => names.set(block.id, block.name));
+    places = state.places;
+    map.show(plan, statusCodes(state.statuses));
+    showAreas();
+    fillTable();
+  }
+
+  poll(loadSeats, pause('seats'), signal);
+  const legend = [t`Sold`, t`Held`, t`Available`].map((text, i) => el('li', { class: `live-key-${i + 1}`, text }));
+  return card('', el('div', { class: 'live-heading' }, el('h2', { text: t`Hall` }), el('ul', { class: 'live-legend' }, legend)), remark, map.node, areas, details);
+}

@@ -1,0 +1,96 @@
+// The sale's state, what limits it, and its main figures.
+import { timeText } from '../frame/format.js';
+import { badge, count, el, figures, money, percent, phaseBadge, say, update } from '../frame/index.js';
+import { limitSentence } from './limit.js';
+import { t } from './words.js';
+
+/** @typedef {import('../frame/parts.js').Tone} Tone */
+
+/**
+ * @param {any} stats
+ * @param {number | undefined} failures
+ * @returns {Parameters<typeof figures>[0]}
+ */
+function salesFigures(stats, failures) {
+  const onSale = stats.available + stats.held + stats.confirmed;
+  const share = percent(onSale ? Math.floor((100 * stats.sold) / onSale) / 100 : 0);
+  return [
+    { label: t`Held`, value: count(stats.held), detail: t`${count(stats.available)} available` },
+    { label: t`Sold`, value: count(stats.sold), detail: t`${share} of ${count(onSale)}` },
+    {
+      label: t`Revenue`,
+      value: money(stats.revenue, stats.currency),
+      detail: stats.moneyOwed ? t`${money(stats.moneyOwed, stats.currency)} owed in refunds` : t`after refunds`,
+    },
+    {
+      label: t`Failed payments`,
+      value: failures === undefined ? '–' : count(failures),
+      detail: stats.stuckPayments ? t`${count(stats.stuckPayments)} stuck` : t`${count(stats.unsettledPayments + (stats.checkoutsOpen ?? 0))} under way`,
+      tone: stats.stuckPayments ? 'bad' : undefined,
+    },
+  ];
+}
+
+/**
+ * @param {any} event
+ * @param {boolean} sells
+ */
+export function headline(event, sells) {
+  const status = el('div', { class: 'live-status' }, el('p', { class: 'lead', text: t`Loading…` }));
+  const numbers = el('div', { class: 'live-figures' });
+  const clock = (/** @type {number} */ time) => timeText(time, { timeStyle: 'medium', timeZone: event.timeZone });
+  /** @type {any} */
+  let stats = null;
+  /** @type {number | undefined} */
+  let failures;
+  let heardAt = 0;
+  let shownState = '';
+
+  /**
+   * Screen readers hear of a new state, but not of every new figure.
+   * @param {string} state
+   * @param {HTMLElement} label
+   * @param {{text: string, tone?: Tone}} sentence
+   */
+  function showStatus(state, label, { text, tone = 'plain' }) {
+    status.className = `live-status ${tone}`;
+    update(status, label, el('p', { class: 'lead', text }));
+    if (shownState && shownState !== state) say(text);
+    shownState = state;
+  }
+
+  /** @param {string} text */
+  function showOutdated(text) {
+    numbers.classList.add('live-outdated');
+    showStatus('outdated', badge(t`Not live`, 'bad'), { text, tone: 'bad' });
+  }
+
+  function showFigures() {
+    if (!stats) return;
+    const waitingDetail = stats.awayUsers ? t`${count(stats.awayUsers)} of them away` : t`${count(stats.admittedLastMinute)} admitted in the last minute`;
+    const queue = [
+      { label: t`Waiting`, value: count(stats.waitingUsers), detail: waitingDetail },
+      { label: t`Admitted now`, value: count(stats.activeUsers), detail: t`of at most ${count(stats.maxActiveUsers)}` },
+    ];
+    update(numbers, figures([...queue, ...(sells ? salesFigures(stats, failures) : [])]));
+  }
+
+  return {
+    node: el('div', { class: 'stack' }, status, numbers),
+    show(/** @type {any} */ latest) {
+      stats = latest;
+      heardAt = Date.now();
+      showFigures();
+      if (stats.standsStill) return showOutdated(t`The sale stands still, because its partition has no leader. See the Cluster page.`);
+      if (stats.stale) return showOutdated(t`This node has lost contact with the event’s leader, so these figures may be old. Open the console on another node.`);
+      numbers.classList.remove('live-outdated');
+      const limit = stats.limitedBy ?? { code: '' }; // behind a load balancer, an older node may answer
+      showStatus(stats.phase, phaseBadge(stats.cancellation ? 'CANCELLED' : stats.phase), limitSentence(limit, event.timeZone));
+    },
+    showFailures(/** @type {number} */ total) {
+      failures = total;
+      showFigures();
+    },
+    showSilence: () => showOutdated(stats ? t`The node gives no figures. These are from ${clock(heardAt)}.` : t`The node gives no figures.`),
+  };
+}

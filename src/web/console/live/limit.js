@@ -1,0 +1,44 @@
+// What limits the sale, in one sentence.
+import { count, moment } from '../frame/index.js';
+import { t } from './words.js';
+
+/**
+ * @param {any} limit `limitedBy` of the event's statistics
+ * @param {string} timeZone
+ * @returns {{text: string, tone?: import('../frame/parts.js').Tone}}
+ */
+export function limitSentence(limit, timeZone) {
+  const [waiting, rate, configured] = [limit.waitingUsers, limit.usersPerMinute, limit.configuredUsersPerMinute].map((n) => count(n ?? 0));
+  switch (limit.code) {
+    case 'CLOSED':
+      return { text: t`The sale is closed.` };
+    case 'SOLD_OUT':
+      return { text: t`Every seat is sold.` };
+    case 'PAUSED':
+      return { text: t`Admission is paused, with ${waiting} in the queue.`, tone: 'warn' };
+    case 'DRAW':
+      return { text: t`The raffle awaits its draw, with ${waiting} in the queue.` };
+    case 'NOT_OPEN':
+      return { text: limit.opensAt ? t`The sale is not open yet; it is scheduled for ${moment(limit.opensAt, timeZone)}.` : t`The sale is not open yet.` };
+    case 'STOPPED':
+      return { text: t`No seat can be sold until reconciliation has checked the sale.`, tone: 'bad' };
+    case 'PROVIDER_DOWN':
+      return { text: t`The payment provider does not answer, so buyers cannot pay.`, tone: 'bad' };
+    case 'STOCK':
+      return limit.available
+        ? { text: t`Stock limits the sale: the seats that are left (${count(limit.available)}) are set aside for admitted buyers.` }
+        : { text: t`Stock limits the sale: the seats that are left (${count(limit.held)}) are all held.` };
+    case 'CAP':
+      return { text: t`The cap of ${count(limit.maxActiveUsers)} admitted at once limits the sale, with ${waiting} in the queue.` };
+    case 'PROVIDER':
+      return { text: t`The payment provider limits the sale to ${rate} admissions a minute, instead of ${configured}.`, tone: 'warn' };
+    case 'ADAPTIVE':
+      return { text: t`The adaptive rate limits the sale to ${rate} admissions a minute, instead of ${configured}.`, tone: 'warn' };
+    case 'RATE':
+      return { text: t`The rate of ${rate} a minute limits the sale, with ${waiting} in the queue.` };
+    case 'DEMAND':
+      return { text: t`Nothing limits the sale: nobody has to wait.` };
+    default:
+      return { text: String(limit.code) };
+  }
+}

@@ -1,0 +1,17 @@
+// A sale's limiting factor and its forecast, in words.
+#pragma once
+
+#include "codec/document.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sluice::ctl {
+
+/// `limited_by`: that field of an event's statistics. Empty for a code that this program does not know.
+std::string limiting_factor_text(const codec::document& limited_by);
+
+/// `forecast`: the answer of GET …/forecast.
+std::vector<std::string> forecast_lines(const codec::document& forecast);
+
+} // namespace sluice::ctl
