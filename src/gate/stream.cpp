@@ -1,12 +1,14 @@
 #include "gate/stream.hpp"
 
+#include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/ssl/context.hpp>
-#include <boost/asio/ssl/stream.hpp>
+#include <boost/asio/ssl/error.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
-#include <optional>
+#include <cerrno>
+#include <new>
 #include <utility>
 #include <vector>
 
@@ -26,7 +28,56 @@ struct stream::layers : std::enable_shared_from_this<layers> {
   layers(asio::ip::tcp::socket socket, std::shared_ptr<asio::ssl::context> tls_context)
       : tcp{std::move(socket)}, timer{tcp.get_executor()}, context{std::move(tls_context)} {
     if (context)
-      tls.emplace(tcp, *context);
+      SSL_set_accept_state(add_tls());
+  }
+
+  /// OpenSSL uses the descriptor itself and frees its buffers while idle. Asio's TLS stream would keep four of 17 KB.
+  SSL* add_tls() {
+    error_code ignored;
+    tcp.native_non_blocking(true, ignored);
+    tls.reset(SSL_new(context->native_handle()));
+    if (!tls)
+      throw std::bad_alloc{};
+    SSL_set_fd(tls.get(), tcp.native_handle());
+    SSL_set_mode(tls.get(),
+                 SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_RELEASE_BUFFERS);
+    SSL_set_options(tls.get(), SSL_OP_IGNORE_UNEXPECTED_EOF); // many peers close without TLS's close_notify
+    SSL_set_read_ahead(tls.get(), 1);
+    return tls.get();
+  }
+
+  /// Repeats an OpenSSL call until it returns a positive number or fails. Like any operation, it never completes inline.
+  template <class Call>
+  asio::awaitable<error_code> run_tls(Call call) {
+    error_code error;
+    bool has_waited = false;
+    while (!error) {
+      if (!tls || !tcp.is_open()) // the descriptor's number may belong to another file by now
+        co_return make_error_code(asio::error::operation_aborted);
+      ERR_clear_error();
+      auto result = call(tls.get());
+      if (result > 0)
+        break;
+      auto why = SSL_get_error(tls.get(), result);
+      if (why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_WRITE) {
+        has_waited = true;
+        auto wanted = why == SSL_ERROR_WANT_READ ? asio::socket_base::wait_read : asio::socket_base::wait_write;
+        co_await tcp.async_wait(wanted, asio::redirect_error(asio::use_awaitable, error));
+      } else {
+        error = tls_failure(why);
+      }
+    }
+    if (!has_waited)
+      co_await asio::post(tcp.get_executor(), asio::use_awaitable);
+    co_return error;
+  }
+
+  static error_code tls_failure(int why) {
+    if (why == SSL_ERROR_SYSCALL && errno != 0)
+      return {errno, boost::system::system_category()};
+    if (auto code = ERR_get_error(); why == SSL_ERROR_SSL && code != 0)
+      return {static_cast<int>(code), asio::error::get_ssl_category()};
+    return asio::error::eof;
   }
 
   /// Call `begin` and `end` around each operation.
@@ -71,7 +122,7 @@ struct stream::layers : std::enable_shared_from_this<layers> {
   asio::ip::tcp::socket tcp;
   asio::steady_timer timer;
   std::shared_ptr<asio::ssl::context> context; // stays alive across a reload
-  std::optional<asio::ssl::stream<asio::ip::tcp::socket&>> tls;
+  std::unique_ptr<SSL, decltype(&SSL_free)> tls{nullptr, &SSL_free};
   clock::time_point deadline = clock::time_point::max();
   clock::time_point timer_at = clock::time_point::max();
   unsigned running = 0;
@@ -155,15 +206,14 @@ asio::awaitable<error_code> stream::connect(const host_port& to) {
 
 asio::awaitable<error_code> stream::start_tls(std::shared_ptr<asio::ssl::context> trust, const std::string& name) {
   layers_->context = std::move(trust);
-  auto& tls = layers_->tls.emplace(socket(), *layers_->context);
-  tls.set_verify_mode(asio::ssl::verify_peer);
-  auto* ssl = tls.native_handle();
+  auto* ssl = layers_->add_tls();
+  SSL_set_connect_state(ssl);
+  SSL_set_verify(ssl, SSL_VERIFY_PEER, nullptr);
   bool is_address = X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), name.c_str()) == 1; // SNI has only names
   if (!is_address && (SSL_set1_host(ssl, name.c_str()) != 1 || SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
     co_return make_error_code(asio::error::invalid_argument);
-  error_code error;
   layers_->begin();
-  co_await tls.async_handshake(asio::ssl::stream_base::client, asio::redirect_error(asio::use_awaitable, error));
+  auto error = co_await layers_->run_tls(&SSL_do_handshake);
   layers_->end(error);
   co_return error;
 }
@@ -172,10 +222,8 @@ asio::awaitable<void> stream::handshake() {
   if (!layers_->tls)
     co_return;
   expires_after(std::chrono::seconds{10});
-  error_code error;
   layers_->begin();
-  co_await layers_->tls->async_handshake(asio::ssl::stream_base::server,
-                                         asio::redirect_error(asio::use_awaitable, error));
+  auto error = co_await layers_->run_tls(&SSL_do_handshake);
   layers_->end(error);
   throw_on(error);
 }
@@ -183,13 +231,12 @@ asio::awaitable<void> stream::handshake() {
 asio::awaitable<std::size_t> stream::read_some(asio::mutable_buffer into, error_code& error) {
   std::size_t size = 0;
   layers_->begin();
-  if (layers_->tls)
-    size = co_await layers_->tls->async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+  auto read = [&](SSL* ssl) { return SSL_read_ex(ssl, into.data(), into.size(), &size); };
+  if (layers_->tls && into.size() > 0)
+    error = co_await layers_->run_tls(read);
   else
     size = co_await socket().async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
   layers_->end(error);
-  if (error == asio::ssl::error::stream_truncated) // many peers close without TLS's close_notify
-    error = asio::error::eof;
   co_return size;
 }
 
@@ -198,10 +245,13 @@ asio::awaitable<error_code> stream::write(std::string_view bytes) {
   asio::const_buffer rest{bytes.data(), bytes.size()};
   layers_->begin();
   while (!error && rest.size() > 0) {
+    std::size_t size = 0;
+    auto write_some = [&](SSL* ssl) { return SSL_write_ex(ssl, rest.data(), rest.size(), &size); };
     if (layers_->tls)
-      rest += co_await layers_->tls->async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
+      error = co_await layers_->run_tls(write_some);
     else
-      rest += co_await socket().async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
+      size = co_await socket().async_write_some(rest, asio::redirect_error(asio::use_awaitable, error));
+    rest += size;
   }
   layers_->end(error);
   co_return error;
@@ -212,7 +262,8 @@ asio::awaitable<void> stream::shut_down() {
   if (layers_->tls) {
     expires_after(std::chrono::seconds{1});
     layers_->begin();
-    co_await layers_->tls->async_shutdown(asio::redirect_error(asio::use_awaitable, ignored));
+    auto notify = [](SSL* ssl) { return SSL_shutdown(ssl) < 0 ? -1 : 1; }; // does not wait for the peer's reply
+    ignored = co_await layers_->run_tls(notify);
     layers_->end(ignored);
     layers_->tls.reset();
   }

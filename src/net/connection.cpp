@@ -11,6 +11,7 @@ namespace sluice::http {
 namespace {
 
 constexpr std::size_t read_size = 4096;
+constexpr std::size_t kept_output_max = 2048; // most connections are idle, and many have served a page
 constexpr std::size_t drained_max = 1024 * 1024;
 constexpr std::chrono::seconds drain_timeout{2};
 constexpr std::size_t slowest_upload = 1024; // bytes a second, behind a first `body_timeout`
@@ -190,7 +191,9 @@ void connection::answer(std::uint32_t turn, const response& r) {
   append_response(out_, r, http_date(), keep_alive_, http11, head);
   owner_.answered(r.status);
   enter(phase::writing);
-  write();
+  // After the other requests of this turn of the event loop. Responses that leave in a burst wake a proxy once, not
+  // once each, and the kernel's send path stays in the CPU's caches.
+  asio::post(socket_.get_executor(), [self = shared_from_this()] { self->on_writable({}); });
 }
 
 void connection::write() {
@@ -222,15 +225,15 @@ void connection::written() {
     enter(phase::draining);
     return drain();
   }
-  if (out_.capacity() > 64 * 1024)
-    out_ = {};
+  if (out_.capacity() > kept_output_max)
+    std::string{}.swap(out_); // an assignment would keep the buffer
   parser_.reset();
   terms_.reset();
   header_checked_ = false;
   enter(phase::idle);
   if (in_size_ == 0) {
     if (in_.size() > read_size)
-      in_ = {};
+      std::vector<char>{}.swap(in_);
     return read_more();
   }
   // The next request was pipelined. Parse it from the event queue, so that one client does not starve the others.

@@ -47,7 +47,7 @@ io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
   acceptor_.set_option(asio::socket_base::reuse_address{true});
   acceptor_.set_option(reuse_port{true});
   acceptor_.bind(at);
-  acceptor_.listen(4096);
+  acceptor_.listen(65'535); // the kernel lowers it to net.core.somaxconn
 }
 
 io_thread::~io_thread() {
@@ -137,7 +137,7 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
   if (is_at_limit)
     shared_.figures.limit_reached.note(now_);
   bool is_full =
-      is_at_limit || (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_max));
+      is_at_limit || (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_allowed()));
   if (is_full && shared_.figures.spare >= spare_max) {
     turn_away(std::move(socket));
   } else {

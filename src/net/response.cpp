@@ -147,6 +147,7 @@ unsigned status_of(errc e) {
   case errc::wrong_event:
   case errc::scan_undone:
   case errc::not_checked_in:
+  case errc::erasure_blocked:
     return 409;
   case errc::hold_lapsed:
   case errc::cards_declined:

@@ -339,7 +339,12 @@ config read_command_line(int argc, char** argv) {
                  "Maximum number of open HTTP connections (0: as many as the file descriptor limit allows)")
       ->capture_default_str();
   app.add_option("--max-connections-per-address", c.limits.connections_per_address_max,
-                 "Maximum number of open HTTP connections per client address; loopback is exempt")
+                 "Maximum number of open HTTP connections per client address; loopback is exempt "
+                 "(0: a quarter of --max-connections, and at least 4096)")
+      ->capture_default_str();
+  app.add_option("--max-streams", c.limits.streams_max,
+                 "Maximum number of open event streams; further clients get 503 and poll instead "
+                 "(0: nine tenths of --max-connections, and at least 50000)")
       ->capture_default_str();
   app.add_option("--max-requests-in-flight", c.limits.in_flight_max,
                  "Maximum number of concurrent requests; further requests get 503")

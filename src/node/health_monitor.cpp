@@ -198,6 +198,12 @@ std::vector<std::string> health_monitor::not_ready() const {
 }
 
 diagnosis::findings health_monitor::findings(rpc::audience readers) const {
+  if (readers == rpc::audience::operators)
+    return present_findings(readers);
+  return public_findings_.get(std::chrono::steady_clock::now(), [&] { return present_findings(readers); });
+}
+
+diagnosis::findings health_monitor::present_findings(rpc::audience readers) const {
   auto seen = observe();
   {
     std::lock_guard lock{lock_};

@@ -9,6 +9,7 @@
 #include "diagnosis/finding_tracker.hpp"
 #include "diagnosis/progress_watch.hpp"
 #include "diagnosis/queue_watch.hpp"
+#include "node/burst_cache.hpp"
 #include "node/clock_service.hpp"
 #include "node/data_folder.hpp"
 #include "node/http_server.hpp"
@@ -81,6 +82,7 @@ private:
   diagnosis::observation observe() const;
   void track(actors::job_scheduler::time_point now);
   void track_obstacles(milliseconds elapsed);
+  diagnosis::findings present_findings(rpc::audience readers) const;
   diagnosis::findings lasting_findings() const;
   void write_metrics(metrics::scrape& out) const;
 
@@ -95,6 +97,7 @@ private:
   diagnosis::debouncer broken_links_{std::chrono::seconds{2}};
   diagnosis::debouncer provider_away_here_{std::chrono::seconds{2}};
 
+  mutable burst_cache<diagnosis::findings> public_findings_; // every open buyer page polls /readyz
   mutable std::mutex lock_;
   std::vector<std::uint32_t> behind_broken_links_; // partitions
   diagnosis::progress_watch progress_;

@@ -27,6 +27,11 @@ plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed)
       else if (!block.seats[s].kept)
         ++gone;
     gone_.push_back(gone);
+    auto is_like_first = [&](const auto& seat) {
+      return !seat.retired && seat.category == block.seats.front().category;
+    };
+    bool is_uniform = !block.seats.empty() && std::all_of(block.seats.begin(), block.seats.end(), is_like_first);
+    sole_categories_.push_back(is_uniform ? std::optional{block.seats.front().category} : std::nullopt);
   }
   using enum domain::limit_scope;
   for (auto scope : {identity, device, address, network, node})

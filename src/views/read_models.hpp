@@ -81,6 +81,11 @@ public:
   /// A block's counts without retired seats that nobody owns, which the block counts as blocked.
   domain::stock_counts listed(block_number number, domain::stock_counts counts) const;
 
+  /// The category of a block whose seats all have the same one, and of which none is retired.
+  std::optional<std::uint32_t> sole_category(block_number number) const {
+    return sole_categories_.at(number.value - 1);
+  }
+
   /// Made at its first use.
   const hall_view& hall() const;
 
@@ -90,7 +95,8 @@ private:
   mutable std::shared_ptr<const hall_view> hall_;
   std::unordered_map<std::string_view, std::pair<block_number, seat_index>> seats_;
   std::unordered_map<std::string_view, const domain::placed_block*> places_;
-  std::vector<std::uint32_t> gone_; // by block: retired seats that nobody owns
+  std::vector<std::uint32_t> gone_;                           // by block: retired seats that nobody owns
+  std::vector<std::optional<std::uint32_t>> sole_categories_; // by block
   std::array<std::vector<domain::call_limit>, std::size(domain::limited_call_words)> limits_;
   std::vector<domain::call_limit> own_polls_;
   std::uint64_t capacity_ = 0;

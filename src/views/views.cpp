@@ -158,15 +158,21 @@ std::uint32_t poll_after_ms(const ticket_view& v) {
 }
 
 std::string etag_of(const ticket_view& v) {
-  auto tag = "\"" + std::to_string(static_cast<unsigned>(v.state)) + "-" + std::to_string(v.users_ahead) + "-" +
-             std::to_string(static_cast<unsigned>(v.phase)) + "-" + std::to_string(hash_of(v.text) & 0xFFFF);
+  std::string tag;
+  tag.reserve(48);
+  for (auto part : {static_cast<std::uint64_t>(v.state), static_cast<std::uint64_t>(v.users_ahead),
+                    static_cast<std::uint64_t>(v.phase), hash_of(v.text) & 0xFFFF}) {
+    tag += tag.empty() ? '"' : '-';
+    tag += std::to_string(part);
+  }
   if (v.is_away || v.is_standby)
     tag += v.is_away ? 'a' : 's';
   if (v.wait.unknown)
     tag += 'u' + std::to_string(static_cast<unsigned>(*v.wait.unknown));
   if (v.opens_at)
     tag += 'o' + std::to_string(to_ms(*v.opens_at));
-  return tag + '"';
+  tag += '"';
+  return tag;
 }
 
 void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt) {
@@ -264,6 +270,8 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
       version = std::max(version, b.version);
       if (block.area)
         counts_of(block.category) += b.counts;
+      else if (auto sole = plan.sole_category(block.number); sole && b.seats.size() == block.seats.size())
+        counts_of(*sole) += b.counts; // spares a pass over the seats
       else
         for (seat_index s = 0; s < b.seats.size() && s < block.seats.size(); ++s)
           if (!block.seats[s].retired || is_taken(b.seats[s]))

@@ -83,7 +83,7 @@ TEST_CASE("pages: a gate's waiting page is neither indexed nor cached", "[http][
   CHECK(waiting.field("Cache-Control") == "no-store");
   auto own = node.get("/", {}, {{"Accept-Encoding", "br"}});
   CHECK(own.field("X-Robots-Tag").empty());
-  CHECK(own.field("Cache-Control") == "no-cache");
+  CHECK(own.field("Cache-Control") == "max-age=0, s-maxage=5");
 }
 
 TEST_CASE("pages: a stream that asks for pings gets one after 10 silent seconds", "[http][pages]") {

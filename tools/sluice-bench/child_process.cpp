@@ -2,6 +2,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <fstream>
@@ -29,7 +30,35 @@ void redirect(int to, const std::filesystem::path& file) {
     dup2(fd, to);
 }
 
+/// `fork`, but the child is killed when its parent ends in any way.
+pid_t fork_dependent() {
+  auto parent = getpid();
+  auto pid = fork();
+  if (pid == 0) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != parent)
+      _exit(127);
+  }
+  return pid;
+}
+
 } // namespace
+
+child_process child_process::forked(const std::function<void()>& work) {
+  child_process child;
+  child.pid_ = fork_dependent();
+  if (child.pid_ < 0)
+    throw std::runtime_error{std::string{"cannot start a process: "} + std::strerror(errno)};
+  if (child.pid_ > 0)
+    return child;
+  try {
+    work();
+  } catch (const std::exception& e) {
+    std::fprintf(stderr, "sluice-bench: %s\n", e.what());
+    _exit(1);
+  }
+  _exit(0); // the destructors belong to the parent
+}
 
 child_process::child_process(const std::vector<std::string>& command, const output& to) {
   std::vector<char*> arguments;
@@ -39,12 +68,8 @@ child_process::child_process(const std::vector<std::string>& command, const outp
   int report[2];
   if (pipe2(report, O_CLOEXEC) != 0)
     throw std::runtime_error{"pipe2 failed"};
-  auto parent = getpid();
-  pid_ = fork();
+  pid_ = fork_dependent();
   if (pid_ == 0) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != parent)
-      _exit(127);
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,6 +24,8 @@ public:
   child_process() = default;
   /// Throws std::runtime_error if the program cannot be started.
   explicit child_process(const std::vector<std::string>& command, const output& to = {});
+  /// Runs `work` in a copy of this process, which must have only one thread. Exits with 1 if `work` throws.
+  static child_process forked(const std::function<void()>& work);
   ~child_process();
   child_process(child_process&& other) noexcept;
   child_process& operator=(child_process&& other) noexcept;

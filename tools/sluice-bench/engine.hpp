@@ -22,7 +22,8 @@ namespace sluice::bench {
 
 struct target {
   sockaddr_in at{};
-  std::string host; // for the Host field
+  std::string host;     // for the Host field
+  bool has_tls = false; // only plain_client supports it
 };
 
 /// From "http://127.0.0.1:8080" (or without the scheme). Throws std::runtime_error.

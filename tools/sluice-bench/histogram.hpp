@@ -1,18 +1,16 @@
 // Latencies in bounded memory: log-linear buckets, less than 1 % wide.
 #pragma once
 
+#include <array>
 #include <bit>
 #include <chrono>
 #include <cstdint>
-#include <vector>
 
 namespace sluice::bench {
 
 /// Counts values of 0 .. 2^42 ns (73 minutes; more counts as that). Not thread-safe: one per thread, merged at the end.
 class histogram {
 public:
-  histogram() : counts_(size) {}
-
   void record(std::chrono::nanoseconds value) {
     auto ns = value.count() < 0 ? 0 : static_cast<std::uint64_t>(value.count());
     ++counts_[index_of(ns)];
@@ -56,7 +54,7 @@ private:
 
   static std::uint64_t upper_edge(std::size_t index);
 
-  std::vector<std::uint64_t> counts_;
+  std::array<std::uint64_t, size> counts_{}; // no pointer, so that processes can share a histogram
   std::uint64_t count_ = 0;
   std::uint64_t sum_ = 0;
   std::uint64_t max_ = 0;

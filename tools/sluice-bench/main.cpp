@@ -1,4 +1,5 @@
 // sluice-bench: puts load on a node and says what came of it.
+#include "net/descriptor_limit.hpp"
 #include "sluice-bench/scenarios.hpp"
 
 #include <CLI/CLI.hpp>
@@ -6,20 +7,6 @@
 #include <csignal>
 #include <cstdio>
 #include <exception>
-
-#include <sys/resource.h>
-
-namespace {
-
-/// Thousands of connections need thousands of descriptors.
-void raise_descriptor_limit() {
-  rlimit files{};
-  getrlimit(RLIMIT_NOFILE, &files);
-  files.rlim_cur = files.rlim_max;
-  setrlimit(RLIMIT_NOFILE, &files);
-}
-
-} // namespace
 
 int main(int argc, char** argv) {
   using namespace sluice::bench;
@@ -33,6 +20,7 @@ int main(int argc, char** argv) {
   add_streams(app, chosen);
   add_journey(app, chosen);
   add_sellout(app, chosen);
+  add_onsale(app, chosen);
   add_profile(app, chosen);
   add_in_process(app, chosen);
   add_yardstick(app, chosen);
@@ -43,7 +31,7 @@ int main(int argc, char** argv) {
     return app.exit(e);
   }
   std::signal(SIGPIPE, SIG_IGN);
-  raise_descriptor_limit();
+  sluice::http::raise_descriptor_limit();
   try {
     return chosen();
   } catch (const std::exception& e) {

@@ -19,28 +19,29 @@ std::string or_beside(const std::string& named, const std::string& name) {
 
 } // namespace
 
+child_process start_provider(const options& o, const std::filesystem::path& folder, std::string& address) {
+  auto out = folder / "provider.out";
+  child_process provider{{or_beside(o.provider_program, "sandbox-provider"), "--listen", "127.0.0.1:0", "--data",
+                          (folder / "provider").string()},
+                         {out, folder / "provider.log"}};
+  address = wait_for_line(out, "listening on ", 20s);
+  if (address.empty())
+    throw std::runtime_error{"the sandbox provider did not come up"};
+  return provider;
+}
+
 own_node::own_node(const options& o, bool with_provider) : options_{o}, folder_{o.folder} {
   if (o.keep_folder)
     folder_.keep();
   std::filesystem::create_directories(data());
   if (with_provider)
-    start_provider();
+    provider_ = start_provider(o, folder_.path(), provider_address_);
 }
 
 own_node::~own_node() {
   // The folder goes with it: nothing is worth a clean stop.
   node_.kill();
   provider_.kill();
-}
-
-void own_node::start_provider() {
-  auto out = folder_.path() / "provider.out";
-  provider_ = child_process{{or_beside(options_.provider_program, "sandbox-provider"), "--listen", "127.0.0.1:0",
-                             "--data", (folder_.path() / "provider").string()},
-                            {out, folder_.path() / "provider.log"}};
-  provider_address_ = wait_for_line(out, "listening on ", 20s);
-  if (provider_address_.empty())
-    throw std::runtime_error{"the sandbox provider did not come up"};
 }
 
 double own_node::start(const std::vector<std::string>& further_words) {

@@ -11,6 +11,9 @@
 
 namespace sluice::bench {
 
+/// Starts a sandbox provider with its files in `folder`, and sets `address` to its HOST:PORT. Throws std::runtime_error.
+child_process start_provider(const options& o, const std::filesystem::path& folder, std::string& address);
+
 /// A node and a sandbox provider, each a child with a data folder under one temporary folder.
 class own_node {
 public:
@@ -36,7 +39,6 @@ public:
   pid_t pid() const { return node_.pid(); }
 
 private:
-  void start_provider();
   std::string last_words() const;
 
   const options& options_;

@@ -1,5 +1,7 @@
 #include "sluice-bench/plain_client.hpp"
 
+#include <openssl/ssl.h>
+
 #include <stdexcept>
 #include <thread>
 
@@ -25,6 +27,14 @@ std::string plain_answer::text(std::string_view field) const {
   return found ? found->text : std::string{};
 }
 
+std::string plain_answer::header(const std::string& name) const {
+  auto at = head.find("\r\n" + name + ": ");
+  if (at == std::string::npos)
+    return {};
+  at += name.size() + 4;
+  return head.substr(at, head.find("\r\n", at) - at);
+}
+
 plain_client::plain_client(target to, std::chrono::milliseconds timeout) : to_{std::move(to)}, timeout_{timeout} {}
 
 plain_client::~plain_client() {
@@ -35,6 +45,7 @@ void plain_client::close() {
   if (fd_ >= 0)
     ::close(fd_);
   fd_ = -1;
+  tls_.reset();
   in_.clear();
 }
 
@@ -47,15 +58,24 @@ bool plain_client::open() {
   setsockopt(fd_, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit));
   int on = 1;
   setsockopt(fd_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-  if (connect(fd_, reinterpret_cast<const sockaddr*>(&to_.at), sizeof(to_.at)) == 0)
-    return true;
-  close();
-  return false;
+  if (connect(fd_, reinterpret_cast<const sockaddr*>(&to_.at), sizeof(to_.at)) != 0) {
+    close();
+    return false;
+  }
+  if (to_.has_tls)
+    tls_ = start_tls(fd_);
+  return true;
+}
+
+long plain_client::receive(std::span<char> into) {
+  return tls_ ? SSL_read(tls_.get(), into.data(), static_cast<int>(into.size()))
+              : recv(fd_, into.data(), into.size(), 0);
 }
 
 bool plain_client::send_all(std::string_view bytes) {
   while (!bytes.empty()) {
-    auto done = ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    auto done = tls_ ? SSL_write(tls_.get(), bytes.data(), static_cast<int>(bytes.size()))
+                     : ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
     if (done <= 0)
       return false;
     bytes.remove_prefix(static_cast<std::size_t>(done));
@@ -87,7 +107,7 @@ plain_answer plain_client::call(std::string_view method, std::string_view path, 
     answer a;
     char piece[64 * 1024];
     while (sent) {
-      auto size = recv(fd_, piece, sizeof(piece), 0);
+      auto size = receive(piece);
       if (size <= 0)
         break;
       in_.append(piece, static_cast<std::size_t>(size));
@@ -124,7 +144,7 @@ std::string plain_client::raw(std::string_view bytes) {
     return all;
   char piece[16 * 1024];
   for (;;) {
-    auto size = recv(fd_, piece, sizeof(piece), 0);
+    auto size = receive(piece);
     if (size <= 0)
       break;
     all.append(piece, static_cast<std::size_t>(size));

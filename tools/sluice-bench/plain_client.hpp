@@ -2,9 +2,11 @@
 #pragma once
 
 #include "codec/document.hpp"
+#include "sluice-bench/client_tls.hpp"
 #include "sluice-bench/engine.hpp"
 
 #include <chrono>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +21,8 @@ struct plain_answer {
   /// The body as JSON; throws if it is none.
   codec::document json() const;
   std::string text(std::string_view field) const;
+  /// The value of a header field, spelled as the node spells it; empty if there is none.
+  std::string header(const std::string& name) const;
 };
 
 class plain_client {
@@ -49,12 +53,14 @@ public:
 private:
   bool open();
   bool send_all(std::string_view bytes);
+  long receive(std::span<char> into);
 
   target to_;
   std::chrono::milliseconds timeout_;
   std::string key_;
   std::string in_;
   int fd_ = -1;
+  tls_connection tls_;
 };
 
 /// Polls `path` until it answers 200; false if it does not within `patience`.

@@ -173,6 +173,16 @@ void report::add(const std::string& name, const std::string& text) {
   figures_.push_back({name, std::move(quoted), text});
 }
 
+void report::add(const std::string& name, const histogram& times) {
+  std::string json;
+  codec::json_writer w{json};
+  write_latency(w, times);
+  auto shown = "p50 " + in_ms(times.at(0.5)) + ", p95 " + in_ms(times.at(0.95)) + ", p99 " + in_ms(times.at(0.99)) +
+               ", max " + in_ms(times.max()) + " (" + grouped(static_cast<double>(times.count())) + ")";
+  say("  " + name + ": " + shown);
+  figures_.push_back({name, std::move(json), shown});
+}
+
 void report::set_failed(const std::string& why) {
   say("FAILED: " + why);
   failures_.push_back(why);

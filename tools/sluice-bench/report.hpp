@@ -40,6 +40,8 @@ public:
   /// A single figure: "bytesPerWaitingUser" 61.2 "B".
   void add(const std::string& name, double value, const std::string& unit);
   void add(const std::string& name, const std::string& text);
+  /// Times of one kind: their count and percentiles.
+  void add(const std::string& name, const histogram& times);
   void set_failed(const std::string& why);
 
   bool failed() const { return !failures_.empty(); }

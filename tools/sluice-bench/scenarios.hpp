@@ -18,6 +18,7 @@ void add_poll(CLI::App& app, chosen_run& chosen);
 void add_streams(CLI::App& app, chosen_run& chosen);
 void add_journey(CLI::App& app, chosen_run& chosen);
 void add_sellout(CLI::App& app, chosen_run& chosen);
+void add_onsale(CLI::App& app, chosen_run& chosen);
 void add_in_process(CLI::App& app, chosen_run& chosen);
 void add_restart(CLI::App& in_process, chosen_run& chosen);
 void add_checkpoint(CLI::App& in_process, chosen_run& chosen);

@@ -2,6 +2,7 @@
 
 #include "http/push/plan_stream.hpp"
 #include "http/push/push_stream.hpp"
+#include "http/push/seats_stream.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -19,6 +20,18 @@ constexpr std::size_t slice = 500; // streams per event loop turn
 
 std::string key_of(event_number event, const std::string& user) {
   return std::to_string(event.value) + '/' + user;
+}
+
+/// The event's broadcast in `all`, created for its first stream.
+template <class Broadcast>
+std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<event_view>& event,
+                                         std::unordered_map<const event_view*, std::weak_ptr<Broadcast>>& all) {
+  auto broadcast = all[event.get()].lock();
+  if (!broadcast) {
+    std::erase_if(all, [](const auto& entry) { return entry.second.expired(); });
+    all[event.get()] = broadcast = std::make_shared<Broadcast>(event);
+  }
+  return broadcast;
 }
 
 } // namespace
@@ -53,14 +66,14 @@ void push_hub::stop() {
   asio::post(context_, [this] {
     stopping_ = true;
     for (auto& s : streams_)
-      s->close();
+      s.stream->close();
     context_.stop();
   });
   thread_.join();
 }
 
 void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept) {
-  if (shared_.figures.streams.load() >= shared_.limits.streams_max)
+  if (shared_.figures.streams.load() >= shared_.limits.streams_allowed())
     return b.fail(c, errc::overloaded, "too many streams are open; poll instead");
   if (c->req.method == method::head) {
     response r;
@@ -79,7 +92,7 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
   bool counted = !failed && shared_.counts(client_address::from(address).value_or(client_address{}));
   if (!counted)
     address.clear();
-  if (!failed && counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_max))
+  if (!failed && counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_allowed()))
     failed = asio::error::no_descriptors;
   std::pair<int, std::shared_ptr<ssl_st>> handle{-1, nullptr};
   if (!failed) {
@@ -102,7 +115,7 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
                auto stream = make(client_socket::moved_to(context_, protocol, handle.first, handle.second));
                stream->address = address;
                stream->sends_pings = pings;
-               streams_.push_back(stream);
+               streams_.push_back({stream, {}});
                if (const auto* who = stream->listener()) {
                  by_user_.emplace(key_of(who->event, who->user), stream.get());
                  reservation_streams_ = by_user_.size();
@@ -127,17 +140,14 @@ void push_hub::add_status_stream(bridge& b, const call_ptr& c) {
 }
 
 void push_hub::add_seats_stream(bridge& b, const call_ptr& c) {
-  add(b, c, [this, c](client_socket s) { return std::make_shared<seats_stream>(*this, std::move(s), c); });
+  add(b, c, [this, c](client_socket s) {
+    return std::make_shared<seats_stream>(*this, std::move(s), c, broadcast_for(c->event, seats_broadcasts_));
+  });
 }
 
 void push_hub::add_plan_stream(bridge& b, const call_ptr& c) {
   add(b, c, [this, c](client_socket s) {
-    auto broadcast = broadcasts_[c->event.get()].lock();
-    if (!broadcast) {
-      std::erase_if(broadcasts_, [](const auto& entry) { return entry.second.expired(); });
-      broadcasts_[c->event.get()] = broadcast = std::make_shared<plan_broadcast>(c->event);
-    }
-    return std::make_shared<plan_stream>(*this, std::move(s), c, std::move(broadcast));
+    return std::make_shared<plan_stream>(*this, std::move(s), c, broadcast_for(c->event, plan_broadcasts_));
   });
 }
 
@@ -173,10 +183,11 @@ void push_hub::forget(const push_stream& s) {
 void push_hub::tick() {
   auto now = clock_.steady();
   requester_->tick(now);
-  std::erase_if(streams_, [&](const auto& s) {
-    if (s->over())
-      forget(*s);
-    return s->over();
+  std::erase_if(streams_, [&](const open_stream& s) {
+    bool is_over = now >= s.rests_until && s.stream->over();
+    if (is_over)
+      forget(*s.stream);
+    return is_over;
   });
   if (!looking_)
     look_at(0);
@@ -195,12 +206,16 @@ void push_hub::look_at(std::size_t from) {
   auto now = clock_.steady();
   auto to = std::min(streams_.size(), from + slice);
   for (auto i = from; i < to; ++i) {
-    if (streams_[i]->over() || streams_[i]->is_busy(now, shared_.limits.write_timeout))
-      continue; // a slow client must first read what was sent
-    if (streams_[i]->end_if_stale())
+    if (now < streams_[i].rests_until)
       continue;
-    streams_[i]->look(now);
-    streams_[i]->keep_alive(now);
+    auto& s = *streams_[i].stream;
+    if (s.over() || s.is_busy(now, shared_.limits.write_timeout))
+      continue; // a slow client must first read what was sent
+    if (s.end_if_stale())
+      continue;
+    s.look(now);
+    s.keep_alive(now);
+    streams_[i].rests_until = now + s.rest();
   }
   looking_ = to < streams_.size();
   if (looking_)

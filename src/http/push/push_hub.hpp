@@ -22,6 +22,7 @@ namespace sluice::http {
 /// One open stream. Owned by the hub and used only on its thread.
 class push_stream;
 class plan_broadcast;
+class seats_broadcast;
 
 class push_hub final : public reservation_listener {
 public:
@@ -60,6 +61,15 @@ public:
 private:
   friend class push_stream;
 
+  struct open_stream {
+    std::shared_ptr<push_stream> stream;
+    steady_time rests_until; // here, so that a tick does not touch the memory of resting streams
+  };
+
+  /// By event. The streams own them.
+  template <class Broadcast>
+  using broadcasts = std::unordered_map<const event_view*, std::weak_ptr<Broadcast>>;
+
   void forget(const push_stream& s);
   void on_tick();
   void look_at(std::size_t from);
@@ -70,10 +80,11 @@ private:
   asio::io_context context_{1};
   asio::steady_timer tick_;
   std::unique_ptr<requester> requester_;
-  std::vector<std::shared_ptr<push_stream>> streams_;
+  std::vector<open_stream> streams_;
   std::unordered_multimap<std::string, push_stream*> by_user_; // streams that receive reservation changes
   std::atomic<std::size_t> reservation_streams_{0};            // size of by_user_, for other threads
-  std::unordered_map<const event_view*, std::weak_ptr<plan_broadcast>> broadcasts_; // the streams own them
+  broadcasts<plan_broadcast> plan_broadcasts_;
+  broadcasts<seats_broadcast> seats_broadcasts_;
   bool looking_ = false;
   bool stopping_ = false;
   std::thread thread_;

@@ -1,6 +1,7 @@
 #include "http/push/push_stream.hpp"
 
 #include "core/text_id.hpp"
+#include "http/push/position_pace.hpp"
 
 #include <boost/asio/buffer.hpp>
 
@@ -13,7 +14,6 @@ namespace {
 constexpr std::chrono::seconds silence_max{15}; // then a keep-alive comment is sent
 constexpr std::chrono::seconds ping_after{10};  // the pages' watchdog (src/web/connection/follower.js) relies on it
 constexpr std::size_t behind_max = std::size_t{64} * 1024; // bytes kept for a slow client
-constexpr std::chrono::seconds position_every{1}; // the board changes up to ten times a second; people read slower
 
 /// The reservation waits for the payment provider.
 bool awaits_provider(const domain::reservation_reply& r) {
@@ -67,6 +67,16 @@ void push_stream::send(std::string_view event, std::string_view id, std::string_
   write(framing_->event(event, id, json, last));
 }
 
+void push_stream::send_later(std::string_view event, std::string_view id, std::string_view json) {
+  spoken_ = steady_now();
+  next_ += framing_->event(event, id, json, false);
+}
+
+void push_stream::flush() {
+  if (!next_.empty())
+    write({});
+}
+
 void push_stream::send_booking(std::string_view id, const plan_view& plan, const domain::reservation_reply& r,
                                bool last) {
   std::string json;
@@ -79,13 +89,13 @@ void push_stream::write(std::string bytes) {
   if (over_)
     return;
   if (writing_) {
-    // Little arrives here, since the hub skips busy streams: bookings, and the second of two events sent together.
+    // Little arrives here, since the hub skips busy streams: mostly bookings.
     next_ += bytes;
     if (next_.size() > behind_max)
       close(); // the client reconnects and gets the full state again
     return;
   }
-  out_ = std::move(bytes);
+  out_ = next_.empty() ? std::move(bytes) : std::exchange(next_, {}) + bytes;
   done_ = 0;
   taken_ = spoken_;
   write_on();
@@ -111,7 +121,7 @@ void push_stream::write_on() {
     if (done_ < out_.size())
       continue;
     writing_ = false;
-    out_.clear();
+    std::string{}.swap(out_); // frees the buffer
     if (next_.empty())
       break;
     out_ = std::exchange(next_, {});
@@ -173,8 +183,8 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
   if (!event_->plan())
     return close(); // the event was removed
   if (auto v = look_up(*event_, who_.ticket)) {
-    bool dull = v->state == state_ && v->text == text_;
-    if (dull && now - said_ < position_every)
+    is_at_back_ = v->state == domain::ticket_state::waiting && v->users_ahead >= queue_front;
+    if (now < due_at(*v))
       return; // `seen_` stays behind, so a later look sends it
     seen_ = changes;
     return say(*v, now);
@@ -182,6 +192,7 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
   if (now < ask_again_)
     return;
   seen_ = changes;
+  is_at_back_ = false;
   asking_ = true;
   ask_again_ = now + std::chrono::milliseconds{500};
   auto self = std::static_pointer_cast<ticket_stream>(shared_from_this());
@@ -193,6 +204,18 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
                      else
                        self->seen_ = 0; // the leader did not answer: ask again
                    });
+}
+
+std::chrono::milliseconds ticket_stream::rest() const {
+  return is_at_back_ ? back_check_every : std::chrono::milliseconds{};
+}
+
+std::chrono::steady_clock::time_point ticket_stream::due_at(const ticket_view& v) const {
+  if (known_.empty() || v.state != state_ || v.text != text_)
+    return said_;
+  bool has_only_moved = v.phase == phase_ && v.opens_at == opens_at_ && v.in_draw == in_draw_ &&
+                        v.is_away == is_away_ && v.is_standby == is_standby_;
+  return next_position_at(said_, has_only_moved ? v.users_ahead : 0, v.ticket.value);
 }
 
 void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_point now) {
@@ -211,17 +234,19 @@ void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_po
     text_ = v.text;
     std::string notice;
     codec::json_writer{notice}.begin_object().field("message", v.text).end_object();
-    send("notice", id, notice);
+    send_later("notice", id, notice);
   }
   bool news = v.state != state_ || v.opens_at != opens_at_; // a postponement also concerns those admitted
   state_ = v.state;
   opens_at_ = v.opens_at;
+  phase_ = v.phase;
+  in_draw_ = v.in_draw;
+  is_away_ = v.is_away;
+  is_standby_ = v.is_standby;
   switch (v.state) {
   case domain::ticket_state::admitted:
   case domain::ticket_state::active:
-    if (news)
-      send("admitted", id, json);
-    return;
+    return news ? send("admitted", id, json) : flush();
   case domain::ticket_state::waiting:
     return send("position", id, json);
   case domain::ticket_state::completed:
@@ -272,55 +297,6 @@ void status_stream::look(std::chrono::steady_clock::time_point now) {
   said_ = now;
   auto version = event_->with_board([](const serving_board& b) { return b.version(); });
   send("status", std::to_string(version), status_json(*event_, *plan));
-}
-
-// ---- seats -----------------------------------------------------------------------------------------------------------
-
-seats_stream::seats_stream(push_hub& hub, client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event} {}
-
-void seats_stream::look(std::chrono::steady_clock::time_point) {
-  auto changes = event_->stock_changes();
-  if (changes == seen_)
-    return;
-  auto plan = event_->plan();
-  if (!plan)
-    return close();
-  seen_ = changes;
-  const auto& blocks = plan->placed().blocks;
-  known_.resize(blocks.size());
-  counts_.resize(blocks.size());
-  std::string json;
-  codec::json_writer w{json};
-  log_index version = 0;
-  bool news = false;
-  w.begin_object().key("seats").begin_array();
-  for (std::size_t i = 0; i < blocks.size(); ++i)
-    event_->with_block(blocks[i].number, [&](const block_view& b) {
-      version = std::max(version, b.version);
-      known_[i].resize(b.seats.size(), domain::seat_status::available);
-      for (seat_index s = 0; s < b.seats.size() && s < blocks[i].seats.size(); ++s) {
-        if (word_of(known_[i][s]) == word_of(b.seats[s]))
-          continue;
-        known_[i][s] = b.seats[s];
-        news = true;
-        w.begin_object().field("id", blocks[i].seats[s].id).field("status", word_of(b.seats[s])).end_object();
-      }
-    });
-  w.end_array().key("places").begin_array();
-  for (std::size_t i = 0; i < blocks.size(); ++i)
-    event_->with_block(blocks[i].number, [&](const block_view& b) {
-      if (counts_[i] == b.counts || blocks[i].retired)
-        return;
-      counts_[i] = b.counts;
-      news = true;
-      w.begin_object().field("id", blocks[i].id);
-      write_counts(w, b.counts);
-      w.end_object();
-    });
-  w.end_array().field("version", version).end_object();
-  if (news)
-    send("seats", std::to_string(version), json);
 }
 
 // ---- one reservation ---------------------------------------------------------------------------------------------------

@@ -25,6 +25,9 @@ public:
   /// Sends an event if the client's picture has changed. Called about ten times a second.
   virtual void look(std::chrono::steady_clock::time_point now) = 0;
 
+  /// How long the hub may leave the stream alone after a `look`.
+  virtual std::chrono::milliseconds rest() const { return {}; }
+
   /// The user whose reservation changes `changed` receives. Null: none.
   virtual const claims* listener() const { return nullptr; }
 
@@ -46,6 +49,9 @@ public:
 protected:
   /// Sends one event; closes the stream after it if it is the `last`.
   void send(std::string_view event, std::string_view id, std::string_view json, bool last = false);
+  /// Sends an event together with the next one, or at `flush`: one packet instead of two.
+  void send_later(std::string_view event, std::string_view id, std::string_view json);
+  void flush();
   /// Sends one reservation as a `booking` event.
   void send_booking(std::string_view id, const plan_view& plan, const domain::reservation_reply& r, bool last = false);
 
@@ -74,7 +80,7 @@ private:
   web_socket::reader frames_;
   std::string out_;
   std::size_t done_ = 0;
-  std::string next_; // events sent while a write is pending; bounded
+  std::string next_; // events that wait for a pending write, or for the next; bounded
   std::chrono::steady_clock::time_point spoken_{};
   std::chrono::steady_clock::time_point taken_{}; // when the client last accepted data
   bool writing_ = false;
@@ -105,11 +111,14 @@ class ticket_stream final : public push_stream {
 public:
   ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c);
   void look(std::chrono::steady_clock::time_point now) override;
+  std::chrono::milliseconds rest() const override;
   void changed(const domain::reservation_update& update) override;
 
   const claims* listener() const override { return &who_; }
 
 private:
+  /// When this view is due, if the client has another.
+  std::chrono::steady_clock::time_point due_at(const ticket_view& v) const;
   void say(const ticket_view& v, std::chrono::steady_clock::time_point now);
   void tell_bookings();
   void tell_booking(const domain::reservation_reply& r);
@@ -119,6 +128,11 @@ private:
   std::string text_;
   std::optional<wall_time> opens_at_;
   domain::ticket_state state_{};
+  domain::event_phase phase_{};
+  std::optional<bool> in_draw_;
+  bool is_away_ = false;
+  bool is_standby_ = false;
+  bool is_at_back_ = false; // see position_pace.hpp
   std::uint64_t seen_ = 0;
   std::chrono::steady_clock::time_point said_{};
   lasting_presence presence_;
@@ -137,18 +151,6 @@ public:
 private:
   std::uint64_t seen_ = ~0ull;
   std::chrono::steady_clock::time_point said_{};
-};
-
-/// Seats and counts that changed: `seats`. The first event carries every seat that is not available.
-class seats_stream final : public push_stream {
-public:
-  seats_stream(push_hub& hub, client_socket socket, const call_ptr& c);
-  void look(std::chrono::steady_clock::time_point now) override;
-
-private:
-  std::uint64_t seen_ = ~0ull;
-  std::vector<std::vector<domain::seat_status>> known_; // by block
-  std::vector<domain::stock_counts> counts_;
 };
 
 /// One reservation: `booking`, until it failed, was cancelled or was refunded.

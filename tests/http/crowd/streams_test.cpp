@@ -1,0 +1,162 @@
+// What streams and polls do for a crowd: shared encodings, the pace of positions, and the limits.
+#include "http/push/position_pace.hpp"
+#include "net/limits.hpp"
+#include "node/burst_cache.hpp"
+#include "support/test_node.hpp"
+
+#include <catch2/catch.hpp>
+
+#include <map>
+
+namespace crowd_streams_test {
+
+using namespace sluice;
+using namespace sluice::test;
+using namespace std::chrono_literals;
+using Catch::Contains;
+
+namespace {
+
+/// Gives out what a stream has sent since the last call.
+struct listener {
+  std::unique_ptr<pending_request> stream;
+  std::size_t known = 0;
+
+  std::string news() {
+    auto body = stream->response().value().body;
+    return body.substr(std::exchange(known, body.size()));
+  }
+};
+
+std::size_t occurrences(const std::string& text, const std::string& part) {
+  std::size_t count = 0;
+  for (auto at = text.find(part); at != std::string::npos; at = text.find(part, at + 1))
+    ++count;
+  return count;
+}
+
+std::string seat(const std::string& id, const std::string& status) {
+  return R"({"id":")" + id + R"(","status":")" + status + "\"}";
+}
+
+} // namespace
+
+TEST_CASE("seats stream: each client gets what it lacks, whenever it came", "[http][stream]") {
+  const std::string path = "/api/v1/events/show/seats/stream";
+  test_node node;
+  node.put_event("show");
+  customer ann{node, "show", "ann"};
+  customer bob{node, "show", "bob"};
+  ann.enter();
+  bob.enter();
+  listener early{node.begin("GET", path)};
+  CHECK_THAT(early.news(), Contains(R"("seats":[])") && Contains(R"("available":20)"));
+
+  // Each new client makes a generation, so `early` misses several before the next tick.
+  auto first = ann.hold({"A-1-1"});
+  listener second{node.begin("GET", path)};
+  CHECK_THAT(second.news(), Contains(seat("A-1-1", "HELD")));
+  bob.hold({"A-1-2"});
+  node.send("DELETE", first, {}, ann.admission);
+  listener third{node.begin("GET", path)};
+  CHECK_THAT(third.news(), Contains(seat("A-1-2", "HELD")) && !Contains("A-1-1"));
+
+  node.pass(200ms);
+  CHECK_THAT(early.news(), Contains(seat("A-1-2", "HELD")) && !Contains(seat("A-1-1", "HELD")));
+  CHECK_THAT(second.news(), Contains(seat("A-1-1", "AVAILABLE")) && Contains(seat("A-1-2", "HELD")));
+  CHECK(third.news().empty());
+
+  ann.hold({"A-2-1"});
+  node.pass(200ms);
+  auto change = early.news();
+  CHECK_THAT(change, Contains(seat("A-2-1", "HELD")) && Contains(R"("held":2)") && !Contains("A-1-"));
+  CHECK(second.news() == change);
+  CHECK(third.news() == change);
+}
+
+TEST_CASE("availability: it is never older than the last change", "[http][stock]") {
+  test_node node;
+  // More events than the cache has entries.
+  for (int round = 0; round < 2; ++round)
+    for (int i = 0; i < 10; ++i) {
+      auto id = "show-" + std::to_string(i);
+      if (round == 0)
+        node.put_event(id);
+      customer buyer{node, id, "buyer-" + std::to_string(round)};
+      buyer.enter();
+      CHECK(node.get(buyer.base + "/availability").number("/categories/0/held") == round);
+      CHECK(node.get(buyer.base + "/plan/state").number("/places/0/held") == round);
+      buyer.hold({"A-1-" + std::to_string(round + 1)});
+      CHECK(node.get(buyer.base + "/availability").number("/categories/0/held") == round + 1);
+      CHECK(node.get(buyer.base + "/plan/state").number("/places/0/held") == round + 1);
+    }
+}
+
+TEST_CASE("queue stream: behind the front, positions are rarer but news is not", "[http][stream]") {
+  test_node node;
+  node.put_event("show", R"("usersPerMinute":120)");
+  std::vector<customer> queue;
+  queue.reserve(http::queue_front + 60);
+  for (std::size_t i = 0; i < http::queue_front + 60; ++i)
+    queue.emplace_back(node, "show", "user-" + std::to_string(i)).join();
+  node.pass(200ms);
+  listener front{node.begin("GET", queue[100].base + "/queue/stream", {}, queue[100].token)};
+  listener back{node.begin("GET", queue.back().base + "/queue/stream", {}, queue.back().token)};
+  node.pass(2s);
+  front.news();
+  back.news();
+  node.pass(8s);
+  CHECK(occurrences(front.news(), "event: position") == 8);
+  CHECK(occurrences(back.news(), "event: position") == 4);
+
+  node.admin("POST", "/events/show/actions/message", R"({"message":"Soon"})");
+  node.pass(http::back_check_every + 100ms);
+  CHECK_THAT(back.news(), Contains("event: notice") && Contains("event: position"));
+  node.admin("POST", "/events/show/actions/pause");
+  node.pass(1s + http::back_check_every);
+  CHECK_THAT(back.news(), Contains("PAUSED"));
+  node.send("DELETE", queue.back().base + "/queue", {}, queue.back().token);
+  node.pass(1s + http::back_check_every);
+  CHECK_THAT(back.news(), Contains("event: expired"));
+}
+
+TEST_CASE("queue stream: updates that were sent together spread evenly over the next interval", "[http][stream]") {
+  const std::chrono::steady_clock::time_point sent{123'456ms};
+  auto [ahead, seconds] = GENERATE(table<std::uint32_t, int>({{1'000, 2}, {9'999, 2}, {10'000, 5}, {5'000'000, 5}}));
+  const std::chrono::seconds every{seconds};
+  std::map<std::int64_t, int> by_second;
+  for (std::uint64_t ticket = 1; ticket <= 100; ++ticket) {
+    auto next = http::next_position_at(sent, ahead, ticket);
+    REQUIRE((next > sent && next <= sent + every));
+    REQUIRE((http::next_position_at(next, ahead, ticket) == next + every));
+    ++by_second[(next - sent - 1ms) / 1s];
+  }
+  for (int second = 0; second < seconds; ++second)
+    CHECK(by_second[second] == 100 / seconds);
+}
+
+TEST_CASE("burst cache: only a burst of calls shares a value, and only for 100 ms", "[node]") {
+  sluice::node::burst_cache<int> cache;
+  const std::chrono::steady_clock::time_point start{1h};
+  int computed = 0;
+  std::vector<int> values;
+  for (auto after : {0ms, 0ms, 1ms, 2ms, 3ms, 99ms, 100ms, 101ms})
+    values.push_back(cache.get(start + after, [&] { return ++computed; }));
+  CHECK(values == std::vector{1, 2, 3, 4, 4, 4, 5, 6});
+}
+
+TEST_CASE("limits: those per address and of streams grow with the node, unless they are set", "[http][limits]") {
+  http::server_limits limits;
+  limits.connections_max = 1'000;
+  CHECK(limits.connections_per_address_allowed() == 4'096);
+  CHECK(limits.streams_allowed() == 50'000);
+  limits.connections_max = 200'000;
+  CHECK(limits.connections_per_address_allowed() == 50'000);
+  CHECK(limits.streams_allowed() == 180'000);
+  limits.connections_per_address_max = 10;
+  limits.streams_max = 20;
+  CHECK(limits.connections_per_address_allowed() == 10);
+  CHECK(limits.streams_allowed() == 20);
+}
+
+} // namespace crowd_streams_test

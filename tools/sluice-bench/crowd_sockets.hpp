@@ -1,0 +1,75 @@
+// The connections of one client process to several nodes, with or without TLS. Each carries one request at a time, or
+// a stream of server-sent events.
+#pragma once
+
+#include "sluice-bench/answer.hpp"
+#include "sluice-bench/client_tls.hpp"
+#include "sluice-bench/workload.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <netinet/in.h>
+
+namespace sluice::bench {
+
+/// A listener may open, close and use any lane. Its arguments are valid until it returns.
+class crowd_listener {
+public:
+  virtual ~crowd_listener() = default;
+  /// Also for a stream that the node refused.
+  virtual void answered(lane_number lane, const answer& a) = 0;
+  virtual void heard(lane_number lane, std::string_view event, std::string_view data) = 0;
+  /// The connection broke or was closed by the node; the lane is closed.
+  virtual void lost(lane_number lane) = 0;
+};
+
+class crowd_sockets {
+public:
+  /// `source`: the address that connections come from. Each address has its own range of ports.
+  crowd_sockets(std::size_t lanes, in_addr source, bool has_tls, crowd_listener& listener);
+  ~crowd_sockets();
+  crowd_sockets(const crowd_sockets&) = delete;
+  crowd_sockets& operator=(const crowd_sockets&) = delete;
+
+  bool is_open(lane_number i) const { return lanes_[i].fd >= 0; }
+
+  /// Throws std::system_error if this process has no descriptor or port left.
+  void open(lane_number i, const sockaddr_in& to);
+  void close(lane_number i);
+  /// A failure is reported by a later `serve`.
+  void send(lane_number i, std::string request, bool is_stream);
+  /// Handles what has arrived, without waiting. False: there may be more.
+  bool serve();
+
+private:
+  enum class expecting : std::uint8_t { response, stream_head, events };
+
+  struct lane {
+    int fd = -1;
+    std::uint32_t generation = 0; // tells a connection from earlier ones of the lane
+    expecting next = expecting::response;
+    tls_connection tls;
+    std::string out; // not sent yet
+    std::string in;  // the beginning of a response or an event
+  };
+
+  static void flush(lane& l);
+  /// The number of bytes read into `scratch_`; 0: none at present; negative: the connection has ended.
+  long read(lane& l);
+  void on_ready(lane_number i, bool has_hung_up);
+  /// Hands on the first response or event in `bytes`, and returns its size; 0 if it is incomplete.
+  std::size_t take(lane_number i, std::string_view bytes);
+  void lose(lane_number i);
+
+  std::vector<lane> lanes_;
+  in_addr source_;
+  bool has_tls_;
+  crowd_listener& listener_;
+  int epoll_;
+  std::vector<char> scratch_;
+};
+
+} // namespace sluice::bench

@@ -1,0 +1,363 @@
+// onsale: the whole opening of a sale on a cluster, with one open stream per person and two nodes killed.
+#include "sluice-bench/local_cluster.hpp"
+#include "sluice-bench/onsale_crowd.hpp"
+#include "sluice-bench/scenarios.hpp"
+#include "sluice-bench/stages.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+#include <cmath>
+#include <fstream>
+#include <map>
+#include <numeric>
+#include <thread>
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+namespace sluice::bench::onsale {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+struct settings {
+  options all;
+  std::size_t people = 100'000;
+  std::uint64_t seats = 50'000;
+  double join_seconds = 60;
+  double sale_seconds = 120;
+  double think_seconds = 1;
+  double limit_seconds = 900;
+  double watching = 0.1;
+  double leaving = 0.05;
+  bool has_tls = false;
+  bool has_cdn = false;
+  std::size_t bridges = 0; // 0: as many as the descriptor limit needs
+  std::size_t clients = 0; // likewise
+};
+
+/// The number of processes that hold the crowd's connections within the descriptor limit.
+std::size_t processes_for(const settings& s) {
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  auto limit = static_cast<double>(std::min<rlim_t>(files.rlim_max, 50'000));
+  auto usable = 0.95 * std::max(limit - 1'536, limit / 2); // a node keeps a reserve; the load is not quite even
+  return static_cast<std::size_t>(std::ceil(static_cast<double>(s.people) * (1.02 + s.watching) / usable));
+}
+
+double in_seconds(nanoseconds t) {
+  return std::chrono::duration<double>(t).count();
+}
+
+/// The time in which the cores were busy since the machine started.
+double machine_cpu_seconds() {
+  std::ifstream stat{"/proc/stat"};
+  std::string label;
+  std::array<double, 8> ticks{}; // user, nice, system, idle, iowait, irq, softirq, steal
+  stat >> label;
+  for (auto& t : ticks)
+    stat >> t;
+  return (std::accumulate(ticks.begin(), ticks.end(), 0.0) - ticks[3] - ticks[4]) /
+         static_cast<double>(sysconf(_SC_CLK_TCK));
+}
+
+class sale_run {
+public:
+  explicit sale_run(const settings& s)
+      : s_{s}, report_{"onsale", s.all.json_file}, book_{s.people, s.clients}, run_{book_.run()}, cluster_{s.all,
+                                                                                                           s.bridges,
+                                                                                                           s.has_tls},
+        node_cpu_(cluster_.size()) {}
+
+  int run() {
+    prepare();
+    bool is_complete = join() && broadcast() && sell();
+    report_cpu();
+    run_.is_over = true;
+    for (auto& client : clients_)
+      if (client.wait(30s) != 0)
+        report_.set_failed("a client process failed");
+    for (std::size_t i = 0; i < cluster_.size(); ++i)
+      if (!run_.is_killed[i] && !cluster_.process(i).running())
+        report_.set_failed("a node stopped by itself; --keep-folder keeps its log");
+    report_times();
+    report_incidents();
+    verify();
+    if (is_complete) // otherwise some responses were under way
+      compare_with_cluster();
+    return report_.finish();
+  }
+
+private:
+  void prepare() {
+    event_wish wish;
+    wish.id = plan_.event = "onsale";
+    set_seats(wish, s_.seats);
+    plan_.seats = std::uint64_t{wish.blocks} * wish.rows * wish.seats_per_row;
+    wish.limit_per_user = 4;
+    wish.batch_ms = 100;
+    // While people join, the queue moves so slowly that nearly all of them wait at once.
+    wish.users_per_minute = static_cast<std::uint32_t>(std::max<std::size_t>(60, s_.people * 6 / 1'000));
+    make_event(cluster_.admin(), wish);
+    cluster_.await_everywhere("/api/v1/events/" + plan_.event + "/availability");
+    check_page();
+    for (std::size_t i = 0; i < cluster_.size(); ++i)
+      plan_.nodes.push_back(cluster_.address(i).at);
+    plan_.has_tls = s_.has_tls;
+    plan_.has_cdn = s_.has_cdn;
+    plan_.join_window = options::in_nanoseconds(s_.join_seconds);
+    plan_.think = options::in_nanoseconds(s_.think_seconds);
+    plan_.watching = s_.watching;
+    plan_.leaving = s_.leaving;
+    report_.add("people", static_cast<double>(s_.people), "");
+    report_.add("tls", s_.has_tls ? "on" : "off");
+    report_.add("cdn", s_.has_cdn ? "assumed" : "none");
+    report_.add("bridges", static_cast<double>(s_.bridges), "");
+    report_.add("clientProcesses", static_cast<double>(s_.clients), "");
+  }
+
+  /// Finds the purchase bundle, and reports how long a shared cache may keep each file.
+  void check_page() {
+    plain_client browser{cluster_.address(0)};
+    auto page = browser.must("GET", "/").body;
+    auto at = page.find("pages/purchase-");
+    if (at == std::string::npos)
+      throw std::runtime_error{"the node's page names no purchase bundle"};
+    plan_.bundle = "/" + page.substr(at, page.find(".json", at) + 5 - at);
+    const std::map<std::string, std::string> files{
+        {"page", "/"}, {"icon", "/pages/icon.svg"}, {"bundle", plan_.bundle}};
+    for (const auto& [name, path] : files) {
+      auto file = browser.must("GET", path, {}, "Accept-Encoding: gzip, deflate, br\r\n");
+      auto caching = file.header("Cache-Control");
+      report_.add(name + "Bytes", static_cast<double>(file.body.size()), "B");
+      report_.add(name + "CacheControl", caching);
+      bool is_private = caching.find("private") != std::string::npos || caching.find("no-store") != std::string::npos;
+      if (is_private || file.header("ETag").empty() || !file.header("Set-Cookie").empty())
+        report_.set_failed("a shared cache cannot store " + path);
+      if (file.header("Content-Encoding").empty() || file.header("Vary") != "Accept-Encoding")
+        report_.set_failed(path + " is not compressed, or lacks Vary: Accept-Encoding");
+    }
+  }
+
+  /// False, and the run has failed, if the time limit comes first or a client process ends.
+  template <class Condition>
+  bool await(const std::string& what, Condition is_done) {
+    for (; !is_done(); std::this_thread::sleep_for(10ms)) {
+      auto now = clock::now();
+      auto has_ended = [](child_process& client) { return !client.running(); };
+      if (in_seconds(now - plan_.begin) > s_.limit_seconds ||
+          std::any_of(clients_.begin(), clients_.end(), has_ended)) {
+        report_.set_failed("the run ended before " + what + "; see --time-limit");
+        return false;
+      }
+      peak_streams_ = std::max(peak_streams_, run_.streams.load());
+      if (now - said_ >= 10s) {
+        said_ = now;
+        report_.say("  " + grouped(in_seconds(now - plan_.begin)) +
+                    " s: " + grouped(static_cast<double>(run_.streams)) + " streams, " +
+                    grouped(static_cast<double>(run_.sold)) + " seats sold");
+      }
+    }
+    return true;
+  }
+
+  double bridge_memory() {
+    double bytes = 0;
+    for (auto i = local_cluster::members; i < cluster_.size(); ++i)
+      bytes += static_cast<double>(look_at(cluster_.process(i).pid()).resident_bytes);
+    return bytes;
+  }
+
+  bool join() {
+    auto memory_before = bridge_memory();
+    for (std::size_t i = 0; i < cluster_.size(); ++i)
+      node_cpu_[i] = -look_at(cluster_.process(i).pid()).cpu_seconds;
+    machine_cpu_ = machine_cpu_seconds();
+    said_ = plan_.begin = clock::now();
+    for (std::size_t i = 0; i < s_.clients; ++i)
+      clients_.push_back(child_process::forked([&] { run_crowd(plan_, book_, i); }));
+    if (!await("everybody had joined", [&] { return run_.settled == s_.people; }))
+      return false;
+    report_.add("joinSeconds", in_seconds(clock::now() - plan_.begin), "s");
+    report_.add("requestsUntilPosition", static_cast<double>(run_.visit_requests), "");
+    report_.add("bytesUntilPosition", static_cast<double>(run_.visit_bytes), "B");
+    double connections = 0;
+    double on_bridges = 0;
+    for (std::size_t i = 0; i < cluster_.size(); ++i) {
+      connections += static_cast<double>(run_.connections[i]);
+      on_bridges += i < local_cluster::members ? 0 : static_cast<double>(run_.connections[i]);
+    }
+    report_.add("connections", connections, "");
+    // Bridges store nothing, so all their growth counts as the cost of connections. The kernel's sockets are not in it.
+    report_.add("bytesPerConnection", (bridge_memory() - memory_before) / std::max(on_bridges, 1.0), "B");
+    return true;
+  }
+
+  bool broadcast() {
+    run_.notice_sent = nanoseconds{clock::now().time_since_epoch()}.count();
+    cluster_.admin().must("POST", "/admin/v1/events/" + plan_.event + "/actions/message",
+                          R"({"message":"Admissions are about to speed up."})");
+    return await("the notice had reached everybody",
+                 [&] { return static_cast<std::int64_t>(run_.notices) >= run_.streams; });
+  }
+
+  bool sell() {
+    auto per_minute = std::ceil(static_cast<double>(plan_.seats) / party_size * 60 / s_.sale_seconds);
+    auto began = clock::now();
+    cluster_.admin().must("PATCH", "/admin/v1/events/" + plan_.event + "/admission",
+                          R"({"usersPerMinute":)" + std::to_string(static_cast<std::uint64_t>(per_minute)) + "}");
+    if (!await("a quarter was sold", [&] { return run_.sold >= plan_.seats / 4; }))
+      return false;
+    kill("connectionsOfKilledBridge", cluster_.size() - 1);
+    if (!await("half was sold", [&] { return run_.sold >= plan_.seats / 2; }))
+      return false;
+    kill("connectionsOfKilledLeader", cluster_.leader_of(plan_.event));
+    if (!await("everything was sold", [&] { return run_.sold >= plan_.seats; }))
+      return false;
+    report_.add("saleSeconds", in_seconds(clock::now() - began), "s");
+    return await("everybody had reconnected", [&] { return run_.recovering == 0; });
+  }
+
+  void kill(const std::string& figure, std::size_t node) {
+    report_.add(figure, static_cast<double>(run_.connections[node]), "");
+    node_cpu_[node] += look_at(cluster_.process(node).pid()).cpu_seconds;
+    run_.is_killed[node] = true;
+    cluster_.kill(node);
+  }
+
+  void report_cpu() {
+    report_.add("runSeconds", in_seconds(clock::now() - plan_.begin), "s");
+    report_.add("peakStreams", static_cast<double>(std::max(peak_streams_, run_.streams.load())), "");
+    double members = 0;
+    double bridges = 0;
+    double clients = 0;
+    for (std::size_t i = 0; i < cluster_.size(); ++i)
+      (i < local_cluster::members ? members : bridges) +=
+          node_cpu_[i] + (run_.is_killed[i] ? 0 : look_at(cluster_.process(i).pid()).cpu_seconds);
+    for (const auto& client : clients_)
+      clients += look_at(client.pid()).cpu_seconds;
+    report_.add("memberCpuSeconds", members, "s");
+    report_.add("bridgeCpuSeconds", bridges, "s");
+    auto provider = look_at(cluster_.provider()).cpu_seconds;
+    report_.add("providerCpuSeconds", provider, "s");
+    report_.add("clientCpuSeconds", clients, "s");
+    // Much of it means that other programs disturbed the run.
+    auto others = machine_cpu_seconds() - machine_cpu_ - members - bridges - provider - clients;
+    report_.add("otherCpuSeconds", std::max(others, 0.0), "s");
+  }
+
+  void report_times() {
+    for (std::size_t m = 0; m < measure_count; ++m) {
+      histogram all;
+      for (const auto& client : book_.clients.all())
+        all.merge(client.times[m]);
+      if (all.count() > 0)
+        report_.add(std::string{name_of(static_cast<measure>(m))}, all);
+    }
+  }
+
+  void report_incidents() {
+    std::map<std::pair<bool, std::string>, std::uint64_t> all;
+    for (const auto& client : book_.clients.all())
+      for (const auto& tally : client.incidents)
+        if (tally.count > 0)
+          all[{tally.is_error, std::string{tally.what.view()}}] += tally.count;
+    std::uint64_t errors = 0;
+    for (const auto& [kind, count] : all) {
+      const auto& [is_error, what] = kind;
+      report_.add((is_error ? "error in " : "tolerated in ") + what, static_cast<double>(count), "");
+      errors += is_error ? count : 0;
+    }
+    report_.add("errors", static_cast<double>(errors), "");
+    if (errors > 0)
+      report_.set_failed(std::to_string(errors) + " errors other than 429 or 503 with Retry-After");
+  }
+
+  void verify() {
+    proof_ = cluster_.admin().must("GET", "/admin/v1/events/" + plan_.event + "/verify").json();
+    report_.add("verify", proof_.find("ok")->boolean ? "ok" : "NOT OK");
+    if (!proof_.find("ok")->boolean)
+      report_.set_failed("verify found a fault in the sale");
+  }
+
+  void compare_with_cluster() {
+    auto& admin = cluster_.admin();
+    std::vector<std::string> confirmed;
+    for (const auto& block : proof_.find("blocks")->items) {
+      auto seats = admin.must("GET", "/api/v1/events/" + plan_.event + "/blocks/" + block.find("id")->text).json();
+      for (const auto& seat : seats.find("seats")->items)
+        if (seat.find("status")->text == "CONFIRMED")
+          confirmed.push_back(seat.find("id")->text);
+    }
+    auto people = book_.people.all();
+    auto joined = std::count_if(people.begin(), people.end(), [](const auto& p) { return p.ticket != 0; });
+    auto left = std::count_if(people.begin(), people.end(), [](const auto& p) { return p.has_left; });
+    report_.add("joined", static_cast<double>(joined), "");
+    report_.add("left", static_cast<double>(left), "");
+    report_.add("seatsSold", static_cast<double>(run_.sold), "");
+    auto found = contradictions(people, std::move(confirmed));
+    if (auto logged = proof_.find("joined")->integer; logged != joined)
+      found.push_back("joins in the log: " + std::to_string(logged) + ", acknowledged: " + std::to_string(joined));
+    report_.add("contradictions", static_cast<double>(found.size()), "");
+    for (const auto& what : found)
+      report_.set_failed(what);
+  }
+
+  const settings& s_;
+  report report_;
+  ledger book_;
+  progress& run_;
+  local_cluster cluster_;
+  crowd_plan plan_;
+  std::vector<child_process> clients_;
+  std::vector<double> node_cpu_; // less what the node had used before the run; complete once it is killed
+  std::int64_t peak_streams_ = 0;
+  double machine_cpu_ = 0; // before the run
+  time_point said_;
+  codec::document proof_; // the response of `verify`
+};
+
+int run_sale(settings s) {
+  if (static_cast<double>(s.people) * (1 - s.leaving) * party_size < static_cast<double>(s.seats))
+    throw std::runtime_error{"too few people to sell out: each buys two seats. Raise --people or lower --seats"};
+  if (s.clients == 0)
+    s.clients = processes_for(s);
+  if (s.bridges == 0) // two members stay, and one bridge is killed
+    s.bridges = std::max<std::size_t>(processes_for(s), 2) - 1;
+  if (local_cluster::members + s.bridges > nodes_max)
+    throw std::runtime_error{"the limit on open files is too low for so many people; raise it (ulimit -Hn)"};
+  return sale_run{s}.run();
+}
+
+} // namespace
+
+} // namespace sluice::bench::onsale
+
+namespace sluice::bench {
+
+void add_onsale(CLI::App& app, chosen_run& chosen) {
+  auto* sub =
+      app.add_subcommand("onsale", "a crowd with open streams buys out a hall on a cluster that loses two nodes");
+  auto s = std::make_shared<onsale::settings>();
+  add_run_options(*sub, s->all);
+  auto add = [&](const char* name, auto& value, double least, double most, const char* help) {
+    sub->add_option(name, value, help)->capture_default_str()->check(CLI::Range(least, most));
+  };
+  add("--people", s->people, 20, 2e6, "people who join; each buyer takes two seats");
+  add("--seats", s->seats, 40, 2e5, "seats of the event, rounded up to whole rows");
+  add("--join-seconds", s->join_seconds, 0, 3'600, "time within which everybody arrives");
+  add("--sale-seconds", s->sale_seconds, 0.1, 3'600, "time in which enough people are admitted to sell out");
+  add("--think-seconds", s->think_seconds, 0, 60, "a buyer's pause before choosing seats, and before paying");
+  add("--watching", s->watching, 0, 1, "share of people whose page stays visible and polls on a second connection");
+  add("--leaving", s->leaving, 0, 0.9, "share of people who leave the queue during the sale");
+  add("--bridges", s->bridges, 0, 200, "bridge processes; 0: as many as the limit on open files needs");
+  add("--clients", s->clients, 0, 200, "client processes; 0: as many as the limit on open files needs");
+  add("--time-limit", s->limit_seconds, 1, 3'000, "seconds from the first arrival after which the run stops and fails");
+  sub->add_flag("--tls", s->has_tls, "use TLS to the nodes and between them");
+  sub->add_flag("--cdn", s->has_cdn, "leave out the requests that a CDN would answer: the pages and shared JSON");
+  sub->callback([s, &chosen] { chosen = [s] { return onsale::run_sale(*s); }; });
+}
+
+} // namespace sluice::bench
