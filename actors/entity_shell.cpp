@@ -66,6 +66,12 @@ bool is_ahead_of(const entry_time& now, const Message& command) {
                                                            command) >= std::max(checked_since, now.level + 1);
 }
 
+/// Empty between calls. One for each thread, not for each entity: an effect is large, and there are many sessions.
+domain::effects& effects_buffer() {
+  thread_local domain::effects buffer;
+  return buffer;
+}
+
 template <class Machine>
 class hosted final : public entity_shell {
 public:
@@ -73,33 +79,34 @@ public:
       : machine_{codec::load(ref, pieces, static_cast<const Machine*>(nullptr))}, owes_all_{owes_all} {}
 
   partition::delivered deliver(const partition::delivery& d) override {
+    auto& effects = effects_buffer();
     partition::delivered done;
     done.index = d.index;
     done.step = d.step;
     done.position = d.position;
     domain::moment at{d.now, d.as_of};
-    machine_.begin(at, effects_);
-    carry(effects_, d.messages.front().ordinal, done);
+    machine_.begin(at, effects);
+    carry(effects, d.messages.front().ordinal, done);
     for (const auto& m : d.messages) {
       if (m.tell.body) {
-        machine_.apply(at, *static_cast<const typename Machine::message*>(m.tell.body.get()), effects_);
+        machine_.apply(at, *static_cast<const typename Machine::message*>(m.tell.body.get()), effects);
       } else if (auto command = codec::decode<typename Machine::message>(m.command)) {
         if (is_ahead_of(d.now, *command)) // the bridge sends it again
-          effects_.push_back(domain::answer{domain::refusal{errc::not_leader, {}, {}}});
+          effects.push_back(domain::answer{domain::refusal{errc::not_leader, {}, {}}});
         else
-          machine_.apply(at, *command, effects_);
+          machine_.apply(at, *command, effects);
       } else {
         SLUICE_ASSERT(!codec::is_from_newer_version(m.command),
                       "a command at index " + std::to_string(d.index) + " for " + to_string(d.to) +
                           " was written by another version: " + codec::describe_message(m.command).substr(0, 300));
         // Bridges and log_guard keep unusable commands out of the log. If one gets in, every replica refuses it:
         // stopping would not help, since each restart executes the log again.
-        effects_.push_back(domain::answer{domain::refusal{errc::bad_request, {}, {}}});
+        effects.push_back(domain::answer{domain::refusal{errc::bad_request, {}, {}}});
       }
-      carry(effects_, m.ordinal, done);
+      carry(effects, m.ordinal, done);
     }
-    machine_.finish(at, effects_);
-    carry(effects_, d.messages.back().ordinal, done);
+    machine_.finish(at, effects);
+    carry(effects, d.messages.back().ordinal, done);
     done.deadline = machine_.next_deadline(d.now);
     return done;
   }
@@ -121,9 +128,10 @@ public:
   record_pieces save_all() const override { return codec::save_all(machine_); }
 
   std::vector<partition::boxed_publication> publish_all(const entry_time& now) override {
+    auto& effects = effects_buffer();
     partition::delivered out;
-    machine_.publish_all(now, effects_);
-    carry(effects_, 0, out);
+    machine_.publish_all(now, effects);
+    carry(effects, 0, out);
     return std::move(out.publications);
   }
 
@@ -139,7 +147,6 @@ public:
 private:
   Machine machine_;
   bool owes_all_ = false;
-  domain::effects effects_; // reused between calls; empty outside them
 };
 
 template <class Body, class Box>

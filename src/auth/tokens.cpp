@@ -1,5 +1,6 @@
 #include "auth/tokens.hpp"
 
+#include "auth/claim_reader.hpp"
 #include "codec/document.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
@@ -22,6 +23,57 @@ std::string header_of(std::string_view algorithm, std::string_view type, std::st
 
 std::int64_t seconds(wall_time t) {
   return to_ms(t) / 1000;
+}
+
+error invalid_token() {
+  return {errc::token_invalid, "the token is not valid here"};
+}
+
+/// A payload's claims before they are checked.
+struct written_claims {
+  claims who;
+  std::string issuer;
+  std::string id;
+  std::optional<std::uint64_t> epoch;
+  std::optional<std::uint64_t> issued;
+  std::optional<std::uint64_t> not_before = 0;
+  std::optional<std::uint64_t> expires;
+};
+
+/// False: the claim has the wrong type. Unknown claims are ignored, since a newer node may have added them.
+bool take_claim(const claim_reader& r, written_claims& to) {
+  constexpr std::uint64_t number_max = 0xFFFF'FFFF;
+  constexpr std::uint64_t seconds_max = 4 * number_max;
+  auto name = r.name();
+  if (name == "iss")
+    return r.read(to.issuer);
+  if (name == "aud")
+    return r.read(to.who.audience);
+  if (name == "sub")
+    return r.read(to.who.user);
+  if (name == "jti")
+    return r.read(to.id);
+  if (name == "int")
+    return r.read(to.who.intent);
+  if (name == "tkt")
+    to.who.ticket.value = static_cast<std::uint32_t>(r.number(number_max).value_or(0));
+  else if (name == "evn")
+    to.who.event.value = static_cast<std::uint32_t>(r.number(number_max).value_or(0));
+  else if (name == "prv")
+    to.who.proven = r.number(1) == 1U;
+  else if (name == "epoch")
+    to.epoch = r.number(number_max);
+  else if (name == "iat")
+    to.issued = r.number(seconds_max);
+  else if (name == "nbf")
+    to.not_before = r.number(seconds_max);
+  else if (name == "exp")
+    to.expires = r.number(seconds_max);
+  return true;
+}
+
+wall_time at_second(std::uint64_t second) {
+  return wall_time_from_ms(static_cast<std::int64_t>(second) * 1000);
 }
 
 std::string random_name(char prefix) {
@@ -184,12 +236,11 @@ void verified_tokens::add(std::string_view token) {
 
 token_office::token_office(std::shared_ptr<const key_ring> keys, std::string issuer, std::uint32_t epoch,
                            std::shared_ptr<verified_tokens> verified)
-    : keys_{std::move(keys)}, issuer_{std::move(issuer)}, epoch_{epoch}, verified_{std::move(verified)},
-      known_(known_max) {
-  fill_random(&seed_, sizeof(seed_));
+    : keys_{std::move(keys)}, issuer_{std::move(issuer)}, epoch_{epoch}, verified_{std::move(verified)} {
   for (const auto& key : keys_->queue()) {
     macs_.emplace_back(key.secret);
     queue_headers_.push_back(header_of("HS256", "queue+jwt", key.id));
+    internal_headers_.push_back(header_of("HS256", "admission+jwt", key.id));
   }
   for (const auto& key : keys_->admission())
     admission_headers_.push_back(header_of("EdDSA", "admission+jwt", key.id));
@@ -197,7 +248,7 @@ token_office::token_office(std::shared_ptr<const key_ring> keys, std::string iss
 
 std::string token_office::sign(const claims& c) {
   auto token = signing_input(c);
-  if (c.is == claims::kind::queue) {
+  if (c.is == claims::kind::queue || c.is_internal) {
     auto tag = macs_.front().sign(token);
     token += '.';
     append_base64url(token, {tag.data(), tag.size()});
@@ -225,7 +276,8 @@ std::string token_office::signing_input(const claims& c) const {
   if (c.is == claims::kind::admission)
     w.field("nbf", seconds(c.issued));
   w.field("exp", seconds(c.expires)).end_object();
-  const auto& header = c.is == claims::kind::queue ? queue_headers_.front() : admission_headers_.front();
+  const auto& of_admission = c.is_internal ? internal_headers_ : admission_headers_;
+  const auto& header = (c.is == claims::kind::queue ? queue_headers_ : of_admission).front();
   std::string input;
   input.reserve(header.size() + json.size() * 4 / 3 + 100);
   input += header;
@@ -235,94 +287,65 @@ std::string token_office::signing_input(const claims& c) const {
 }
 
 result<claims> token_office::verify(std::string_view token) {
-  auto& known = known_[hash_of(token, seed_) % known_max];
-  if (known.bytes != token || token.empty()) {
-    auto found = check(token);
-    if (!found)
-      return found;
-    known.bytes = token;
-    known.says = std::move(*found);
-  }
-  return known.says;
-}
-
-result<claims> token_office::check(std::string_view token) {
-  error invalid{errc::token_invalid, "the token is not valid here"};
   if (token.size() > token_size_max)
-    return invalid;
+    return invalid_token();
   auto first = token.find('.');
   auto last = token.rfind('.');
   if (first == std::string_view::npos || first == last || token.find('.', first + 1) != last)
-    return invalid;
+    return invalid_token();
   auto header = token.substr(0, first);
   auto payload = token.substr(first + 1, last - first - 1);
   auto signed_part = token.substr(0, last);
   auto signature = from_base64url(token.substr(last + 1));
   if (!signature)
-    return invalid;
+    return invalid_token();
   // Accept only headers that equal one of our own byte for byte, so that a sender cannot choose algorithm, key or type.
   for (std::size_t i = 0; i < queue_headers_.size(); ++i) {
-    if (header != queue_headers_[i])
+    bool is_queue = header == queue_headers_[i];
+    if (!is_queue && header != internal_headers_[i])
       continue;
     auto tag = macs_[i].sign(signed_part);
     if (!equal_secrets({tag.data(), tag.size()}, *signature))
-      return invalid;
-    return read(payload, claims::kind::queue);
+      return invalid_token();
+    return read(payload, is_queue ? claims::kind::queue : claims::kind::admission);
   }
   for (std::size_t i = 0; i < admission_headers_.size(); ++i) {
     if (header != admission_headers_[i])
       continue;
     if (!verified_->contains(token)) {
       if (!keys_->admission()[i].pair.verify(signed_part, *signature))
-        return invalid;
+        return invalid_token();
       verified_->add(token);
     }
     return read(payload, claims::kind::admission);
   }
-  return invalid;
+  return invalid_token();
 }
 
 result<claims> token_office::read(std::string_view payload, claims::kind kind) const {
-  error invalid{errc::token_invalid, "the token is not valid here"};
   auto json = from_base64url(payload);
   if (!json)
-    return invalid;
-  auto parsed = codec::parse_json(*json);
-  if (!parsed)
-    return invalid;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*parsed, "", mistakes};
-  constexpr std::int64_t most = 0xFFFF'FFFF;
-  claims c;
-  c.is = kind;
-  std::string issuer;
-  std::string id;
-  std::int64_t issued = 0;
-  std::int64_t expires = 0;
-  std::int64_t not_before = 0;
-  r.read("iss", issuer, true)
-      .read("aud", c.audience, true)
-      .read("sub", c.user, true)
-      .read("jti", id)
-      .read("int", c.intent);
-  r.read("tkt", c.ticket.value, 1, most, true).read("evn", c.event.value, 1, most, true);
-  r.read("epoch", c.epoch, 0, most, true).read("iat", issued, 0, most * 4, true);
-  r.read("nbf", not_before, 0, most * 4).read("exp", expires, 0, most * 4, true);
-  std::optional<std::uint32_t> proven;
-  r.read("prv", proven, 0, 1);
-  if (proven)
-    c.proven = *proven == 1;
-  if (!mistakes.empty() || issuer != issuer_ || c.epoch != epoch_)
-    return invalid;
+    return invalid_token();
+  claim_reader reader{*json};
+  written_claims found;
+  while (reader.next())
+    if (!take_claim(reader, found))
+      return invalid_token();
+  auto& c = found.who;
+  if (!reader.is_complete() || found.issuer != issuer_ || found.epoch != epoch_ || !c.ticket || !c.event ||
+      !found.issued || !found.not_before || !found.expires)
+    return invalid_token();
   if (kind == claims::kind::admission) {
-    auto admission = admission_id_from(id);
+    auto admission = admission_id_from(found.id);
     if (!admission)
-      return invalid;
+      return invalid_token();
     c.id = *admission;
   }
-  c.issued = wall_time_from_ms(std::max(issued, not_before) * 1000);
-  c.expires = wall_time_from_ms(expires * 1000);
-  return c;
+  c.is = kind;
+  c.epoch = epoch_;
+  c.issued = at_second(std::max(*found.issued, *found.not_before));
+  c.expires = at_second(*found.expires);
+  return std::move(c);
 }
 
 } // namespace sluice::http

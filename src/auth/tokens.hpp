@@ -1,4 +1,5 @@
-// Queue tokens (HS256: only nodes verify them) and admission tokens (Ed25519: any backend can verify them offline).
+// Queue tokens (HS256: only nodes verify them) and admission tokens (Ed25519, so that any backend can verify them
+// offline, unless the event has `internalTokens`).
 #pragma once
 
 #include "auth/token_rules.hpp"
@@ -79,6 +80,7 @@ struct claims {
   wall_time issued{};
   wall_time expires{};
   std::optional<bool> proven{}; // whether the event required proof of the user id; empty: a token of version 0.2
+  bool is_internal = false;     // for `sign`: an admission token that only nodes can verify
 };
 
 /// Remembers admission tokens that this node signed or verified, so that the slow Ed25519 check runs once per token.
@@ -111,16 +113,7 @@ public:
   result<claims> verify(std::string_view token);
 
 private:
-  /// A verified token and its claims. Kept whole, since a lookup compares the bytes.
-  struct known_token {
-    std::string bytes;
-    claims says;
-  };
-
-  static constexpr std::size_t known_max = 1 << 16; // about 600 bytes each, once used
-
   std::string signing_input(const claims& c) const;
-  result<claims> check(std::string_view token);
   result<claims> read(std::string_view payload, claims::kind kind) const;
 
   std::shared_ptr<const key_ring> keys_;
@@ -130,8 +123,7 @@ private:
   std::vector<hmac_sha256> macs_;          // one per queue key
   std::vector<std::string> queue_headers_; // one per key, encoded; a token's header must equal one
   std::vector<std::string> admission_headers_;
-  std::vector<known_token> known_; // indexed by hash; a newer token replaces an older one
-  std::uint64_t seed_ = 0;         // of the hash that indexes known_
+  std::vector<std::string> internal_headers_; // of internal admission tokens, one per queue key
 };
 
 } // namespace sluice::http

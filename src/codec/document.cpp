@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstring>
 #include <utility>
 
 namespace sluice::codec {
@@ -159,11 +160,30 @@ void object_reader::finish() {
 
 // ---- writing ---------------------------------------------------------------------------------------------------------
 
+namespace {
+
+/// How many bytes at the start of `text` certainly need no escape. Looks at eight at a time: tokens are long.
+std::size_t unescaped_prefix(std::string_view text) {
+  constexpr std::uint64_t ones = 0x0101'0101'0101'0101;
+  auto has_byte_below = [](std::uint64_t word, std::uint64_t limit) {
+    return ((word - ones * limit) & ~word & (ones * 0x80)) != 0;
+  };
+  std::size_t at = 0;
+  for (std::uint64_t word = 0; at + sizeof(word) <= text.size(); at += sizeof(word)) {
+    std::memcpy(&word, text.data() + at, sizeof(word));
+    if (has_byte_below(word, 0x20) || has_byte_below(word ^ (ones * '"'), 1) || has_byte_below(word ^ (ones * '\\'), 1))
+      break;
+  }
+  return at;
+}
+
+} // namespace
+
 void append_json(std::string& out, std::string_view text) {
   constexpr std::string_view digits = "0123456789abcdef";
   out += '"';
   std::size_t from = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
+  for (std::size_t i = unescaped_prefix(text); i < text.size(); ++i) {
     auto c = static_cast<unsigned char>(text[i]);
     if (c >= 0x20 && c != '"' && c != '\\')
       continue;

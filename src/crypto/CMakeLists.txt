@@ -1,1 +1,2 @@
-sluice_library(sluice_crypto LINKS sluice_core PRIVATE_LINKS OpenSSL::Crypto)
+find_library(SODIUM_LIBRARY sodium REQUIRED)
+sluice_library(sluice_crypto LINKS sluice_core PRIVATE_LINKS OpenSSL::Crypto "${SODIUM_LIBRARY}")

@@ -11,6 +11,7 @@
 #include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509.h>
+#include <sodium.h>
 
 #include <algorithm>
 #include <array>
@@ -29,6 +30,11 @@ const unsigned char* bytes_of(std::string_view text) {
 
 unsigned char* bytes_of(std::string& text) {
   return reinterpret_cast<unsigned char*>(text.data());
+}
+
+void start_sodium() {
+  static const bool is_started = sodium_init() >= 0;
+  SLUICE_ASSERT(is_started, "libsodium could not be initialised");
 }
 
 constexpr std::size_t nonce_size = 12;
@@ -101,19 +107,29 @@ std::optional<std::string> from_base64url(std::string_view text) {
   }();
   if (text.size() % 4 == 1)
     return std::nullopt;
-  std::string bytes;
-  bytes.reserve(text.size() * 3 / 4);
+  auto value_at = [&](std::size_t i) -> int { return values[static_cast<unsigned char>(text[i])]; };
+  std::string bytes(text.size() * 3 / 4, '\0');
+  char* to = bytes.data();
+  std::size_t i = 0;
+  for (; i + 4 <= text.size(); i += 4) {
+    auto word = value_at(i) << 18 | value_at(i + 1) << 12 | value_at(i + 2) << 6 | value_at(i + 3);
+    if (word < 0)
+      return std::nullopt;
+    *to++ = static_cast<char>(word >> 16);
+    *to++ = static_cast<char>(word >> 8);
+    *to++ = static_cast<char>(word);
+  }
   std::uint32_t held = 0;
   int bits = 0;
-  for (char c : text) {
-    auto value = values[static_cast<unsigned char>(c)];
+  for (; i < text.size(); ++i) {
+    auto value = value_at(i);
     if (value < 0)
       return std::nullopt;
     held = held << 6 | static_cast<std::uint32_t>(value);
     bits += 6;
     if (bits >= 8) {
       bits -= 8;
-      bytes += static_cast<char>(held >> bits);
+      *to++ = static_cast<char>(held >> bits);
       held &= (1u << bits) - 1;
     }
   }
@@ -195,22 +211,13 @@ std::array<char, 32> hmac_sha256::sign(std::string_view text) {
 // ---- SipHash ---------------------------------------------------------------------------------------------------------
 
 struct keyed_hash::context {
-  EVP_MAC_CTX* mac = nullptr;
-  std::array<unsigned char, 16> key{};
-
-  ~context() { EVP_MAC_CTX_free(mac); }
+  std::array<unsigned char, crypto_shorthash_siphash24_KEYBYTES> key{};
 };
 
 keyed_hash::keyed_hash(std::string_view secret) : context_{std::make_unique<context>()} {
+  start_sodium();
   auto digest = hmac_sha256{secret}.sign("keyed hash");
   std::copy_n(digest.begin(), context_->key.size(), context_->key.begin());
-  auto* algorithm = EVP_MAC_fetch(nullptr, "SIPHASH", nullptr);
-  SLUICE_ASSERT(algorithm != nullptr, "OpenSSL offers no SipHash");
-  context_->mac = EVP_MAC_CTX_new(algorithm);
-  EVP_MAC_free(algorithm);
-  std::size_t size = sizeof(std::uint64_t);
-  OSSL_PARAM parameters[] = {OSSL_PARAM_construct_size_t(OSSL_MAC_PARAM_SIZE, &size), OSSL_PARAM_construct_end()};
-  SLUICE_ASSERT(EVP_MAC_CTX_set_params(context_->mac, parameters) == 1, "SipHash takes no size");
 }
 
 keyed_hash::~keyed_hash() = default;
@@ -219,26 +226,27 @@ keyed_hash& keyed_hash::operator=(keyed_hash&&) noexcept = default;
 
 std::uint64_t keyed_hash::of(std::string_view text) {
   std::uint64_t hash = 0;
-  std::size_t size = 0;
-  const auto& key = context_->key; // given each time: without it, OpenSSL 3.0 goes on with the text before
-  bool ok = EVP_MAC_init(context_->mac, key.data(), key.size(), nullptr) == 1 &&
-            EVP_MAC_update(context_->mac, bytes_of(text), text.size()) == 1 &&
-            EVP_MAC_final(context_->mac, reinterpret_cast<unsigned char*>(&hash), &size, sizeof(hash)) == 1;
-  SLUICE_ASSERT(ok && size == sizeof(hash), "SipHash failed");
+  static_assert(sizeof(hash) == crypto_shorthash_siphash24_BYTES);
+  crypto_shorthash_siphash24(reinterpret_cast<unsigned char*>(&hash), bytes_of(text), text.size(),
+                             context_->key.data());
   return hash;
 }
 
 // ---- Ed25519 ---------------------------------------------------------------------------------------------------------
 
-struct ed25519_key::pair {
-  EVP_PKEY* key = nullptr;
+// On libsodium, which signs and verifies in half the time that OpenSSL 3.0 takes.
 
-  ~pair() { EVP_PKEY_free(key); }
+struct ed25519_key::pair {
+  std::array<unsigned char, crypto_sign_SECRETKEYBYTES> secret{};
+  std::string public_key = std::string(crypto_sign_PUBLICKEYBYTES, '\0');
+
+  ~pair() { sodium_memzero(secret.data(), secret.size()); }
 };
 
 ed25519_key::ed25519_key(std::string_view seed) : pair_{std::make_unique<pair>()} {
-  pair_->key = EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, bytes_of(seed), seed.size());
-  SLUICE_ASSERT(pair_->key != nullptr, "Ed25519 key not accepted");
+  SLUICE_ASSERT(seed.size() == crypto_sign_SEEDBYTES, "Ed25519 key not accepted");
+  start_sodium();
+  crypto_sign_seed_keypair(bytes_of(pair_->public_key), pair_->secret.data(), bytes_of(seed));
 }
 
 ed25519_key::~ed25519_key() = default;
@@ -246,39 +254,23 @@ ed25519_key::ed25519_key(ed25519_key&&) noexcept = default;
 ed25519_key& ed25519_key::operator=(ed25519_key&&) noexcept = default;
 
 std::string ed25519_key::sign(std::string_view text) const {
-  auto* context = EVP_MD_CTX_new();
-  std::string signature(64, '\0');
-  std::size_t size = signature.size();
-  bool ok = EVP_DigestSignInit(context, nullptr, nullptr, nullptr, pair_->key) == 1 &&
-            EVP_DigestSign(context, bytes_of(signature), &size, bytes_of(text), text.size()) == 1;
-  EVP_MD_CTX_free(context);
-  SLUICE_ASSERT(ok, "Ed25519 signing failed");
+  std::string signature(crypto_sign_BYTES, '\0');
+  crypto_sign_detached(bytes_of(signature), nullptr, bytes_of(text), text.size(), pair_->secret.data());
   return signature;
 }
 
 bool ed25519_key::verify(std::string_view text, std::string_view signature) const {
-  auto* context = EVP_MD_CTX_new();
-  bool ok = EVP_DigestVerifyInit(context, nullptr, nullptr, nullptr, pair_->key) == 1 &&
-            EVP_DigestVerify(context, bytes_of(signature), signature.size(), bytes_of(text), text.size()) == 1;
-  EVP_MD_CTX_free(context);
-  return ok;
+  return is_signed_by(pair_->public_key, text, signature);
 }
 
 bool is_signed_by(std::string_view public_key, std::string_view text, std::string_view signature) {
-  auto* key = EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, bytes_of(public_key), public_key.size());
-  auto* context = EVP_MD_CTX_new();
-  bool ok = key != nullptr && EVP_DigestVerifyInit(context, nullptr, nullptr, nullptr, key) == 1 &&
-            EVP_DigestVerify(context, bytes_of(signature), signature.size(), bytes_of(text), text.size()) == 1;
-  EVP_MD_CTX_free(context);
-  EVP_PKEY_free(key);
-  return ok;
+  start_sodium();
+  return public_key.size() == crypto_sign_PUBLICKEYBYTES && signature.size() == crypto_sign_BYTES &&
+         crypto_sign_verify_detached(bytes_of(signature), bytes_of(text), text.size(), bytes_of(public_key)) == 0;
 }
 
 std::string ed25519_key::public_key() const {
-  std::string bytes(32, '\0');
-  std::size_t size = bytes.size();
-  SLUICE_ASSERT(EVP_PKEY_get_raw_public_key(pair_->key, bytes_of(bytes), &size) == 1, "no Ed25519 public key");
-  return bytes;
+  return pair_->public_key;
 }
 
 // ---- sealing ---------------------------------------------------------------------------------------------------------

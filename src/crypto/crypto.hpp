@@ -1,4 +1,4 @@
-// Cryptographic primitives for tokens and keys, on OpenSSL's EVP interfaces.
+// Cryptographic primitives for tokens and keys, on OpenSSL's EVP interfaces and libsodium.
 #pragma once
 
 #include "core/time.hpp"

@@ -366,6 +366,7 @@ struct event_definition {
   std::uint32_t offer_seconds = 900;
   bool tickets = false;
   contact_policy contact = contact_policy::off;
+  bool internal_tokens = false;
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -384,6 +385,7 @@ struct event_definition {
   std::vector<off_sale_definition> off_sale;
   std::optional<plan_point> focal_point; // absent: front centre
   series_link series;
+  std::uint32_t retention_seconds = 0; // see privacy/retention.hpp; 0: people are kept
 
   bool pays_externally() const { return payment == external_payment; }
 
@@ -500,6 +502,11 @@ inline constexpr setting<event_definition> event_table[] = {
                                        "whether the checkout asks for an e-mail address, to which the booking is sent")
         .since(sale_settings_level)
         .omitted_by_default(),
+    flag<&event_definition::internal_tokens>(35, "internalTokens",
+                                             "whether only Sluice verifies admission tokens; they then cost less to "
+                                             "sign, but a backend cannot verify them offline")
+        .since(sale_settings_level)
+        .omitted_by_default(),
 };
 
 void event_definition::fields(auto& m, auto& f) {
@@ -513,7 +520,7 @@ void event_definition::fields(auto& m, auto& f) {
   f(71, m.payment)(72, m.checkout_url);
   f.unless(identity_provider{}, 73, m.provider);
   f(80, m.buyer_groups)(81, m.ticket_types)(82, m.groups)(83, m.off_sale)(84, m.focal_point);
-  f.unless(series_link{}, 85, m.series);
+  f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
 }
 
 /// By lane, that of everybody without a code first.

@@ -8,7 +8,6 @@
 #include "domain/reservation.hpp"
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -75,8 +74,8 @@ struct session_state {
   std::map<hold_id, session_hold> holds;
   std::map<reservation_id, reservation> reservations;
   std::map<std::string, remembered> keys;
-  std::deque<hold_id> lapsed;           // the last few, so that their owner hears "lapsed", not "unknown"
-  std::deque<hold_id> released;         // by their owner, the last few, so that a repeated release is answered alike
+  std::vector<hold_id> lapsed;          // the last few, so that their owner hears "lapsed", not "unknown"
+  std::vector<hold_id> released;        // by their owner, the last few, so that a repeated release is answered alike
   party_shares shares = {};             // since feature level 5
   std::vector<std::string> groups = {}; // buyer groups, from the user's joins
   type_counts types_counted = {};       // this user's part of the event's counts
@@ -238,7 +237,7 @@ private:
   refusal unknown_hold(const hold_id& id) const;
 
   // holds through the event (rules/session_route.cpp)
-  /// Begins an exchange or an offer, which `settle_exchange` or `settle_offer` ends later in the entry. Needs no visit.
+  /// Begins an exchange, an offer or a box office booking, which is settled later in the entry. Needs no visit.
   void begin_hold(const moment& at, hold_wish wish, effects& out);
   void ask_event(asked_hold& asked, effects& out);
   void on(const moment& at, const hold_routed& t, effects& out);
@@ -387,6 +386,11 @@ private:
   void drop_from_hold(const hold_id& hold, const cancelled_area& area, effects& out);
   void drop_from_booking(const moment& at, const reservation_id& id, const cancelled_area& area, effects& out);
 
+  // the box office (box_office/session_box_office.cpp)
+  void on(const moment& at, const book_at_box_office& c, effects& out);
+  void settle_booking(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+                      effects& out);
+
   // waiting lists (waitlist/session_offers.cpp)
   void on(const moment& at, const join_waiting_list& c, effects& out);
   void on(const moment& at, const try_offer& t, effects& out);
@@ -418,6 +422,12 @@ private:
   reply answer_tickets(const ask_tickets& q) const;
   reply answer_contact(const ask_contact& q) const;
 
+  // erasure (privacy/session_erasure.cpp)
+  void on(const moment& at, const prepare_erasure& t, effects& out);
+  void on(const moment& at, const release_session& t, effects& out);
+  void on(const moment& at, const adopt_session& t, effects& out);
+  void on(const moment& at, const rename_partners& t, effects& out);
+
   // repeats
   /// True for the very command whose first copy is still waiting for its blocks: that one's answer goes to the same asker.
   bool is_under_way(const request_hold& c) const;
@@ -437,8 +447,9 @@ private:
   std::map<hold_id, asked_hold> asking_;
   std::map<hold_id, asked_pin> pinning_;
   std::optional<asked_restore> restoring_;
-  std::map<hold_id, exchange_items> exchanging_; // these two are about some of `asking_`
+  std::map<hold_id, exchange_items> exchanging_; // these three are about some of `asking_`
   std::map<hold_id, try_offer> offering_;
+  std::map<hold_id, book_at_box_office> booking_;
   std::set<std::string> shares_changed_; // whose sessions have yet to hear; empty after `finish`
   // Bounds, not state: they spare a look at every hold and key before every message.
   log_time no_lapse_before_ = log_time::min();

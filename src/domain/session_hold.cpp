@@ -109,7 +109,7 @@ void session::settle_hold(const moment& at, std::map<hold_id, asked_hold>::itera
   auto outcome = outcome_of(at, a);
   if (std::holds_alternative<refusal>(outcome))
     for (const auto& part : a.held) {
-      out.push_back(tell{block_of(part), release_hold_part{a.wish.hold, 0}});
+      out.push_back(tell{block_of(part), release_hold_part{a.wish.hold, a.wish.booking ? at.index : 0}});
       if (is_planted(planted::releases_one_part))
         break;
     }
@@ -127,6 +127,8 @@ void session::settle_hold(const moment& at, std::map<hold_id, asked_hold>::itera
     return settle_exchange(at, settled.wish, std::move(outcome), out);
   case hold_purpose::offer:
     return settle_offer(at, settled.wish, std::move(outcome), out);
+  case hold_purpose::booking:
+    return settle_booking(at, settled.wish, std::move(outcome), out);
   }
 }
 
@@ -213,13 +215,13 @@ void session::lapse_due(log_time now, effects& out) {
 void session::remember_lapsed(const hold_id& id) {
   state_.lapsed.push_back(id);
   if (state_.lapsed.size() > lapsed_max)
-    state_.lapsed.pop_front();
+    state_.lapsed.erase(state_.lapsed.begin());
 }
 
 void session::remember_released(const hold_id& id) {
   state_.released.push_back(id);
   if (state_.released.size() > released_max)
-    state_.released.pop_front();
+    state_.released.erase(state_.released.begin());
 }
 
 void session::on(const moment& at, const extend_hold& c, effects& out) {

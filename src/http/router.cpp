@@ -9,7 +9,7 @@ namespace {
 bool matches(const std::vector<std::string_view>& pattern, const std::vector<std::string_view>& segments) {
   if (pattern.size() != segments.size())
     return false;
-  for (std::size_t i = 0; i < segments.size(); ++i)
+  for (auto i = segments.size(); i-- > 0;) // most patterns begin alike
     if (!pattern[i].starts_with('{') && pattern[i] != segments[i])
       return false;
   return true;
@@ -43,14 +43,9 @@ router::match router::find(http::method verb, std::string_view path) const {
   auto wanted = verb == method::head ? method::get : verb;
   match m;
   for (const auto& candidate : rows_) {
-    if (!matches(candidate.segments, segments))
+    if (candidate.what->method != wanted || !matches(candidate.segments, segments))
       continue;
     m.path_known = true;
-    if (candidate.what->method != wanted) {
-      m.allowed += m.allowed.empty() ? "" : ", ";
-      m.allowed += candidate.what->method == method::get ? "GET, HEAD" : name_of(candidate.what->method);
-      continue;
-    }
     for (std::size_t i = 0; i < segments.size(); ++i) {
       if (!candidate.segments[i].starts_with('{'))
         continue;
@@ -60,7 +55,14 @@ router::match router::find(http::method verb, std::string_view path) const {
       m.parameters.push_back(std::move(*decoded));
     }
     m.found = candidate.what;
-    break;
+    return m;
+  }
+  for (const auto& candidate : rows_) {
+    if (!matches(candidate.segments, segments))
+      continue;
+    m.path_known = true;
+    m.allowed += m.allowed.empty() ? "" : ", ";
+    m.allowed += candidate.what->method == method::get ? "GET, HEAD" : name_of(candidate.what->method);
   }
   return m;
 }

@@ -1,5 +1,8 @@
 #include "auth/tokens.hpp"
 
+#include "auth/claim_reader.hpp"
+#include "core/text_id.hpp"
+
 #include <catch2/catch.hpp>
 
 #include <random>
@@ -67,6 +70,74 @@ TEST_CASE("tokens: another node verifies an admission it did not make", "[http][
   auto other = office(ring);
   CHECK(other.verify(token));
   CHECK(other.verify(token)); // from the table of those verified
+}
+
+TEST_CASE("tokens: an internal admission is no queue token, and the reverse", "[http][tokens]") {
+  auto text = key_ring::generate();
+  auto ring = std::make_shared<const key_ring>(*key_ring::parse(text));
+  auto o = office(ring);
+  auto c = admission_claims();
+  c.is_internal = true;
+  auto admission = o.sign(c);
+  auto queue = o.sign(queue_claims());
+  auto header_of = [](const std::string& token) { return token.substr(0, token.find('.')); };
+  CHECK_THAT(from_base64url(header_of(admission)).value(), Catch::Contains("HS256"));
+  auto who = office(ring).verify(admission);
+  REQUIRE(who);
+  CHECK(who->is == claims::kind::admission);
+  CHECK(who->id == c.id);
+  CHECK_FALSE(o.verify(header_of(admission) + queue.substr(queue.find('.'))));
+  CHECK_FALSE(o.verify(header_of(queue) + admission.substr(admission.find('.'))));
+  for (bool counts : {true, false}) {
+    text = key_ring::renewed(text);
+    auto renewed = office(std::make_shared<const key_ring>(*key_ring::parse(text)));
+    CHECK(static_cast<bool>(renewed.verify(admission)) == counts);
+  }
+}
+
+TEST_CASE("tokens: any text in a claim reads back", "[http][tokens]") {
+  auto o = office(new_ring());
+  const std::vector<std::string> pieces{"\"", "\\", "\n", "\x01", "}", ",", ":", "한", "abcdefg", R"(","tkt":1)"};
+  std::mt19937_64 r{5};
+  for (int i = 0; i < 500; ++i) {
+    auto c = queue_claims();
+    for (auto* text : {&c.user, &c.intent})
+      for (auto n = r() % 8; n > 0; --n)
+        *text += pieces[r() % pieces.size()];
+    auto who = o.verify(o.sign(c));
+    REQUIRE(who);
+    REQUIRE(who->user == c.user);
+    REQUIRE(who->intent == c.intent);
+    REQUIRE(who->ticket == c.ticket);
+  }
+}
+
+TEST_CASE("tokens: the claim reader takes only flat objects", "[http][tokens]") {
+  auto is_whole = [](std::string_view json) {
+    claim_reader reader{json};
+    while (reader.next())
+      CHECK_FALSE(reader.name().empty());
+    return reader.is_complete();
+  };
+  std::string_view whole = R"({"a":"x\"y\\","b":12})";
+  CHECK(is_whole(whole));
+  for (std::size_t size = 0; size < whole.size(); ++size)
+    CHECK_FALSE(is_whole(whole.substr(0, size)));
+  for (const auto* other : {"}", "{}", R"({"a":1,})", R"({"a":-1})", R"({"a":{}})", R"({"a":1}x)", R"({"":1})"})
+    CHECK_FALSE(is_whole(other));
+}
+
+TEST_CASE("crypto: Ed25519 gives the key and signature of RFC 8032, test 2", "[http][tokens]") {
+  ed25519_key key{from_hex("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb").value()};
+  auto signature = from_hex("92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da"
+                            "085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00")
+                       .value();
+  CHECK(key.public_key() == from_hex("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c"));
+  CHECK(key.sign("r") == signature);
+  CHECK(is_signed_by(key.public_key(), "r", signature));
+  CHECK_FALSE(key.verify("s", signature));
+  CHECK_FALSE(key.verify("r", signature.substr(1)));
+  CHECK_FALSE(is_signed_by("short", "r", signature));
 }
 
 TEST_CASE("tokens: foreign or outdated ones are refused", "[http][tokens]") {
