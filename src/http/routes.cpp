@@ -16,7 +16,7 @@ const std::vector<route>& all_routes() {
           routes::console_routes,  routes::upload_routes,  routes::analytics_routes,  routes::inspect_routes,
           routes::cluster_routes,  routes::backup_routes,  routes::monitoring_routes, routes::node_routes,
           routes::edge_routes,     routes::plain_routes,   routes::feed_routes,       routes::consumer_routes,
-          routes::letter_routes}) {
+          routes::letter_routes,   routes::erasure_routes}) {
       auto more = group();
       rows.insert(rows.end(), more.begin(), more.end());
     }

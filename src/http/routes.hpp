@@ -42,6 +42,7 @@ std::vector<route> plain_routes();
 std::vector<route> feed_routes();
 std::vector<route> consumer_routes();
 std::vector<route> letter_routes();
+std::vector<route> erasure_routes();
 std::vector<route> sale_routes(); // before event_routes, whose actions/{action} matches any word
 
 // Shared by several files:

@@ -165,6 +165,8 @@ class Examples(Running):
         self.names["hold"] = self.send("makeHold", admission, 201)["holdId"]
         self.send("extendHold", admission, 200)
         self.send("pay", admission, 201)
+        second = self.ask("POST", "/api/v1/events/concert/queue", 200, {"userId": "grace", "claim": True}, caller)
+        self.send("purchase", second["admissionToken"], 201)
         self.left.discard("commitOffset")  # an offset is of one cluster; the walk commits one
         # These need a reservation in a certain state, or another kind of event; the walk has both.
         self.left -= {"beginCheckout", "bookHold", "resendOrder", "refundOrder", "refundReservation", "resolveRefund",
@@ -193,6 +195,7 @@ class Walk(Running):
     def test_every_answer_is_as_described(self):
         self.operators()
         self.customers()
+        self.short_purchase()
         self.redirects()
         self.shops()
         self.exchanges()
@@ -206,6 +209,15 @@ class Walk(Running):
         text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$|/order/log$|embed.js| /plain"
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
+
+    def short_purchase(self):
+        self.stack.put_event(**{**CONCERT, "id": "short", "internalTokens": True})
+        base = "/api/v1/events/short"
+        joined = self.ask("POST", base + "/queue", 200, {"userId": "ada", "claim": True, "intent": {"seats": ["B-1-1"]}})
+        admission = joined["admissionToken"]
+        self.ask("POST", base + "/reservations", 422, {"seats": ["B-1-2"]}, admission, **self.once())
+        paid = {"seats": ["B-1-2"], "payment": {"method": "card", "card": "4242424242424242"}}
+        self.ask("POST", base + "/reservations", 201, paid, admission, Prefer="wait=10", **self.once())
 
     def operators(self):
         key = self.stack.key
@@ -222,6 +234,8 @@ class Walk(Running):
                   "areas": file["areas"]}
         self.ask("POST", "/admin/v1/series/tour/plan", 200, series, key)
         self.ask("PUT", "/admin/v1/series/tour", 200, series, key)
+        for report in ("sales", "refunds", "attendees"):
+            self.ask("GET", "/admin/v1/series/tour/reports/" + report, 200, token=key)
         self.ask("DELETE", "/admin/v1/events/tour-2030-04-12", 204, None, key)
         self.ask("PATCH", "/admin/v1/events/concert/admission", 200, {"usersPerMinute": 59000}, key)
         self.ask("POST", "/admin/v1/events/concert/seats/withhold", 200, {"seats": ["A-1-1"]}, key)
@@ -255,6 +269,11 @@ class Walk(Running):
         self.ask("POST", "/admin/v1/alerts/test", 409, {}, key)
         self.ask("PUT", "/admin/v1/log-level", 200, {"level": "info", "durationSeconds": 60}, key)
         self.ask("GET", "/admin/v1/log-level", 200, token=key)
+        self.ask("POST", "/admin/v1/erasures", 200, {"userId": "ann", "dryRun": True}, key)
+        self.ask("POST", "/admin/v1/erasures", 404, {"event": "nothing"}, key)
+        erasure = self.ask("POST", "/admin/v1/erasures", 202, {"userId": "nobody"}, key)
+        self.ask("GET", "/admin/v1/erasures/" + erasure["id"], 200, token=key)
+        self.ask("GET", "/admin/v1/erasures", 200, token=key)
         for method, status in (("POST", 200), ("GET", 200), ("DELETE", 204)):
             self.ask(method, "/admin/v1/session", status, token=key)
         convert = self.specification.document["paths"]["/admin/v1/event-files/convert"]["post"]
@@ -389,6 +408,10 @@ class Walk(Running):
         self.ask("DELETE", event + "/waiting-list/1", 204, token=waiter)
         self.ask("DELETE", "/admin/v1/events/term/waiting-list/2", 204, token=key)
         self.send_example("/admin/v1/events/term/areas/a/cancel", 204, key)
+        self.send_example("/admin/v1/events/term/reservations", 201, key, items=[{"area": "b"}], reason="tutor")
+        self.send_example("/admin/v1/events/term/reservations", 409, key, items=[{"area": "b"}])
+        for path in ("reservations", "reports/sales?by=category,payment", "reports/refunds", "reports/attendees?limit=1"):
+            self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
 
     def tickets(self):
         key = self.stack.key
@@ -399,6 +422,9 @@ class Walk(Running):
         self.ask("GET", f"/api/v1/events/gala/orders/{booked}/tickets", 200, token=key)
         self.send_example(f"/api/v1/reservations/{booked}/mail", 204, token)
         self.send_example(f"/admin/v1/reservations/{booked}/mail", 204, key)
+        self.assertTrue(self.ask("POST", "/admin/v1/customers/search", 200, {"query": booked}, key)["customers"])
+        for route in ("history", "export"):
+            self.assertTrue(self.ask("POST", f"/admin/v1/customers/{route}", 200, {"userId": "ada"}, key)["events"])
         code = self.ask("GET", f"/api/v1/reservations/{booked}/tickets", 200, token=token)["tickets"][0]["qr"]
         door = "/api/v1/door/events"
         self.send_example(door + "/gala/check-ins", 404, key)

@@ -3,6 +3,8 @@
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "http/gate_cookie.hpp"
+#include "http/public/intent_calls.hpp"
 #include "http/routes.hpp"
 #include "http/signed_identity.hpp"
 #include "http/ticket_calls.hpp"
@@ -88,7 +90,7 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const user_claim& 
   r.read("userId", j.user, d.identity != anonymous && d.identity != signed_);
   if (!read_party(b, c, r, j))
     return std::nullopt;
-  r.read("accessCode", j.access_code);
+  r.read("accessCode", j.access_code).read("claim", j.claims_turn);
   j.access_code = codec::access_code(j.access_code);
   const auto* wish = r.take("intent", codec::document::kind::object);
   r.finish();
@@ -136,25 +138,80 @@ std::string receipt_of(bridge& b, const call_ptr& c, const std::string& user, ti
   return was_drawn ? std::string{} : b.auth().order().receipt_for(c->event->number(), ticket, user).text();
 }
 
+/// The parts of a join's response.
+struct join_outcome {
+  ticket_view told;
+  std::string token;
+  std::string receipt;
+  bool waited = false; // for the turn, as `Prefer: wait` asked
+};
+
+void answer_unclaimed(bridge& b, const call_ptr& c, const join_outcome& o) {
+  bool waits = o.told.state == domain::ticket_state::waiting;
+  answer_ticket(b, c, o.told, waits ? 202 : 200, o.token, o.waited && !waits, o.receipt);
+}
+
+/// The join's response, with what a claim's response adds to it.
+void answer_claimed(bridge& b, const call_ptr& c, const join_outcome& o, const domain::visit_reply& visit,
+                    const domain::reply* held) {
+  response r;
+  r.body.reserve(1'280);
+  write_ticket(r.body, o.told, o.token, o.receipt);
+  r.body.back() = ','; // reopens the object
+  codec::json_writer w{r.body};
+  w.field("admissionToken", b.auth().tokens().sign(b.auth().admission_claims(*c, visit)));
+  write_intent_outcome(w, *c->plan, held);
+  w.end_object();
+  if (o.waited)
+    r.field("Preference-Applied", "wait");
+  if (c->plan->definition().gate != domain::gate_mode::off)
+    give_gate_pass(b, c, visit.ticket, r);
+  b.answer(c, std::move(r));
+}
+
+/// The visitor has joined, and must get the queue token whatever becomes of the claim. Without an admission token in the
+/// response, the client claims by itself, and then gets the challenge or the reason.
+void claim_with_join(bridge& b, const call_ptr& c, join_outcome outcome) {
+  if (b.filter().needs_challenge(*c, domain::challenge_policy::on_score, c->who.user))
+    return answer_unclaimed(b, c, outcome);
+  auto o = std::make_shared<join_outcome>(std::move(outcome));
+  domain::claim_turn command{c->who.user, c->event->current(c->who.ticket), admission_id{random_bytes<16>()}};
+  b.partitions().propose(event_of(c), command, [&b, c, o](const domain::reply& reply, log_index version) {
+    const auto* visit = std::get_if<domain::visit_reply>(&reply);
+    if (visit == nullptr)
+      return answer_unclaimed(b, c, *o);
+    o->told.state = domain::ticket_state::active;
+    o->told.ends = visit->expires;
+    o->told.version = std::max(o->told.version, version);
+    hold_intent(b, c, *visit,
+                [&b, c, o, begun = *visit](const domain::reply* held) { answer_claimed(b, c, *o, begun, held); });
+  });
+}
+
 /// At once, or with `Prefer: wait` when the turn comes.
 void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ticket_reply& ticket, log_index version) {
   auto v = combine(*c->event, ticket, version);
   c->event->heard_of(ticket.ticket);
-  auto answer = [&b, c, version, groups = ticket.groups, token = queue_token(b, c, j, ticket.ticket),
+  c->who.user = j.user;
+  c->who.ticket = ticket.ticket;
+  c->who.event = c->event->number();
+  c->who.intent = j.intent;
+  auto answer = [&b, c, version, claims_turn = j.claims_turn, groups = ticket.groups,
+                 token = queue_token(b, c, j, ticket.ticket),
                  receipt = receipt_of(b, c, j.user, ticket.ticket)](ticket_view told, bool waited) {
     if (domain::is_terminal(told.state)) // was waiting when the event closed
       return b.fail(c, errc::event_closed, "the event is closed");
     told.joined_in = version;
     if (!c->plan->definition().buyer_groups.empty())
       told.groups = groups;
-    bool waits = told.state == domain::ticket_state::waiting;
-    answer_ticket(b, c, told, waits ? 202 : 200, token, waited && !waits, receipt);
+    join_outcome outcome{std::move(told), token, receipt, waited};
+    if (claims_turn && outcome.told.state != domain::ticket_state::waiting)
+      return claim_with_join(b, c, std::move(outcome));
+    answer_unclaimed(b, c, outcome);
   };
   auto wait = preferred_wait(c->req, b.limits().wait_max);
   if (!wait || v.state != domain::ticket_state::waiting)
-    return answer(v, false);
-  c->who.user = j.user;
-  c->who.ticket = ticket.ticket;
+    return answer(std::move(v), false);
   await_turn(b, c, *wait, [answer](const ticket_view& told) { answer(told, true); });
 }
 
@@ -194,14 +251,15 @@ namespace {
 
 /// `signed_user`: whom the request's X-User-Token names, if the event needs one.
 void join_as(bridge& b, const call_ptr& c, const user_claim& signed_user) {
-  auto who = joiner_of(b, c, signed_user);
-  if (!who || !b.passes_limits(c, domain::limited_call::join, who->user))
+  auto read = joiner_of(b, c, signed_user);
+  if (!read || !b.passes_limits(c, domain::limited_call::join, read->user))
     return;
+  auto who = std::make_shared<const joiner>(std::move(*read));
   auto go_on = [&b, c, who] {
-    propose_join(b, c, *who, [&b, c, j = *who](const domain::reply& reply, log_index version) {
+    propose_join(b, c, *who, [&b, c, who](const domain::reply& reply, log_index version) {
       if (const auto* why = std::get_if<domain::refusal>(&reply))
         return b.fail(c, *why);
-      answer_join(b, c, j, std::get<domain::ticket_reply>(reply), version);
+      answer_join(b, c, *who, std::get<domain::ticket_reply>(reply), version);
     });
   };
   using policy = domain::challenge_policy;
@@ -213,7 +271,7 @@ void join_as(bridge& b, const call_ptr& c, const user_claim& signed_user) {
     return b.fail(
         c, errc::idempotency_key_missing,
         "this event requires a challenge, which is bound to the Idempotency-Key: send at least 16 random characters");
-  b.filter().challenge(c, policy::at_join, who->user, go_on);
+  b.filter().challenge(c, policy::at_join, who->user, std::move(go_on));
 }
 
 } // namespace

@@ -3,7 +3,7 @@
 #include "core/text_id.hpp"
 #include "http/public/contact_request.hpp"
 #include "http/public/own_reservation.hpp"
-#include "http/public/payment_request.hpp"
+#include "http/public/payment_calls.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "views/views.hpp"
@@ -70,20 +70,6 @@ void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, a
   ask(false);
 }
 
-void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r) {
-  if (auto wait = preferred_wait(c->req, b.limits().wait_max))
-    return answer_on_arrival(b, c, r.reservation, awaited::redirect, b.clock().steady() + *wait, true);
-  answer_accepted(b, c, r.reservation, r.state);
-}
-
-void begin_payment(bridge& b, const call_ptr& c, const domain::pay_hold& command) {
-  b.propose_once(c, command, [&b, c](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail_with_token(c, *why);
-    answer_begun(b, c, std::get<domain::reservation_reply>(reply));
-  });
-}
-
 /// The event or this node's accounts may have changed since a payment began. Its retry must still get the first answer.
 void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key, const error& why) {
   b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
@@ -97,22 +83,23 @@ void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key
                      });
 }
 
-void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number) {
+void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number,
+                          requester::on_reply done) {
   constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
   if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
     command.card = std::move(number);
-    return begin_payment(b, c, command);
+    return b.propose_once(c, command, std::move(done));
   }
   auto longest = std::chrono::seconds{c->plan->definition().payment_window_seconds};
   auto account = command.account.name;
   b.services().node.cards->name_card(
       std::move(number), longest,
-      [&b, c, command = std::move(command)](std::string name) mutable {
-        asio::post(b.context(), [&b, c, command = std::move(command), name = std::move(name)]() mutable {
-          command.card = std::move(name);
+      [&b, c, command = std::move(command), done = std::move(done)](std::string name) mutable {
+        command.card = std::move(name);
+        asio::post(b.context(), [&b, c, command = std::move(command), done = std::move(done)]() mutable {
           if (command.card.empty())
             return b.fail(c, errc::overloaded, "too many payments are under way; try again");
-          begin_payment(b, c, command);
+          b.propose_once(c, command, std::move(done));
         });
       },
       account);
@@ -132,24 +119,20 @@ void pay(bridge& b, const call_ptr& c) {
   auto request = read_payment_request(*body, *c->plan, mistakes);
   if (!b.accept(c, mistakes))
     return;
-  auto event = c->event->number();
-  auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
-  auto terms = terms_of(request, b.services().node.accounts, c->plan->definition(), id);
-  if (!terms)
-    return refuse_unless_repeated(b, c, *idempotency_key(c->req), terms.why());
-  domain::pay_hold command{std::move(*once), c->who.id, *hold, id, request.method, std::move(request.token)};
-  if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
-    command.account = std::move(terms->account);
-    command.checkout = std::move(terms->checkout);
-    bool is_free = request.method == domain::payment_method::free;
-    command.contact = is_free ? counted_contact(b, c, request.contact) : request.contact;
-  } else if (!terms->account.name.empty() ||
-             !request.contact.email.empty()) { // the event's leader was faster than the catalogue's
-    return b.fail(c, errc::node_not_ready, "this node has not yet learned of the cluster's feature level");
-  }
-  if (request.card.empty())
-    return begin_payment(b, c, command);
-  pay_with_card_number(b, c, std::move(command), std::move(request.card));
+  auto payment = prepare_payment(b, c, std::move(*once), std::move(request));
+  if (!payment)
+    return;
+  auto id = payment->command.reservation;
+  begin_payment(b, c, std::move(*payment), *hold, [&b, c, id](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail_with_token(c, *why);
+    const auto& r = std::get<domain::reservation_reply>(reply);
+    // A free booking is confirmed at once. Only a retry's reply, which has the first request's id, may be outdated.
+    bool is_final = r.reservation == id && r.state == domain::reservation_state::confirmed;
+    if (is_final && preferred_wait(c->req, b.limits().wait_max))
+      return answer_reservation(b, c, r, 201, true);
+    answer_begun(b, c, r);
+  });
 }
 
 void list_reservations(bridge& b, const call_ptr& c) {
@@ -233,6 +216,44 @@ void abandon_payment(bridge& b, const call_ptr& c) {
 }
 
 } // namespace
+
+std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, domain::idempotency once,
+                                                payment_request request) {
+  auto event = c->event->number();
+  auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
+  auto terms = terms_of(request, b.services().node.accounts, c->plan->definition(), id);
+  if (!terms) {
+    refuse_unless_repeated(b, c, once.key, terms.why());
+    return std::nullopt;
+  }
+  domain::pay_hold command{std::move(once), c->who.id, {}, id, request.method, std::move(request.token)};
+  if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
+    command.account = std::move(terms->account);
+    command.checkout = std::move(terms->checkout);
+    command.contact = std::move(request.contact);
+  } else if (!terms->account.name.empty() ||
+             !request.contact.email.empty()) { // the event's leader was faster than the catalogue's
+    return reject(b, c, {errc::node_not_ready, "this node has not yet learned of the cluster's feature level"});
+  }
+  return prepared_payment{std::move(command), std::move(request.card)};
+}
+
+void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const hold_id& hold,
+                   requester::on_reply done) {
+  auto& command = payment.command;
+  command.hold = hold;
+  if (command.method == domain::payment_method::free)
+    command.contact = counted_contact(b, c, std::move(command.contact));
+  if (payment.card_number.empty())
+    return b.propose_once(c, command, std::move(done));
+  pay_with_card_number(b, c, std::move(command), std::move(payment.card_number), std::move(done));
+}
+
+void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r) {
+  if (auto wait = preferred_wait(c->req, b.limits().wait_max))
+    return answer_on_arrival(b, c, r.reservation, awaited::redirect, b.clock().steady() + *wait, true);
+  answer_accepted(b, c, r.reservation, r.state);
+}
 
 std::vector<route> payment_routes() {
   using enum boost::beast::http::verb;

@@ -4,12 +4,11 @@
 #include "crypto/crypto.hpp"
 #include "http/gate_cookie.hpp"
 #include "http/presence.hpp"
+#include "http/public/intent_calls.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "http/ticket_calls.hpp"
-#include "views/item_view.hpp"
 #include "views/views.hpp"
-#include "views/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -77,15 +76,7 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   codec::json_writer w{r.body};
   w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
   w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(who.expires));
-  if (const auto* why = held ? std::get_if<domain::refusal>(held) : nullptr) {
-    w.field("intentRefused", code_of(why->why));
-    if (why->rule) {
-      write_broken_rule(w.key("intentConflict").begin_object(), *c->plan, *why->rule);
-      w.end_object();
-    }
-  } else if (held) {
-    write_hold(w.key("hold"), *c->plan, std::get<domain::hold_reply>(*held));
-  }
+  write_intent_outcome(w, *c->plan, held);
   w.field("version", version).end_object();
   if (waited)
     r.field("Preference-Applied", "wait");
@@ -94,26 +85,10 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   b.answer(c, std::move(r));
 }
 
-/// Tries to hold what was wished for with the join. Claimed again, the turn gives the same hold.
 void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit, log_index version, bool waited) {
-  if (c->who.intent.empty())
-    return answer_visit(b, c, visit, version, waited, nullptr);
-  std::vector<codec::document_error> mistakes;
-  auto wish = codec::parse_json(c->who.intent);
-  auto parts = wish ? wanted_hold_of(*c->plan, *wish, mistakes) : result<wanted_hold>{error{errc::bad_json, {}}};
-  if (!parts) { // the plan has changed since
-    domain::reply refused{domain::refusal{parts.why().code, {}, {}}};
-    return answer_visit(b, c, visit, version, waited, &refused);
-  }
-  auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), visit.ticket);
-  auto once = plain_fingerprint("intent-" + std::to_string(visit.ticket.value), c->who.intent);
-  b.partitions().propose(
-      session_of(c),
-      domain::request_hold{std::move(once), visit.id, id, std::move(parts->parts), std::move(parts->best)},
-      [&b, c, visit, version, waited](const domain::reply& reply, log_index) {
-        answer_visit(b, c, visit, version, waited, &reply);
-      });
+  hold_intent(b, c, visit, [&b, c, visit, version, waited](const domain::reply* held) {
+    answer_visit(b, c, visit, version, waited, held);
+  });
 }
 
 /// Claims the turn. If it has not come, waits up to `wait` and claims once more; an empty `wait` answers at once.

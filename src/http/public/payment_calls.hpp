@@ -1,0 +1,29 @@
+// The steps of a request to pay, shared by the payment of a hold and the purchase in one call. See routes_payment.cpp.
+#pragma once
+
+#include "http/public/payment_request.hpp"
+#include "http/routes.hpp"
+
+#include <optional>
+#include <string>
+
+namespace sluice::http::routes {
+
+/// A payment that lacks only its hold.
+struct prepared_payment {
+  domain::pay_hold command;
+  std::string card_number; // empty: there is none
+};
+
+/// Matches the request with the event's payment account. Empty: the call is answered, or will be.
+std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, domain::idempotency once,
+                                                payment_request request);
+
+/// Proposes the payment of `hold`. `done` gets the reservation or a refusal.
+void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const hold_id& hold,
+                   requester::on_reply done);
+
+/// Answers 202 with the reservation's id, or waits as `Prefer: wait` asks.
+void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r);
+
+} // namespace sluice::http::routes
