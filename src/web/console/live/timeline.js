@@ -50,6 +50,7 @@ export function timeline(event, sells, query, signal, onFunnel) {
   const remark = el('div', { class: 'live-remark' });
 
   async function loadSeries() {
+    /** @type {any} */
     let answer;
     try {
       answer = await load('timeline', event.id, signal, { last });
