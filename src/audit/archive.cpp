@@ -1,6 +1,8 @@
 #include "audit/archive.hpp"
 
+#include "codec/fact.hpp"
 #include "core/wire_format.hpp"
+#include "reports/booking_history.hpp"
 
 namespace sluice::node {
 
@@ -8,6 +10,9 @@ namespace {
 
 // Behind the event: "H" → head · "B" number → booking · "I" id → number · "U" user 0x00 number · "P" block seat number
 // · "R" reference 0x00 number · "F" number, of a reservation with refunds
+// · "J" number index ordinal → time and fact
+
+constexpr std::uint32_t archive_format = 1;
 
 std::string user_key(const std::string& user) {
   return 'U' + user + '\0';
@@ -31,6 +36,13 @@ Record archived(std::string_view bytes) {
   if (!wire::read(bytes, record))
     throw std::runtime_error{"the event's archive cannot be read"};
   return record;
+}
+
+bool visit_record(std::uint64_t number, std::string_view value, const archive::record_visitor& visit) {
+  auto what = codec::decode_fact(value.substr(sizeof(std::uint64_t)));
+  if (!what)
+    throw std::runtime_error{"the event's archive cannot be read"};
+  return visit(number, wall_time_from_ms(static_cast<std::int64_t>(storage::read_be<std::uint64_t>(value))), *what);
 }
 
 std::set<std::string> index_keys(const booking& b) {
@@ -59,8 +71,13 @@ std::set<std::string> index_keys(const booking& b) {
 archive::archive(storage::shelf& shelf, event_feed feed)
     : shelf_{shelf}, prefix_{shelf_key(storage::shelf_part::archives, feed.event)},
       head_{archived<head>(shelf.get(prefix_ + 'H').value_or(""))} {
+  if (head_.format != archive_format) {
+    if (head_.count > 0)
+      shelf_.erase(prefix_);
+    head_ = {0, 0, {}, 0, 0, archive_format};
+  }
   if (head_.partition != feed.partition || head_.since != feed.since)
-    head_ = {head_.count, head_.version, feed.partition, feed.since, 0};
+    head_ = {head_.count, head_.version, feed.partition, feed.since, 0, archive_format};
   if (head_.last != 0) {
     feed.before.clear();
     feed.since = head_.last + 1;
@@ -74,21 +91,34 @@ archive::archive(storage::shelf& shelf, event_feed feed)
 }
 
 void archive::take(const told_fact& f) {
-  constexpr std::size_t changed_max = 2'000;
-  if (f.index != head_.version && changed_.all().size() >= changed_max)
+  constexpr std::size_t changed_max = 4'000;
+  if (f.index != head_.version && changed_.all().size() + records_.size() >= changed_max)
     save(); // only between entries
   head_.version = f.index;
   if (const auto* id = reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
     if (auto number = number_of(*id))
       changed_.resume(booking_at(*number));
   changed_.take(f.at, *f.what);
+  if (const auto* id = reports::history_of(*f.what))
+    keep_record(*id, f);
+}
+
+void archive::keep_record(const reservation_id& id, const told_fact& f) {
+  auto value = storage::with_number({}, static_cast<std::uint64_t>(to_ms(f.at)));
+  const auto* moved = std::get_if<domain::reservation_moved>(&*f.what);
+  if (moved != nullptr && moved->parts.empty()) // below feature level 4, only earlier records have them
+    value += codec::encode(changed_.find(id)->last);
+  else
+    value += f.bytes;
+  records_.push_back({id, storage::with_number(storage::with_number({}, f.index), records_.size()), std::move(value)});
 }
 
 void archive::save() {
   storage::shelf::items batch;
+  std::map<reservation_id, std::uint64_t> saved;
   for (const auto& b : changed_.all()) {
     auto known = number_of(b.last.reservation);
-    auto number = storage::with_number({}, known ? *known : head_.count++);
+    auto number = storage::with_number({}, saved[b.last.reservation] = known ? *known : head_.count++);
     auto add = [&](const std::string& key, std::string value) {
       batch.emplace_back((prefix_ + key).append(number), std::move(value));
     };
@@ -97,6 +127,11 @@ void archive::save() {
       batch.emplace_back(prefix_ + id_key(b.last.reservation), number);
     for (const auto& key : index_keys(b))
       add(key, {});
+  }
+  for (auto& record : std::exchange(records_, {})) {
+    auto known = saved.find(record.reservation);
+    if (auto number = known != saved.end() ? known->second : number_of(record.reservation))
+      batch.emplace_back(storage::with_number(prefix_ + 'J', *number) + record.key, std::move(record.value));
   }
   batch.emplace_back(prefix_ + 'H', wire::write(head_));
   shelf_.put(batch);
@@ -146,6 +181,26 @@ void archive::each(std::uint64_t first, const std::optional<numbers>& among, con
   for (auto next = among->lower_bound(first); next != among->end(); ++next)
     if (!visit(*next, booking_at(*next)))
       return;
+}
+
+void archive::each_record(std::uint64_t first, const record_visitor& visit) const {
+  shelf_.scan(prefix_ + 'J', storage::with_number({}, first), [&](std::string_view key, std::string_view value) {
+    return visit_record(storage::read_be<std::uint64_t>(key), value, visit);
+  });
+}
+
+void archive::each_record_of(std::uint64_t number, const record_visitor& visit) const {
+  shelf_.scan(storage::with_number(prefix_ + 'J', number), {},
+              [&](std::string_view, std::string_view value) { return visit_record(number, value, visit); });
+}
+
+void archive::each_place(block_number block, seat_index seat, std::uint64_t first, const place_visitor& visit) const {
+  auto from = storage::with_number(seat_key(block, seat), first).substr(1);
+  shelf_.scan(prefix_ + 'P', from, [&](std::string_view key, std::string_view) {
+    return visit({storage::read_be<std::uint32_t>(key)},
+                 storage::read_be<seat_index>(key.substr(sizeof(std::uint32_t))),
+                 storage::read_be<std::uint64_t>(key.substr(sizeof(std::uint64_t))));
+  });
 }
 
 } // namespace sluice::node

@@ -1,4 +1,5 @@
 // An event's reservations on this node's shelf, with indexes. Made from the facts, and never by an actor.
+// It also keeps the records of each reservation that reports replay.
 #pragma once
 
 #include "audit/event_feed.hpp"
@@ -29,6 +30,17 @@ public:
   /// Visits all from `first` on, or only those `among`, until `visit` returns false.
   void each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const;
 
+  using record_visitor = std::function<bool(std::uint64_t, wall_time, const domain::fact&)>;
+  using place_visitor = std::function<bool(block_number, seat_index, std::uint64_t)>;
+
+  // These visit until `visit` returns false, and `visit` must not call the archive.
+
+  /// The records that `reports::history_of` names, by reservation from `first` on, and oldest first within each.
+  void each_record(std::uint64_t first, const record_visitor& visit) const;
+  void each_record_of(std::uint64_t number, const record_visitor& visit) const;
+  /// What `of_seat` finds, for all seats in ascending order, from this seat and reservation on.
+  void each_place(block_number block, seat_index seat, std::uint64_t first, const place_visitor& visit) const;
+
   /// How far the archive has read the facts. Stored as an ArchiveHead.
   struct head {
     std::uint64_t count = 0;
@@ -37,12 +49,22 @@ public:
     partition_id partition;
     log_index since = 0;
     log_index last = 0;
+    std::uint32_t format = 0; // an archive of another format is built anew
 
-    static void fields(auto& m, auto& f) { f(1, m.count)(2, m.version)(3, m.partition)(4, m.since)(5, m.last); }
+    static void fields(auto& m, auto& f) {
+      f(1, m.count)(2, m.version)(3, m.partition)(4, m.since)(5, m.last)(215, m.format);
+    }
   };
 
 private:
+  struct unsaved_record {
+    reservation_id reservation;
+    std::string key; // behind the reservation's number
+    std::string value;
+  };
+
   void take(const told_fact& f);
+  void keep_record(const reservation_id& id, const told_fact& f);
   void save();
   booking booking_at(std::uint64_t number) const;
   numbers listed_under(const std::string& key) const;
@@ -50,7 +72,8 @@ private:
   storage::shelf& shelf_;
   std::string prefix_;
   head head_;
-  sale_book changed_; // since the last `save`
+  sale_book changed_; // these two since the last `save`
+  std::vector<unsaved_record> records_;
 };
 
 } // namespace sluice::node

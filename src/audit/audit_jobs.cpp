@@ -1,5 +1,6 @@
 #include "audit/audit_jobs.hpp"
 
+#include "audit/archive_reports.hpp"
 #include "audit/sale_history.hpp"
 
 namespace sluice::audit {
@@ -7,11 +8,11 @@ namespace sluice::audit {
 audit_jobs::audit_jobs(const parts& p)
     : parts_{p}, reconciler_{{p.models, p.commands, p.accounts, p.feeds, p.system, p.reconcile_interval, p.leads,
                               p.secrets}},
-      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, &p.accounts, p.leads}}, rehearsal_{{&p.models, &p.commands,
-                                                                                                 &p.calls, &p.routes}},
-      history_{{&p.store, &p.models, &p.routes, &p.statuses}}, housekeeping_{{&p.store, &p.models, &p.commands,
-                                                                              p.routes.assigned().partitions(),
-                                                                              p.feed_retention, p.leads, &p.feeds}} {}
+      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, &p.accounts, p.leads}},
+      rehearsal_{{&p.models, &p.commands, &p.calls, &p.routes}}, history_{{&p.store, &p.models, &p.routes,
+                                                                           &p.statuses}},
+      housekeeping_{{&p.store, &p.models, &p.commands, p.routes.assigned().partitions(), p.feed_retention, p.leads,
+                     &p.feeds, p.before_expiry}} {}
 
 void audit_jobs::tick() {
   reconciler_.tick();
@@ -40,6 +41,7 @@ void audit_jobs::run(const http::sale_request& request, const rpc::on_text& done
     return rehearsal_.answer(request, done);
   case http::sale_task::search:
   case http::sale_task::replay:
+  case http::sale_task::report:
     break;
   }
   parts_.feeds.read(
@@ -53,6 +55,8 @@ result<std::string> audit_jobs::search_or_replay(const node::event_feed& feed, c
     return rpc::declined();
   if (request.task == http::sale_task::search)
     return node::search_reservations(node::archive{parts_.store, feed}, *plan, request);
+  if (request.task == http::sale_task::report)
+    return node::report_page(node::archive{parts_.store, feed}, plan->placed(), request);
   return node::replay_sale(feed, history_, *plan, request);
 }
 

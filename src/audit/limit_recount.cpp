@@ -145,7 +145,8 @@ void limit_recount::take(const domain::fact& f) {
 void limit_recount::take_reservation(const domain::reservation_moved& m) {
   auto buyer = people_.find(m.user);
   auto made_in = buyer == people_.end() ? visits_.end() : visits_.find(buyer->second);
-  if (m.restored || m.reason == "RESTORED" || made_in == visits_.end())
+  if (m.restored || m.reason == "RESTORED" || (m.box_office && m.box_office->ignores_limits) ||
+      made_in == visits_.end())
     return;
   auto& b = bookings_.try_emplace(m.hold, booking{made_in->second, limits_.size() - 1, {}}).first->second;
   if (holds_.emplace(m.reservation, m.hold).second)

@@ -50,6 +50,16 @@ std::optional<payment_entry> entry_of(const domain::items_exchanged& m) {
   return payment_entry{"exchange", *m.reservation, m.by, detail + " seats or places", m.reason};
 }
 
+std::optional<payment_entry> entry_of(const domain::reservation_moved& m) {
+  if (!m.box_office || m.state != domain::reservation_state::confirmed)
+    return std::nullopt;
+  const auto& sale = *m.box_office;
+  auto detail = std::to_string(m.seats) + (m.seats == 1 ? " seat or place, " : " seats or places, ");
+  detail.append(domain::amount_text(m.amount, m.currency)).append(" ").append(m.currency).append(", ");
+  detail.append(word_of(sale.paid_by)).append(sale.ignores_limits ? ", limits ignored" : "");
+  return payment_entry{"box office booking", m.reservation, sale.by, std::move(detail), sale.reason};
+}
+
 std::optional<payment_entry> entry_of(const domain::payment_noted& m) {
   if (m.what == "assigned")
     return payment_entry{"reservation assigned", m.reservation, m.by, {}, "to " + m.user + ": " + m.detail};
@@ -71,6 +81,8 @@ std::optional<payment_entry> payment_entry_of(const domain::fact& f) {
     return entry_of(*note);
   if (const auto* exchanged = std::get_if<domain::items_exchanged>(&f))
     return entry_of(*exchanged);
+  if (const auto* moved = std::get_if<domain::reservation_moved>(&f))
+    return entry_of(*moved);
   return std::nullopt;
 }
 

@@ -70,8 +70,10 @@ void rule_recount::take(log_index index, const domain::fact& f) {
           },
           [&](const domain::items_held& m) {
             acquired_.push_back({m.hold, m.user, domain::items_of(m.parts), domain::items_of(m.gives)});
+            holdings_[m.hold].is_exempt = m.ignores_limits;
             for (const auto& item : acquired_.back().took)
-              check_access(acquired_.back(), item, m.groups);
+              if (!m.ignores_limits)
+                check_access(acquired_.back(), item, m.groups);
             set_items(m.hold, m.user, domain::items_of(m.parts));
           },
           [&](const domain::items_exchanged& m) {
@@ -142,11 +144,12 @@ void rule_recount::end_entry() {
 }
 
 void rule_recount::check(const acquisition& a) {
+  auto own = holdings_.find(a.hold);
+  bool is_exempt = own != holdings_.end() && own->second.is_exempt;
   items has;
-  for (const auto& hold : holds_of_[a.user]) {
-    const auto& more = holdings_.at(hold).has;
-    has.insert(has.end(), more.begin(), more.end());
-  }
+  for (const auto& hold : holds_of_[a.user])
+    if (const auto& more = holdings_.at(hold); !is_exempt && !more.is_exempt)
+      has.insert(has.end(), more.has.begin(), more.has.end());
   auto now = sums_of(rules_, has);
   auto gave = sums_of(rules_, a.gave);
   for (const auto& [rule, took] : sums_of(rules_, a.took)) {

@@ -58,6 +58,14 @@ enum class planted : std::uint8_t {
   rules_forget_pending, // the rules overlook the buyer's other holds of the same entry
   skips_route,          // blocks take a direct hold although the event has rules
   quota_keeps_returned, // a partial refund does not free its ticket type's quota
+  // erasure
+  erases_at_once,         // a session moves to its alias while messages of the same entry are on their way to it
+  erasure_skips_partners, // the sessions of a party keep the name of an erased member
+  erasure_forgets_owner,  // the event keeps the erased owner of a restored or box office booking
+  erasure_keeps_address,  // a booking keeps its e-mail address under the alias
+  // the box office
+  box_office_books_twice, // a key that is repeated for another guest books again
+  box_office_hides_owner, // the event does not learn who has the booking
   // exchanges and waiting lists
   exchange_keeps_old,   // the old items of an exchange never go back on sale
   exchange_refunds_all, // an exchange refunds the whole price of the old items
@@ -192,6 +200,9 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(rules_forget_pending),
     SLUICE_PLANTED(skips_route),
     SLUICE_PLANTED(quota_keeps_returned),
+    SLUICE_PLANTED(erases_at_once), SLUICE_PLANTED(erasure_skips_partners), SLUICE_PLANTED(erasure_forgets_owner),
+    SLUICE_PLANTED(erasure_keeps_address),
+    SLUICE_PLANTED(box_office_books_twice), SLUICE_PLANTED(box_office_hides_owner),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),

@@ -92,7 +92,7 @@ void area::on(const moment&, const definition_decided&, effects&) {
   is_asked_ = false;
 }
 
-void area::on(const moment&, const hold_places& t, effects& out) {
+void area::on(const moment& at, const hold_places& t, effects& out) {
   if (is_asked_ && !is_planted(planted::holds_withdrawn)) {
     out.push_back(tell{entity_ref::of_area(event_, number_), t}); // again, when the event has decided
     return;
@@ -120,10 +120,13 @@ void area::on(const moment&, const hold_places& t, effects& out) {
     return;
   }
   state_.held += t.quantity;
-  deadlines_.add(t.deadline, t.hold);
-  bool fresh = state_.holds.add(t.hold, {t.user, t.quantity, t.deadline, 0});
+  bool fresh = state_.holds.add(t.hold, {t.user, t.quantity, t.deadline, t.pins ? at.index : 0});
   SLUICE_ASSERT(fresh, "a hold id was used twice");
   record(t.hold, stock_move::held, t.quantity, out);
+  if (t.pins)
+    record(t.hold, stock_move::pinned, t.quantity, out);
+  else
+    deadlines_.add(t.deadline, t.hold);
   out.push_back(
       tell{holder, part_held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency}});
 }

@@ -45,10 +45,10 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
         constexpr bool may_found =
             std::is_same_v<body_type, define_event> || std::is_same_v<body_type, put_off_definition>;
         constexpr bool has_asker =
-            !is_one_of<body_type,
-                       std::variant<pulse, check_ins_changed, stock_changed, stock_taken, holding_changed, visit_done,
-                                    sale_settled, charges_changed, count_received, types_changed, owner_changed,
-                                    served_changed, offer_settled, offer_ended, reconsider_user, person_served>>;
+            !is_one_of<body_type, std::variant<pulse, check_ins_changed, stock_changed, stock_taken, holding_changed,
+                                               visit_done, sale_settled, charges_changed, count_received, types_changed,
+                                               owner_changed, served_changed, offer_settled, offer_ended,
+                                               reconsider_user, session_released, person_served>>;
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
@@ -283,7 +283,8 @@ void event::remove(const control_event& c, effects& out) {
     return;
   }
   const auto& d = definition();
-  out.push_back(note{entity_ref::of_catalogue(), event_summary{number_, d.id, {}, {}, {}, {}, true, c.by}});
+  out.push_back(
+      note{entity_ref::of_catalogue(), event_summary{number_, d.id, {}, {}, {}, {}, true, c.by, {}, retention_due()}});
   if (head_.count_sequence > 0)
     out.push_back(note{entity_ref::of_ranking(),
                        sold_count{number_, head_.count_sequence + 1, d.local_date, 0, head_.last_sale}});
@@ -354,7 +355,7 @@ void event::on(const moment& at, const sale_settled& t, effects& out) {
   head_.revenue += t.amount;
   if (t.seats > 0) {
     head_.last_sale = at.now.wall;
-    if (at.now.level >= schedule_counts) {
+    if (at.now.level >= schedule_counts && !t.is_by_operator) {
       head_.purchases += t.people;
       head_.purchased += static_cast<std::uint64_t>(t.seats);
     }

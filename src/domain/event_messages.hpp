@@ -12,6 +12,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/event_definition.hpp"
 #include "domain/exchange/exchange_messages.hpp"
+#include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/seating/seating_messages.hpp"
@@ -49,6 +50,7 @@ struct define_event {
     return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
+                     definition.retention_seconds == 0 ? 1u : erasure_level,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
   }
@@ -320,8 +322,9 @@ struct person_served {
 struct sale_settled {
   std::int64_t seats = 0;
   std::int64_t amount = 0;
-  std::string user = {};    // of a purchase
-  std::uint32_t people = 1; // who made it together
+  std::string user = {};       // of a purchase
+  std::uint32_t people = 1;    // who made it together
+  bool is_by_operator = false; // says nothing about what people in the queue will buy
 };
 
 /// Tell of a session: the number of answers that the payment provider owes changed. While it owes any, the event cannot
@@ -348,7 +351,7 @@ struct check_restore {
   restore_payment wish;
 };
 
-/// Tell of a session: it has this restored reservation from here on.
+/// Tell of a session: it has this reservation from here on, which was restored or made at the box office.
 struct owner_changed {
   reservation_id reservation;
   std::optional<hold_id> hold; // empty: it has no seats
@@ -368,7 +371,8 @@ using event_message =
                  note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
                  route_hold, types_changed, check_restore, owner_changed, check_assignment, served_changed,
                  person_served, check_ins_changed, set_off_sale, ask_return_deadline, cancel_area, list_user,
-                 leave_waiting_list, offer_settled, offer_ended, reconsider_user>;
+                 leave_waiting_list, offer_settled, offer_ended, reconsider_user, erase_users, put_off_erasure,
+                 session_released, note_retention>;
 
 /// The user's own ticket.
 struct ask_ticket {
@@ -393,6 +397,6 @@ struct ask_owner {
   static std::uint32_t level() { return accounts_level; }
 };
 
-using event_query = std::variant<ask_ticket, ask_owner, ask_entry_owners, ask_waiting_list>;
+using event_query = std::variant<ask_ticket, ask_owner, ask_entry_owners, ask_waiting_list, ask_retention>;
 
 } // namespace sluice::domain

@@ -106,8 +106,8 @@ void event::continue_announcement(const moment& at, effects& out) {
   for (; rows > 0 && people > 0 && next != head_.restored.end(); --rows, ++next) {
     walk.after = next->first;
     const auto& [reservation, user] = next->second;
-    if (next->first == reservation && !user.empty() && !book.find(user)) {
-      announce_to(user, {}, out);
+    if (next->first == reservation && !user.empty() && !book.find(user) && walk.tells_buyers) {
+      out.push_back(tell{entity_ref::of_session(number_, user), event_rescheduled{walk.change, {}, reservation}});
       --people;
     }
   }

@@ -4,6 +4,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/exchange/exchange_facts.hpp"
+#include "domain/privacy/erasure_messages.hpp"
 #include "domain/replies.hpp"
 #include "domain/rules/rule_facts.hpp"
 #include "domain/schedule_change.hpp"
@@ -52,10 +53,13 @@ struct user_joined {
   std::vector<std::string> party = {};  // who shares the ticket
   std::uint32_t lane = 0;               // 0: that of everybody without an access code
   std::vector<std::string> groups = {}; // buyer groups; since feature level 5
+  std::string mark = {}; // in the public order log; stored only when `user` is erased, since it follows from that
 
   static constexpr std::uint32_t wire_number = 2;
 
-  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane)(100, m.groups); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane)(100, m.groups).bytes(225, m.mark);
+  }
 };
 
 /// Let through, in this order.
@@ -198,13 +202,14 @@ struct reservation_moved {
   bool restored = false; // consumers may have seen this reservation before the cluster was restored
   /// Of a cancelled reservation: its latest refund that Sluice was asked for, without `parts`.
   std::optional<refund_record> refund = std::nullopt;
+  std::optional<box_office_sale> box_office = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 8;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency);
     f(9, m.parts)(10, m.method).unless(payment_account{}, 11, m.account).unless(provider_ref{}, 12, m.ref);
-    f(13, m.order_id)(14, m.restored)(15, m.refund);
+    f(13, m.order_id)(14, m.restored)(15, m.refund)(215, m.box_office);
   }
 };
 
@@ -256,12 +261,13 @@ struct refund_moved {
   bool cancels = false;                              // the reservation is cancelled, by this refund or earlier
   std::string by = {};                               // these two of a resolution by an operator
   std::string note = {};
+  bool is_by_hand = false; // of a box office booking: the organiser returns the money
 
   static constexpr std::uint32_t wire_number = 18;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new)(6, m.before)(7, m.cancels)(8, m.by);
-    f(9, m.note);
+    f(9, m.note)(215, m.is_by_hand);
   }
 };
 
@@ -298,6 +304,6 @@ using fact = std::variant<event_changed, user_joined, users_admitted, turn_claim
                           stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn,
                           order_stated, visits_renewed, payment_stepped, user_called, sale_checked, refund_moved,
                           payment_noted, items_held, rules_defined, user_rescheduled, ticket_scanned, tickets_requested,
-                          contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved>;
+                          contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved, users_erased>;
 
 } // namespace sluice::domain

@@ -17,7 +17,7 @@ std::string_view word_at(Enum value, std::initializer_list<std::string_view> wor
 } // namespace
 
 std::string_view word_of(payment_method m) {
-  return word_at(m, {"free", "card", "redirect", "external"});
+  return word_at(m, {"free", "card", "redirect", "external", "box_office"});
 }
 
 std::string_view word_of(account_mode m) {

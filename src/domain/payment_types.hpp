@@ -23,13 +23,19 @@ constexpr std::string_view external_payment = "external";
 
 enum class payment_method : std::uint8_t {
   free = 0,
-  card = 1,     // Sluice passes a card token to the provider
-  redirect = 2, // the buyer pays on the provider's page
-  external = 3, // the buyer pays the shop
+  card = 1,       // Sluice passes a card token to the provider
+  redirect = 2,   // the buyer pays on the provider's page
+  external = 3,   // the buyer pays the shop
+  box_office = 4, // an operator booked it; see `tender`
 };
 
 constexpr bool is_known(payment_method m) {
-  return m <= payment_method::external;
+  return m <= payment_method::box_office;
+}
+
+/// No provider of Sluice has the payment, so refunds are only recorded.
+constexpr bool is_paid_outside(payment_method m) {
+  return m == payment_method::external || m == payment_method::box_office;
 }
 
 enum class charge_step : std::uint8_t {
@@ -236,7 +242,7 @@ struct charge_details {
   friend bool operator==(const charge_details&, const charge_details&) = default;
 };
 
-std::string_view word_of(payment_method m); // "free", "card", "redirect", "external"
+std::string_view word_of(payment_method m); // "free", "card", "redirect", "external", "box_office"
 std::string_view word_of(account_mode m);   // "unknown", "test", "live"
 std::string_view word_of(call_fault f);     // "none", "busy", "key_refused", "invalid", "stored_error"
 std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"

@@ -5,6 +5,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/consumers_messages.hpp"
+#include "domain/privacy/erasure_ledger.hpp"
 #include "domain/rules/broken_rule.hpp"
 #include "domain/session_messages.hpp"
 #include "domain/states.hpp"
@@ -108,6 +109,7 @@ struct reservation_reply {
   std::vector<refund_record> refunds = {};            // oldest first
   dispute_state dispute{};
   bool restored = false; // rebuilt from the provider's or the shop's records after a restore
+  std::optional<box_office_sale> box_office = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 6;
 
@@ -116,6 +118,7 @@ struct reservation_reply {
     f(8, m.created)(9, m.changed)(10, m.silent_since);
     f(11, m.method).unless(payment_account{}, 12, m.account).unless(provider_ref{}, 13, m.ref)(14, m.redirect_url);
     f(15, m.pay_before)(16, m.continue_url)(17, m.order_id)(18, m.refunds)(19, m.dispute)(20, m.restored);
+    f(215, m.box_office);
   }
 
   friend bool operator==(const reservation_reply&, const reservation_reply&) = default;
@@ -215,6 +218,7 @@ struct owner_reply {
 
 using reply = std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
                            event_reply, registered_reply, joined_reply, consumers_reply, owner_reply, tickets_reply,
-                           scan_reply, contact_reply, owners_reply, waiting_list_reply>;
+                           scan_reply, contact_reply, owners_reply, waiting_list_reply, erasure_reply, retention_reply,
+                           obstacles_reply, erasure_listed>;
 
 } // namespace sluice::domain

@@ -82,9 +82,10 @@ reservation_state reservation::cancelled_state() const {
   if (std::any_of(refunds.begin(), refunds.end(), [](const auto& r) { return r.state == refund_state::pending; }))
     return reservation_state::refund_pending;
   // With external checkout, only the shop can say that it has returned the money.
-  bool is_refunded = pay.method == payment_method::external
-                         ? refunds.back().source == refund_source::shop && refunds.back().amount > 0
-                         : left() < amount;
+  // At the box office, only an operator can.
+  auto payer = box_office ? refund_source::admin : refund_source::shop;
+  bool is_refunded =
+      is_paid_outside(pay.method) ? refunds.back().source == payer && refunds.back().amount > 0 : left() < amount;
   return is_refunded ? reservation_state::refunded : reservation_state::cancelled;
 }
 

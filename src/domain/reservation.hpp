@@ -1,6 +1,7 @@
 // A session's record of one purchase: its seats, the progress of its payment, and its refunds.
 #pragma once
 
+#include "domain/box_office/box_office_sale.hpp"
 #include "domain/payment_types.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/contact.hpp"
@@ -144,6 +145,8 @@ struct reservation {
   ticket_ledger tickets = {};
   buyer_contact contact = {};
   std::vector<std::string> resends = {}; // the request ids of the latest `send_tickets`
+  std::optional<box_office_sale> box_office = std::nullopt;
+  std::uint64_t booking_digest = 0; // of its `book_at_box_office`, to recognise a repeat
 
   std::uint32_t count() const;
 
@@ -182,6 +185,7 @@ struct reservation {
     payment::fields(m.pay, f);
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
+    f(215, m.box_office).fixed(216, m.booking_digest);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;

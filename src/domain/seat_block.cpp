@@ -149,9 +149,11 @@ bool seat_block::is_asked_about(const std::vector<seat_index>& seats) const {
          });
 }
 
-void seat_block::on(const moment&, const hold_seats& t, effects& out) {
+void seat_block::on(const moment& at, const hold_seats& t, effects& out) {
   if (is_asked_about(t.seats)) {
-    out.push_back(tell{entity_ref::of_seat_block(event_, number_), t}); // again, when the event has decided
+    auto again = t; // when the event has decided, which may take a seat out of the plan
+    again.takes_blocked = false;
+    out.push_back(tell{entity_ref::of_seat_block(event_, number_), std::move(again)});
     return;
   }
   auto holder = entity_ref::of_session(event_, t.user);
@@ -174,22 +176,26 @@ void seat_block::on(const moment&, const hold_seats& t, effects& out) {
   for (auto s : t.seats) {
     if (s >= state_.seats.size())
       return refuse(errc::seat_unknown, {});
-    if (state_.seats[s].status != seat_status::available)
+    auto status = state_.seats[s].status;
+    if (status != seat_status::available && (status != seat_status::blocked || !t.takes_blocked))
       taken.push_back(s);
   }
   if (!taken.empty())
     return refuse(errc::seat_not_available, std::move(taken));
   part_held held{t.hold, number_, {}, 0, 0, 0, state_.terms.currency};
-  block_hold h{t.user, t.seats, t.deadline, 0};
+  block_hold h{t.user, t.seats, t.deadline, t.pins ? at.index : 0};
   std::sort(h.seats.begin(), h.seats.end());
   SLUICE_ASSERT(std::adjacent_find(h.seats.begin(), h.seats.end()) == h.seats.end(), "a hold names a seat twice");
   for (auto s : h.seats) {
-    mark(s, seat_status::held);
+    mark(s, t.pins ? seat_status::pinned : seat_status::held);
     state_.seats[s].hold = t.hold;
     held.seats.push_back({s, state_.seats[s].terms.category, state_.seats[s].terms.price});
   }
   record(t.hold, stock_move::held, h.seats, out);
-  deadlines_.add(t.deadline, t.hold);
+  if (t.pins)
+    record(t.hold, stock_move::pinned, h.seats, out);
+  else
+    deadlines_.add(t.deadline, t.hold);
   bool fresh = state_.holds.emplace(t.hold, std::move(h)).second;
   SLUICE_ASSERT(fresh, "a hold id was used twice");
   out.push_back(tell{holder, std::move(held)});

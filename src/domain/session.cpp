@@ -4,6 +4,7 @@
 #include "core/assert.hpp"
 #include "core/overloaded.hpp"
 #include "core/planted.hpp"
+#include "domain/privacy/personal_fields.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -87,6 +88,7 @@ reply session::ask(const entry_time& now, const session_query& query) const {
                         },
                         [&](const ask_repeat& q) -> reply { return answer_repeat(q); },
                         [&](const ask_tickets& q) -> reply { return answer_tickets(q); },
+                        [&](const ask_obstacles&) -> reply { return obstacles_in(state_); },
                         [&](const ask_contact& q) -> reply { return answer_contact(q); },
                     },
                     query);
@@ -116,7 +118,7 @@ void session::on(const moment&, const event_rescheduled& t, effects& out) {
   for (const auto& [id, r] : state_.reservations)
     if (r.state == reservation_state::confirmed && !told.reservation)
       told.reservation = id;
-  if (told.ticket || told.reservation)
+  if (t.of_booking ? told.reservation == t.of_booking : told.ticket || told.reservation)
     out.push_back(fact{std::move(told)});
 }
 

@@ -100,9 +100,12 @@ void session::settle_shares() {
     return;
   auto taken = seats_by_hold();
   for (auto& [id, hold] : shared)
-    if (shrink_shares(hold, taken[id]))
+    if (shrink_shares(hold, taken[id])) {
       for (const auto& share : hold.shares)
         shares_changed_.insert(share.user);
+      // A member without a share forgets the leader, and an erasure could then not find the name here.
+      std::erase_if(hold.shares, [&](const user_seats& share) { return share.seats == 0 && share.user != user_; });
+    }
   std::erase_if(shared, [&](const auto& hold) { return taken[hold.first] == 0; });
 }
 

@@ -4,10 +4,12 @@
 #include "core/errc.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/box_office/box_office_messages.hpp"
 #include "domain/checkout_messages.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/parts.hpp"
 #include "domain/payment_types.hpp"
+#include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 #include "domain/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -285,6 +287,8 @@ struct event_cancelled {
 struct event_rescheduled {
   schedule_change change;
   ticket_number ticket; // 0: none
+  /// A user without a queue entry gets this tell once for each booking; only that of the first confirmed one counts.
+  std::optional<reservation_id> of_booking = std::nullopt;
 };
 
 /// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.
@@ -315,7 +319,8 @@ using session_message =
                  restore_payment, assign_reservation, put_off_payment, event_cancelled, restore_checked,
                  report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
                  check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact,
-                 exchange_items, return_deadline_is, areas_cancelled, join_waiting_list, try_offer, withdraw_offer>;
+                 exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list, try_offer,
+                 withdraw_offer, prepare_erasure, release_session, adopt_session, rename_partners>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 
@@ -351,6 +356,7 @@ struct ask_repeat {
   static void fields(auto& m, auto& f) { f(1, m.forms); }
 };
 
-using session_query = std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat, ask_tickets, ask_contact>;
+using session_query =
+    std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat, ask_tickets, ask_obstacles, ask_contact>;
 
 } // namespace sluice::domain

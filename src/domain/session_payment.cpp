@@ -144,6 +144,8 @@ std::optional<refusal> session::why_not_pay(const moment& at, const pay_hold& c)
     return refusal{errc::payment_running, "the hold is being paid for", {}};
   if (c.method == payment_method::external)
     return refusal{errc::method_not_accepted, "only the shop's server can book with external checkout", {}};
+  if (c.method == payment_method::box_office)
+    return refusal{errc::method_not_accepted, "only an operator can book at the box office", {}};
   bool free = found->second.amount == 0;
   if (free != (c.method == payment_method::free))
     return refusal{errc::method_not_accepted,
@@ -574,6 +576,7 @@ void session::move_to(const moment& at, const reservation_id& id, reservation& r
     moved.ref = r.pay.ref;
     moved.order_id = r.order_id;
     moved.restored = r.restored;
+    moved.box_office = r.box_office;
     auto last = std::find_if(r.refunds.rbegin(), r.refunds.rend(),
                              [](const auto& refund) { return refund.source != refund_source::provider; });
     if (last != r.refunds.rend()) {
@@ -616,6 +619,7 @@ reservation_reply session::describe(const reservation_id& id, const reservation&
   described.refunds = r.refunds;
   described.dispute = r.dispute;
   described.restored = r.restored;
+  described.box_office = r.box_office;
   return described;
 }
 

@@ -22,6 +22,8 @@ constexpr const char* disputed_text =
     "the payment is disputed, so a refund could pay the buyer twice; answer the dispute "
     "at the provider, or return the seats with an amount of 0";
 
+constexpr const char* box_office_text = "this reservation was made by the organiser; ask the organiser to change it";
+
 refund_record refund_by(refund_source source, std::string_view reason = {}, std::string_view by = {}) {
   refund_record refund;
   refund.source = source;
@@ -56,6 +58,8 @@ std::optional<refusal> why_buyer_cannot_return(const reservation& r, const refun
   if (r.pay.method == payment_method::external)
     return refusal{
         errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
+  if (r.box_office)
+    return refusal{errc::cancellation_closed, box_office_text, {}};
   if (r.state != reservation_state::confirmed)
     return refusal{errc::not_cancellable,
                    "only items of a confirmed reservation can be returned; this one is " +
@@ -121,6 +125,8 @@ void session::on(const moment& at, const cancel_reservation& c, effects& out) {
   auto refuse = [&](errc why, std::string detail) { out.push_back(answer{refusal{why, std::move(detail), {}}}); };
   if (r.pay.method == payment_method::external && !c.by_operator)
     return refuse(errc::cancellation_closed, "this reservation was made through a shop; ask the shop to cancel it");
+  if (r.box_office && !c.by_operator)
+    return refuse(errc::cancellation_closed, box_office_text);
   if (r.state == reservation_state::confirmed) {
     if (r.is_disputed() && !c.by_operator)
       return refuse(errc::not_cancellable, "the payment is disputed; contact the organiser");
@@ -302,7 +308,7 @@ void session::add_refund(const moment& at, const reservation_id& id, reservation
                          effects& out) {
   refund.number = static_cast<std::uint32_t>(r.refunds.size()) + 1;
   refund.created = at.now.wall;
-  if (refund.amount == 0 || r.pay.method == payment_method::external)
+  if (refund.amount == 0 || is_paid_outside(r.pay.method))
     refund.state = refund_state::succeeded; // there is nothing to send
   if (refund.is_owed())
     count({.failed = 1, .owed = refund.amount}, out);
@@ -336,6 +342,7 @@ refund_moved session::fact_of(const reservation_id& id, const reservation& r, st
   refund_moved moved{id, user_, r.currency, r.refunds.at(number - 1)};
   moved.refund.key.clear();
   moved.cancels = r.cancelled_by != 0;
+  moved.is_by_hand = r.box_office.has_value();
   return moved;
 }
 

@@ -24,7 +24,7 @@ bool is_complete(const restore_payment& c) {
   bool has_provider = c.method == payment_method::card || c.method == payment_method::redirect;
   auto is_short = [](const std::string& text) { return text.size() <= reason_max; };
   return c.amount >= 0 && c.amount <= amount_max && are_well_formed(c.parts) && (has_provider || !c.parts.empty()) &&
-         (c.method != payment_method::free || c.amount == 0) &&
+         c.method != payment_method::box_office && (c.method != payment_method::free || c.amount == 0) &&
          (c.method == payment_method::external ? is_valid_order_id(c.order_id) : c.order_id.empty()) &&
          is_short(c.currency) && is_short(c.account.name) && is_short(c.ref.checkout) && is_short(c.ref.payment);
 }

@@ -107,6 +107,8 @@ struct hold_seats {
   std::optional<user_total> total = {}; // since feature level 4; before, only the session checks the limit
   bool routed = false;                  // sent by the event
   bool is_forced = false;               // by the box office, although the block is closed or stopped
+  bool pins = false;                    // at once; the fence is the entry's index
+  bool takes_blocked = false;           // the event has checked that a blocked seat is only kept off sale
 };
 
 /// Of a session. All of the places or none.
@@ -118,6 +120,7 @@ struct hold_places {
   std::optional<user_total> total = {};
   bool routed = false;
   bool is_forced = false;
+  bool pins = false;
 };
 
 /// Of a session.

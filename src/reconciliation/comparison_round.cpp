@@ -19,7 +19,7 @@ std::set<std::string> accounts_of(const sale_snapshot& sale, const context& c) {
   if (const auto& d = sale.placed->definition; domain::takes_money(d) && !d.pays_externally())
     names.insert(d.payment);
   for (const auto& b : sale.records.book.all())
-    if (b.last.amount > 0 && b.last.method != domain::payment_method::external)
+    if (b.last.amount > 0 && !domain::is_paid_outside(b.last.method))
       names.insert(b.last.account.name);
   // The event may have moved to another account after the backup. The default account exists even if nobody uses it.
   if (c.node.is_restored() && sale.found.with_provider && !sale.found.stopped.empty())

@@ -177,7 +177,7 @@ std::string provider_text(std::string_view text, std::size_t length_max) {
 }
 
 bool has_listed_payment(const booking& b) {
-  return b.last.amount > 0 && !b.last.currency.empty() && b.last.method != domain::payment_method::external;
+  return b.last.amount > 0 && !b.last.currency.empty() && !domain::is_paid_outside(b.last.method);
 }
 
 bool is_comparable(const booking& b) {

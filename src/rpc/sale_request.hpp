@@ -9,10 +9,10 @@
 
 namespace sluice::http {
 
-enum class sale_task : std::uint8_t { search, replay, certificate, reconcile, warm_up, rehearse };
+enum class sale_task : std::uint8_t { search, replay, certificate, reconcile, warm_up, rehearse, report };
 
 constexpr bool is_known(sale_task t) {
-  return t <= sale_task::rehearse;
+  return t <= sale_task::report;
 }
 
 /// What is empty or zero does not narrow it down.
@@ -35,11 +35,15 @@ struct sale_request {
   // Of a search; a leader below feature level 5 ignores them:
   std::string reference;      // a reservation's id, the shop's order id, or one of the provider's ids
   bool lists_refunds = false; // instead of reservations; `state` is a refund's, or "owed"
+  // Of a report, with `place` as its area and `count` as its rows; see reports/report_query.hpp. Feature level 5.
+  std::string report;
+  std::string grouping;
+  std::string cursor;
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.hops)(3, m.task)(4, m.by)(5, m.user)(6, m.place)(7, m.state)(8, m.from)(9, m.until)(10, m.after);
     f(11, m.count)(12, m.repairs)(13, m.accepted)(14, m.reason)(15, m.with_state);
-    f(16, m.reference)(17, m.lists_refunds);
+    f(16, m.reference)(17, m.lists_refunds)(215, m.report)(216, m.grouping)(217, m.cursor);
   }
 };
 

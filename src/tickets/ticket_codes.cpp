@@ -131,10 +131,14 @@ std::string qr_text(std::string_view public_url, std::string_view code) {
   return public_url.empty() ? std::string{code} : std::string{public_url}.append("/door#").append(code);
 }
 
+std::string booking_path(const reservation_id& reservation, std::string_view booking_key) {
+  return ("/#/tickets/" + to_text(reservation)).append("/").append(booking_key);
+}
+
 std::string booking_link(std::string_view public_url, const reservation_id& reservation, std::string_view booking_key) {
   if (public_url.empty())
     return {};
-  return std::string{public_url}.append("/#/tickets/").append(to_text(reservation)).append("/").append(booking_key);
+  return std::string{public_url}.append(booking_path(reservation, booking_key));
 }
 
 } // namespace sluice::tickets

@@ -51,6 +51,8 @@ private:
 
 /// What the QR code says: a link to the door page, or the code alone if there is no public URL.
 std::string qr_text(std::string_view public_url, std::string_view code);
+/// The booking's page, without the node's address.
+std::string booking_path(const reservation_id& reservation, std::string_view booking_key);
 /// Empty if there is no public URL.
 std::string booking_link(std::string_view public_url, const reservation_id& reservation, std::string_view booking_key);
 

@@ -298,6 +298,8 @@ struct data_writer {
 
   void operator()(const domain::contact_noted&) const {} // never shown
 
+  void operator()(const domain::users_erased&) const {} // likewise
+
   void operator()(const domain::sale_checked& f) const {
     optional("mismatch", f.mismatch);
     optional("detail", f.detail);
@@ -326,6 +328,8 @@ void write_payment_fields(codec::json_writer& w, const domain::reservation_moved
   using method = domain::payment_method;
   if (r.method != method::free)
     w.field("method", word_of(r.method));
+  if (r.box_office)
+    write_box_office(w, *r.box_office, detail_level::operators);
   if (r.method == method::card || r.method == method::redirect)
     w.field("account", r.account.name.empty() ? "default" : r.account.name);
   if (r.account.mode != domain::account_mode::unknown)
@@ -365,6 +369,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::ticket_scanned& m) { return m.undone ? "checkin.undone" : "checkin.admitted"; },
           [](const domain::tickets_requested&) { return "reservation.resent"; },
           [](const domain::contact_noted&) { return "contact.noted"; },
+          [](const domain::users_erased&) { return "users.erased"; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
           [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },
           [](const domain::stock_moved& m) {

@@ -138,7 +138,7 @@ void write_quotas(codec::json_writer& w, const event_view& event, const plan_vie
 }
 
 void write_items_held(codec::json_writer& w, const plan_view* plan, const domain::items_held& f) {
-  constexpr std::string_view purposes[] = {"hold", "exchange", "offer"};
+  constexpr std::string_view purposes[] = {"hold", "exchange", "offer", "booking"};
   w.field("holdId", to_text(f.hold)).field("userId", f.user);
   w.field("purpose", purposes[static_cast<std::size_t>(f.purpose)]);
   if (plan != nullptr)

@@ -19,7 +19,7 @@ struct notice_phrase {
 
 struct notice_wording {
   notice_phrase called, confirmed, failed, timed_out, abandoned, refunded, cancelled;
-  notice_phrase amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
+  notice_phrase refunded_by_hand, amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
   notice_phrase event_cancelled, event_refunded, event_unbooked;
   notice_phrase postponed, brought_forward, rescheduled, sale_postponed, sale_rescheduled;
   notice_phrase resent, exchanged, offered, area_cancelled, area_refunded;
@@ -44,6 +44,8 @@ constexpr notice_wording in_english{
     .refunded = {"Your booking is refunded",
                  "Your booking is cancelled and refunded. Your bank may take a few days to show the money."},
     .cancelled = {"Your booking is cancelled", "Your booking is cancelled."},
+    .refunded_by_hand = {"You are getting a refund",
+                         "The organiser returns the amount below; contact them if you have not received it."},
     .amount_refunded = {"You are getting a refund",
                         "The amount below is being refunded. Your bank may take a few days to show the money."},
     .seats_refunded =
@@ -116,6 +118,8 @@ constexpr notice_wording in_korean{
     .refunded = {"환불이 완료되었습니다",
                  "예매가 취소되어 환불되었습니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
     .cancelled = {"예매가 취소되었습니다", "예매가 취소되었습니다."},
+    .refunded_by_hand = {"환불 안내",
+                         "아래 금액은 주최 측에서 직접 환불해 드립니다. 받지 못하셨다면 주최 측에 문의해 주세요."},
     .amount_refunded = {"환불이 접수되었습니다",
                         "아래 금액이 환불됩니다. 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
     .seats_refunded =
@@ -186,6 +190,8 @@ struct notice_content {
   const domain::user_rescheduled* moved = nullptr;
   bool is_booked = true; // `reservation` is or was confirmed
   notice_cause cause = notice_cause::organiser;
+  bool is_from_box_office = false;
+  bool is_refunded_by_hand = false;
 };
 
 notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
@@ -201,9 +207,10 @@ notice_content content_of(const domain::user_called& f) {
 notice_content content_of(const domain::reservation_moved& f) {
   using state = domain::reservation_state;
   notice_content told{nullptr, f.user, &f.reservation, {}, f.parts, f.amount, f.currency};
+  told.is_from_box_office = f.box_office.has_value();
   if (f.state == state::confirmed) {
     told.phrase = &notice_wording::confirmed;
-    told.cause = f.amount > 0 ? notice_cause::payment : notice_cause::buyer;
+    told.cause = f.box_office ? notice_cause::organiser : f.amount > 0 ? notice_cause::payment : notice_cause::buyer;
   } else if (f.state == state::failed) {
     told.is_booked = false;
     told.phrase = f.reason == "PAYMENT_TIMED_OUT"   ? &notice_wording::timed_out
@@ -227,6 +234,7 @@ notice_content content_of(const domain::refund_moved& f) {
   const auto& r = f.refund;
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
+  told.is_from_box_office = f.is_by_hand;
   if (f.is_new && r.source == domain::refund_source::event) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
@@ -311,7 +319,7 @@ std::string link_of(const notice_content& told, const domain::event_definition& 
     return {};
   if (told.phrase == &notice_wording::offered)
     return links.public_url + "/#/waiting/" + d.id;
-  bool has_links = d.tickets || d.contact != domain::contact_policy::off;
+  bool has_links = d.tickets || d.contact != domain::contact_policy::off || told.is_from_box_office;
   return has_links && told.reservation != nullptr && told.is_booked ? links.booking(*told.reservation) : std::string{};
 }
 
@@ -323,6 +331,8 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
   if (told.moved != nullptr)
     to.text.append(" ").append(told.moved->reservation ? words.booking_stays : words.place_stays);
+  if (told.is_refunded_by_hand)
+    to.text.append(" ").append(words.refunded_by_hand.text);
   to.text.append("\n\n");
   auto line = [&](std::string_view label, const std::string& value) {
     if (!value.empty())
@@ -357,6 +367,21 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   line(d.tickets ? words.tickets_link : words.booking_link, link);
 }
 
+/// No bank has the money of a box office booking, so its refunds are told without one.
+void word_refund_by_hand(notice_content& told) {
+  using words = notice_wording;
+  for (auto [usual, without_money] : {std::pair{&words::refunded, &words::cancelled},
+                                      {&words::seats_refunded, &words::seats_cancelled},
+                                      {&words::event_refunded, &words::event_cancelled},
+                                      {&words::area_refunded, &words::area_cancelled}})
+    if (told.phrase == usual) {
+      told.phrase = without_money;
+      told.is_refunded_by_hand = true;
+    }
+  if (told.phrase == &words::amount_refunded)
+    told.phrase = &words::refunded_by_hand;
+}
+
 notice_content addressed_content_of(const domain::fact& f) {
   auto told = std::visit([](const auto& m) { return content_of(m); }, f);
   // An operator can send a restored booking to an address without assigning it.
@@ -385,13 +410,15 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   bool is_cancelled = told.phrase == &notice_wording::event_cancelled || told.phrase == &notice_wording::event_refunded;
   if (is_cancelled && (!std::get<domain::refund_moved>(f).cancels || are_cancelled_areas(told.parts, event)))
     told.phrase = told.amount > 0 ? &notice_wording::area_refunded : &notice_wording::area_cancelled;
+  if (told.is_from_box_office)
+    word_refund_by_hand(told);
   auto link = link_of(told, d, links);
   notice made;
   made.cause = told.cause;
   if (told.reservation != nullptr)
     made.reservation = *told.reservation;
   // An operator can give a booking an address even if the checkout asks for none.
-  made.asks_contact = told.phrase == &notice_wording::resent ||
+  made.asks_contact = told.phrase == &notice_wording::resent || told.is_from_box_office ||
                       (d.contact != domain::contact_policy::off &&
                        (told.phrase == &notice_wording::offered || (told.reservation != nullptr && told.is_booked)));
   made.user = told.user;

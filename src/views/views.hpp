@@ -79,6 +79,8 @@ void write_refund(codec::json_writer& w, const plan_view& plan, const reservatio
 /// The counts of all blocks and areas together, each as `plan_view::listed` gives them.
 domain::stock_counts stock_of(const event_view& event, const plan_view& plan);
 
+/// The member `boxOffice`.
+void write_box_office(codec::json_writer& w, const domain::box_office_sale& sale, detail_level level);
 void write_counts(codec::json_writer& w, const domain::stock_counts& counts);
 
 } // namespace sluice::http

@@ -121,6 +121,8 @@ private:
                                                                    {"dispute", 1},
                                                                    {"fault", 4},
                                                                    {"purpose", 2},
+                                                                   {"erasure_kind", 2},
+                                                                   {"tender", 2},
                                                                    {"sluice.proto.BrokenRule.kind", 3},
                                                                    {"checkout_stage", 3},
                                                                    {"ticket_status", 2},

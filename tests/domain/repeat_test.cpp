@@ -584,6 +584,16 @@ TEST_CASE("repeat: the catalogue", "[domain][repeat]") {
   CHECK(std::get<refusal>(*run(remove_key{"none", "r7"})).why == errc::key_unknown);
 }
 
+TEST_CASE("repeat: a booking at the box office", "[domain][repeat]") {
+  test::paid_sale g;
+  book_at_box_office booking{
+      group::reservation_named(9), group::hold_named(9), {group::seats(1, {8}), group::places(3, 2)}};
+  booking.sale = {tender::cash, false, "root"};
+  auto guest = entity_ref::of_session(group::number, "guest");
+  CHECK(thrice_as<reservation_reply>(g, guest, booking).state == reservation_state::confirmed);
+  CHECK(g.the_event().head().sold == 3);
+}
+
 TEST_CASE("repeat: exchanges, returns, waiting lists and the cancellation of an area", "[domain][repeat]") {
   test::paid_sale g;
   g.show.areas[0].capacity = 0;

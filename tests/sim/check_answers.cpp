@@ -145,7 +145,7 @@ void answer_checker::on(const domain::cancel_reservation& m, const domain::refus
   if (m.by_operator)
     return fail("an operator's cancellation was refused because of the deadline");
   const auto* b = money_.find(m.reservation);
-  if (!is_current_ || (b != nullptr && b->method == domain::payment_method::external))
+  if (!is_current_ || (b != nullptr && is_paid_outside(b->method)))
     return;
   if (!money_.may_decide_cancellation(at_, to_->event, false))
     return fail("a cancellation was refused, although the event's cancelUntil allows it");
@@ -241,6 +241,15 @@ void answer_checker::on(const domain::book_external& m, const domain::reservatio
     return fail("order " + m.order_id + " was accepted, but its hold is not booked under it");
   if (r.amount != m.amount || (!m.currency.empty() && r.currency != m.currency))
     fail("order " + m.order_id + " was accepted with another amount or currency than its hold's");
+}
+
+void answer_checker::on(const domain::book_at_box_office& m, const domain::reservation_reply& r) {
+  const auto* b = money_.find(m.reservation);
+  if (b == nullptr || r.reservation != m.reservation || b->user != to_->user)
+    return fail("a booking was answered that was not made for this guest");
+  const auto& made = *asked_.hold(b->hold)->booking;
+  if (made.parts != m.parts || made.best != m.best || made.sale != m.sale)
+    fail("a key was answered for two different bookings");
 }
 
 void answer_checker::on(const domain::book_external& m, const domain::refusal& r) {

@@ -56,6 +56,7 @@ private:
   void on(const domain::ask_owner& m, const domain::refusal& r);
   void on(const domain::book_external& m, const domain::reservation_reply& r);
   void on(const domain::book_external& m, const domain::refusal& r);
+  void on(const domain::book_at_box_office& m, const domain::reservation_reply& r);
   void on(const domain::refund_reservation& m, const domain::reservation_reply& r);
   void on(const domain::refund_reservation& m, const domain::refusal& r);
 

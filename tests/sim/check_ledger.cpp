@@ -75,7 +75,7 @@ std::string money_checker::differs_unpaid(const booking& b, const payment& p) co
 }
 
 std::string money_checker::differs_paid(const booking& b, const payment& p) const {
-  if (p.captured != (b.method == domain::payment_method::external ? 0 : b.amount))
+  if (p.captured != (is_paid_outside(b.method) ? 0 : b.amount))
     return "captured are " + std::to_string(p.captured) + " of " + std::to_string(b.amount);
   if (p.captured == 0 || (lines_.removed(b.event) && run_.has_accounts_level())) // later changes reach nobody
     return {};

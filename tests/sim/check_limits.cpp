@@ -123,7 +123,11 @@ void limit_checker::add_seats(const entry_stamp& at, event_number event, sale& s
   const auto* asked = asked_.hold(hold);
   if (asked == nullptr || asked->is_restore || asked->purpose == domain::hold_purpose::exchange)
     return;
-  bool is_offer = asked->purpose == domain::hold_purpose::offer;
+  if (asked->booking)
+    s.assignees.insert(asked->user);
+  if (asked->ignores_limits())
+    return;
+  bool is_offer = asked->purpose == domain::hold_purpose::offer || asked->booking; // both need no visit
   auto visit = is_offer ? ticket_number{} : lines_.last_visit_of(event, asked->user);
   if (!visit)
     return run_.fail("limits", asked->user + " holds seats without a visit");

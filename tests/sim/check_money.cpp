@@ -76,6 +76,9 @@ bool money_checker::may_follow(const booking& b, reservation_state after) {
 }
 
 bool money_checker::was_asked_for(event_number event, const domain::reservation_moved& f) const {
+  if (const auto* held = asked_.hold(f.hold); held != nullptr && held->booking)
+    return held->booking->reservation == f.reservation && held->user == f.user && held->booking->sale == f.box_office &&
+           (f.amount == 0 || !held->is_complimentary());
   const auto* asked = asked_.payment(f.reservation);
   return asked != nullptr && asked->hold == f.hold && asked->user == f.user && asked->event == event &&
          asked->is_restore == f.restored;
@@ -89,7 +92,7 @@ bool money_checker::begin(const entry_stamp& at, event_number event, const domai
   if (!was_asked_for(event, f))
     return refuse("nobody asked for it");
   const auto& asked = *asked_.payment(f.reservation);
-  bool needs_no_provider = f.amount == 0 || asked.method == payment_method::external;
+  bool needs_no_provider = f.amount == 0 || is_paid_outside(asked.method);
   bool may_begin = f.restored ? f.state == reservation_state::confirmed || f.state == reservation_state::failed
                               : f.state == reservation_state::paying ||
                                     (f.state == reservation_state::confirmed && needs_no_provider);
@@ -169,6 +172,10 @@ void money_checker::confirm(const entry_stamp& at, const domain::reservation_mov
   b.was_confirmed = true;
   b.order_id = f.order_id;
   ++run_.counts[f.restored ? deed::restored : f.amount == 0 ? deed::paid_free : deed::confirmed];
+  if (b.method == payment_method::box_office) {
+    ++run_.counts[deed::booked_at_box_office];
+    return;
+  }
   if (b.method == payment_method::external) {
     ++run_.counts[deed::booked_by_shop];
     if (!asked_.ordered(f.hold, f.order_id, f.amount))
@@ -240,8 +247,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
                 "its exchange refunds " + std::to_string(f.refund) + " of a difference of " +
                     std::to_string(difference));
   bool is_by_buyer = f.source == domain::refund_source::buyer;
-  if (is_by_buyer && b.method == payment_method::external)
-    return fail(at, id, "its buyer exchanges it without the shop");
+  if (is_by_buyer && is_paid_outside(b.method))
+    return fail(at, id, "its buyer exchanges it without the shop or the box office");
   if (is_by_buyer && (difference > 0 || took.size() < gave.size()))
     entry_[event].cancelled_by_buyers.push_back(id);
   if (f.refund > 0)
@@ -297,7 +304,7 @@ void money_checker::check_method(const entry_stamp& at, const reservation_id& id
       return b.method == payment_method::external && d->pays_externally();
     return b.method == payment_method::free || b.account == d->payment;
   });
-  if (!is_offered)
+  if (!is_offered && b.method != payment_method::box_office)
     fail(at, id, "it is paid in a way that its event does not offer");
 }
 
@@ -365,7 +372,7 @@ const std::string* money_checker::owner_of(const reservation_id& id) const {
 }
 
 bool money_checker::can_find_owner(const reservation_id& id) const {
-  if (const auto* b = find(id); b != nullptr && b->is_restored)
+  if (const auto* b = find(id); b != nullptr && (b->is_restored || b->method == payment_method::box_office))
     return true;
   const auto* owner = owner_of(id);
   const auto* entry = lines_.find(id.event(), id.queue_entry());

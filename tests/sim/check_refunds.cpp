@@ -55,8 +55,7 @@ void money_checker::on(const entry_stamp& at, event_number, const domain::refund
   else
     move_refund(at, f, b);
   run_.counts[deed::refund_owed] += refund.is_owed() ? 1 : 0;
-  bool was_sent =
-      refund.amount > 0 && refund.source != refund_source::provider && b.method != domain::payment_method::external;
+  bool was_sent = refund.amount > 0 && refund.source != refund_source::provider && !is_paid_outside(b.method);
   const auto* p = provider_.find(f.reservation);
   if (was_sent && refund.state == refund_state::succeeded && (p == nullptr || !may_have_paid(*p, refund.number)))
     return fail(at, f.reservation, "refund " + std::to_string(refund.number) + " succeeded, but the provider has none");
@@ -101,8 +100,8 @@ bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved&
   switch (refund.source) {
   case refund_source::buyer:
     entry_[b.event].cancelled_by_buyers.push_back(f.reservation);
-    return b.method != domain::payment_method::external && ((returns_all && asked_.cancelled(f.reservation, f.user)) ||
-                                                            (returns_items && asked_.refunded(f.reservation)));
+    return !is_paid_outside(b.method) && ((returns_all && asked_.cancelled(f.reservation, f.user)) ||
+                                          (returns_items && asked_.refunded(f.reservation)));
   case refund_source::event:
     return (returns_all && lines_.cancelled_at(b.event).value_or(at.index + 1) <= at.index) ||
            ((returns_all || returns_items) && std::ranges::all_of(returned, is_cancelled));

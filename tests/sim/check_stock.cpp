@@ -45,7 +45,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
-    if (known.stopped_at < at.index && sells && !is_restore && !(asked != nullptr && asked->is_by_staff))
+    bool is_forced = asked != nullptr && (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff);
+    if (known.stopped_at < at.index && sells && !is_restore && !is_forced)
       return fail(at, event, "block " + std::to_string(f.block.value) + " sells although it is stopped");
   } else if (sells && is_restore) {
     return fail(at, event, "a payment is restored in block " + std::to_string(f.block.value) + ", which is on sale");
@@ -72,6 +73,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
   itemized_[f.hold] = domain::wanted_of(f.parts);
   changes_[event].holds.insert(f.hold);
+  if (asked_.hold(f.hold)->ignores_limits())
+    changes_[event].got_bookings.insert(f.user);
 }
 
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
@@ -79,6 +82,8 @@ void stock_checker::on(const entry_stamp&, event_number event, const domain::ite
   changes_[event].holds.insert(f.hold);
   if (items_in(f.took).size() > items_in(f.gave).size())
     changes_[event].grown.insert(f.hold);
+  if (asked_.hold(f.hold)->ignores_limits())
+    changes_[event].got_bookings.insert(f.user);
 }
 
 void stock_checker::on(const entry_stamp& at, event_number event, const part_replaced& f) {

@@ -142,7 +142,7 @@ private:
     std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
     std::set<hold_id> grown;    // by an exchange
     std::set<block_number> blocks;
-    std::set<std::string> got_bookings; // users, by an assignment
+    std::set<std::string> got_bookings; // users, by an assignment or without limits at the box office
   };
 
   void check_areas(const entry_stamp& at, event_number event, const stock& s);

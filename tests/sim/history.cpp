@@ -65,6 +65,11 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
     exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(
         to.user + " " + c->key, *c); // a restored booking has had several owners
   }
+  if (const auto* c = m.get_if<domain::book_at_box_office>()) {
+    holds_.insert_or_assign(c->hold,
+                            asked_hold{event, to.user, {}, c->parts, false, hold_purpose::booking, c->best, true, *c});
+    payments_.emplace(c->reservation, asked_payment{event, to.user, {}, c->hold, domain::payment_method::box_office});
+  }
   if (const auto* c = m.get_if<domain::join_waiting_list>()) {
     offers_.emplace(without_attempt(c->hold), asked_hold{event, to.user, {}, {}, false, hold_purpose::offer});
     listings_.emplace(std::pair{event, to.user}, c->wish);

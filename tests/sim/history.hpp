@@ -22,6 +22,11 @@ struct asked_hold {
   domain::hold_purpose purpose{};
   std::optional<domain::best_wish> best = {};
   bool is_by_staff = false; // an operator's exchange, which neither a closed sale nor a stopped block refuses
+  std::optional<domain::book_at_box_office> booking = {};
+
+  bool ignores_limits() const { return booking && booking->sale.ignores_limits; }
+
+  bool is_complimentary() const { return booking && booking->sale.paid_by == domain::tender::complimentary; }
 };
 
 struct asked_payment {

@@ -17,6 +17,7 @@
 #include "refund_operator.hpp"
 #include "sales/box_office.hpp"
 #include "sales/door_staff.hpp"
+#include "sales/guest_desk.hpp"
 #include "sales/sales_buyer.hpp"
 #include "scene.hpp"
 #include "shop.hpp"
@@ -91,6 +92,7 @@ private:
     for (auto& u : users_)
       second_tabs_.emplace_back(run_, checkers_, net_, u).begin();
     box_office_.begin();
+    guest_desk_.begin();
     door_.begin();
   }
 
@@ -229,6 +231,7 @@ private:
   auditor auditor_{run_, checkers_, net_, operators_};
   historian historian_{run_, checkers_, home_};
   box_office box_office_{run_, checkers_, net_, operators_};
+  guest_desk guest_desk_{run_, checkers_, net_, operators_};
   door_staff door_{run_, checkers_, net_};
   std::deque<user_client> users_;
   std::deque<sales_buyer> second_tabs_;

@@ -231,6 +231,7 @@ enum class deed : std::uint8_t {
   offer_skipped,
   offer_accepted,
   seats_released,
+  booked_at_box_office,
   area_cancelled,
   checked_in,
   scan_refused,
@@ -322,6 +323,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "offer_skipped",
                                                                                           "offer_accepted",
                                                                                           "seats_released",
+                                                                                          "booked_at_box_office",
                                                                                           "area_cancelled",
                                                                                           "checked_in",
                                                                                           "scan_refused"};

@@ -29,12 +29,17 @@ USES: dict[str, str] = {
     "tickets": "crypto codec",
     "delivery": "views rpc tickets",
     "alerts": "delivery",
-    "audit": "auth payments delivery history",
+    "reports": "codec",
+    "audit": "auth payments delivery history reports",
+    "indexing": "audit",
+    "analytics": "indexing",
+    "support": "indexing",
+    "privacy": "indexing",
     "admission": "audit",
     "control": "auth views rpc version",
-    "http": "auth abuse delivery payments",
+    "http": "auth abuse delivery payments reports",
     "gate": "crypto net",
-    "node": "admission alerts control http gate",
+    "node": "admission alerts analytics control http gate privacy support",
 }
 # Single headers that a module may include beyond that.
 EXCEPTIONS: set[tuple[str, str]] = {("gate", "views/unchecked_passes.hpp")}

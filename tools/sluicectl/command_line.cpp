@@ -1,5 +1,6 @@
 #include "command_line.hpp"
 
+#include "box_office/booking_command.hpp"
 #include "commands.hpp"
 #include "core/facts_seal.hpp"
 #include "core/letters.hpp"
@@ -9,8 +10,11 @@
 #include "event_series.hpp"
 #include "export/event_export.hpp"
 #include "feed_options.hpp"
+#include "forecast/forecast_command.hpp"
 #include "monitoring_commands.hpp"
+#include "privacy/erase_commands.hpp"
 #include "refund_options.hpp"
+#include "report/report_command.hpp"
 #include "seat_commands.hpp"
 #include "ticket_commands.hpp"
 #include "version/version.hpp"
@@ -311,6 +315,7 @@ void add_event_commands(CLI::App& app, arguments& a) {
   }
 
   add_event(add(event, a, "stats", "Show an event's statistics", [&a] { show_stats(a.common, a.event); }), a);
+  add_forecast_command(event, a.common, a.run, is_id);
   auto* watch = add(event, a, "watch", "Show live event statistics, by default once a second",
                     [&a] { watch_events(a.common, a.watch); });
   watch->add_option("event", a.watch.events, "Event IDs (default: all events)")->check(is_id)->type_name("");
@@ -711,8 +716,11 @@ exit_code run_command_line(int argc, const char* const* argv) {
   feed.add_to(app);
   refund_options refunds{a.common, a.run, is_id, is_text};
   refunds.add_to(app);
+  add_booking_command(app, a.common, a.run, is_id, is_text);
+  add_report_command(app, a.common, a.run, is_id);
   add_ticket_commands(app, a.common, a.run, is_id);
   add_customer_commands(app, a.common, a.run, is_id, is_text);
+  add_erase_commands(app, a.common, a.run, is_id, is_text);
   add_seat_commands(app, a.common, a.run, is_id);
   add_export_command(app, a.common, a.run, is_id);
   add_cluster_commands(app, a);

@@ -83,6 +83,10 @@ void put(std::string_view text) {
   write(on_lines(text));
 }
 
+void put_bytes(std::string_view bytes) {
+  write(std::string{bytes});
+}
+
 void put_line(std::string_view text) {
   put(std::string{text} + "\n");
 }

@@ -21,6 +21,8 @@ std::string printable(std::string_view text);
 /// and YAML read back. Throw if the reader has closed the pipe.
 void put(std::string_view text);
 void put_line(std::string_view text);
+/// Without escaping, for a file or a pipe.
+void put_bytes(std::string_view bytes);
 
 /// Writes a line to standard error.
 void say(std::string_view text);

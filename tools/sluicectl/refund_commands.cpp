@@ -59,45 +59,6 @@ void add_refund(table& to, const codec::document& refund, const codec::document&
           printable(text_in(refund, "reason"))});
 }
 
-void print_reservation(const codec::document& r) {
-  auto zone = text_in(r, "timeZone");
-  table shown{{"RESERVATION", printable(text_in(r, "reservationId"))}};
-  auto row = [&](const char* label, const std::string& value) {
-    if (!value.empty())
-      shown.add({label, value});
-  };
-  auto text = [&](const char* label, std::string_view name) { row(label, printable(text_in(r, name))); };
-  text("event", "event");
-  text("user", "userId");
-  text("state", "state");
-  text("reason", "reason");
-  row("restored", !flag_in(r, "restored")        ? ""
-                  : text_in(r, "userId").empty() ? "yes, and not assigned to a buyer"
-                                                 : "yes");
-  row("places", tickets_in(r));
-  row("amount", amount_in(r, "amount", r));
-  for (const auto& [label, name] : {std::pair{"refunded", "refundedAmount"}, {"left to refund", "refundableAmount"}})
-    row(label, r.find(name) != nullptr ? amount_in(r, name, r) : "");
-  text("dispute", "dispute");
-  text("method", "method");
-  text("account", "account");
-  text("mode", "mode");
-  text("shop's order", "orderId");
-  text("provider's checkout", "providerCheckoutId");
-  text("provider's payment", "providerPaymentId");
-  for (const auto& [label, name] :
-       {std::pair{"made", "createdAt"}, {"changed", "updatedAt"}, {"pay before", "payBefore"}})
-    row(label, r.find(name) != nullptr ? local_time_in(r, name, zone).append(" ").append(printable(zone)) : "");
-  shown.print();
-  auto refunds = refund_table(zone);
-  for (const auto& refund : list_in(r, "refunds"))
-    add_refund(refunds, refund, r, zone);
-  if (refunds.size() > 0) {
-    put("\n");
-    refunds.print();
-  }
-}
-
 std::string reservation_summary(const codec::document& r) {
   auto user = text_in(r, "userId");
   return printable("Reservation " + text_in(r, "reservationId") + (user.empty() ? "" : " of " + user) + " for " +
@@ -113,22 +74,6 @@ const codec::document& refund_called(const codec::document& reservation, const s
     throw failure{exit_code::refused, "there is no refund " + id + "; see: sluicectl reservation show " +
                                           text_in(reservation, "reservationId")};
   return *found;
-}
-
-/// For a request that takes effect once, however often it is sent. `advice` is added if the outcome stays unknown.
-admin_api::answer post_with_retries(admin_api& api, const std::string& target, const std::string& body,
-                                    const std::string& advice) {
-  constexpr int attempts_max = 5;
-  for (int attempt = 1;; ++attempt)
-    try {
-      return api.send(verb::post, target, body, "sending");
-    } catch (const failure& why) {
-      if (!why.is_temporary())
-        throw;
-      if (attempt == attempts_max)
-        throw failure{why.code(), why.message() + "; " + advice, {}, why.problem()};
-      std::this_thread::sleep_for(std::chrono::seconds{attempt});
-    }
 }
 
 /// Reports on the refund that `told` names, after waiting for the provider's answer if the user asked for that.
@@ -157,6 +102,8 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
              printable(text_in(told.body, "state")));
     if (text_in(told.body, "method") == "external" && number_in(refund, "amount") > 0)
       put_line("Sluice only records this refund: the shop must return the money");
+    if (text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0)
+      put_line("Sluice only records this refund: return the money at the box office");
   }
   if (state == "FAILED" || state == "UNCERTAIN")
     throw failure{exit_code::refused,
@@ -180,7 +127,68 @@ std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const st
   return amount;
 }
 
-/// Writes items that were typed as SEAT or AREA:QUANTITY, each with an optional @TYPE. Returns them as one text.
+} // namespace
+
+void print_reservation(const codec::document& r) {
+  auto zone = text_in(r, "timeZone");
+  table shown{{"RESERVATION", printable(text_in(r, "reservationId"))}};
+  auto row = [&](const char* label, const std::string& value) {
+    if (!value.empty())
+      shown.add({label, value});
+  };
+  auto text = [&](const char* label, std::string_view name) { row(label, printable(text_in(r, name))); };
+  text("event", "event");
+  text("user", "userId");
+  text("state", "state");
+  text("reason", "reason");
+  row("restored", !flag_in(r, "restored")        ? ""
+                  : text_in(r, "userId").empty() ? "yes, and not assigned to a buyer"
+                                                 : "yes");
+  row("places", tickets_in(r));
+  row("amount", amount_in(r, "amount", r));
+  for (const auto& [label, name] : {std::pair{"refunded", "refundedAmount"}, {"left to refund", "refundableAmount"}})
+    row(label, r.find(name) != nullptr ? amount_in(r, name, r) : "");
+  text("dispute", "dispute");
+  text("method", "method");
+  const auto* sale = r.find("boxOffice");
+  if (sale != nullptr) {
+    row("payment", printable(text_in(*sale, "payment")));
+    row("booked by", printable(text_in(*sale, "by") + (flag_in(*sale, "ignoreLimits") ? ", ignoring limits" : "")));
+    row("booked because", printable(text_in(*sale, "reason")));
+  }
+  text("account", "account");
+  text("mode", "mode");
+  text(sale != nullptr ? "receipt or invoice" : "shop's order", "orderId");
+  text("provider's checkout", "providerCheckoutId");
+  text("provider's payment", "providerPaymentId");
+  for (const auto& [label, name] :
+       {std::pair{"made", "createdAt"}, {"changed", "updatedAt"}, {"pay before", "payBefore"}})
+    row(label, r.find(name) != nullptr ? local_time_in(r, name, zone).append(" ").append(printable(zone)) : "");
+  shown.print();
+  auto refunds = refund_table(zone);
+  for (const auto& refund : list_in(r, "refunds"))
+    add_refund(refunds, refund, r, zone);
+  if (refunds.size() > 0) {
+    put("\n");
+    refunds.print();
+  }
+}
+
+admin_api::answer post_with_retries(admin_api& api, const std::string& target, const std::string& body,
+                                    const std::string& advice) {
+  constexpr int attempts_max = 5;
+  for (int attempt = 1;; ++attempt)
+    try {
+      return api.send(verb::post, target, body, "sending");
+    } catch (const failure& why) {
+      if (!why.is_temporary())
+        throw;
+      if (attempt == attempts_max)
+        throw failure{why.code(), why.message() + "; " + advice, {}, why.problem()};
+      std::this_thread::sleep_for(std::chrono::seconds{attempt});
+    }
+}
+
 std::string write_typed_items(codec::json_writer& w, const std::string& name, const std::vector<std::string>& items) {
   std::string all;
   w.key(name).begin_array();
@@ -208,8 +216,6 @@ std::string write_typed_items(codec::json_writer& w, const std::string& name, co
   w.end_array();
   return all;
 }
-
-} // namespace
 
 void show_reservation(const settings& s, const std::string& reservation) {
   auto told = admin_api{s}.get(reservation_path(reservation), "searching", true);

@@ -6,15 +6,11 @@
 
 namespace sluice::ctl {
 
-namespace {
-
 std::string complaint_about_idempotency_key(const std::string& key) {
   bool is_printable = std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7F; });
   return is_printable && !key.empty() && key.size() <= 128 ? ""
                                                            : "must be 1 to 128 printable characters without spaces";
 }
-
-} // namespace
 
 CLI::App& refund_options::command(CLI::App& parent, const std::string& word, const std::string& what,
                                   const std::string& subject, std::function<void()> run) {
@@ -131,8 +127,8 @@ void refund_options::add_area(CLI::App& app) {
 }
 
 void refund_options::add_to(CLI::App& app) {
-  auto& reservation =
-      *app.add_subcommand("reservation", "Show, exchange or assign one reservation; to find it, use `reservations`");
+  auto& reservation = *app.add_subcommand(
+      "reservation", "Create, show, exchange or assign one reservation; to find it, use `reservations`");
   reservation.require_subcommand(1);
   command(reservation, "show", "Show a reservation with its payment and refunds", "reservation",
           [this] { show_reservation(common_, given_.subject); });

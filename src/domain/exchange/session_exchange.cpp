@@ -45,6 +45,9 @@ std::optional<refusal> why_booking_is_fixed(const reservation& r, refund_source 
   if (source == refund_source::buyer && is_external)
     return refusal{
         errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
+  if (source == refund_source::buyer && r.box_office)
+    return refusal{
+        errc::cancellation_closed, "this reservation was made by the organiser; ask the organiser to change it", {}};
   if (source == refund_source::shop && !is_external)
     return refuse("the reservation was not booked by the shop; an operator can exchange its items");
   if (r.state != reservation_state::confirmed)
@@ -83,6 +86,10 @@ void session::on(const moment& at, const exchange_items& c, effects& out) {
   bool is_by_buyer = c.source == refund_source::buyer;
   bool has_visit = state_.admission && at.now.log < state_.admission->expires;
   wish.terms = {c.reservation.has_value(), is_by_buyer, is_by_buyer && !has_visit, c.source == refund_source::admin};
+  if (const auto& sale = c.reservation ? state_.reservations.at(*c.reservation).box_office : std::nullopt) {
+    wish.terms = terms_for_operator(*sale);
+    wish.terms.is_booking = true;
+  }
   exchanging_.emplace(c.hold, c);
   begin_hold(at, std::move(wish), out);
 }

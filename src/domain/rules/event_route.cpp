@@ -1,4 +1,5 @@
 // The event's step of a routed hold, and what it keeps for it: the counts of ticket types and the buyers' groups.
+#include "domain/box_office/box_office_rules.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/event.hpp"
 
@@ -74,15 +75,21 @@ void event::on(const moment& at, const route_hold& t, effects& out) {
   }
   hold_routed routed{t.wish.hold};
   std::vector<priced_part> net;
-  auto why = price_hold(at, t, routed.parts);
+  const auto& booking = t.wish.booking;
+  auto why = booking ? why_id_is_unusable(head_, *booking, router_.has_granted(booking->reservation)) : std::nullopt;
+  if (!why)
+    why = price_hold(at, t, routed.parts);
+  if (!why && booking)
+    why = why_not_book(head_, *booking, routed.parts);
   if (!why) {
     net = net_parts(routed.parts, t.wish.gives);
     why = why_area_is_full(head_, net);
   }
   if (!why && needs_seats)
-    why = why_taken(at, net);
+    why = booking ? why_taken(at, without_off_sale(*head_.placed, net)) : why_taken(at, net);
   if (!why)
-    why = why_reserved(at, t, routed.parts);
+    why = booking ? why_reserved(at, t, without_off_sale(*head_.placed, routed.parts))
+                  : why_reserved(at, t, routed.parts);
   if (why) {
     routed.parts.clear();
     routed.refused = std::make_shared<const refusal>(std::move(*why));
@@ -96,7 +103,7 @@ void event::on(const moment& at, const route_hold& t, effects& out) {
 
 std::optional<refusal> event::price_hold(const moment& at, const route_hold& t, std::vector<priced_part>& priced) {
   if (!is_box_office(t.wish) && (!head_.window_told_open || phase(at.now.wall) == event_phase::closed))
-    return refusal{errc::event_closed, {}, {}};
+    return refusal{errc::event_closed, t.wish.booking ? "the event is cancelled" : "", {}};
   auto items = router_.items_in(t.wish.parts);
   if (!items)
     return refusal{errc::seat_unknown, "the event does not have all of these seats and areas", {}};
@@ -108,6 +115,9 @@ std::optional<refusal> event::price_hold(const moment& at, const route_hold& t, 
       return why;
   if (auto why = router_.decide(buyer, head_.types_taken, *items))
     return why;
+  if (t.wish.terms.is_complimentary)
+    for (auto& item : *items)
+      item.price = 0;
   priced =
       parts_of(t.wish.terms.is_booking ? at_paid_prices(std::move(*items), std::move(buyer.gives)) : std::move(*items));
   return std::nullopt;
@@ -154,15 +164,16 @@ std::optional<refusal> event::why_taken(const moment& at, const std::vector<pric
 void event::forward_hold(const moment& at, const route_hold& t, const std::vector<priced_part>& priced,
                          const std::vector<wanted_part>& net, effects& out) {
   const auto& wish = t.wish;
+  bool pins = wish.booking.has_value();
   for (const auto& part : net)
     if (part.area)
       out.push_back(
-          tell{entity_ref::of_area(number_, part.block),
-               hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, is_box_office(wish)}});
+          tell{entity_ref::of_area(number_, part.block), hold_places{wish.hold, t.user, part.quantity, wish.deadline,
+                                                                     std::nullopt, true, is_box_office(wish), pins}});
     else
-      out.push_back(
-          tell{entity_ref::of_seat_block(number_, part.block),
-               hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true, is_box_office(wish)}});
+      out.push_back(tell{entity_ref::of_seat_block(number_, part.block),
+                         hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true,
+                                    is_box_office(wish), pins, pins && wish.booking->takes_off_sale}});
   claim_seats(at, seats_among(net));
   router_.note_granted(t, items_of(priced));
   types_changed taken;

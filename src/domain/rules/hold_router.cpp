@@ -43,7 +43,7 @@ void hold_router::prepare(const std::shared_ptr<const placed_event>& placed, log
 }
 
 buyer_position hold_router::position_of(const route_hold& t) const {
-  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups};
+  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups, t.wish.terms.ignores_limits};
   auto add = [&](const std::vector<line_item>& items) {
     buyer.has.insert(buyer.has.end(), items.begin(), items.end());
   };
@@ -66,7 +66,7 @@ buyer_position hold_router::position_of(const route_hold& t) const {
 
 std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_terms& terms) const {
   auto gives = live_count(rules_, items_of(t.wish.gives));
-  if (!t.total || t.wish.count() <= gives)
+  if (!t.total || t.wish.count() <= gives || t.wish.terms.ignores_limits)
     return std::nullopt;
   auto total = t.total;
   if (!t.is_shared) {
@@ -157,7 +157,12 @@ std::vector<priced_part> hold_router::price_sold(const std::vector<wanted_part>&
 
 void hold_router::note_granted(const route_hold& t, std::vector<line_item> items) {
   auto number = granted_.size();
-  granted_.insert_or_assign(t.wish.hold, grant{t.user, number, std::move(items)});
+  auto booking = t.wish.booking ? std::optional{t.wish.booking->reservation} : std::nullopt;
+  granted_.insert_or_assign(t.wish.hold, grant{t.user, number, std::move(items), booking});
+}
+
+bool hold_router::has_granted(const reservation_id& booking) const {
+  return std::ranges::any_of(granted_, [&](const auto& granted) { return granted.second.booking == booking; });
 }
 
 } // namespace sluice::domain

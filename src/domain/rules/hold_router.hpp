@@ -49,6 +49,9 @@ public:
 
   void note_granted(const route_hold& t, std::vector<line_item> items);
 
+  /// Whether a hold was granted in this entry for a box office booking with this id.
+  bool has_granted(const reservation_id& booking) const;
+
   /// In this entry.
   std::size_t granted_count() const { return granted_.size(); }
 
@@ -57,6 +60,7 @@ private:
     std::string user;
     std::size_t number = 0; // in this entry
     std::vector<line_item> items;
+    std::optional<reservation_id> booking;
   };
 
   std::shared_ptr<const placed_event> placed_;

@@ -15,7 +15,7 @@ namespace sluice::domain {
 class price_list::assignment {
 public:
   assignment(const price_list& prices, const rule_set& rules, const buyer_position& buyer, const type_counts& taken)
-      : prices_{prices}, rules_{rules}, groups_{buyer.groups} {
+      : prices_{prices}, rules_{rules}, groups_{buyer.groups}, is_exempt_{buyer.is_exempt} {
     for (const auto& type : rules.types) {
       auto room = type.quota ? std::max<std::int64_t>(*type.quota - tickets_of_type(taken, type.id), 0) : unlimited;
       // An exchange within a type needs no room, even where its quota was lowered.
@@ -38,7 +38,7 @@ public:
       const auto& type = rules_.types[t];
       if (!category.by_type[t] || (!item.type.empty() && item.type != type.id))
         continue;
-      if (!is_eligible(type.eligible, groups_)) {
+      if (!is_eligible(type.eligible, groups_) && (!is_exempt_ || item.type.empty())) {
         why = why ? why : refuse(errc::not_eligible, " is not open to this buyer", type, item);
         continue;
       }
@@ -76,6 +76,7 @@ private:
   const price_list& prices_;
   const rule_set& rules_;
   const std::vector<std::string>& groups_;
+  bool is_exempt_;
   std::vector<std::int64_t> room_; // by type
 };
 

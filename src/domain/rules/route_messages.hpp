@@ -5,6 +5,7 @@
 #include "core/errc.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/box_office/box_office_sale.hpp"
 #include "domain/parts.hpp"
 #include "domain/rules/type_counts.hpp"
 
@@ -24,10 +25,11 @@ enum class hold_purpose : std::uint8_t {
   hold = 0,
   exchange = 1, // the rules are checked without what the buyer gives up
   offer = 2,    // from a waiting list: nobody waits for an answer, and the buyer needs no visit
+  booking = 3,  // at the box office: the blocks pin it at once, and the guest needs no visit
 };
 
 constexpr bool is_known(hold_purpose purpose) {
-  return purpose <= hold_purpose::offer;
+  return purpose <= hold_purpose::booking;
 }
 
 /// Seats for the event to choose.
@@ -48,12 +50,29 @@ struct best_wish {
   friend bool operator==(const best_wish&, const best_wish&) = default;
 };
 
-/// What the event checks of an exchange beside the rules.
+/// What the event checks of an exchange or a box office booking beside the rules.
 struct exchange_terms {
   bool is_booking = false;   // the new items must not cost more
   bool is_by_buyer = false;  // after `cancelUntil` they must not cost less either
   bool has_no_visit = false; // which is enough only while nobody queues
   bool is_by_operator = false;
+  bool ignores_limits = false;   // no rule per buyer applies; quotas do
+  bool is_complimentary = false; // every item is free
+};
+
+/// For a box office booking, and for its exchanges.
+inline exchange_terms terms_for_operator(const box_office_sale& sale) {
+  return {.is_by_operator = true,
+          .ignores_limits = sale.ignores_limits,
+          .is_complimentary = sale.paid_by == tender::complimentary};
+}
+
+/// See `book_at_box_office`.
+struct booking_terms {
+  reservation_id reservation;
+  std::optional<std::int64_t> amount = std::nullopt;
+  bool takes_off_sale = false;
+  bool is_after_restore = false;
 };
 
 /// What a buyer wants to hold, all of it or nothing.
@@ -65,6 +84,7 @@ struct hold_wish {
   std::vector<priced_part> gives = {}; // that the buyer has, and gives up for it
   log_time deadline{};
   exchange_terms terms = {};
+  std::optional<booking_terms> booking = std::nullopt; // with the purpose `booking`
 
   /// Seats and places wanted.
   std::uint64_t count() const;

@@ -38,7 +38,8 @@ refusal refused_by(errc why, std::string detail, broken_rule rule) {
 class rule_checker {
 public:
   rule_checker(const rule_set& rules, const buyer_position& buyer, const std::vector<line_item>& wants)
-      : rules_{rules}, groups_{buyer.groups}, kept_{with_rules(rules, buyer.has)}, wanted_{with_rules(rules, wants)} {
+      : rules_{rules}, groups_{buyer.groups},
+        is_exempt_{buyer.is_exempt}, kept_{with_rules(rules, buyer.has)}, wanted_{with_rules(rules, wants)} {
     std::erase_if(kept_, [](const ruled_item& item) { return item.area != nullptr && item.area->cancelled; });
     for (const auto& given : with_rules(rules, buyer.gives))
       give_up(given);
@@ -50,6 +51,8 @@ public:
     for (const auto& item : wanted_)
       if (auto why = check_access(item))
         return why;
+    if (is_exempt_)
+      return std::nullopt;
     for (const auto& item : wanted_)
       if (auto why = check_limits(item))
         return why;
@@ -79,6 +82,8 @@ private:
     if (item.area != nullptr && item.area->cancelled)
       return refused_by(errc::event_closed, item.area->own.name + " is cancelled",
                         {rule_kind::area, item.area->own.id, item.area->own.name, std::nullopt, item.ref});
+    if (is_exempt_)
+      return std::nullopt;
     if (item.area != nullptr && !is_eligible(item.area->own.eligible, groups_))
       return not_eligible(rule_kind::area, item.area->own);
     if (item.category != nullptr && !is_eligible(item.category->eligible, groups_))
@@ -183,6 +188,7 @@ private:
 
   const rule_set& rules_;
   const std::vector<std::string>& groups_;
+  bool is_exempt_;
   std::vector<ruled_item> kept_;
   std::vector<ruled_item> wanted_;
   std::vector<ruled_item> given_;

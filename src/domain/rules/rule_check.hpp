@@ -15,6 +15,7 @@ struct buyer_position {
   std::vector<line_item> has = {};
   std::vector<line_item> gives = {}; // of `has`
   std::vector<std::string> groups = {};
+  bool is_exempt = false; // from all rules per buyer; a ticket type that is not open to them must be named
 };
 
 bool is_eligible(const std::vector<std::string>& eligible, const std::vector<std::string>& groups);

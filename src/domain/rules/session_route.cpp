@@ -50,7 +50,8 @@ void session::on(const moment& at, const hold_routed& t, effects& out) {
 }
 
 void session::note_held(const hold_wish& wish, const session_hold& h, effects& out) const {
-  out.push_back(fact{items_held{wish.hold, user_, wish.purpose, h.parts, wish.gives, state_.groups}});
+  out.push_back(
+      fact{items_held{wish.hold, user_, wish.purpose, h.parts, wish.gives, state_.groups, wish.terms.ignores_limits}});
 }
 
 void session::on(const moment&, const groups_granted& t, effects&) {

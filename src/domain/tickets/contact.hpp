@@ -7,12 +7,14 @@
 namespace sluice::domain {
 
 constexpr std::size_t email_bytes_max = 254;
+constexpr std::size_t guest_name_bytes_max = 200;
 
 struct buyer_contact {
-  std::string email;  // empty: none
-  bool muted = false; // its client had asked for too many mails: the address is kept, but gets none
+  std::string email;     // empty: none
+  bool muted = false;    // its client had asked for too many mails: the address is kept, but gets none
+  std::string name = {}; // of a guest, as an operator gave it
 
-  static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted); }
+  static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted)(215, m.name); }
 
   friend bool operator==(const buyer_contact&, const buyer_contact&) = default;
 };

@@ -78,8 +78,9 @@ void session::on(const moment&, const send_tickets& c, effects& out) {
     if (r->resends.size() > resends_remembered)
       r->resends.erase(r->resends.begin());
     if (c.contact && c.contact->email != r->contact.email)
-      out.push_back(fact{contact_noted{user_, c.reservation, c.contact->email}});
-    r->contact = c.contact.value_or(buyer_contact{r->contact.email});
+      out.push_back(fact{contact_noted{user_, c.reservation, c.contact->email, r->contact.name}});
+    r->contact.email = c.contact.value_or(r->contact).email;
+    r->contact.muted = c.contact && c.contact->muted;
     out.push_back(fact{tickets_requested{c.reservation, user_, r->parts, clipped(c.by, reason_max)}});
   }
   out.push_back(answer{done{}});
@@ -98,8 +99,8 @@ void session::on(const moment&, const set_offer_contact& c, effects& out) {
 }
 
 void session::note_contact(const reservation_id& id, const reservation& r, effects& out) const {
-  if (!r.contact.email.empty())
-    out.push_back(fact{contact_noted{user_, id, r.contact.email}});
+  if (!r.contact.email.empty() || !r.contact.name.empty())
+    out.push_back(fact{contact_noted{user_, id, r.contact.email, r.contact.name}});
 }
 
 reply session::answer_tickets(const ask_tickets& q) const {

@@ -39,15 +39,16 @@ struct tickets_requested {
   static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.parts)(4, m.by); }
 };
 
-/// The only record with an e-mail address. Readers of the feed never get it.
+/// The only record with an e-mail address or a guest's name; either may be empty. Readers of the feed never get it.
 struct contact_noted {
   std::string user;
   std::optional<reservation_id> reservation; // empty: for offers from waiting lists
   std::string email;
+  std::string name = {};
 
   static constexpr std::uint32_t wire_number = 162;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.email); }
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.email)(215, m.name); }
 };
 
 } // namespace sluice::domain

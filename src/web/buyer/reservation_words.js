@@ -125,7 +125,7 @@ function sentences(r, known) {
       ];
     case 'CONFIRMED':
       if (known.hasTickets) return [t`Show your tickets below at the entrance.`];
-      return [r.amount ? t`The payment is complete. Keep the reservation number as your proof.` : t`Confirmed. Keep the reservation number as your proof.`];
+      return [r.amount && r.method !== 'box_office' ? t`The payment is complete. Keep the reservation number as your proof.` : t`Confirmed. Keep the reservation number as your proof.`];
     case 'ABANDONED':
     case 'FAILED':
       return [
@@ -142,13 +142,15 @@ function sentences(r, known) {
     case 'CANCELLING':
       return [r.amount > 0 && (r.method === 'external' ? t`Ask the shop about your refund.` : t`Your payment will be refunded. You do not need to do anything.`)];
     case 'CANCELLED':
+      if (r.method === 'box_office') return [backOnSale, r.amount > 0 && t`Ask the organiser about your refund.`];
       return [backOnSale, r.method === 'external' && r.amount > 0 && t`Ask the shop about your refund.`];
     case 'REFUND_PENDING':
       return [backOnSale, t`Your refund is on its way to your card: ${refundsIn(r, 'PENDING')}`];
     case 'REFUNDED': {
       const amount = money(r.refundedAmount || r.amount, r.currency);
       if (r.method === 'external') return [t`Refunded by the shop: ${amount}`];
-      return [r.refunds?.some((refund) => refund.state === 'RESOLVED') ? t`Refunded: ${amount}` : t`Refunded to your card: ${amount}`];
+      const isByHand = r.method === 'box_office' || r.refunds?.some((refund) => refund.state === 'RESOLVED');
+      return [isByHand ? t`Refunded: ${amount}` : t`Refunded to your card: ${amount}`];
     }
     case 'REFUND_FAILED':
       return [

@@ -28,7 +28,10 @@ void item_checker::end_entry(const entry_stamp& at, event_number event, const st
     if (!a.entry) // waiting_list_checker compares those
       check_request(at, event, a);
     check_prices(at, event, a);
-    if (!model_.is_redefined(at, event) && !model_.was_assigned(at, event, a.user))
+    if (model_.is_redefined(at, event))
+      continue;
+    check_quotas(at, event, a, rules.front());
+    if (!model_.was_assigned(at, event, a.user))
       check_rules(at, event, a, rules.front());
   }
 }
@@ -50,7 +53,7 @@ void item_checker::check_request(const entry_stamp& at, event_number event, cons
   };
   if (a.purpose == hold_purpose::offer)
     return complain("waiting_lists", "is an offer that no entry of a waiting list got");
-  if (a.purpose == hold_purpose::hold) {
+  if (a.purpose == hold_purpose::hold || a.purpose == hold_purpose::booking) {
     const auto& asked = *asked_.hold(a.hold);
     run_.counts[deed::best_chosen] += asked.best ? 1 : 0;
     if (!fulfils(at, a, asked.parts, asked.best))
@@ -71,7 +74,7 @@ void item_checker::check_request(const entry_stamp& at, event_number event, cons
 }
 
 void item_checker::check_prices(const entry_stamp& at, event_number event, const acquisition& a) {
-  auto is_priced_by = [&a](const naive_rules& rules) {
+  auto is_priced_by = [&a, is_free = asked_.hold(a.hold)->is_complimentary()](const naive_rules& rules) {
     return std::ranges::all_of(a.took, [&](const item& i) {
       const auto* category = rules.category_for_sale(i);
       if (category == nullptr || rules.is_retired(i)) // it stays with its owner against the definition
@@ -80,7 +83,7 @@ void item_checker::check_prices(const entry_stamp& at, event_number event, const
       auto was_paid = [&](const item& old) {
         return a.reservation && old.category == i.category && old.type == i.type && old.price == i.price;
       };
-      return price && (!a.is_routed || *price == i.price || std::ranges::any_of(a.gave, was_paid));
+      return price && (!a.is_routed || (is_free ? 0 : *price) == i.price || std::ranges::any_of(a.gave, was_paid));
     });
   };
   if (!std::ranges::any_of(model_.rules(at, event), is_priced_by))
@@ -113,13 +116,17 @@ void item_checker::check_rules(const entry_stamp& at, event_number event, const 
     return fail_at(run_, "rules", at, event,
                    "hold " + to_text(a.hold) + " of " + a.user + " should have been refused with " +
                        std::string{code_of(*broken.begin())});
+  if (a.purpose == hold_purpose::hold && a.groups)
+    check_default_types(at, event, a, rules);
+}
+
+void item_checker::check_quotas(const entry_stamp& at, event_number event, const acquisition& a,
+                                const naive_rules& rules) {
   for (const auto& type : rules.definition().ticket_types) {
     bool adds = std::ranges::count(a.took, type.id, &item::type) > std::ranges::count(a.gave, type.id, &item::type);
     if (adds && type.quota && model_.count_of_type(event, type.id) > *type.quota)
       return fail_at(run_, "rules", at, event, "hold " + to_text(a.hold) + " exceeds the quota of " + type.id);
   }
-  if (a.purpose == hold_purpose::hold && a.groups && !run_.failed())
-    check_default_types(at, event, a, rules);
 }
 
 void item_checker::compare(const entry_stamp& at, const domain::board_update& board) {

@@ -29,6 +29,7 @@ private:
   void check_request(const entry_stamp& at, event_number event, const acquisition& a);
   void check_prices(const entry_stamp& at, event_number event, const acquisition& a);
   void check_default_types(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
+  void check_quotas(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
   void check_rules(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
   void check_refusal(const entry_stamp& at, const entity_ref& to, const std::vector<domain::wanted_part>& wanted,
                      const items& gave, const domain::refusal& r);

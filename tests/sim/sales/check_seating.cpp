@@ -115,7 +115,7 @@ void seating_checker::end_entry(const entry_stamp& at, event_number event, const
   for (const auto& a : acquired)
     for (const auto& rules : model_.rules(at, event))
       for (const auto& i : beyond(a.took, a.gave))
-        if (!i.area && h.always_off.contains(rules.id_of(i)))
+        if (!i.area && !a.may_be_off_sale && h.always_off.contains(rules.id_of(i)))
           return fail_at(run_, "seating", at, event, a.user + " got seat " + rules.id_of(i) + ", which is off sale");
   h.always_off = h.off_sale;
 }

@@ -47,8 +47,14 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
     return fail(at, f.hold, "was not asked for by " + f.user + " for this purpose");
   if (!s.holdings.emplace(f.hold, holding{f.user, items_in(f.parts)}).second)
     return fail(at, f.hold, "is itemized twice");
+  if (asked->ignores_limits())
+    s.buyers[f.user].assigned_at = at.index;
   s.touched.insert(f.hold);
   s.acquired.push_back({f.hold, f.user, f.purpose, items_in(f.parts), {}, true, f.groups});
+  if (asked->booking) {
+    s.acquired.back().source = domain::refund_source::admin;
+    s.acquired.back().may_be_off_sale = asked->booking->takes_off_sale;
+  }
 }
 
 void sale_model::on(const entry_stamp& at, event_number event, const domain::items_exchanged& f) {
@@ -64,6 +70,8 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
   if (!remove_all(before, took) || !(h.is_priced ? remove_all : remove_wanted)(before, h.all) || !before.empty())
     return fail(at, f.hold, "does not have what it had, without what it gave, and with what it took");
   h = {f.user, std::move(after)};
+  if (asked_.hold(f.hold)->ignores_limits())
+    s.buyers[f.user].assigned_at = at.index;
   s.touched.insert(f.hold);
   s.stock_moved_at = at.index;
   if (!took.empty())

@@ -27,6 +27,7 @@ struct acquisition {
   std::optional<reservation_id> reservation = {};
   domain::refund_source source = domain::refund_source::buyer;
   std::optional<domain::entry_number> entry = {}; // on a waiting list
+  bool may_be_off_sale = false;                   // at the box office
 };
 
 class sale_model {

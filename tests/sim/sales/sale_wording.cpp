@@ -102,6 +102,10 @@ std::string sale_words(const test::any_message& m) {
     return "exchange " + (x->of_hold ? brief(*x->of_hold) : brief(*x->reservation)) + " key " + x->key + " as " +
            brief(x->hold) + words_of_items(items_in(x->give)) + " for" + words_of_items(items_in(x->take)) +
            best_words(x->best);
+  if (const auto* x = m.get_if<domain::book_at_box_office>())
+    return "book " + brief(x->reservation) + " as " + brief(x->hold) + words_of_items(items_in(x->parts)) +
+           best_words(x->best) + " " + std::string{word_of(x->sale.paid_by)} +
+           (x->sale.ignores_limits ? " without limits" : "") + (x->takes_off_sale ? " off sale" : "");
   if (const auto* x = m.get_if<domain::join_waiting_list>())
     return "join_waiting_list" + wish_words(x->wish);
   if (const auto* x = m.get_if<domain::leave_waiting_list>())

@@ -16,7 +16,7 @@ import * as store from '../store.js';
  * @returns {{exchange: boolean, partialReturn: boolean}} a shop changes its own orders
  */
 export function possibleChanges(event, order) {
-  const isOpen = takesItems(event) && order.state === 'CONFIRMED' && order.method !== 'external' && !event.cancelled && !['OPEN', 'LOST'].includes(order.dispute);
+  const isOpen = takesItems(event) && order.state === 'CONFIRMED' && !['external', 'box_office'].includes(order.method) && !event.cancelled && !['OPEN', 'LOST'].includes(order.dispute);
   return {
     exchange: isOpen && (event.blocks.length > 0 || event.areas.length > 1 || event.ticketTypes?.length > 1),
     partialReturn: isOpen && countOf(itemsOf(order)) > 1 && canCancel(order.cancelUntil, now()),

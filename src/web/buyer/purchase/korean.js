@@ -16,6 +16,7 @@ export const korean = {
   'Any category': '모든 등급',
   'Anything that is returned is offered to the waiting list in order, for a limited time. Your offer appears on this page.': '취소분은 대기 신청한 순서대로 배정되며, 정해진 시간 안에 수락하셔야 합니다. 배정되면 이 페이지에 표시됩니다.',
   'Apply': '적용',
+  'Ask the organiser about your refund.': '환불은 주최 측에 문의하세요.',
   'Ask the shop about your refund.': '환불은 판매처에 문의하세요.',
   'Back to the booking': '예매 내역으로 돌아가기',
   'Back to the event': '행사 화면으로 돌아가기',

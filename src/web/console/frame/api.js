@@ -32,14 +32,21 @@ async function sendSignedIn(method, target, options, read) {
 export const api = (method, target, options = {}) => sendSignedIn(method, target, options, readJson);
 
 /**
- * Saves a response as a file.
+ * Saves a response as a file, with all further pages that its field Sluice-Next names.
  * @param {string} target
  * @param {string} fileName
  * @param {import('./http.js').Options & {method?: string}} [options]
  */
 export async function download(target, fileName, options = {}) {
-  const content = await sendSignedIn(options.method ?? 'GET', target, { timeout: 300_000, ...options }, (response) => response.blob());
-  const url = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  const read = async (/** @type {Response} */ response) => ({ content: await response.blob(), next: response.headers.get('Sluice-Next') });
+  const pages = [];
+  let after = '';
+  do {
+    const page = await sendSignedIn(options.method ?? 'GET', target, { timeout: 300_000, ...options, query: { ...options.query, after } }, read);
+    pages.push(page.content);
+    after = page.next;
+  } while (after);
+  const url = URL.createObjectURL(new Blob(pages, { type: 'application/octet-stream' }));
   el('a', { href: url, download: fileName }).click();
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -1,0 +1,68 @@
+#include "audit/archive_reports.hpp"
+
+#include "reports/event_report.hpp"
+
+namespace sluice::node {
+
+namespace {
+
+class archived_bookings final : public reports::booking_source {
+public:
+  archived_bookings(const archive& all, const domain::placed_event& event) : all_{all}, event_{event} {}
+
+  void each(std::uint64_t first,
+            const std::function<bool(std::uint64_t, const reports::booking_history&)>& visit) const override {
+    reports::booking_history current{event_};
+    auto number = first;
+    bool goes_on = true;
+    auto conclude = [&] { goes_on = !current.was_confirmed() || visit(number, current); };
+    all_.each_record(first, [&](std::uint64_t of, wall_time at, const domain::fact& f) {
+      if (of != number) {
+        conclude();
+        current = reports::booking_history{event_};
+        number = of;
+      }
+      current.take(at, f);
+      return goes_on;
+    });
+    if (goes_on)
+      conclude();
+  }
+
+  std::vector<reports::booked_place> places(const reports::booked_place& first, std::size_t count) const override {
+    std::vector<reports::booked_place> found;
+    all_.each_place(first.block, first.seat, first.booking, [&](block_number block, seat_index seat, std::uint64_t of) {
+      found.push_back({block, seat, of});
+      return found.size() < count;
+    });
+    return found;
+  }
+
+  reports::booking_history history(std::uint64_t booking) const override {
+    reports::booking_history replayed{event_};
+    all_.each_record_of(booking, [&](std::uint64_t, wall_time at, const domain::fact& f) {
+      replayed.take(at, f);
+      return true;
+    });
+    return replayed;
+  }
+
+private:
+  const archive& all_;
+  const domain::placed_event& event_;
+};
+
+} // namespace
+
+result<std::string> report_page(const archive& all, const domain::placed_event& event,
+                                const http::sale_request& asked) {
+  auto query = reports::read_query(asked.report, asked.grouping, asked.place);
+  if (!query)
+    return query.why();
+  auto page = reports::event_report(archived_bookings{all, event}, event, *query, asked.cursor, asked.count);
+  if (!page)
+    return page.why();
+  return reports::encode_page(*page);
+}
+
+} // namespace sluice::node

@@ -1,0 +1,12 @@
+// The leader's part of a report on sales, refunds or attendees.
+#pragma once
+
+#include "audit/archive.hpp"
+#include "rpc/sale_request.hpp"
+
+namespace sluice::node {
+
+/// One page, as `reports::encode_page` writes it. Blocks.
+result<std::string> report_page(const archive& all, const domain::placed_event& event, const http::sale_request& asked);
+
+} // namespace sluice::node

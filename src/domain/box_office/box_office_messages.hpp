@@ -1,0 +1,41 @@
+// The command by which an operator books for somebody. Feature level 5.
+#pragma once
+
+#include "core/ids.hpp"
+#include "domain/box_office/box_office_sale.hpp"
+#include "domain/parts.hpp"
+#include "domain/rules/route_messages.hpp"
+#include "domain/tickets/contact.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+/// Command of an operator, to the guest's session: holds and confirms `parts` and `best` in one log entry, or changes nothing.
+/// The guest needs no queue entry, and the sale need not be open. Answered with the reservation.
+struct book_at_box_office {
+  reservation_id reservation; // follows from the idempotency key: a repeat changes nothing, other content is refused
+  hold_id hold;               // random, from the bridge
+  std::vector<wanted_part> parts = {};
+  std::optional<best_wish> best = std::nullopt;
+  box_office_sale sale = {};
+  buyer_contact contact = {};
+  std::string order_id = {};                         // of the receipt or invoice
+  std::optional<std::int64_t> amount = std::nullopt; // if given, must be the total
+  bool takes_off_sale = false;                       // `parts` may name seats that are kept off sale
+  bool is_after_restore = false;                     // blocks may be stopped
+
+  static constexpr std::uint32_t wire_number = 215;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.best).unless(box_office_sale{}, 5, m.sale);
+    f.unless(buyer_contact{}, 6, m.contact)(7, m.order_id)(8, m.amount)(9, m.takes_off_sale)(10, m.is_after_restore);
+  }
+
+  static std::uint32_t level() { return box_office_level; }
+};
+
+} // namespace sluice::domain

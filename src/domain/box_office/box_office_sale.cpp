@@ -1,0 +1,26 @@
+#include "domain/box_office/box_office_sale.hpp"
+
+namespace sluice::domain {
+
+std::string_view word_of(tender t) {
+  switch (t) {
+  case tender::complimentary:
+    return "complimentary";
+  case tender::cash:
+    return "cash";
+  case tender::terminal:
+    return "terminal";
+  case tender::invoice:
+    return "invoice";
+  }
+  return {};
+}
+
+std::optional<tender> tender_from(std::string_view word) {
+  for (auto t : {tender::complimentary, tender::cash, tender::terminal, tender::invoice})
+    if (word_of(t) == word)
+      return t;
+  return std::nullopt;
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,34 @@
+// What a reservation records if an operator booked it. Feature level 5.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace sluice::domain {
+
+constexpr std::uint32_t box_office_level = 5;
+
+/// How a box office booking is paid. Sluice only records it.
+enum class tender : std::uint8_t { complimentary = 0, cash = 1, terminal = 2, invoice = 3 };
+
+constexpr bool is_known(tender t) {
+  return t <= tender::invoice;
+}
+
+std::string_view word_of(tender t); // "complimentary", "cash", "terminal", "invoice"
+std::optional<tender> tender_from(std::string_view word);
+
+struct box_office_sale {
+  tender paid_by{};
+  bool ignores_limits = false; // the rules per buyer did not apply, and do not apply to its exchanges
+  std::string by = {};         // name of the admin key
+  std::string reason = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.paid_by)(2, m.ignores_limits)(3, m.by)(4, m.reason); }
+
+  friend bool operator==(const box_office_sale&, const box_office_sale&) = default;
+};
+
+} // namespace sluice::domain

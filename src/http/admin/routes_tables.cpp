@@ -1,0 +1,214 @@
+// Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
+#include "core/text_id.hpp"
+#include "http/feed_calls.hpp"
+#include "reports/report_text.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <tuple>
+
+namespace sluice::http::routes {
+
+namespace {
+
+using reports::report_kind;
+
+constexpr std::uint32_t reports_level = 5;
+
+struct table_request {
+  reports::report_query query;
+  std::string grouping;
+  std::string after;
+  std::size_t limit = 0;
+  bool is_csv = false;
+  bool is_paged = false; // otherwise a CSV file must be whole, since nothing in it could say that it is not
+  reports::text_options text;
+  std::string subject; // the id of the event or series
+  std::string time_zone;
+};
+
+/// Whether the parameter is `second` rather than `first`, which is its default.
+result<bool> is_second_choice(const request& r, const char* name, std::string_view first, std::string_view second) {
+  auto given = r.parameter(name);
+  if (given && *given != first && *given != second)
+    return error{errc::bad_value, std::string{name}.append(" must be ").append(first).append(" or ").append(second)};
+  return given && *given == second;
+}
+
+result<table_request> read_table_request(const request& r, report_kind kind) {
+  constexpr std::uint64_t json_rows = 1'000;
+  table_request t;
+  t.grouping = r.parameter("by").value_or("");
+  t.after = r.parameter("after").value_or("");
+  auto query = reports::read_query(word_of(kind), t.grouping, r.parameter("area").value_or(""));
+  if (!query)
+    return query.why();
+  auto is_csv = is_second_choice(r, "format", "json", "csv");
+  auto is_korean = is_second_choice(r, "lang", "en", "ko");
+  auto has_semicolons = is_second_choice(r, "separator", "comma", "semicolon");
+  for (const auto* choice : {&is_csv, &is_korean, &has_semicolons})
+    if (!*choice)
+      return choice->why();
+  auto limit = query_number(r, "limit", *is_csv ? reports::rows_max : json_rows);
+  if (!limit)
+    return limit.why();
+  t.query = std::move(*query);
+  t.limit = std::clamp<std::uint64_t>(*limit, 1, reports::rows_max);
+  t.is_csv = *is_csv;
+  t.is_paged = r.parameter("limit").has_value();
+  t.text = {*is_korean, *has_semicolons ? ';' : ',', t.after.empty()};
+  return t;
+}
+
+result<response> table_response(const table_request& t, const reports::report& made) {
+  response r;
+  if (!t.is_csv) {
+    r.body = reports::json_of(made, t.time_zone, t.text);
+    return r;
+  }
+  if (!made.next.empty() && !t.is_paged)
+    return error{errc::bad_value,
+                 "the report has more than " + std::to_string(reports::rows_max) +
+                     " rows; save it with `sluicectl report`, or read it in pages with limit and after"};
+  r.content_type = "text/csv; charset=utf-8";
+  r.body = reports::csv_of(made, t.text);
+  auto name = t.subject + '-' + std::string{word_of(t.query.kind)} + (t.query.area.empty() ? "" : "-") + t.query.area;
+  r.field("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
+  if (!made.next.empty())
+    r.field("Sluice-Next", made.next);
+  return r;
+}
+
+/// Asks the leaders one after the other. It runs on the threads of their answers, so a long list holds up no connection.
+class table_run : public std::enable_shared_from_this<table_run> {
+public:
+  table_run(rpc::sale_reports& leaders, table_request request, reports::report_builder builder,
+            std::function<void(result<response>)> done)
+      : leaders_{leaders}, request_{std::move(request)}, builder_{std::move(builder)}, done_{std::move(done)} {}
+
+  void ask_next() {
+    auto wanted = builder_.wanted();
+    if (!wanted)
+      return done_(table_response(request_, std::move(builder_).finish()));
+    sale_request r;
+    r.event = wanted->event;
+    r.task = sale_task::report;
+    r.report = word_of(request_.query.kind);
+    r.grouping = request_.grouping;
+    r.place = request_.query.area;
+    r.cursor = wanted->cursor;
+    r.count = wanted->count;
+    leaders_.run(r, [self = shared_from_this()](const result<std::string>& page) {
+      if (auto why = page ? self->builder_.take(*page) : page.why())
+        return self->done_(std::move(*why));
+      self->ask_next();
+    });
+  }
+
+private:
+  rpc::sale_reports& leaders_;
+  table_request request_;
+  reports::report_builder builder_;
+  std::function<void(result<response>)> done_;
+};
+
+/// An event that is still loading may have it.
+bool may_have_area(bridge& b, event_number number, const std::string& area) {
+  auto event = b.services().models.find(number);
+  auto plan = event ? event->summary() : nullptr;
+  return !plan || std::ranges::count(plan->placed().blocks, area, &domain::placed_block::id) > 0;
+}
+
+/// The lists name people, so each page that is read goes into the audit log and the node's log.
+void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, response r) {
+  if (what.empty())
+    return b.answer(c, std::move(r));
+  spdlog::info("report.read subject={} report=\"{}\" by={}", subject, what, c->key_name);
+  note(b, c, "report read", subject, what,
+       [&b, c, kept = std::make_shared<response>(std::move(r))] { b.answer(c, std::move(*kept)); });
+}
+
+bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
+  if (kind == report_kind::sales)
+    return has_only(b, c, {"by", "format", "separator", "lang"});
+  if (kind == report_kind::refunds)
+    return has_only(b, c, {"format", "separator", "lang", "limit", "after"});
+  return has_only(b, c, {"area", "format", "separator", "lang", "limit", "after"});
+}
+
+void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector<event_number>& events,
+               const std::string& time_zone) {
+  if (!has_table_parameters(b, c, kind) || !b.is_active(c, reports_level))
+    return;
+  auto request = read_table_request(c->req, kind);
+  if (!request)
+    return b.fail(c, request.why());
+  request->subject = c->parameters.front();
+  request->time_zone = time_zone;
+  const auto& area = request->query.area;
+  auto has_area = [&](event_number event) { return may_have_area(b, event, area); };
+  if (!area.empty() && (!is_valid_name(area) || std::ranges::none_of(events, has_area)))
+    return b.fail(c, errc::block_unknown, "area must be the id of an area or a block of seats");
+  auto builder = reports::report_builder::begin(request->query, events, request->after, request->limit);
+  if (!builder)
+    return b.fail(c, builder.why());
+  std::string audited;
+  if (kind != report_kind::sales)
+    audited.append(word_of(kind))
+        .append(area.empty() ? "" : " of " + area)
+        .append(request->after.empty() ? "" : ", a later page");
+  auto done = or_fail<response>(b, c, [&b, c, audited, subject = request->subject](response& r) {
+    answer_table(b, c, audited, subject, std::move(r));
+  });
+  std::make_shared<table_run>(*b.services().node.reports, std::move(*request), std::move(*builder), std::move(done))
+      ->ask_next();
+}
+
+template <report_kind Kind>
+void report_on_event(bridge& b, const call_ptr& c) {
+  report_on(b, c, Kind, {c->event->number()}, c->plan->definition().time_zone);
+}
+
+template <report_kind Kind>
+void report_on_series(bridge& b, const call_ptr& c) {
+  const auto& id = c->parameters.front();
+  if (!is_valid_name(id))
+    return b.fail(c, errc::bad_id, "a series id is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
+  auto catalogue = b.services().models.catalogue();
+  std::vector<const domain::catalogue_entry*> dates;
+  for (const auto& entry : catalogue->events)
+    if (entry.defined && entry.series == id)
+      dates.push_back(&entry);
+  if (dates.empty()) {
+    if (!b.is_loading(c, false))
+      b.fail(c, errc::not_found, "there is no series with this id; `sluicectl event list` shows the events");
+    return;
+  }
+  std::ranges::sort(dates, {}, [](const auto* date) { return std::tie(date->starts_at, date->number); });
+  std::vector<event_number> events;
+  events.reserve(dates.size());
+  for (const auto* date : dates)
+    events.push_back(date->number);
+  report_on(b, c, Kind, events, dates.front()->time_zone);
+}
+
+} // namespace
+
+std::vector<route> table_routes() {
+  using enum boost::beast::http::verb;
+  using enum report_kind;
+  constexpr auto none = body_kind::none;
+  constexpr auto viewer = domain::key_role::viewer;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {get, "/admin/v1/events/{event}/reports/sales", none, viewer, report_on_event<sales>, an_event},
+      {get, "/admin/v1/events/{event}/reports/refunds", none, operator_, report_on_event<refunds>, an_event},
+      {get, "/admin/v1/events/{event}/reports/attendees", none, operator_, report_on_event<attendees>, an_event},
+      {get, "/admin/v1/series/{series}/reports/sales", none, viewer, report_on_series<sales>},
+      {get, "/admin/v1/series/{series}/reports/refunds", none, operator_, report_on_series<refunds>},
+      {get, "/admin/v1/series/{series}/reports/attendees", none, operator_, report_on_series<attendees>},
+  };
+}
+
+} // namespace sluice::http::routes

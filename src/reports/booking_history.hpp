@@ -1,0 +1,109 @@
+// One reservation, replayed from its feed records.
+#pragma once
+
+#include "domain/facts.hpp"
+#include "domain/publications.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace sluice::reports {
+
+/// Counts of tickets, and amounts in minor units.
+struct sales_figures {
+  std::int64_t sold = 0;
+  std::int64_t returned = 0;
+  std::int64_t exchanged = 0; // taken minus given
+  std::int64_t gross = 0;
+  std::int64_t refunded = 0;
+  std::int64_t moved = 0;    // by exchanges, into this category and ticket type
+  std::int64_t disputed = 0; // the part of the revenue whose dispute is open or lost
+
+  std::int64_t tickets() const { return sold - returned + exchanged; }
+
+  std::int64_t revenue() const { return gross - refunded + moved; }
+
+  sales_figures& operator+=(const sales_figures& more);
+
+  friend bool operator==(const sales_figures&, const sales_figures&) = default;
+};
+
+/// A category, by number, and a ticket type.
+using product = std::pair<std::uint32_t, std::string>;
+
+struct movement {
+  wall_time at;
+  product of;
+  sales_figures figures;
+};
+
+/// The reservation whose history needs this record; null: none does.
+const reservation_id* history_of(const domain::fact& f);
+
+/// Invariant: the movements add up to what the reservation contributes to the event's `sold` and `revenue`.
+class booking_history {
+public:
+  /// `placed` must outlive this object.
+  explicit booking_history(const domain::placed_event& placed) : placed_{&placed} {}
+
+  /// Takes the records that `history_of` names, in order.
+  void take(wall_time at, const domain::fact& f);
+
+  bool was_confirmed() const { return booked_at_.has_value(); }
+
+  /// The record of its confirmation, with its present owner. This and the next two need `was_confirmed`.
+  const domain::reservation_moved& booking() const { return booking_; }
+
+  wall_time booked_at() const { return booked_at_.value_or(wall_time{}); }
+
+  /// "card", "redirect", "external" or "free", or how it was paid at the box office.
+  std::string_view payment() const;
+
+  const domain::buyer_contact& contact() const { return contact_; }
+
+  /// Oldest first. A cancellation from before feature level 5 has one too.
+  const std::vector<domain::refund_record>& refunds() const { return refunds_; }
+
+  /// What it has now; nothing once it is cancelled.
+  const std::vector<domain::line_item>& items() const { return items_; }
+
+  std::vector<domain::issued_ticket> valid_tickets() const;
+  std::vector<movement> movements() const;
+
+private:
+  using amounts = std::map<product, std::int64_t>;
+
+  void on(wall_time at, const domain::reservation_moved& m);
+  void on(wall_time at, const domain::refund_moved& m);
+  void on(wall_time at, const domain::items_exchanged& m);
+  void on(wall_time at, const domain::ticket_scanned& m);
+  void on(wall_time at, const domain::payment_noted& m);
+  void on(wall_time at, const domain::contact_noted& m);
+
+  void confirm(wall_time at, const domain::reservation_moved& m);
+  /// Takes `amount` from the products in `first`, as far as they have it, and the rest from all in proportion.
+  void refund(wall_time at, std::int64_t amount, const amounts& first);
+  /// The prices of these items, but at most what their products have left.
+  amounts value_of(const std::vector<domain::line_item>& items) const;
+  void set_items(std::vector<domain::line_item> items, domain::ticket_status of_removed);
+  void add(wall_time at, const product& of, const sales_figures& figures);
+
+  const domain::placed_event* placed_;
+  domain::reservation_moved booking_;
+  std::optional<wall_time> booked_at_;
+  domain::buyer_contact contact_;
+  std::vector<domain::line_item> items_;
+  domain::ticket_ledger tickets_;
+  std::vector<domain::refund_record> refunds_;
+  std::vector<movement> movements_;
+  amounts revenue_;  // never below 0
+  amounts given_up_; // what the last exchange left for its refund
+  bool is_disputed_ = false;
+  bool has_implied_refund_ = false; // its only refund has no record
+};
+
+} // namespace sluice::reports

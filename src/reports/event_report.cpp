@@ -1,0 +1,279 @@
+#include "reports/event_report.hpp"
+
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/reservation.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace sluice::reports {
+
+namespace {
+
+/// Where a list goes on: a booking, or one of its seats, and which of its rows there.
+struct list_position {
+  booked_place place;
+  std::uint64_t nth = 0;
+};
+
+std::string cursor_at(const list_position& at) {
+  return std::to_string(at.place.block.value) + '.' + std::to_string(at.place.seat) + '.' +
+         std::to_string(at.place.booking) + '.' + std::to_string(at.nth);
+}
+
+std::optional<list_position> position_in(std::string_view cursor) {
+  list_position at;
+  if (cursor.empty())
+    return at;
+  auto rest = cursor;
+  auto read = [&rest](auto& number) {
+    auto end = std::min(rest.find('.'), rest.size());
+    std::from_chars(rest.data(), rest.data() + end, number);
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  };
+  read(at.place.block.value);
+  read(at.place.seat);
+  read(at.place.booking);
+  read(at.nth);
+  return cursor_at(at) == cursor ? std::optional{at} : std::nullopt;
+}
+
+/// The words for an event's times, categories, ticket types and people.
+class event_names {
+public:
+  explicit event_names(const domain::placed_event& event) : event_{event}, starts_{time(event.definition.starts_at)} {}
+
+  const domain::placed_event& placed() const { return event_; }
+
+  const std::string& id() const { return event_.definition.id; }
+
+  const std::string& starts() const { return starts_; }
+
+  std::string time(wall_time at) const {
+    return codec::zoned_text(std::chrono::floor<std::chrono::seconds>(at), event_.definition.time_zone);
+  }
+
+  std::string category_id(std::uint32_t number) const {
+    return number < event_.categories.size() ? event_.categories[number] : std::string{};
+  }
+
+  std::string category(std::uint32_t number) const {
+    return name_in(event_.definition.categories, category_id(number));
+  }
+
+  std::string ticket_type(const std::string& id) const { return name_in(event_.definition.ticket_types, id); }
+
+  /// What the event file no longer has comes last.
+  template <class Defined>
+  static std::int64_t rank_in(const std::vector<Defined>& all, const std::string& id) {
+    return std::ranges::find(all, id, &Defined::id) - all.begin();
+  }
+
+private:
+  template <class Defined>
+  static std::string name_in(const std::vector<Defined>& all, const std::string& id) {
+    const auto* found = domain::find_by_id(all, id);
+    return found == nullptr || found->name.empty() ? id : found->name;
+  }
+
+  const domain::placed_event& event_;
+  std::string starts_;
+};
+
+/// `name`, `email`, `userId`, `reservationId` and `orderId`.
+void add_buyer(row& to, const booking_history& h) {
+  const auto& b = h.booking();
+  to.cells.insert(to.cells.end(),
+                  {h.contact().name, h.contact().email, domain::is_restored_owner(b.user) ? std::string{} : b.user,
+                   to_text(b.reservation), b.order_id});
+}
+
+// ---- sales ----------------------------------------------------------------------------------------------------------
+
+/// The start of the local day, hour or minute. An hour that the clocks repeat is two periods, with different offsets.
+void add_period(row& to, dimension d, wall_time at, const event_names& names) {
+  constexpr std::size_t date_size = 10;
+  constexpr std::size_t minutes_at = 14;
+  constexpr std::size_t seconds_at = 17;
+  auto text = names.time(at);
+  if (d == dimension::day)
+    text.replace(date_size, std::string::npos, "T00:00:00Z");
+  else if (d == dimension::hour)
+    text.replace(minutes_at, 5, "00:00");
+  else
+    text.replace(seconds_at, 2, "00");
+  to.order.push_back(to_ms(codec::time_from(text, "UTC").value_or(at)));
+  to.cells.emplace_back(d == dimension::day ? text.substr(0, date_size) : text);
+}
+
+void add_group(row& to, dimension d, const movement& m, const booking_history& h, const event_names& names) {
+  const auto& definition = names.placed().definition;
+  const auto& [category, type] = m.of;
+  switch (d) {
+  case dimension::day:
+  case dimension::hour:
+  case dimension::minute:
+    return add_period(to, d, m.at, names);
+  case dimension::category:
+    to.cells.insert(to.cells.end(), {names.category_id(category), names.category(category)});
+    return to.order.push_back(event_names::rank_in(definition.categories, names.category_id(category)));
+  case dimension::ticket_type:
+    to.cells.insert(to.cells.end(), {type, names.ticket_type(type)});
+    return to.order.push_back(event_names::rank_in(definition.ticket_types, type));
+  case dimension::payment:
+    to.cells.emplace_back(std::string{h.payment()});
+    return to.order.push_back(0);
+  case dimension::event:
+    to.cells.insert(to.cells.end(), {names.id(), names.starts()});
+    return to.order.push_back(to_ms(definition.starts_at));
+  }
+}
+
+result<page> sales_page(const booking_source& bookings, const event_names& names, const report_query& query) {
+  std::map<std::vector<cell>, std::pair<std::vector<std::int64_t>, sales_figures>> groups;
+  bookings.each(0, [&](std::uint64_t, const booking_history& h) {
+    for (const auto& m : h.movements()) {
+      row labels;
+      for (auto d : query.by)
+        add_group(labels, d, m, h, names);
+      labels.cells.emplace_back(h.booking().currency);
+      groups.try_emplace(std::move(labels.cells), std::move(labels.order), sales_figures{}).first->second.second +=
+          m.figures;
+    }
+    return groups.size() <= rows_max;
+  });
+  if (groups.size() > rows_max)
+    return too_many_sales_rows();
+  page made;
+  for (const auto& [labels, group] : groups) {
+    const auto& [order, f] = group;
+    auto& cells = made.rows.emplace_back(row{labels, order}).cells;
+    cells.insert(cells.end(),
+                 {f.sold, f.returned, f.exchanged, f.tickets(), f.gross, f.refunded, f.moved, f.revenue(), f.disputed});
+  }
+  return made;
+}
+
+// ---- refunds --------------------------------------------------------------------------------------------------------
+
+row refund_row(const booking_history& h, const domain::refund_record& refund, const event_names& names) {
+  const auto& b = h.booking();
+  bool is_replaced = refund.replaced_by != 0; // its amount is in the row of that refund
+  row made{{names.id(), domain::refund_id(b.reservation, refund.number), names.time(refund.created),
+            std::string{word_of(refund.state)}, std::string{word_of(refund.source)}, std::string{h.payment()},
+            std::int64_t{domain::count_of(refund.parts)}, b.currency, is_replaced ? 0 : refund.amount, refund.reason,
+            refund.by, is_replaced ? domain::refund_id(b.reservation, refund.replaced_by) : std::string{}}};
+  add_buyer(made, h);
+  return made;
+}
+
+page refunds_page(const booking_source& bookings, const event_names& names, const list_position& from,
+                  std::size_t count) {
+  page made;
+  bookings.each(from.place.booking, [&](std::uint64_t number, const booking_history& h) {
+    for (auto nth = number == from.place.booking ? from.nth : 0; nth < h.refunds().size(); ++nth) {
+      if (made.rows.size() == count) {
+        made.next = cursor_at({{{}, 0, number}, nth});
+        return false;
+      }
+      made.rows.push_back(refund_row(h, h.refunds()[nth], names));
+    }
+    return true;
+  });
+  return made;
+}
+
+// ---- attendees ------------------------------------------------------------------------------------------------------
+
+class attendee_list {
+public:
+  attendee_list(const booking_source& bookings, const event_names& names, const list_position& from, std::size_t count)
+      : bookings_{bookings}, names_{names}, from_{from}, count_{count} {}
+
+  /// Call it for blocks in ascending order.
+  void add_block(const domain::placed_block& block) {
+    constexpr std::size_t batch_size = 256;
+    for (auto first = std::max(from_.place, booked_place{block.number}); made.next.empty(); ++first.booking) {
+      auto batch = bookings_.places(first, batch_size);
+      for (const auto& place : batch)
+        if (place.block != block.number || !add_place(block, place))
+          return;
+      if (batch.size() < batch_size)
+        return;
+      first = batch.back();
+    }
+  }
+
+  page made;
+
+private:
+  /// False: the page is full.
+  bool add_place(const domain::placed_block& block, const booked_place& place) {
+    if (!history_ || booking_ != place.booking) {
+      booking_ = place.booking;
+      history_ = bookings_.history(place.booking);
+      tickets_ = history_->valid_tickets();
+      std::ranges::sort(tickets_, {}, &domain::issued_ticket::key);
+    }
+    auto serial = place == from_.place ? static_cast<std::uint32_t>(from_.nth) : 0;
+    auto next = std::ranges::lower_bound(tickets_, domain::ticket_key{place.block, place.seat, serial}, {},
+                                         &domain::issued_ticket::key);
+    for (; next != tickets_.end() && next->key.block == place.block && next->key.seat == place.seat; ++next) {
+      if (made.rows.size() == count_) {
+        made.next = cursor_at({place, next->key.serial});
+        return false;
+      }
+      made.rows.push_back(row_of(block, *history_, *next));
+    }
+    return true;
+  }
+
+  row row_of(const domain::placed_block& block, const booking_history& h, const domain::issued_ticket& ticket) const {
+    static const domain::placed_seat no_seat;
+    const auto& seat = ticket.key.seat < block.seats.size() ? block.seats[ticket.key.seat] : no_seat;
+    auto item = std::ranges::find_if(h.items(), [&](const domain::line_item& i) {
+      return i.block == block.number && i.seat == ticket.key.seat && i.type == ticket.ticket_type;
+    });
+    row r{{names_.id(), names_.starts(), block.id, block.name.empty() ? block.id : block.name, seat.row, seat.number,
+           seat.id, item == h.items().end() ? std::string{} : names_.category(item->category),
+           names_.ticket_type(ticket.ticket_type)}};
+    add_buyer(r, h);
+    r.cells.insert(r.cells.end(),
+                   {std::string{h.payment()}, names_.time(h.booked_at()), std::int64_t{ticket.used ? 1 : 0},
+                    ticket.used ? names_.time(ticket.used->at) : std::string{}});
+    return r;
+  }
+
+  const booking_source& bookings_;
+  const event_names& names_;
+  list_position from_;
+  std::size_t count_;
+  // The booking that was read last, since its seats are mostly side by side.
+  std::uint64_t booking_ = 0;
+  std::optional<booking_history> history_;
+  std::vector<domain::issued_ticket> tickets_;
+};
+
+} // namespace
+
+result<page> event_report(const booking_source& bookings, const domain::placed_event& event, const report_query& query,
+                          std::string_view cursor, std::size_t count) {
+  event_names names{event};
+  if (query.kind == report_kind::sales)
+    return sales_page(bookings, names, query);
+  auto from = position_in(cursor);
+  if (!from)
+    return error{errc::bad_value, "after must be the `next` of an earlier page of this report"};
+  count = std::min(count, rows_max);
+  if (query.kind == report_kind::refunds)
+    return refunds_page(bookings, names, *from, count);
+  attendee_list list{bookings, names, *from, count};
+  for (const auto& block : event.blocks)
+    if (block.number >= from->place.block && (query.area.empty() || query.area == block.id))
+      list.add_block(block);
+  return std::move(list.made);
+}
+
+} // namespace sluice::reports

@@ -1,0 +1,88 @@
+#include "reports/report_builder.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::reports {
+
+namespace {
+
+std::string cursor_prefix(event_number event) {
+  return std::to_string(event.value) + '-';
+}
+
+void add_figures(row& sum, const row& more, std::size_t first) {
+  for (auto i = first; i < sum.cells.size(); ++i) {
+    auto* total = std::get_if<std::int64_t>(&sum.cells[i]);
+    const auto* part = std::get_if<std::int64_t>(&more.cells[i]);
+    if (total != nullptr && part != nullptr)
+      *total += *part;
+  }
+}
+
+} // namespace
+
+report_builder::report_builder(const report_query& query, std::vector<event_number> events, std::size_t limit)
+    : made_{query.kind, columns_of(query)}, events_{std::move(events)}, limit_{limit} {}
+
+result<report_builder> report_builder::begin(const report_query& query, std::vector<event_number> events,
+                                             std::string_view after, std::size_t limit) {
+  report_builder builder{query, std::move(events), limit};
+  if (after.empty())
+    return builder;
+  auto date = std::ranges::find_if(builder.events_, [&](auto e) { return after.starts_with(cursor_prefix(e)); });
+  if (date == builder.events_.end())
+    return error{errc::bad_value, "after must be the `next` of an earlier page of this report"};
+  builder.date_ = static_cast<std::size_t>(date - builder.events_.begin());
+  builder.cursor_ = after.substr(cursor_prefix(*date).size());
+  return builder;
+}
+
+std::optional<report_builder::page_request> report_builder::wanted() const {
+  if (date_ == events_.size() || !made_.next.empty())
+    return std::nullopt;
+  // A full page still asks for no rows, to learn whether there are more.
+  return page_request{events_[date_], cursor_, limit_ - std::min(limit_, made_.rows.size())};
+}
+
+std::optional<error> report_builder::take(std::string_view encoded) {
+  auto taken = decode_page(encoded, made_.columns.size());
+  if (!taken)
+    return taken.why();
+  for (auto& r : taken->rows)
+    if (made_.kind == report_kind::sales)
+      add_sales(std::move(r));
+    else
+      made_.rows.push_back(std::move(r));
+  if (groups_.size() > rows_max)
+    return too_many_sales_rows();
+  if (!taken->next.empty())
+    made_.next = cursor_prefix(events_[date_]) + taken->next;
+  ++date_;
+  cursor_.clear();
+  return std::nullopt;
+}
+
+void report_builder::add_sales(row r) {
+  auto currency = currency_column(made_.columns);
+  auto labels_end = r.cells.begin() + static_cast<std::ptrdiff_t>(currency) + 1;
+  auto total = std::ranges::find(made_.totals, r.cells[currency], [&](const row& t) { return t.cells[currency]; });
+  if (total != made_.totals.end())
+    add_figures(*total, r, currency + 1);
+  else
+    std::fill_n(made_.totals.emplace_back(r).cells.begin(), currency, cell{});
+  auto [group, is_new] = groups_.try_emplace({r.cells.begin(), labels_end}, r);
+  if (!is_new)
+    add_figures(group->second, r, currency + 1);
+}
+
+report report_builder::finish() && {
+  if (made_.kind != report_kind::sales)
+    return std::move(made_);
+  for (auto& [labels, r] : groups_)
+    made_.rows.push_back(std::move(r));
+  std::ranges::stable_sort(made_.rows, {}, &row::order);
+  return std::move(made_);
+}
+
+} // namespace sluice::reports

@@ -1,0 +1,35 @@
+// Which report is wanted, and its columns.
+#pragma once
+
+#include "reports/table.hpp"
+
+namespace sluice::reports {
+
+enum class report_kind : std::uint8_t { sales, refunds, attendees };
+
+/// What sales can be grouped by.
+enum class dimension : std::uint8_t { day, hour, minute, category, ticket_type, payment, event };
+
+/// Of one page of a list, and of a whole sales report.
+constexpr std::size_t rows_max = 10'000;
+
+struct report_query {
+  report_kind kind{};
+  std::vector<dimension> by = {}; // of sales
+  std::string area = {};          // of attendees: the id of an area or a block; empty: all
+};
+
+std::string_view word_of(report_kind kind);
+
+/// `by` is a list with commas, such as "category,ticketType". Empty, it means by day.
+result<report_query> read_query(std::string_view report, std::string_view by, std::string_view area);
+
+/// In a sales report, `currency` is the last column before the figures.
+std::vector<column> columns_of(const report_query& query);
+
+/// The index of the column `currency`, or the number of columns if there is none.
+std::size_t currency_column(const std::vector<column>& columns);
+
+error too_many_sales_rows();
+
+} // namespace sluice::reports

@@ -1,0 +1,68 @@
+// Which report the operator has chosen, and how to ask the node for it.
+import { api, can, language, path } from '../frame/index.js';
+import { t } from './words.js';
+
+/**
+ * @typedef {object} Choice
+ * @property {string} report sales, refunds or attendees
+ * @property {string} by what sales are grouped by
+ * @property {string} area of attendees; empty: all
+ * @property {string} scope 'series', or empty for this event alone
+ */
+
+/** Lists name people, so viewers get none. */
+export const reportChoices = () => [['sales', t`Sales`], ...(can('operator') ? [['refunds', t`Refunds`], ['attendees', t`Attendees`]] : [])];
+
+export const groupChoices = (/** @type {any} */ event) => [
+  ['day', t`Day`],
+  ['hour', t`Hour`],
+  ['minute', t`Minute`],
+  ['category', t`Category`],
+  ...(event.ticketTypes?.length ? [['ticketType', t`Ticket type`], ['category,ticketType', t`Category and ticket type`]] : []),
+  ['payment', t`Payment`],
+  ['day,payment', t`Day and payment`],
+  ...(event.series ? [['event', t`Date of the series`]] : []),
+];
+
+/** @returns {string[][]} */
+export function areaChoices(/** @type {any} */ event) {
+  const blocks = (event.sections ?? []).flatMap((/** @type {any} */ section) => section.blocks);
+  return [['', t`All areas`], ...[...blocks, ...(event.areas ?? [])].map((place) => [place.id, place.name || place.id])];
+}
+
+/**
+ * What the address names but this event or role does not have falls back to the first option.
+ * @param {URLSearchParams} query
+ * @param {any} event
+ * @returns {Choice}
+ */
+export function choiceIn(query, event) {
+  const among = (/** @type {string} */ name, /** @type {string[][]} */ options) => (options.find(([value]) => value === query.get(name)) ?? options[0])[0];
+  return {
+    report: among('report', reportChoices()),
+    by: among('by', groupChoices(event)),
+    area: among('area', areaChoices(event)),
+    scope: event.series && query.get('scope') === 'series' ? 'series' : '',
+  };
+}
+
+/** @type {(choice: Choice, event: any) => {target: string, query: Record<string, string>, fileName: string}} */
+export function requestFor({ report, by, area, scope }, event) {
+  const subject = scope ? event.series.id : event.id;
+  const narrowed = report === 'sales' ? { by } : report === 'attendees' ? { area } : {};
+  return {
+    target: scope ? path`/series/${subject}/reports/${report}` : path`/events/${subject}/reports/${report}`,
+    query: { ...narrowed, lang: language },
+    fileName: `${[subject, report, ...Object.values(narrowed)].filter(Boolean).join('-').replace(',', '-')}.csv`,
+  };
+}
+
+/**
+ * @param {Choice} choice
+ * @param {any} event
+ * @param {{limit: number, after?: string, signal: AbortSignal}} page sales have no pages
+ */
+export function readReport(choice, event, { limit, after, signal }) {
+  const { target, query } = requestFor(choice, event);
+  return api('GET', target, { query: choice.report === 'sales' ? query : { ...query, limit, after }, timeout: 120_000, signal });
+}

@@ -1,0 +1,94 @@
+// A report's rows as a table for people. The CSV file has every column.
+import { badge, count, el, empty, figures, href, moment, money, table } from '../frame/index.js';
+import { t } from './words.js';
+
+/** @typedef {{key: string, type: string, title: string}} Column */
+
+/** @returns {Record<string, Record<string, string>>} by column and code */
+const words = () => ({
+  payment: {
+    card: t`Card`,
+    redirect: t`Provider's page`,
+    external: t`Shop`,
+    free: t`Free`,
+    complimentary: t`Complimentary`,
+    cash: t`Cash`,
+    terminal: t`Card terminal`,
+    invoice: t`Invoice`,
+  },
+  source: { buyer: t`Buyer`, operator: t`Operator`, event: t`Cancellation`, provider: t`Provider`, shop: t`Shop` },
+  state: { PENDING: t`Pending`, SUCCEEDED: t`Refunded`, FAILED: t`Failed`, UNCERTAIN: t`Uncertain`, RESOLVED: t`Resolved` },
+});
+
+/** @type {Record<string, string[]>} Sales show all that are not in `salesOmitted`. */
+const listColumns = {
+  refunds: ['startsAt', 'event', 'refundedAt', 'person', 'amount', 'returned', 'state', 'payment', 'source', 'reason'],
+  attendees: ['startsAt', 'areaName', 'row', 'number', 'person', 'ticketTypeName', 'checkedInAt'],
+};
+const salesOmitted = ['category', 'ticketType', 'currency', 'event'];
+const alwaysShown = ['tickets', 'revenue', 'person', 'checkedInAt', 'amount'];
+
+/** @type {(row: any, column: Column, timeZone: string) => string} */
+export function cellText(row, { key, type }, timeZone) {
+  const value = row[key];
+  if (value === undefined) return '';
+  if (type === 'money') return money(value, row.currency);
+  if (type === 'count') return count(value);
+  if (type === 'time') return moment(value, timeZone);
+  return words()[key]?.[value] ?? value;
+}
+
+function personCell(/** @type {any} */ row, /** @type {boolean} */ isLinked) {
+  const name = row.name ?? row.userId ?? t`No buyer`;
+  const link = isLinked ? el('a', { href: href('/support', {}, { reservation: row.reservationId }), text: name }) : name;
+  return [link, row.email && row.email !== name && el('small', { class: 'muted', text: row.email })];
+}
+
+/**
+ * Leaves out the columns that say nothing about these rows.
+ * @param {any} report
+ * @param {string[]} omitted
+ * @returns {Column[]}
+ */
+export function columnsOf(report, omitted = []) {
+  /** @type {Column[]} */
+  const all = [...report.columns, { key: 'person', type: 'text', title: t`Person` }];
+  const wanted = listColumns[report.report]?.flatMap((key) => all.filter((c) => c.key === key)) ?? report.columns.filter((/** @type {Column} */ c) => !salesOmitted.includes(c.key));
+  return wanted.filter((/** @type {Column} */ { key }) => !omitted.includes(key) && (alwaysShown.includes(key) || report.rows.some((/** @type {any} */ row) => row[key])));
+}
+
+/**
+ * @param {string} caption
+ * @param {any} report
+ * @param {{omitted?: string[], isForPaper?: boolean}} options
+ */
+export function reportTable(caption, report, { omitted, isForPaper }) {
+  const columns = columnsOf(report, omitted).map((column, i) => {
+    const cell = (/** @type {any} */ row) => {
+      const text = cellText(row, column, report.timeZone);
+      if (row.isTotal) return el('strong', { text: i ? text : t`Total` });
+      if (column.key === 'person') return personCell(row, !isForPaper);
+      if (column.key === 'checkedInAt' && isForPaper && !text) return el('span', { class: 'reports-box', role: 'img', 'aria-label': t`Not checked in` });
+      if (column.key === 'state' && ['FAILED', 'UNCERTAIN'].includes(row.state)) return badge(text, 'bad');
+      return text || '–';
+    };
+    return { title: column.title, numeric: ['money', 'count'].includes(column.type), cell };
+  });
+  const totals = (report.totals ?? []).map((/** @type {any} */ total) => ({ ...total, isTotal: true }));
+  const node = table(caption, columns, [...report.rows, ...totals]);
+  node.classList.add('reports-table');
+  return node;
+}
+
+export const totalFigures = (/** @type {any} */ total) =>
+  figures([
+    { label: t`Revenue`, value: money(total.revenue, total.currency), detail: t`of ${money(total.gross, total.currency)} paid` },
+    { label: t`Tickets`, value: count(total.tickets), detail: t`of ${count(total.sold)} sold` },
+    { label: t`Refunded`, value: money(total.refunded, total.currency), detail: t`Tickets returned: ${count(total.returned)}` },
+    ...(total.disputed ? [{ label: t`Disputed`, value: money(total.disputed, total.currency), detail: t`included in the revenue`, tone: /** @type {const} */ ('warn') }] : []),
+  ]);
+
+export function nothingIn(/** @type {string} */ report) {
+  if (report === 'refunds') return empty(t`Nothing was refunded.`, t`Refunds appear here as soon as they are made.`);
+  return empty(report === 'sales' ? t`Nothing is sold yet.` : t`Nobody has a ticket here.`, t`Bookings appear here as soon as they are confirmed.`);
+}

@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+"""The console's Reports view. SLUICE_BIN: folder of sluiced and sandbox-provider."""
+import base64
+import csv
+import pathlib
+import secrets
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).parent))
+from console_case import ConsoleTest, main  # noqa: E402
+from node import CONCERT, http  # noqa: E402
+from page_case import OUTPUT  # noqa: E402
+
+
+class Reports(ConsoleTest):
+    def post(self, path, body):
+        status, answer = http("POST", f"{self.url}/admin/v1{path}", body, self.stack.key, Idempotency_Key=secrets.token_hex(8))
+        self.assertIn(status, (200, 201), answer)
+        return answer
+
+    def sell(self, event):
+        self.stack.put_event(**{**CONCERT, "id": event, "tickets": True})
+        book = f"/events/{event}/reservations"
+        kim = self.post(book, {"items": [{"seat": "A-1-1"}, {"seat": "A-1-2"}], "payment": "cash", "name": "김민준", "email": "kim@example.org"})
+        self.post(book, {"items": [{"seat": "A-9-1"}], "payment": "terminal", "name": "<b>Ann</b>"})
+        self.post(book, {"items": [{"area": "pit", "quantity": 120}], "payment": "invoice", "name": "Lake School", "ignoreLimits": True})
+        self.post(f"/reservations/{kim['reservationId']}/refunds", {"seats": ["A-1-2"], "reason": "ill"})
+
+    def choose(self, name, value):
+        self.browser.click(f"select[name={name}] option[value='{value}']")
+
+    def test_an_operator_reads_pages_downloads_and_prints(self):
+        self.sell("reports-en")
+        self.open("/events/reports-en/reports?by=category")
+        self.browser.wait_text("4,353.00", ".figures")
+        self.assertRegex(self.browser.text(".reports-table"), r"(?s)Front.*Stalls.*Standing.*Total")
+        self.look("reports-sales")
+        self.choose("report", "refunds")
+        self.browser.wait_text("kim@example.org")
+        self.look("reports-refunds")
+        self.choose("report", "attendees")
+        self.browser.wait_text("<b>Ann</b>")
+        self.browser.press("button", "Next")
+        self.browser.wait_text("Rows 101–122")
+
+        with tempfile.TemporaryDirectory() as folder:
+            self.browser.cdp("Browser.setDownloadBehavior", behavior="allow", downloadPath=folder)
+            self.browser.press("button", "Download CSV")
+            file = pathlib.Path(folder) / "reports-en-attendees.csv"
+            self.browser.wait(lambda: file.exists() and file.stat().st_size, "the download")
+            self.assertTrue(file.read_bytes().startswith(b"\xef\xbb\xbf"))
+            rows = list(csv.DictReader(file.read_text("utf-8-sig").splitlines()))
+        self.assertEqual((len(rows), rows[0]["Name"]), (122, "김민준"))
+
+        self.browser.press("a", "Printable page")
+        self.browser.wait_text("Tickets: 120, checked in: 0")
+        self.assertEqual(len(self.browser.all(".reports-sheet")), 2)
+        (OUTPUT / "console-reports.pdf").write_bytes(base64.b64decode(self.browser.cdp("Page.printToPDF")["data"]))
+
+    def test_a_class_list_in_korean(self):
+        self.sell("reports-ko")
+        self.open("/events/reports-ko/reports?report=attendees&area=A", role="admin", language="ko")
+        self.browser.wait_text("입장 일시")
+        self.assertNotIn("Lake School", self.browser.text())
+        self.look("reports-attendees-ko")
+        self.browser.press("a", "인쇄용 화면")
+        self.browser.wait_text("티켓 2매, 입장 0매")
+        self.look("reports-print-ko")
+
+    def test_a_viewer_gets_only_sales(self):
+        self.stack.put_event(**{**CONCERT, "id": "reports-empty"})
+        self.open("/events/reports-empty/reports?report=attendees", role="viewer")
+        self.browser.wait_text("Nothing is sold yet.")
+        self.assertNotIn("Attendees", self.browser.text())
+        self.look("reports-empty")
+
+
+if __name__ == "__main__":
+    main()

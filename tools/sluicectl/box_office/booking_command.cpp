@@ -1,0 +1,150 @@
+#include "box_office/booking_command.hpp"
+
+#include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
+#include "domain/money.hpp"
+#include "fields.hpp"
+#include "refund_commands.hpp"
+
+#include <map>
+#include <memory>
+
+namespace sluice::ctl {
+
+namespace {
+
+struct booking_arguments {
+  std::string event;
+  std::vector<std::string> items;
+  std::uint32_t best = 0;
+  std::string category;
+  std::vector<std::string> ticket_types; // one for all best seats, or one for each
+  std::uint32_t wheelchair = 0;
+  bool allows_split = false;
+  std::map<std::string, std::string> texts; // by their names in the API
+  std::map<std::string, bool> flags;        // likewise
+  std::optional<std::string> amount;
+  std::string idempotency_key;
+};
+
+void write_best_seats(codec::json_writer& w, const booking_arguments& a) {
+  w.key("best").begin_object().field("quantity", a.best).field("wheelchair", a.wheelchair);
+  w.field("allowSplit", a.allows_split).field("category", a.category);
+  if (!a.ticket_types.empty()) {
+    if (a.ticket_types.size() != 1 && a.ticket_types.size() != a.best)
+      throw failure{exit_code::usage, "--ticket-type needs one type for all seats of --best, or one for each"};
+    std::map<std::string, std::uint32_t> counts;
+    for (const auto& type : a.ticket_types)
+      counts[type] += a.ticket_types.size() == 1 ? a.best : 1;
+    w.key("ticketTypes").begin_object();
+    for (const auto& [type, count] : counts)
+      w.field(type, count);
+    w.end_object();
+  }
+  w.end_object();
+}
+
+std::int64_t expected_total(admin_api& api, const std::string& event, const std::string& typed) {
+  auto currency = text_in(api.get("/admin/v1/events/" + event).body, "currency");
+  auto amount = domain::amount_from(typed, currency);
+  if (!amount)
+    throw failure{exit_code::usage, "--amount must be an amount of " + currency + ", written like " +
+                                        domain::amount_text(1'950, currency)};
+  return *amount;
+}
+
+void create_booking(const settings& s, const booking_arguments& a) {
+  if (a.items.empty() && a.best == 0)
+    throw failure{exit_code::usage, "name what to book with --items, --best or both"};
+  std::string body;
+  codec::json_writer w{body};
+  w.begin_object();
+  if (!a.items.empty())
+    write_typed_items(w, "items", a.items);
+  if (a.best > 0)
+    write_best_seats(w, a);
+  for (const auto& [name, text] : a.texts)
+    if (!text.empty())
+      w.field(name, text);
+  for (const auto& [name, is_set] : a.flags)
+    w.field(name, is_set);
+  admin_api api{s};
+  if (a.amount)
+    w.field("amount", expected_total(api, a.event, *a.amount));
+  w.end_object();
+  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  api.set_idempotency_key(key);
+  auto told = post_with_retries(api, "/admin/v1/events/" + a.event + "/reservations", body,
+                                "to book at most once, repeat the command with --idempotency-key " + key);
+  if (s.json)
+    return put_line(told.text);
+  print_reservation(told.body);
+  auto page = text_in(told.body, "ticketsUrl");
+  put_line("\nThe guest's page, with the tickets: " + (page.starts_with('/') ? api.address().text() : "") +
+           printable(page));
+}
+
+void add_best_options(CLI::App& create, booking_arguments& a, const CLI::Validator& is_id) {
+  auto* best = create.add_option("--best", a.best, "Book the best N seats that are available")
+                   ->check(CLI::Range(1u, 100u).description(""))
+                   ->type_name("N");
+  create.add_option("--category", a.category, "Category of the best seats")->check(is_id)->needs(best)->type_name("");
+  create.add_option("--ticket-type", a.ticket_types, "Ticket type of all best seats, or of each (comma-separated)")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(is_id)
+      ->needs(best)
+      ->type_name("");
+  create.add_option("--wheelchair", a.wheelchair, "How many of the best seats are wheelchair spaces")
+      ->needs(best)
+      ->type_name("N");
+  create.add_flag("--split", a.allows_split, "The best seats need not be side by side")->needs(best);
+}
+
+} // namespace
+
+void add_booking_command(CLI::App& app, const settings& common, std::function<void()>& run, const CLI::Validator& is_id,
+                         const CLI::Validator& is_text) {
+  auto a = std::make_shared<booking_arguments>();
+  auto& create =
+      *app.get_subcommand("reservation")
+           ->add_subcommand("create", "Book for a guest or at the box office, without the queue or a payment provider");
+  create.callback([&run, &common, a] { run = [&common, a] { create_booking(common, *a); }; });
+  create.add_option("event", a->event, "Event ID")->required()->check(is_id)->type_name("");
+  create
+      .add_option("--items", a->items,
+                  "Items to book (comma-separated): SEAT or AREA:QUANTITY, each with an optional @TICKET-TYPE")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->type_name("ITEMS");
+  add_best_options(create, *a, is_id);
+  create.add_option("--payment", a->texts["payment"], "How it is paid: complimentary, cash, terminal or invoice")
+      ->required()
+      ->check(CLI::IsMember({"complimentary", "cash", "terminal", "invoice"}).description(""))
+      ->type_name("");
+  auto add_text = [&](const char* option, const char* field, const char* what) {
+    create.add_option(option, a->texts[field], what)->check(is_text)->type_name("");
+  };
+  add_text("--user", "userId", "User ID of the buyer (default: a new guest ID)");
+  add_text("--name", "name", "Name of the guest, for attendee lists");
+  add_text("--email", "email", "Address that gets the tickets, if the event sends notices");
+  add_text("--order-id", "orderId", "Number of the receipt or invoice");
+  add_text("--reason", "reason", "Reason to record in the audit log; the guest does not see it");
+  create
+      .add_option_function<std::string>(
+          "--amount", [a](const std::string& text) { a->amount = text; },
+          "Book only if this is the total, such as 19.50")
+      ->type_name("AMOUNT");
+  create.add_flag("--ignore-limits", a->flags["ignoreLimits"],
+                  "Ignore the rules per buyer; capacities and quotas apply");
+  create.add_flag("--off-sale", a->flags["offSale"], "Allow seats in --items that are kept off sale");
+  create.add_flag("--after-restore", a->flags["afterRestore"],
+                  "Book while the sale is stopped, to enter a booking that a restore has lost");
+  create
+      .add_option("--idempotency-key", a->idempotency_key,
+                  "Repeating the command with the same key books only once (default: a new random key)")
+      ->check(complaint_about_idempotency_key)
+      ->type_name("KEY");
+}
+
+} // namespace sluice::ctl

@@ -1,0 +1,215 @@
+#include "report/report_command.hpp"
+
+#include "domain/money.hpp"
+#include "event_series.hpp"
+#include "fields.hpp"
+#include "private_file.hpp"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+namespace sluice::ctl {
+
+namespace {
+
+struct report_arguments {
+  std::string report;
+  std::string subject; // an event or a series
+  std::string by;
+  std::string area;
+  std::string separator;
+  std::string language;
+  std::string output;
+  bool is_csv = false;
+};
+
+/// Reads a report page by page.
+class report_pages {
+public:
+  report_pages(const settings& s, const report_arguments& a, bool is_csv) : api_{s}, a_{a}, is_csv_{is_csv} {}
+
+  /// Empty after the last one.
+  std::optional<admin_api::answer> next() {
+    if (is_done_)
+      return std::nullopt;
+    auto page = read();
+    after_ = is_csv_ ? page.fields["sluice-next"] : text_in(page.body, "next");
+    is_done_ = after_.empty();
+    return page;
+  }
+
+  bool is_series() const { return is_series_; }
+
+private:
+  admin_api::answer read() {
+    try {
+      return get();
+    } catch (const failure& why) {
+      bool is_no_event = why.problem().find(R"("EVENT_UNKNOWN")") != std::string::npos;
+      if (!is_no_event || is_series_ || members_of(api_, a_.subject).empty())
+        throw;
+    }
+    is_series_ = true;
+    return get();
+  }
+
+  admin_api::answer get() {
+    auto target = std::string{is_series_ ? "/admin/v1/series/" : "/admin/v1/events/"} + a_.subject + "/reports/" +
+                  a_.report + (is_csv_ ? "?format=csv" : "?format=json");
+    auto add = [&target](const char* name, const std::string& value) {
+      if (!value.empty())
+        target.append("&").append(name).append("=").append(url_part(value));
+    };
+    add("by", a_.by);
+    add("area", a_.area);
+    add("separator", a_.separator);
+    add("lang", a_.language);
+    add("limit", a_.report == "sales" ? "" : "10000");
+    add("after", after_);
+    return is_csv_ ? api_.get_text(target, "reading the report") : api_.get(target, "reading the report", true);
+  }
+
+  admin_api api_;
+  const report_arguments& a_;
+  bool is_csv_;
+  bool is_series_ = false;
+  bool is_done_ = false;
+  std::string after_;
+};
+
+struct shown_column {
+  std::string key;
+  std::string type;
+  std::string title;
+};
+
+/// A terminal is narrow, so what files need for sorting and joining is left out.
+std::vector<shown_column> columns_to_show(const codec::document& page, const report_arguments& a, bool is_series) {
+  constexpr std::array<std::string_view, 10> for_files{"category", "ticketType", "area",      "seat",       "startsAt",
+                                                       "orderId",  "bookedAt",   "checkedIn", "replacedBy", "by"};
+  std::vector<shown_column> shown;
+  for (const auto& c : list_in(page, "columns")) {
+    auto key = text_in(c, "key");
+    bool is_implied =
+        (key == "event" && !is_series && a.report != "sales") || (key == "reservationId" && a.report == "refunds");
+    if (!is_implied && std::ranges::count(for_files, key) == 0)
+      shown.push_back({key, text_in(c, "type"), text_in(c, "title")});
+  }
+  return shown;
+}
+
+std::vector<std::string> cells_to_show(const codec::document& row, const std::vector<shown_column>& columns) {
+  constexpr std::size_t without_offset = 19;
+  std::vector<std::string> cells;
+  cells.reserve(columns.size());
+  for (const auto& c : columns) {
+    auto text = text_in(row, c.key);
+    if (c.type == "money")
+      text = domain::amount_text(number_in(row, c.key), text_in(row, "currency"));
+    else if (c.type == "count")
+      text = figure_in(row, c.key);
+    else if (c.type == "time" && text.size() > without_offset)
+      text = text.substr(0, without_offset).replace(text.find('T'), 1, " ");
+    cells.push_back(printable(text));
+  }
+  return cells;
+}
+
+void print_report_table(const settings& s, const report_arguments& a) {
+  report_pages pages{s, a, false};
+  auto page = pages.next();
+  auto zone = text_in(page->body, "timeZone");
+  auto columns = columns_to_show(page->body, a, pages.is_series());
+  std::vector<std::string> titles;
+  titles.reserve(columns.size());
+  for (const auto& c : columns)
+    titles.push_back(printable(c.title));
+  table shown{std::move(titles)};
+  for (; page; page = pages.next()) {
+    for (const auto& row : list_in(page->body, "rows"))
+      shown.add(cells_to_show(row, columns));
+    for (const auto& total : list_in(page->body, "totals")) {
+      auto cells = cells_to_show(total, columns);
+      cells.front() = a.language == "ko" ? "합계" : "Total";
+      shown.add(std::move(cells));
+    }
+  }
+  if (shown.size() == 0)
+    return put_line(a.subject + " has no " + a.report + (a.area.empty() ? "" : " in " + a.area));
+  shown.print();
+  if (std::ranges::any_of(columns, [](const auto& c) { return c.type == "time" || c.type == "date"; }))
+    say("Times are in " + printable(zone) + ".");
+}
+
+void run_report(const settings& s, const report_arguments& a) {
+  if (s.json && a.is_csv)
+    throw failure{exit_code::usage, "give either --json or --csv"};
+  bool is_csv = !s.json && (a.is_csv || !a.output.empty());
+  if (!is_csv && !a.separator.empty())
+    throw failure{exit_code::usage, "--separator is for CSV; add --csv or --output"};
+  if (!is_csv && !s.json)
+    return print_report_table(s, a);
+  std::optional<new_private_file> file;
+  if (!a.output.empty())
+    file.emplace(a.output);
+  report_pages pages{s, a, is_csv};
+  while (auto page = pages.next()) {
+    auto text = std::move(page->text) + (is_csv ? "" : "\n");
+    if (file) {
+      if (!file->write(text))
+        throw failure{exit_code::refused, "cannot write " + a.output + ": " + std::strerror(errno)};
+    } else if (is_csv && !output_is_terminal()) {
+      put_bytes(text);
+    } else {
+      std::erase(text, '\r');
+      put(text);
+    }
+  }
+  if (file) {
+    file->keep();
+    say("wrote " + printable(a.output));
+  }
+}
+
+} // namespace
+
+void add_report_command(CLI::App& app, const settings& common, std::function<void()>& run,
+                        const CLI::Validator& is_id) {
+  auto a = std::make_shared<report_arguments>();
+  auto* report = app.add_subcommand("report", "Report sales, refunds or attendees as a table, CSV or JSON");
+  report->require_subcommand(1);
+  auto add_command = [&](const char* word, const char* what) {
+    auto* made = report->add_subcommand(word, what);
+    made->callback([&run, &common, a, word] {
+      a->report = word;
+      run = [&common, a] { run_report(common, *a); };
+    });
+    made->add_option("event", a->subject, "Event ID, or a series ID for all its dates")
+        ->required()
+        ->check(is_id)
+        ->type_name("");
+    made->add_flag("--csv", a->is_csv, "Print CSV with all columns");
+    made->add_option("-o,--output", a->output, "Write CSV to this new file (JSON with --json)")->type_name("FILE");
+    made->add_option("--separator", a->separator,
+                     "For CSV: comma (default), or semicolon with decimal commas, as Excel expects in much of Europe")
+        ->check(CLI::IsMember({"comma", "semicolon"}).description(""))
+        ->type_name("");
+    made->add_option("--lang", a->language, "Language of the column titles: en (default) or ko")
+        ->check(CLI::IsMember({"en", "ko"}).description(""))
+        ->type_name("");
+    return made;
+  };
+  add_command("sales", "Tickets and revenue, after refunds and exchanges")
+      ->add_option("--by", a->by,
+                   "Group by day (default), hour, minute, category, ticketType, payment or event, or by several "
+                   "(comma-separated)")
+      ->type_name("");
+  add_command("refunds", "Every refund, with its state and reason");
+  add_command("attendees", "One row for each valid ticket, with its check-in")
+      ->add_option("--area", a->area, "Only this area or block, such as the class list of one course")
+      ->check(is_id)
+      ->type_name("ID");
+}
+
+} // namespace sluice::ctl

@@ -1,0 +1,15 @@
+// `sluicectl report`: sales, refunds and attendees of an event or a series.
+#pragma once
+
+#include "admin_api.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <functional>
+
+namespace sluice::ctl {
+
+/// Parsing sets `run` to the command that was given.
+void add_report_command(CLI::App& app, const settings& common, std::function<void()>& run, const CLI::Validator& is_id);
+
+} // namespace sluice::ctl
