@@ -25,7 +25,8 @@ public:
     std::chrono::seconds reconcile_interval;
     std::chrono::seconds feed_retention; // 0: records never expire
     std::function<bool(event_number)> leads;
-    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    std::function<std::shared_ptr<const http::credentials>()> secrets;              // null until the node knows them
+    std::function<void(partition_id, const std::vector<log_index>&)> before_expiry; // of these feed records
   };
 
   explicit audit_jobs(const parts& p);
@@ -36,6 +37,8 @@ public:
 
   /// Runs an operator's request for an event that this node leads.
   void run(const http::sale_request& request, const rpc::on_text& done);
+
+  node::history_watch& history() { return history_; }
 
   /// See reconciler::is_restore_secured.
   bool is_restore_secured(bool has_unlisted) { return reconciler_.is_restore_secured(has_unlisted); }

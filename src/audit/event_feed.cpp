@@ -54,7 +54,14 @@ void event_feed::each_after(log_index after, const on_fact& visit) const {
   scan(has_moved ? 0 : after, [&](const told_fact& f) { return f.index <= after || visit(f); });
 }
 
-log_index event_feed::scan(log_index from, const on_fact& visit) const {
+void event_feed::each_earlier(const std::function<void(const told_fact&)>& visit) const {
+  scan_earlier([&](const told_fact& f) {
+    visit(f);
+    return true;
+  });
+}
+
+std::optional<log_index> event_feed::scan_earlier(const on_fact& visit) const {
   for (const auto& stay : before) {
     for (auto next = std::max<log_index>(stay.first, 1); next != 0;) {
       auto page = ask_leader({stay.partition, event, next, stay.last});
@@ -67,6 +74,12 @@ log_index event_feed::scan(log_index from, const on_fact& visit) const {
       next = page->next();
     }
   }
+  return std::nullopt;
+}
+
+log_index event_feed::scan(log_index from, const on_fact& visit) const {
+  if (auto stopped_at = scan_earlier(visit))
+    return *stopped_at;
   catch_up();
   log_index last = 0;
   store->scan_feed(partition, since == 0 ? from : since - 1, [&](log_index index, std::string_view bytes) {

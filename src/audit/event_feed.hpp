@@ -43,7 +43,12 @@ struct event_feed {
   /// Those after log index `after` in the event's own count, until `visit` returns false.
   void each_after(log_index after, const std::function<bool(const told_fact&)>& visit) const;
 
+  /// Those of the earlier stays alone. Throws as `each` does.
+  void each_earlier(const std::function<void(const told_fact&)>& visit) const;
+
 private:
+  /// The log index at which `visit` returned false; empty if it never did.
+  std::optional<log_index> scan_earlier(const std::function<bool(const told_fact&)>& visit) const;
   log_index scan(log_index from, const std::function<bool(const told_fact&)>& visit) const;
 };
 

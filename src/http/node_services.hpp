@@ -3,9 +3,11 @@
 
 #include "rpc/backups.hpp"
 #include "rpc/cluster_admin.hpp"
+#include "rpc/erasures.hpp"
 #include "rpc/health.hpp"
 #include "rpc/inspection.hpp"
 #include "rpc/monitoring.hpp"
+#include "rpc/sale_analytics.hpp"
 #include "rpc/sale_reports.hpp"
 
 #include <string>
@@ -19,6 +21,10 @@ namespace sluice::payments {
 class account_directory;
 } // namespace sluice::payments
 
+namespace sluice::rpc {
+class customers;
+} // namespace sluice::rpc
+
 namespace sluice::http {
 
 class feed_port;
@@ -31,10 +37,13 @@ struct node_services {
   const rpc::health* health = nullptr;
   rpc::cluster_admin* cluster = nullptr;
   rpc::sale_reports* reports = nullptr;
+  rpc::sale_analytics* analytics = nullptr;
+  rpc::customers* customers = nullptr;
   rpc::backups* backups = nullptr;
   rpc::inspection* inspection = nullptr;
   rpc::alerting* alerts = nullptr;
   rpc::log_levels* log_levels = nullptr;
+  rpc::erasures* erasures = nullptr;
   feed_port* feed = nullptr;
   actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
   payments::account_directory* accounts = nullptr; // null: only the default account, as a test account

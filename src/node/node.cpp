@@ -25,6 +25,7 @@
 #include "node/resource_monitor.hpp"
 #include "node/sale_report_service.hpp"
 #include "node/startup_job.hpp"
+#include "privacy/erasure_service.hpp"
 #include "support/customer_service.hpp"
 #include "version/version.hpp"
 
@@ -107,6 +108,10 @@ struct node::components {
   edge_watch abuse{
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 
+  privacy::erasure_service erasures{{folder.store(), replicas.log(), models, routes, replicas.statuses(), calls,
+                                     commands, pools, indexes, audits.history(), leads, secrets,
+                                     [this] { server.abuse().book.forget_users(); }}};
+
   news_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
   idle_monitor idle{models, jobs};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
@@ -178,6 +183,7 @@ void node::components::start() {
                  .inspection = &inspection,
                  .alerts = &alerting,
                  .log_levels = &log_levels,
+                 .erasures = &erasures,
                  .feed = &feed,
                  .cards = &payments.cards(),
                  .accounts = &payments.accounts()});
@@ -187,6 +193,7 @@ void node::components::start() {
     if (!has_started || peers.feature_level() < domain::consumers_level)
       return;
     audits.tick();
+    erasures.tick();
     consumers.look();
   });
   replicas.start(sale_actors.system(), payments, [this] { feed_pages.records_appended(); });
@@ -211,6 +218,7 @@ void node::components::stop() {
   server.stop();
   calls.stop();
   commands.stop();
+  erasures.stop();
   audits.stop();
   customers.stop();
   timelines.stop();

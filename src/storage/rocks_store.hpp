@@ -65,6 +65,12 @@ public:
   /// Gives back the disk space of what `erase` and `drop_feed` deleted, and of removed events. Takes long, unless `stopping` is set.
   void reclaim(std::atomic<bool>& stopping);
 
+  enum class purge_outcome : std::uint8_t { done, stopped, in_use, no_room };
+
+  /// Writes every file of the store anew, so that none holds anything that was deleted or overwritten before the call. Takes
+  /// long, unless `stopping` is set. `in_use`: a pinned checkpoint or a reader keeps old data; call it again.
+  purge_outcome purge(std::uint32_t partitions, std::atomic<bool>& stopping);
+
   /// Damaged records in an older file of the log were skipped, of whichever partitions: no replica is whole. Until
   /// `forgive_lost_records`, across restarts.
   bool has_lost_records() const;
@@ -100,6 +106,8 @@ private:
   std::string sweep_from(partition_id partition, const std::string& from, const piece_versions& versions);
   void wait_for_room(rocksdb::ColumnFamilyHandle* family);
   void note_deleted(std::string first, std::string last);
+  /// Makes RocksDB begin a new MANIFEST, since the old one has the first and last key of every file there ever was.
+  void renew_manifest();
 
   std::optional<std::string> get_meta(char what, partition_id partition);
   void recover_log(partition_id partition, recovered& found);

@@ -1,9 +1,13 @@
 // The records of a node's local store and of calls between nodes against libprotobuf, on random content.
+#include "analytics/sale_profile.hpp"
 #include "audit/archive.hpp"
 #include "core/feed_offset.hpp"
 #include "history/stretch.hpp"
 #include "rpc/budget_calls.hpp"
+#include "rpc/customers_calls.hpp"
+#include "rpc/erasure_calls.hpp"
 #include "rpc/questions.hpp"
+#include "rpc/sale_analytics_calls.hpp"
 #include "sluice/local_store.pb.h"
 #include "sluice/node_calls.pb.h"
 #include "support/protobuf_check.hpp"
@@ -42,11 +46,23 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   check.compare<node::archive::head>(proto::ArchiveHead{});
   check.compare<node::booking>(proto::ArchivedBooking{});
   check.compare<history::stretch>(proto::HistorySegment{});
+  check.compare<analytics::timeline_head>(proto::TimelineHead{});
+  check.compare<analytics::bucket>(proto::TimelineBucket{});
+  check.compare<analytics::sale_profile>(proto::SaleProfile{});
+  check.compare<decltype(question::timeline::body)>(proto::TimelineCall{});
+  check.compare<decltype(question::forecast::body)>(proto::ForecastCall{});
+  check.compare<decltype(question::sale_profile::body)>(proto::SaleProfileCall{});
   check.compare<written_offset<feed_offset>>(proto::FeedOffset{});
   check.compare<decltype(question::feed_page::body)>(proto::FeedPageCall{});
   check.compare<question::feed_page::answer>(proto::FeedPageAnswer{});
   check.compare<question::consumer_warnings::answer>(proto::ConsumerWarningsAnswer{});
   check.compare<question::payment_demand::answer>(proto::PaymentDemandCall{});
+  check.compare<decltype(question::find_customers::body)>(proto::FindCustomersCall{});
+  check.compare<question::find_customers::answer>(proto::FindCustomersAnswer{});
+  check.compare<decltype(question::customer_history::body)>(proto::CustomerHistoryCall{});
+  check.compare<decltype(question::mentions::body)>(proto::MentionsCall{});
+  check.compare<question::mentions::answer>(proto::MentionsAnswer{});
+  check.compare<decltype(question::erasure_step::body)>(proto::ErasureStepCall{});
   check.compare<decltype(question::sale::body)>(proto::SaleCall{});
   check.compare<question::packed<rpc::encoding::sale_reply>>(proto::SaleAnswer{});
 

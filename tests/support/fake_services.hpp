@@ -134,7 +134,14 @@ struct fake_analytics final : rpc::sale_analytics {
   bool is_provider_away(const std::string&) const override { return provider_away; }
 };
 
+struct fake_erasures final : rpc::erasures {
+  std::vector<rpc::customer_trace> traces;
+
+  void trace(const std::string&, on_traces done) override { done(traces); }
+};
+
 struct fake_services {
+  fake_erasures erasures;
   fake_analytics analytics;
   fake_customers customers;
   fake_health health;
@@ -150,6 +157,7 @@ struct fake_services {
     services.cluster = &cluster;
     services.reports = &documents;
     services.customers = &customers;
+    services.erasures = &erasures;
     services.backups = &documents;
     services.inspection = &documents;
     services.alerts = &documents;

@@ -17,6 +17,17 @@ public:
     }
   }
 
+  void apply(const changes& all) override {
+    auto& before = undo_.emplace_back();
+    for (const auto& [key, value] : all) {
+      before.emplace(key, get(key));
+      if (value)
+        values_[key] = *value;
+      else
+        values_.erase(key);
+    }
+  }
+
   void scan(const std::string& prefix, std::string_view from, const visitor& visit) const override {
     auto at = values_.lower_bound(prefix + std::string{from});
     while (at != values_.end() && at->first.starts_with(prefix) && visit(at->first.substr(prefix.size()), at->second))

@@ -1,0 +1,102 @@
+// Admin routes that find a customer, and show or export their history. They are POST, so that addresses and user ids stay out
+// of URLs and access logs.
+#include "core/letters.hpp"
+#include "core/text_id.hpp"
+#include "http/admin/admin_calls.hpp"
+#include "http/feed_calls.hpp"
+#include "rpc/customers.hpp"
+
+#include <algorithm>
+
+namespace sluice::http::routes {
+
+namespace {
+
+/// A deleted event can be named as long as no other has its id.
+event_number event_ever_called(const domain::catalogue_update& catalogue, std::string_view id) {
+  if (auto live = std::ranges::find(catalogue.events, id, &domain::catalogue_entry::slug);
+      live != catalogue.events.end())
+    return live->number;
+  event_number latest;
+  for (const auto& former : catalogue.former_events)
+    if (former.slug == id)
+      latest = std::max(latest, former.number);
+  return latest;
+}
+
+std::string read_search_text(codec::object_reader& r) {
+  constexpr std::size_t bytes_max = 512; // a booking's link must fit
+  constexpr const char* blanks = " \t\r\n";
+  const auto* given = r.take("query", codec::document::kind::string, true);
+  if (given == nullptr)
+    return {};
+  auto text = given->text.substr(0, given->text.find_last_not_of(blanks) + 1);
+  text.erase(0, text.find_first_not_of(blanks));
+  if (text.empty() || text.size() > bytes_max || control_in(text))
+    r.fail("query", "must be 1 to 512 bytes without control characters: a user id, e-mail address, reservation id, "
+                    "short code, order id or seat");
+  return text;
+}
+
+std::string read_customer_id(codec::object_reader& r) {
+  const auto* given = r.take("userId", codec::document::kind::string, true);
+  if (given != nullptr && !is_valid_user(given->text))
+    r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
+  return given != nullptr ? given->text : std::string{};
+}
+
+/// Empty: the call was answered.
+std::optional<rpc::customer_request>
+customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(codec::object_reader&), bool has_scope) {
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return reject(b, c, body.why());
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  rpc::customer_request request{read_text(r)};
+  std::string event;
+  if (has_scope)
+    r.read("event", event).read("thorough", request.is_thorough);
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  request.event = event.empty() ? event_number{} : event_ever_called(*b.services().models.catalogue(), event);
+  if (!event.empty() && !request.event)
+    return reject(b, c, {errc::event_unknown, "there is no such event; see `sluicectl event list`"});
+  return request;
+}
+
+void search_customers(bridge& b, const call_ptr& c) {
+  if (auto request = customer_request_in(b, c, read_search_text, true))
+    b.services().node.customers->search(*request, answer_from_elsewhere(b, c));
+}
+
+void show_customer_history(bridge& b, const call_ptr& c) {
+  if (auto request = customer_request_in(b, c, read_customer_id, true))
+    b.services().node.customers->history(*request, answer_from_elsewhere(b, c));
+}
+
+void export_customer(bridge& b, const call_ptr& c) {
+  auto request = customer_request_in(b, c, read_customer_id, false);
+  if (!request)
+    return;
+  auto& customers = *b.services().node.customers;
+  auto audit_and_answer = [&b, c, reference = customers.reference_of(request->text)](std::string& json) {
+    note(b, c, "customer exported", reference, {}, [&b, c, json = std::move(json)] { b.answer_json(c, 200, json); });
+  };
+  customers.export_all(request->text, or_fail<std::string>(b, c, std::move(audit_and_answer)));
+}
+
+} // namespace
+
+std::vector<route> customer_routes() {
+  using enum boost::beast::http::verb;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {post, "/admin/v1/customers/search", body_kind::json, operator_, search_customers},
+      {post, "/admin/v1/customers/history", body_kind::json, operator_, show_customer_history},
+      {post, "/admin/v1/customers/export", body_kind::json, operator_, export_customer},
+  };
+}
+
+} // namespace sluice::http::routes

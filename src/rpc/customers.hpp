@@ -1,0 +1,31 @@
+// Finds customers across all events, and tells what happened to them.
+#pragma once
+
+#include "core/ids.hpp"
+#include "rpc/on_text.hpp"
+
+#include <string>
+
+namespace sluice::rpc {
+
+struct customer_request {
+  std::string text;         // what to search for, or a user id
+  event_number event = {};  // 0: all
+  bool is_thorough = false; // read all records, which also finds people who only queued
+};
+
+/// Thread-safe. The results are JSON.
+class customers {
+public:
+  virtual ~customers() = default;
+
+  /// These two name the partitions and events that did not answer.
+  virtual void search(const customer_request& request, on_text done) = 0;
+  virtual void history(const customer_request& request, on_text done) = 0;
+  /// Everything about the user. Fails with `node_not_ready` rather than leave something out.
+  virtual void export_all(const std::string& user, on_text done) = 0;
+  /// Stands for the user in the audit log, from which nothing can be erased. It cannot be turned back into the id.
+  virtual std::string reference_of(const std::string& user) const = 0;
+};
+
+} // namespace sluice::rpc

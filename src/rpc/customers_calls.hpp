@@ -1,0 +1,85 @@
+// The calls between nodes behind rpc::customers. Nodes of feature level 4 and below do not answer them.
+#pragma once
+
+#include "core/time.hpp"
+#include "rpc/calls.hpp"
+
+#include <optional>
+#include <vector>
+
+namespace sluice::support {
+
+struct seat_ref {
+  block_number block;
+  seat_index seat = 0;
+
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.seat); }
+
+  friend auto operator<=>(const seat_ref&, const seat_ref&) = default;
+};
+
+struct partition_query {
+  partition_id partition;
+  std::string text;
+  event_number event = {};          // 0: all
+  std::vector<seat_ref> seats = {}; // of `event`, that `text` names
+  bool is_user = false;             // `text` is exactly a user id, and nothing else
+
+  static void fields(auto& m, auto& f) { f(1, m.partition)(2, m.text)(3, m.event)(4, m.seats)(5, m.is_user); }
+};
+
+struct customer_match {
+  std::string user; // empty: a restored reservation that has no owner yet
+  event_number event;
+  std::string matched_by; // as the API says it
+  std::optional<reservation_id> reservation;
+  wall_time at{}; // of the record that matched
+
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.event)(3, m.matched_by)(4, m.reservation)(5, m.at); }
+};
+
+struct partition_matches {
+  std::vector<customer_match> matches;
+  bool is_indexing = false; // so matches may be missing
+  bool is_truncated = false;
+
+  static void fields(auto& m, auto& f) { f(1, m.matches)(2, m.is_indexing)(3, m.is_truncated); }
+};
+
+struct history_query {
+  event_number event;
+  std::uint32_t hops = 0; // how often nodes have forwarded it
+  std::string user;
+
+  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.hops)(3, m.user); }
+};
+
+} // namespace sluice::support
+
+namespace sluice::node::question {
+
+/// To a partition's leader: look the text up in the customer index.
+struct find_customers {
+  using answer = packed<support::partition_matches>;
+  static constexpr std::string_view name = "find-customers";
+  static constexpr std::chrono::milliseconds timeout = 3s;
+  packed<support::partition_query> body;
+};
+
+/// To a partition's leader: read the feed for records that name the text as a user.
+struct scan_customers {
+  using answer = packed<support::partition_matches>;
+  static constexpr std::string_view name = "scan-customers";
+  static constexpr auto timeout = report_timeout;
+  packed<support::partition_query> body;
+};
+
+/// To the leader of the event: the user's history in it as JSON, which is `null` if there is none.
+struct customer_history {
+  using answer = document;
+  static constexpr std::string_view name = "customer-history";
+  static constexpr auto timeout = report_timeout;
+  packed<support::history_query> body;
+};
+
+} // namespace sluice::node::question

@@ -1,0 +1,57 @@
+// Asks all partitions about a customer, and answers such calls for the partitions that this node leads.
+#pragma once
+
+#include "actors/worker.hpp"
+#include "audit/event_feed_source.hpp"
+#include "rpc/customers.hpp"
+#include "support/customer_view.hpp"
+#include "support/partition_search.hpp"
+
+namespace sluice::support {
+
+class customer_service final : public rpc::customers {
+public:
+  struct parts {
+    storage::log_store& store;
+    indexing::follower& indexes;
+    const http::read_models& models;
+    actors::cluster_router& routes;
+    node::questions& calls;
+    const audit::event_feed_source& feeds;
+  };
+
+  explicit customer_service(const parts& p);
+
+  void stop();
+
+  void search(const rpc::customer_request& request, rpc::on_text done) override;
+  void history(const rpc::customer_request& request, rpc::on_text done) override;
+  void export_all(const std::string& user, rpc::on_text done) override;
+  std::string reference_of(const std::string& user) const override;
+
+private:
+  struct history_round;
+  using on_found = std::function<void(search_result)>;
+  using on_document = node::questions::on_answer<node::question::customer_history>;
+
+  /// Adds the answers to `found`.
+  template <class Question>
+  void ask_partitions(partition_query query, search_result found, on_found done);
+  void collect_histories(const std::shared_ptr<history_round>& round, search_result found);
+  void ask_next_history(const std::shared_ptr<history_round>& round);
+  result<std::string> finish(const history_round& round) const;
+
+  template <class Question>
+  void serve(actors::worker& thread, std::function<partition_matches(const partition_query&)> compute);
+  void serve_history(const history_query& query, const on_document& done);
+  result<node::question::document> read_history(const node::event_feed& feed, const std::string& user);
+
+  parts parts_;
+  partition_search local_;
+  std::atomic<bool> stopping_{false};
+  // Two threads, so that a search does not wait for an export.
+  actors::worker lookups_{"customer-find"};
+  actors::worker scans_{"customer-scan", 10};
+};
+
+} // namespace sluice::support

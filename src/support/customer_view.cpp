@@ -1,0 +1,224 @@
+#include "support/customer_view.hpp"
+
+#include "codec/times.hpp"
+#include "core/text_id.hpp"
+#include "domain/definition/lookups.hpp"
+#include "views/fact_view.hpp"
+#include "views/item_view.hpp"
+
+#include <algorithm>
+
+namespace sluice::support {
+
+namespace {
+
+constexpr std::size_t listed_matches_max = 200;
+
+void write_text(codec::json_writer& w, std::string_view name, std::string_view text) {
+  if (!text.empty())
+    w.field(name, text);
+}
+
+void write_match(codec::json_writer& w, const customer_match& match, const domain::catalogue_update& catalogue) {
+  w.begin_object().field("event", event_id_of(catalogue, match.event));
+  auto event = std::ranges::find(catalogue.events, match.event, &domain::catalogue_entry::number);
+  if (event == catalogue.events.end())
+    w.field("deleted", true);
+  else
+    w.field("eventName", event->name);
+  w.field("matchedBy", match.matched_by);
+  if (match.reservation)
+    w.field("reservationId", to_text(*match.reservation));
+  w.field("at", codec::to_text(match.at)).end_object();
+}
+
+struct history_writer {
+  codec::json_writer& w;
+  const http::plan_view* plan;
+
+  void item(const domain::line_item& item, bool with_price) const {
+    w.begin_object();
+    if (plan != nullptr && plan->has(item.block)) {
+      const auto& block = plan->block(item.block);
+      w.field(block.area ? "area" : "block", block.id).field("name", block.name.empty() ? block.id : block.name);
+      if (!item.area && item.seat < block.seats.size()) {
+        const auto& seat = block.seats[item.seat];
+        w.field("seat", seat.id).field("row", seat.row).field("number", seat.number);
+      }
+    }
+    w.field("quantity", item.quantity);
+    if (!item.type.empty()) {
+      const auto* type = plan != nullptr ? domain::find_by_id(plan->definition().ticket_types, item.type) : nullptr;
+      w.field("ticketType", item.type)
+          .field("ticketTypeName", type == nullptr || type->name.empty() ? item.type : type->name);
+    }
+    if (with_price)
+      w.field("price", item.price);
+    w.end_object();
+  }
+
+  void items(std::string_view name, const std::vector<domain::priced_part>& parts, bool with_prices = false) const {
+    w.key(name).begin_array();
+    for (const auto& one : domain::items_of(parts))
+      item(one, with_prices);
+    w.end_array();
+  }
+
+  void currency(const std::string& code) const {
+    write_text(w, "currency", code.empty() && plan != nullptr ? plan->definition().currency : code);
+  }
+
+  void wish(const domain::waiting_wish& wish) const {
+    const auto& id = wish.area.empty() ? wish.category : wish.area;
+    std::string name;
+    if (plan != nullptr && wish.area.empty()) {
+      if (const auto* category = domain::find_by_id(plan->definition().categories, id))
+        name = category->name;
+    } else if (const auto* area = plan != nullptr ? plan->find_place(id) : nullptr) {
+      name = area->name;
+    }
+    w.key("waitingList").begin_object().field(wish.area.empty() ? "category" : "area", id);
+    w.field("name", name.empty() ? id : name).field("quantity", wish.quantity).end_object();
+  }
+
+  void entry(const history_entry& e) const {
+    w.begin_object().field("at", codec::to_text(e.at)).field("code", e.code);
+    if (e.queue_entry)
+      w.field("ticketNumber", e.queue_entry.value);
+    if (e.party_size > 0)
+      w.field("partySize", e.party_size);
+    if (!e.groups.empty())
+      http::write_buyer_groups(w, e.groups);
+    if (e.hold)
+      w.field("holdId", to_text(*e.hold));
+    if (e.reservation)
+      w.field("reservationId", to_text(*e.reservation));
+    if (!e.parts.empty())
+      items("items", e.parts);
+    if (!e.gave.empty())
+      items("gave", e.gave);
+    if (e.wish)
+      wish(*e.wish);
+    if (e.amount) {
+      w.field("amount", *e.amount);
+      currency(e.currency);
+    }
+    write_text(w, "reason", e.reason);
+    write_text(w, "source", e.source);
+    write_text(w, "by", e.by);
+    write_text(w, "email", e.email);
+    write_text(w, "name", e.name);
+    if (e.until != wall_time{})
+      w.field("until", codec::to_text(e.until));
+    w.end_object();
+  }
+
+  void refund(const reservation_id& reservation, const domain::refund_record& r) const {
+    w.begin_object().field("id", domain::refund_id(reservation, r.number)).field("state", word_of(r.state));
+    w.field("amount", r.amount).field("source", word_of(r.source));
+    items("items", r.parts);
+    write_text(w, "reason", r.reason);
+    write_text(w, "by", r.by);
+    write_text(w, "failure", r.failure);
+    write_text(w, "providerId", r.provider_id);
+    w.field("createdAt", codec::to_text(r.created)).end_object();
+  }
+
+  void reservation(const node::booking& b, const customer_contact* contact) const {
+    const auto& r = b.last;
+    w.begin_object().field("reservationId", to_text(r.reservation)).field("state", word_of(r.state));
+    write_text(w, "reason", r.reason);
+    items("items", r.parts, true);
+    w.field("amount", r.amount);
+    currency(r.currency);
+    bool can_refund = r.state == domain::reservation_state::confirmed || !b.refunds.empty();
+    w.field("refundableAmount", can_refund ? b.left() : 0);
+    http::write_payment_fields(w, r);
+    if (b.dispute != domain::dispute_state::none)
+      w.field("dispute", word_of(b.dispute));
+    if (contact != nullptr) {
+      write_text(w, "email", contact->email);
+      write_text(w, "name", contact->name);
+    }
+    w.key("refunds").begin_array();
+    for (const auto& one : b.refunds)
+      refund(r.reservation, one);
+    w.end_array()
+        .field("createdAt", codec::to_text(b.created))
+        .field("updatedAt", codec::to_text(b.changed))
+        .end_object();
+  }
+};
+
+} // namespace
+
+std::string event_id_of(const domain::catalogue_update& catalogue, event_number event) {
+  if (auto live = std::ranges::find(catalogue.events, event, &domain::catalogue_entry::number);
+      live != catalogue.events.end())
+    return live->slug;
+  auto former = std::ranges::find(catalogue.former_events, event, &domain::former_event::number);
+  return former != catalogue.former_events.end() ? former->slug : std::to_string(event.value);
+}
+
+void write_gaps(codec::json_writer& w, const search_result& found) {
+  auto write_list = [&](std::string_view name, const std::set<partition_id>& partitions) {
+    w.key(name).begin_array();
+    for (auto partition : partitions)
+      w.number(partition.value);
+    w.end_array();
+  };
+  write_list("missingPartitions", found.missing);
+  write_list("indexingPartitions", found.indexing);
+}
+
+std::string search_json(search_result found, const domain::catalogue_update& catalogue) {
+  std::ranges::sort(found.matches, std::greater{}, [](const auto& m) { return std::tie(m.at, m.event, m.user); });
+  std::vector<std::vector<const customer_match*>> customers;
+  std::set<std::tuple<std::string_view, event_number, std::optional<reservation_id>>>
+      listed; // a moved event matches twice
+  for (const auto& match : found.matches) {
+    if (!listed.emplace(match.user, match.event, match.reservation).second)
+      continue;
+    if (listed.size() > listed_matches_max) {
+      found.is_truncated = true;
+      break;
+    }
+    auto same = std::ranges::find_if(customers, [&](const auto& own) { return own.front()->user == match.user; });
+    (same == customers.end() ? customers.emplace_back() : *same).push_back(&match);
+  }
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().key("customers").begin_array();
+  for (const auto& matches : customers) {
+    w.begin_object().field("userId", matches.front()->user).key("matches").begin_array();
+    for (const auto* match : matches)
+      write_match(w, *match, catalogue);
+    w.end_array().end_object();
+  }
+  write_gaps(w.end_array(), found);
+  w.field("truncated", found.is_truncated).end_object();
+  return text;
+}
+
+std::string history_json(const customer_history& history, const std::string& event, const http::plan_view* plan) {
+  std::string text;
+  codec::json_writer w{text};
+  history_writer write{w, plan};
+  w.begin_object().field("event", event);
+  if (plan == nullptr) {
+    w.field("deleted", true).field("timeZone", "UTC");
+  } else {
+    const auto& d = plan->definition();
+    w.field("eventName", d.name).field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone);
+  }
+  w.key("reservations").begin_array();
+  for (const auto& b : history.bookings())
+    write.reservation(b, history.contact_of(b.last.reservation));
+  w.end_array().key("history").begin_array();
+  for (const auto& entry : history.entries())
+    write.entry(entry);
+  w.end_array().field("truncated", history.is_truncated()).end_object();
+  return text;
+}
+
+} // namespace sluice::support

@@ -1,0 +1,161 @@
+#include "support/partition_search.hpp"
+
+#include "core/ascii.hpp"
+#include "indexing/feed_records.hpp"
+#include "reconciliation/sale_book.hpp"
+#include "support/search_terms.hpp"
+#include "tickets/ticket_codes.hpp"
+#include "views/fact_view.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <set>
+
+namespace sluice::support {
+
+namespace {
+
+bool has_seat(const std::vector<domain::priced_part>& parts, seat_ref seat) {
+  return std::ranges::any_of(parts, [&](const auto& part) {
+    return part.block == seat.block &&
+           std::ranges::find(part.seats, seat.seat, &domain::held_seat::seat) != part.seats.end();
+  });
+}
+
+bool has_short_code(const indexed_reservation& r, const std::string& code, tickets::ticket_signer& signer) {
+  for (const auto& [seat, count] : r.tickets)
+    for (std::uint32_t serial = 0; serial < count; ++serial)
+      if (signer.short_code_of({r.id, {seat.block, seat.seat, serial}}) == code)
+        return true;
+  return false;
+}
+
+/// One query against the index. Each hit is confirmed by its record, so a stale or colliding hash finds nobody.
+class index_lookup {
+public:
+  index_lookup(storage::log_store& feeds, const customer_index& index, indexing::section keys,
+               const partition_query& query)
+      : feeds_{feeds}, index_{index}, keys_{std::move(keys)}, query_{query} {}
+
+  void by_term() {
+    auto wanted = ascii_lower_case(query_.text);
+    find_term(keys_, wanted, query_.event, [&](const record_pointer& pointer) {
+      for (const auto& item : facts_at(pointer))
+        for (const auto& term : terms_of(item.what))
+          if (query_.is_user ? term.kind == "userId" && term.text == query_.text
+                             : ascii_lower_case(term.text) == wanted)
+            add(item, term.kind, term.is_personal ? nullptr : node::reservation_in(item.what));
+      return !found.is_truncated;
+    });
+  }
+
+  void by_seat(seat_ref seat) {
+    find_seat(keys_, query_.event, seat, [&](const record_pointer& pointer) {
+      auto items = facts_at(pointer);
+      for (std::size_t at = 0; at < items.size(); ++at)
+        if (has_seat(parts_given(items, at), seat))
+          add(items[at], "seat", node::reservation_in(items[at].what));
+      return !found.is_truncated;
+    });
+  }
+
+  void by_reservation(const indexed_reservation& r, std::string_view kind) {
+    if (query_.event && r.latest.event != query_.event)
+      return;
+    if (auto item = latest_fact(r))
+      add(*item, kind, &r.id);
+  }
+
+  partition_matches found;
+
+private:
+  std::vector<indexing::feed_item> facts_at(const record_pointer& pointer) {
+    std::vector<indexing::feed_item> items;
+    if (record_.open_stored(feeds_, query_.partition, pointer.index))
+      record_.decode([&](auto event, auto wire_number) { return event == pointer.event && index_.wants(wire_number); },
+                     items);
+    return items;
+  }
+
+  std::optional<indexing::feed_item> latest_fact(const indexed_reservation& r) {
+    auto items = facts_at(r.latest);
+    auto last = std::find_if(items.rbegin(), items.rend(), [&](const auto& item) {
+      const auto* id = node::reservation_in(item.what);
+      return id != nullptr && *id == r.id;
+    });
+    return last == items.rend() ? std::nullopt : std::optional{std::move(*last)};
+  }
+
+  /// A reservation may have been assigned to somebody else since `item`.
+  std::string owner_of(const indexing::feed_item& item, const reservation_id* reservation) {
+    auto indexed = reservation != nullptr ? find_reservation(keys_, *reservation) : std::nullopt;
+    auto later = indexed && indexed->latest.index > item.index ? latest_fact(*indexed) : std::nullopt;
+    return http::buyer_of(*user_in(later ? later->what : item.what));
+  }
+
+  void add(const indexing::feed_item& item, std::string_view kind, const reservation_id* reservation) {
+    customer_match match{owner_of(item, reservation), item.event, std::string{kind},
+                         reservation != nullptr ? std::optional{*reservation} : std::nullopt, item.at};
+    if (!added_.emplace(match.user, match.event, match.reservation).second)
+      return;
+    auto most = query_.is_user ? partition_search::user_events_max : partition_search::matches_max;
+    found.is_truncated = found.matches.size() == most;
+    if (!found.is_truncated)
+      found.matches.push_back(std::move(match));
+  }
+
+  storage::log_store& feeds_;
+  const customer_index& index_;
+  indexing::section keys_;
+  const partition_query& query_;
+  indexing::record_reader record_;
+  std::set<std::tuple<std::string, event_number, std::optional<reservation_id>>> added_;
+};
+
+} // namespace
+
+partition_matches partition_search::find(const partition_query& query, std::string_view ticket_secret) {
+  bool is_indexed = indexes_.catch_up(query.partition);
+  auto keys = indexes_.section_of(index_, query.partition);
+  index_lookup lookup{feeds_, index_, keys, query};
+  lookup.found.is_indexing = !is_indexed;
+  lookup.by_term();
+  if (query.is_user)
+    return std::move(lookup.found);
+  for (auto seat : query.seats)
+    lookup.by_seat(seat);
+  if (auto id = reservation_named_by(query.text))
+    if (auto indexed = find_reservation(keys, *id))
+      lookup.by_reservation(*indexed, "reservationId");
+  if (auto code = tickets::read_short_code(query.text); code && !ticket_secret.empty()) {
+    tickets::ticket_signer signer{ticket_secret};
+    for (const auto& indexed : find_by_queue_entry(keys, code->entry))
+      if (has_short_code(indexed, code->text, signer))
+        lookup.by_reservation(indexed, "shortCode");
+  }
+  return std::move(lookup.found);
+}
+
+partition_matches partition_search::scan(const partition_query& query, const std::atomic<bool>& stopping) {
+  partition_matches found;
+  std::set<event_number> events;
+  auto needle = encoded_user(query.text);
+  indexing::record_reader record;
+  auto visit = [&](log_index index, std::string_view bytes) {
+    if (::memmem(bytes.data(), bytes.size(), needle.data(), needle.size()) != nullptr) {
+      std::vector<indexing::feed_item> items;
+      record.open(index, bytes);
+      record.decode([&](auto event, auto) { return (!query.event || event == query.event) && !events.contains(event); },
+                    items);
+      for (const auto& item : items)
+        if (names_user(item.what, query.text) && events.insert(item.event).second)
+          found.matches.push_back({query.text, item.event, "userId", std::nullopt, item.at});
+    }
+    found.is_truncated = stopping || events.size() > user_events_max;
+    return !found.is_truncated;
+  };
+  indexes_.scan_event(query.partition, query.event, 0, visit);
+  return found;
+}
+
+} // namespace sluice::support

@@ -1,0 +1,35 @@
+// Finds customers in one partition of this node.
+#pragma once
+
+#include "indexing/follower.hpp"
+#include "rpc/customers_calls.hpp"
+#include "support/customer_index.hpp"
+
+namespace sluice::support {
+
+/// Thread-safe. Its functions block.
+class partition_search {
+public:
+  static constexpr std::size_t matches_max = 100;
+  static constexpr std::size_t user_events_max = 10'000; // for a history or an export
+
+  /// Adds the customer index to `indexes`.
+  partition_search(storage::log_store& feeds, indexing::follower& indexes) : feeds_{feeds}, indexes_{indexes} {
+    indexes.add(index_);
+  }
+
+  /// Uses the index, which has everybody who began a payment, booked, left an address or joined a waiting list. Short codes
+  /// need the cluster's `ticket_secret`.
+  partition_matches find(const partition_query& query, std::string_view ticket_secret);
+
+  /// Reads the whole feed, or the records of `query.event`, and takes the text as a user id. Also finds people who only
+  /// queued. The result is truncated if `stopping` is set.
+  partition_matches scan(const partition_query& query, const std::atomic<bool>& stopping);
+
+private:
+  storage::log_store& feeds_;
+  indexing::follower& indexes_;
+  customer_index index_;
+};
+
+} // namespace sluice::support

@@ -1,0 +1,115 @@
+// The entries of a customer's history as sentences.
+import { count, moment, money } from '../frame/index.js';
+import { t } from './words.js';
+
+/**
+ * @typedef {{name?: string, seat?: string, area?: string, row?: string, number?: string, quantity: number, ticketType?: string,
+ *   ticketTypeName?: string, price?: number}} Item
+ * @typedef {{at: string, code: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
+ *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string}} Entry
+ */
+
+export function itemText(/** @type {Item} */ item) {
+  const place = item.seat ? t`${item.name}, row ${item.row}, seat ${item.number}` : `${item.name} × ${count(item.quantity)}`;
+  return item.ticketTypeName ? `${place} (${item.ticketTypeName})` : place;
+}
+
+/** The items of a deleted event have no names. */
+export function itemsText(/** @type {Item[]} */ items = []) {
+  if (items.length && items.every((item) => item.name)) return items.map(itemText).join('; ');
+  const total = items.reduce((sum, item) => sum + item.quantity, 0);
+  return total === 1 ? t`1 ticket` : t`${count(total)} tickets`;
+}
+
+/** The oldest records of a deleted event have no currency. */
+export const amountText = (/** @type {{amount?: number, currency?: string}} */ { amount = 0, currency }) =>
+  currency ? money(amount, currency) : count(amount);
+
+/** Any other reason is a provider's code or an operator's words. */
+export function reasonText(/** @type {string} */ reason) {
+  const known = new Map([
+    ['INSUFFICIENT_FUNDS', t`There was not enough money on the card.`],
+    ['PAYMENT_DECLINED', t`The card was declined.`],
+    ['CAPTURE_DECLINED', t`The bank approved the payment and then refused it.`],
+    ['CAPTURE_REFUSED', t`The bank approved the payment and then refused it.`],
+    ['PROVIDER_UNREACHABLE', t`The payment provider did not answer.`],
+    ['CARD_NEEDED_AGAIN', t`The card number did not reach the bank.`],
+    ['PAYMENT_TIMED_OUT', t`It was not completed in time.`],
+    ['PAYMENT_UNAVAILABLE', t`Payments could not be taken at the time.`],
+    ['PAYMENT_ABANDONED', t`The checkout was ended without a payment.`],
+    ['PAYMENT_MISMATCH', t`It did not match the order.`],
+    ['EVENT_CANCELLED', t`The event was cancelled`],
+    ['RESTORED', t`It was interrupted by a restore from a backup.`],
+  ]);
+  return known.get(reason) ?? reason;
+}
+
+/**
+ * @param {Entry} entry
+ * @param {string} timeZone
+ * @returns {[string, import('../frame/parts.js').Tone?]} a code that only a newer node knows is shown as it is
+ */
+export function sentenceOf(entry, timeZone) {
+  const [items, gave, amount] = [itemsText(entry.items), itemsText(entry.gave), amountText(entry)];
+  const number = count(entry.ticketNumber ?? 0);
+  const list = entry.waitingList?.name;
+  const until = entry.until && moment(entry.until, timeZone);
+  const contact = [entry.name, entry.email].filter(Boolean).join(', ') || t`(erased)`;
+  /** @type {Record<string, () => [string, import('../frame/parts.js').Tone?]>} */
+  const sentences = {
+    'queue.joined': () => [
+      entry.partySize ? t`Joined the queue as number ${number}, in a party of ${entry.partySize}` : t`Joined the queue as number ${number}`,
+    ],
+    'queue.drawn': () => [t`Got number ${number} in the draw`],
+    'queue.away': () => [t`Was marked as away, because their page had gone silent`, 'warn'],
+    'queue.back': () => [t`Came back to the queue`],
+    'queue.admitted': () => [t`Was admitted`],
+    'queue.called': () => [t`Was told to claim their turn before ${until}`],
+    'queue.claimed': () => [t`Claimed their turn`],
+    'queue.completed': () => [t`Finished their visit`],
+    'queue.left': () => [t`Left the queue or ended their visit`],
+    'queue.expired': () => [t`Lost their place, because they were away or had waited too long`, 'bad'],
+    'queue.turn_missed': () => [t`Lost their turn, because they did not claim it in time`, 'bad'],
+    'queue.visit_expired': () => [t`Ran out of time for their visit`, 'warn'],
+    'hold.made': () => [t`Held ${items}`],
+    'hold.released': () => [t`The hold of ${items} was released`],
+    'hold.lapsed': () => [t`The hold of ${items} expired`, 'warn'],
+    'hold.exchanged': () => [t`Changed their hold from ${gave} to ${items}`],
+    'payment.started': () => [t`Began to pay ${amount}`],
+    'payment.redirected': () => [t`Was sent to the payment provider’s page`],
+    'payment.failed': () => [t`The payment failed`, 'bad'],
+    'payment.stuck': () => [t`The payment is stuck, because the provider does not answer`, 'warn'],
+    'payment.rejected': () => [t`A payment was rejected, because it did not match the order`, 'bad'],
+    'payment.disputed': () => [t`Disputed the payment with their bank`, 'warn'],
+    'payment.dispute_won': () => [t`The dispute was decided for the organiser`],
+    'payment.dispute_lost': () => [t`The dispute was decided for the customer`, 'warn'],
+    'reservation.confirmed': () => [entry.amount ? t`Booked ${items} for ${amount}` : t`Booked ${items}`, 'good'],
+    'reservation.exchanged': () => [t`Exchanged ${gave} for ${items}`],
+    'reservation.returned': () => [t`Returned ${items}`],
+    'reservation.cancelled': () => [t`The booking was cancelled`],
+    'reservation.assigned': () => [t`A restored booking was assigned to them`],
+    'reservation.resent': () => [t`The booking’s mail was requested again`],
+    'refund.pending': () => [t`A refund of ${amount} was started`],
+    'refund.succeeded': () => [t`Was refunded ${amount}`, 'good'],
+    'refund.failed': () => [t`A refund of ${amount} failed, so the money is owed`, 'bad'],
+    'refund.uncertain': () => [t`A refund of ${amount} may not have been paid; check with the provider`, 'bad'],
+    'refund.resolved': () => [t`A refund of ${amount} was settled by an operator`],
+    'checkin.admitted': () => [t`Checked in: ${items}`, 'good'],
+    'checkin.undone': () => [t`A check-in was undone: ${items}`],
+    'contact.noted': () => [t`Contact details were saved: ${contact}`],
+    'waitlist.joined': () => [t`Joined the waiting list for ${list}`],
+    'waitlist.skipped': () => [t`Was passed over on the waiting list for ${list}`, 'warn'],
+    'waitlist.offered': () => [t`Was offered ${items} until ${until}`],
+    'waitlist.accepted': () => [t`Accepted the offer from the waiting list for ${list}`, 'good'],
+    'waitlist.exchanged': () => [t`Got ${items} in exchange, from the waiting list`, 'good'],
+    'waitlist.declined': () => [t`Declined the offer from the waiting list for ${list}`],
+    'waitlist.expired': () => [t`Did not take the offer from the waiting list for ${list} in time`, 'warn'],
+    'waitlist.left': () => [t`Left the waiting list for ${list}`],
+    'waitlist.removed': () => [t`Was removed from the waiting list for ${list}`],
+    'waitlist.closed': () => [t`The waiting list for ${list} was closed`],
+    'event.rescheduled': () => [t`Was told of a new schedule; the event starts on ${until}`],
+    'event.closed': () => [t`The sale was closed`],
+    'event.cancelled': () => [t`The event was cancelled`, 'warn'],
+  };
+  return sentences[entry.code]?.() ?? [entry.code];
+}

@@ -1,0 +1,111 @@
+"""How long a customer search takes on a node with many events and bookings.
+
+    SLUICE_BIN=build/bin python3 tests/e2e/search_bench.py [--events 2000] [--bookings 1000000] [--searches 50]
+
+sluice-bench fills the node with free bookings, spread over all events. Customers with every kind of id book before and after that.
+The searches run again after a restart, with cold caches. Exits with 1 if a search takes 200 ms or more."""
+import argparse
+import pathlib
+import random
+import statistics
+import sys
+import tempfile
+import time
+
+from harness import Customer, Node, Provider, definition, wait_for
+
+TARGET_MS = 200
+EVENT = "known"
+
+
+def book_known(node, numbers):
+    """For each customer, the searches that must find them, by kind."""
+    for n in numbers:
+        buyer, seat = Customer(node, EVENT, f"known-{n}").enter(), f"A-{n + 1}-1"
+        paid = buyer.try_pay(buyer.hold(seat), {"method": "card", "card": "4242424242424242", "email": f"known-{n}@example.com"}, wait=20)
+        reservation = paid.json["reservationId"]
+        code = node.admin("GET", f"/reservations/{reservation}/tickets")["tickets"][0]["shortCode"]
+        yield buyer.user, {"user id": {"query": buyer.user}, "e-mail": {"query": f"Known-{n}@Example.com"}, "reservation": {"query": reservation},
+                           "short code": {"query": code}, "seat": {"query": seat, "event": EVENT}}
+
+
+def fill(node, options):
+    def sold():
+        lines = node.client(node.key).get("/metrics").body.decode().splitlines()
+        return int(sum(float(line.split()[-1]) for line in lines if line.startswith("sluice_sold")))
+    began = time.monotonic()
+    bench = node.bench("journey", "--free", "--events-per-run", options.events, "--warm-up", 0, "--seconds", 3600)
+    try:
+        while bench.poll() is None and sold() < options.bookings:
+            time.sleep(2)
+    finally:
+        bench.kill()
+    assert sold() >= options.bookings, bench.communicate()
+    print(f"{options.events} events and {sold()} bookings, after {time.monotonic() - began:.0f} s", flush=True)
+
+
+def timed(node, route, body):
+    client = node.client(node.key)
+    began = time.monotonic()
+    answer = client.post(f"/admin/v1/customers/{route}", body)
+    took = (time.monotonic() - began) * 1000
+    assert answer.status == 200, answer
+    return took, answer.json
+
+
+def is_indexed(node):
+    told = timed(node, "search", {"query": "nobody"})[1]
+    return not told["indexingPartitions"] and not told["missingPartitions"]
+
+
+def measure(when, node, known):
+    """The longest search, in milliseconds."""
+    wait_for(lambda: is_indexed(node), 300, "all partitions are indexed")
+    times = {}
+    for user, searches in random.Random(1).sample(known, len(known)):
+        for kind, body in searches.items():
+            took, told = timed(node, "search", body)
+            assert [c["userId"] for c in told["customers"]] == [user], (body, told)
+            times.setdefault(kind, []).append(took)
+        times.setdefault("no match", []).append(timed(node, "search", {"query": "not-" + user})[0])
+    longest = max(map(max, times.values()))
+    times["(history)"] = [timed(node, "history", {"userId": user})[0] for user, _ in known]
+    times["(export)"] = [timed(node, "export", {"userId": known[0][0]})[0]]
+    print(when)
+    for kind, all_ms in times.items():
+        print(f"  {kind:12} median {statistics.median(all_ms):7.1f} ms, longest {max(all_ms):7.1f} ms", flush=True)
+    return longest
+
+
+def run(node, options):
+    node.put_event(definition(EVENT, rows=options.searches, seats=1, tickets=True, contact="optional"))
+    known = list(book_known(node, range(options.searches // 2)))
+    fill(node, options)
+    known += book_known(node, range(options.searches // 2, options.searches))
+    longest = measure("after the sale", node, known)
+    node.stop(120)
+    node.start()
+    return max(longest, measure("after a restart", node, known))
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--events", type=int, default=2000)
+    parser.add_argument("--bookings", type=int, default=1_000_000)
+    parser.add_argument("--searches", type=int, default=50, help="of each kind")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as name:
+        provider = Provider(pathlib.Path(name))
+        node = Node(pathlib.Path(name), provider.port)
+        try:
+            provider.start()
+            longest = run(node.start(), options)
+        finally:
+            node.end()
+            provider.end()
+    print(f"the longest search took {longest:.1f} ms; the target is {TARGET_MS} ms")
+    sys.exit(longest >= TARGET_MS)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,181 @@
+#include "customer/customer_commands.hpp"
+
+#include "customer/history_words.hpp"
+#include "fields.hpp"
+#include "private_file.hpp"
+
+#include <memory>
+
+namespace sluice::ctl {
+
+namespace {
+
+struct customer_arguments {
+  std::string text; // a query or a user id
+  std::string event;
+  bool is_thorough = false;
+  std::string output;
+};
+
+admin_api::answer ask_about_customer(admin_api& api, const std::string& route, const customer_arguments& a) {
+  std::string body;
+  codec::json_writer w{body};
+  w.begin_object().field(route == "search" ? "query" : "userId", a.text);
+  if (!a.event.empty())
+    w.field("event", a.event);
+  if (a.is_thorough)
+    w.field("thorough", true);
+  w.end_object();
+  return api.send(verb::post, "/admin/v1/customers/" + route, body, "searching", true);
+}
+
+std::string partitions_listed(const codec::document& answer, std::string_view name) {
+  std::string text;
+  for (const auto& partition : list_in(answer, name))
+    text += (text.empty() ? "" : ", ") + std::to_string(partition.integer);
+  return text;
+}
+
+/// A script must not take a partial result for the whole.
+void require_complete_answer(const codec::document& answer) {
+  if (flag_in(answer, "truncated"))
+    say("sluicectl: there is more than is shown; narrow it down with --event");
+  std::string gaps;
+  if (auto missing = partitions_listed(answer, "missingPartitions"); !missing.empty())
+    gaps += "; no answer from partitions " + missing;
+  if (auto indexing = partitions_listed(answer, "indexingPartitions"); !indexing.empty())
+    gaps += "; still indexing partitions " + indexing;
+  if (auto events = texts_in(answer, "missingEvents"); !events.empty())
+    gaps += "; no answer about events " + printable(events);
+  if (!gaps.empty())
+    throw failure{exit_code::not_ready,
+                  "the result may be incomplete" + gaps + "; try again, and see: sluicectl cluster status"};
+}
+
+void print_event_history(const codec::document& event) {
+  auto zone = text_in(event, "timeZone");
+  auto name = flag_in(event, "deleted") ? "deleted" : text_in(event, "eventName");
+  put_line("\n" + printable(text_in(event, "event") + " (" + name + "), times in " + zone));
+  for (const auto& r : list_in(event, "reservations"))
+    put_line("  reservation " +
+             printable(text_in(r, "reservationId") + "  " + text_in(r, "state") + "  " +
+                       money(number_in(r, "amount"), text_in(r, "currency")) + "  " + items_in_words(r, "items")));
+  for (const auto& entry : list_in(event, "history"))
+    put_line("  " + local_time_in(entry, "at", zone) + "  " + printable(history_in_words(entry, zone)));
+  if (flag_in(event, "truncated"))
+    put_line("  (later entries are left out)");
+}
+
+void print_customer_history(const codec::document& customer) {
+  put_line("customer " +
+           printable(text_in(customer, "userId") + " (in the audit log: " + text_in(customer, "reference") + ")"));
+  if (const auto* ban = customer.find("blocked"))
+    put_line("blocked until " + local_time_in(*ban, "until", "UTC") + " UTC: " + printable(text_in(*ban, "reason")));
+  for (const auto& event : list_in(customer, "events"))
+    print_event_history(event);
+}
+
+[[noreturn]] void fail_without_customer(const customer_arguments& a) {
+  throw failure{
+      exit_code::refused,
+      a.event.empty() && !a.is_thorough
+          ? "no customer found; a seat needs --event, and somebody who only queued needs --event or --thorough"
+          : "no customer found; check the spelling, since the whole text must match"};
+}
+
+void show_history(const settings& s, const customer_arguments& a) {
+  admin_api api{s};
+  auto customer = ask_about_customer(api, "history", a);
+  bool is_found = !list_in(customer.body, "events").empty();
+  if (s.json)
+    put_line(customer.text);
+  else if (is_found)
+    print_customer_history(customer.body);
+  require_complete_answer(customer.body);
+  if (!is_found && !s.json)
+    fail_without_customer(a);
+}
+
+void find_customer(const settings& s, const customer_arguments& a) {
+  admin_api api{s};
+  auto found = ask_about_customer(api, "search", a);
+  const auto& customers = list_in(found.body, "customers");
+  if (s.json) {
+    put_line(found.text);
+    return require_complete_answer(found.body);
+  }
+  table shown{{"USER", "EVENT", "MATCHED BY", "RESERVATION", "AT (UTC)"}};
+  for (const auto& customer : customers)
+    for (const auto& match : list_in(customer, "matches")) {
+      auto user = text_in(customer, "userId");
+      auto reservation = text_in(match, "reservationId");
+      shown.add({user.empty() ? "(no owner)" : printable(user), printable(text_in(match, "event")),
+                 printable(text_in(match, "matchedBy")), reservation.empty() ? "-" : printable(reservation),
+                 local_time_in(match, "at", "UTC")});
+    }
+  if (!customers.empty())
+    shown.print();
+  require_complete_answer(found.body);
+  if (customers.empty())
+    fail_without_customer(a);
+  if (customers.size() > 1)
+    return say("sluicectl: for a history, use: sluicectl customer history USER");
+  if (auto user = text_in(customers.front(), "userId"); !user.empty()) {
+    put_line("");
+    show_history(s, {std::move(user), a.event, a.is_thorough, {}});
+  }
+}
+
+void export_one_customer(const settings& s, const customer_arguments& a) {
+  std::optional<new_private_file> file;
+  if (!a.output.empty())
+    file.emplace(a.output);
+  admin_api api{s};
+  auto exported = ask_about_customer(api, "export", a);
+  auto events = list_in(exported.body, "events").size();
+  if (!file) {
+    put_line(s.json ? exported.text : pretty(exported.body));
+  } else {
+    if (!file->write_line(pretty(exported.body)))
+      throw failure{exit_code::refused, "cannot write " + a.output + ": " + std::strerror(errno)};
+    file->keep();
+    say("sluicectl: wrote " + printable(a.output) + ", with the data of " + std::to_string(events) +
+        (events == 1 ? " event" : " events"));
+  }
+  if (events == 0)
+    say("sluicectl: no event has this user id; to get the id for an e-mail address, use: sluicectl find ADDRESS");
+}
+
+} // namespace
+
+void add_customer_commands(CLI::App& app, const settings& common, std::function<void()>& run,
+                           const CLI::Validator& is_id, const CLI::Validator& is_text) {
+  auto given = std::make_shared<customer_arguments>();
+  auto command = [&](CLI::App& parent, const char* word, const char* what, const char* subject, const char* meaning,
+                     void (*act)(const settings&, const customer_arguments&)) {
+    auto* made = parent.add_subcommand(word, what);
+    made->callback([&run, &common, given, act] { run = [&common, given, act] { act(common, *given); }; });
+    made->add_option(subject, given->text, meaning)->required()->check(is_text)->type_name("");
+    return made;
+  };
+
+  auto* find =
+      command(app, "find", "Find a customer in all events, and show their history", "query",
+              "User ID, e-mail address, reservation ID, short code, order ID, provider's ID, or seat", find_customer);
+  auto& customer = *app.add_subcommand("customer", "Show, export or erase one customer's data");
+  customer.require_subcommand(1);
+  auto* history =
+      command(customer, "history", "Show what happened to a customer, in words", "user", "User ID", show_history);
+  for (auto* one : {find, history}) {
+    one->add_option("--event", given->event, "Only this event, but also its seats and queue")
+        ->check(is_id)
+        ->type_name("ID");
+    one->add_flag("--thorough", given->is_thorough, "Also search the queues of all events; slower");
+  }
+  command(customer, "export", "Export everything about a customer as JSON; recorded in the audit log", "user",
+          "User ID", export_one_customer)
+      ->add_option("-o,--output", given->output, "Write to this new file, which only you can read")
+      ->type_name("FILE");
+}
+
+} // namespace sluice::ctl

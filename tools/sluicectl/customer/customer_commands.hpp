@@ -1,0 +1,16 @@
+// find; customer history and export.
+#pragma once
+
+#include "admin_api.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <functional>
+
+namespace sluice::ctl {
+
+/// Parsing sets `run` to the command that was given.
+void add_customer_commands(CLI::App& app, const settings& common, std::function<void()>& run,
+                           const CLI::Validator& is_id, const CLI::Validator& is_text);
+
+} // namespace sluice::ctl

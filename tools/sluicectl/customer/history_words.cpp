@@ -1,0 +1,149 @@
+#include "customer/history_words.hpp"
+
+#include "fields.hpp"
+#include "output.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace sluice::ctl {
+
+namespace {
+
+using code_words = std::pair<std::string_view, std::string_view>;
+
+constexpr code_words history_sentences[] = {
+    {"queue.joined", "joined the queue as number {number}{party}"},
+    {"queue.drawn", "got number {number} in the draw"},
+    {"queue.away", "was marked as away, because their page had gone silent"},
+    {"queue.back", "came back to the queue"},
+    {"queue.admitted", "was admitted"},
+    {"queue.called", "was told to claim their turn before {until}"},
+    {"queue.claimed", "claimed their turn"},
+    {"queue.completed", "finished their visit"},
+    {"queue.left", "left the queue or ended their visit"},
+    {"queue.expired", "lost their place, because they were away or had waited too long"},
+    {"queue.turn_missed", "lost their turn, because they did not claim it in time"},
+    {"queue.visit_expired", "ran out of time for their visit"},
+    {"hold.made", "held {items}"},
+    {"hold.released", "the hold of {items} was released"},
+    {"hold.lapsed", "the hold of {items} expired"},
+    {"hold.exchanged", "changed their hold from {gave} to {items}"},
+    {"payment.started", "began to pay {amount} for {items}"},
+    {"payment.redirected", "was sent to the payment provider's page"},
+    {"payment.failed", "the payment failed"},
+    {"payment.stuck", "the payment is stuck, because the provider does not answer"},
+    {"payment.rejected", "a payment was rejected, because it did not match the order"},
+    {"payment.disputed", "disputed the payment with their bank"},
+    {"payment.dispute_won", "the dispute was decided for the organiser"},
+    {"payment.dispute_lost", "the dispute was decided for the customer"},
+    {"reservation.confirmed", "booked {items} for {amount}"},
+    {"reservation.exchanged", "exchanged {gave} for {items}"},
+    {"reservation.returned", "returned {items}"},
+    {"reservation.cancelled", "the booking was cancelled"},
+    {"reservation.assigned", "a restored booking was assigned to them"},
+    {"reservation.resent", "the booking's mail was requested again"},
+    {"refund.pending", "a refund of {amount} was started"},
+    {"refund.succeeded", "was refunded {amount}"},
+    {"refund.failed", "a refund of {amount} failed, so the money is owed"},
+    {"refund.uncertain", "a refund of {amount} may not have been paid; check with the provider"},
+    {"refund.resolved", "a refund of {amount} was settled by an operator"},
+    {"checkin.admitted", "checked in: {items}"},
+    {"checkin.undone", "a check-in was undone: {items}"},
+    {"contact.noted", "contact details were saved: {contact}"},
+    {"waitlist.joined", "joined the waiting list for {list}"},
+    {"waitlist.skipped", "was passed over on the waiting list for {list}"},
+    {"waitlist.offered", "was offered {items} until {until}"},
+    {"waitlist.accepted", "accepted the offer from the waiting list for {list}"},
+    {"waitlist.exchanged", "got {items} in exchange, from the waiting list"},
+    {"waitlist.declined", "declined the offer from the waiting list for {list}"},
+    {"waitlist.expired", "did not take the offer from the waiting list for {list} in time"},
+    {"waitlist.left", "left the waiting list for {list}"},
+    {"waitlist.removed", "was removed from the waiting list for {list}"},
+    {"waitlist.closed", "the waiting list for {list} was closed"},
+    {"event.rescheduled", "was told of a new schedule; the event starts at {until}"},
+    {"event.closed", "the sale was closed"},
+    {"event.cancelled", "the event was cancelled"},
+};
+
+constexpr code_words failure_reasons[] = {
+    {"INSUFFICIENT_FUNDS", "there was not enough money on the card"},
+    {"PAYMENT_DECLINED", "the card was declined"},
+    {"CAPTURE_DECLINED", "the bank approved the payment and then refused it"},
+    {"CAPTURE_REFUSED", "the bank approved the payment and then refused it"},
+    {"PROVIDER_UNREACHABLE", "the payment provider did not answer"},
+    {"CARD_NEEDED_AGAIN", "the card number did not reach the bank"},
+    {"PAYMENT_TIMED_OUT", "it was not completed in time"},
+    {"PAYMENT_UNAVAILABLE", "payments could not be taken at the time"},
+    {"PAYMENT_ABANDONED", "the checkout was ended without a payment"},
+    {"PAYMENT_MISMATCH", "it did not match the order"},
+    {"EVENT_CANCELLED", "the event was cancelled"},
+    {"RESTORED", "it was interrupted by a restore from a backup"},
+};
+
+std::string words_for(std::span<const code_words> known, const std::string& code) {
+  auto found = std::ranges::find(known, code, &code_words::first);
+  return found == known.end() ? code : std::string{found->second};
+}
+
+std::string history_value(const codec::document& entry, std::string_view name, const std::string& time_zone) {
+  if (name == "number")
+    return figure_in(entry, "ticketNumber");
+  if (name == "party")
+    return entry.find("partySize") != nullptr ? ", in a party of " + figure_in(entry, "partySize") : "";
+  if (name == "until")
+    return local_time_in(entry, name, time_zone);
+  if (name == "amount")
+    return money(number_in(entry, name), text_in(entry, "currency"));
+  if (name == "list")
+    return entry.find("waitingList") != nullptr ? text_in(*entry.find("waitingList"), "name") : "";
+  if (name == "contact") {
+    auto person = text_in(entry, "name");
+    auto email = text_in(entry, "email");
+    return person.empty() && email.empty() ? "(erased)"
+                                           : person + (person.empty() || email.empty() ? "" : ", ") + email;
+  }
+  return items_in_words(entry, name);
+}
+
+} // namespace
+
+std::string items_in_words(const codec::document& holder, std::string_view name) {
+  std::string text;
+  std::int64_t unnamed = 0; // of a deleted event
+  for (const auto& item : list_in(holder, name)) {
+    if (item.find("name") == nullptr) {
+      unnamed += number_in(item, "quantity");
+      continue;
+    }
+    text += text.empty() ? "" : "; ";
+    if (item.find("seat") != nullptr)
+      text += text_in(item, "name") + ", row " + text_in(item, "row") + ", seat " + text_in(item, "number");
+    else
+      text += figure_in(item, "quantity") + " × " + text_in(item, "name");
+    if (auto type = text_in(item, "ticketTypeName"); !type.empty())
+      text += " (" + type + ")";
+  }
+  if (unnamed > 0 || text.empty())
+    text += (text.empty() ? "" : "; ") + std::to_string(unnamed) + (unnamed == 1 ? " ticket" : " tickets");
+  return text;
+}
+
+std::string history_in_words(const codec::document& entry, const std::string& time_zone) {
+  auto pattern = words_for(history_sentences, text_in(entry, "code"));
+  std::string text;
+  std::string_view rest{pattern};
+  for (auto end = rest.find('}'); end != std::string_view::npos; end = rest.find('}')) {
+    auto begin = std::min(rest.find('{'), end);
+    text.append(rest.substr(0, begin)) += history_value(entry, rest.substr(begin + 1, end - begin - 1), time_zone);
+    rest.remove_prefix(end + 1);
+  }
+  text += rest;
+  if (auto reason = text_in(entry, "reason"); !reason.empty())
+    text += ": " + words_for(failure_reasons, reason);
+  if (auto by = text_in(entry, "by"); !by.empty())
+    text += " (by " + by + ")";
+  return text;
+}
+
+} // namespace sluice::ctl
