@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { basename, extname, join, resolve } from 'node:path';
 
 const oldest = { safari_ios: 15, samsunginternet_android: 16 };
+const oldestFor = (file) => (file.includes('/console/') ? { ...oldest, safari_ios: 15.4 } : oldest); // the console uses <dialog>
 
 // Features that a file may use although one of those browsers lacks them, and what happens there.
 const optional = {
@@ -25,7 +26,7 @@ const optional = {
   'checkout.css': { 'css.selectors.has': 'less scroll padding' },
   'calling.js': { 'api.Notification': 'tested for; the sound remains' },
   'camera.js': { 'api.BarcodeDetector': "tested for; the phone's camera app opens the code's link" },
-  'dialog.js': { 'api.HTMLDialogElement': 'the console needs iOS 15.4' },
+  'chart.js': { 'api.CloseWatcher': 'not used: destroy() is a method of Chart.js' },
   'embed.js': {
     'api.CSSStyleSheet.CSSStyleSheet': 'tested for; a style element instead',
     'api.CSSStyleSheet.replaceSync': 'the same',
@@ -43,23 +44,23 @@ const ts = require('typescript');
 const entryAt = (path) => path.split('.').reduce((at, name) => (at && Object.hasOwn(at, name) ? at[name] : undefined), data);
 
 /** The browsers that lack the feature, or have it only behind a flag or under another name. */
-function lacking(path) {
+function lacking(path, versions = oldest) {
   const { support } = entryAt(path).__compat;
   const isUsable = (how, version) =>
     !how.flags && !how.prefix && !how.alternative_name && parseFloat(String(how.version_added).replace('≤', '')) <= version;
   return Object.keys(oldest).filter((browser) => {
     const ways = [support[browser]].flat();
-    return !ways.some((how) => isUsable(how, oldest[browser])) || ways.every((how) => how.version_removed);
+    return !ways.some((how) => isUsable(how, versions[browser])) || ways.every((how) => how.version_removed);
   });
 }
 
 const faults = new Set();
 
 function use(file, line, path) {
-  const browsers = entryAt(path)?.__compat ? lacking(path) : [];
+  const browsers = entryAt(path)?.__compat ? lacking(path, oldestFor(file)) : [];
   if (!browsers.length) return;
   if (Object.keys({ ...optional[basename(file)], ...optional[`*${extname(file)}`] }).some((name) => `${path}.`.startsWith(`${name}.`))) return;
-  faults.add(`${file}:${line}: ${path} is missing in ${browsers.map((name) => `${name} ${oldest[name]}`).join(' and ')}`);
+  faults.add(`${file}:${line}: ${path} is missing in ${browsers.map((name) => `${name} ${oldestFor(file)[name]}`).join(' and ')}`);
 }
 
 const filesIn = (at) =>
