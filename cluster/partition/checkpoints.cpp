@@ -110,7 +110,7 @@ log_index checkpoints::keep_from() const {
       break;
     from = at->first;
   }
-  return from;
+  return trim_through_ <= taken_.index ? std::max(from, trim_through_ + 1) : from;
 }
 
 bool checkpoints::awaits_cleaning() const {
@@ -155,6 +155,7 @@ std::uint64_t checkpoints::begin_empty(outputs& out) {
 
 void checkpoints::start_over() {
   in_force_ = {};
+  trim_through_ = 0;
   forgotten_.clear();
   log_bytes_ = 0;
   log_sizes_.clear();

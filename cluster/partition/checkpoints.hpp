@@ -51,6 +51,16 @@ public:
   /// Begin one at the next entry boundary, however little has changed.
   void force() { forced_ = true; }
 
+  /// Like `force`, and that checkpoint keeps no log up to this entry.
+  void trim_through(log_index index) {
+    trim_through_ = index;
+    force();
+  }
+
+  bool owes_trim() const { return trim_through_ > in_force_.index; }
+
+  bool is_fetching() const { return fetching_ != 0 || fetch_wanted_; }
+
   /// `disputed`: the replicas' states differ, and it is not known yet which is wrong.
   bool is_due(bool disputed) const;
   /// `members`: the partition's, as of the last executed entry.
@@ -109,6 +119,7 @@ private:
   point in_force_;
   std::uint64_t attempts_ = 0;
   bool forced_ = false;
+  log_index trim_through_ = 0;
   std::vector<event_number> forgotten_;                     // groups whose records the next checkpoint deletes
   std::size_t log_bytes_ = 0;                               // log written since the last cut
   std::deque<std::pair<log_index, std::size_t>> log_sizes_; // bytes of the log entries known to this process, by index

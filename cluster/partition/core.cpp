@@ -60,6 +60,9 @@ partition::status core::status() const {
   s.commands_total = commands_total_;
   s.refused_total = leader_.refused_total();
   s.checkpointing = checkpoints_.is_taking() && !failed_;
+  s.fetching = checkpoints_.is_fetching();
+  s.owes_trim = checkpoints_.owes_trim();
+  s.erasure_token = erasure_token_;
   s.halted = failed_;
   s.founding = state_.founding;
   s.last_event = state_.last_event();

@@ -45,10 +45,13 @@ struct status {
   std::uint64_t commands_total = 0;
   std::uint64_t refused_total = 0;
   bool checkpointing = false;
-  bool halted = false;          // the core has stopped after `fatal` or `halted`
-  std::size_t moving_slots = 0; // leaving this partition or arriving
-  std::uint32_t founding = 1;   // the latest founding this replica has executed
-  event_number last_event;      // the highest event number executed here, removed events included
+  bool fetching = false;           // another replica's checkpoint
+  bool owes_trim = false;          // the log still has entries that an erasure step has asked to drop
+  std::uint64_t erasure_token = 0; // of the last erasure step that this process executed
+  bool halted = false;             // the core has stopped after `fatal` or `halted`
+  std::size_t moving_slots = 0;    // leaving this partition or arriving
+  std::uint32_t founding = 1;      // the latest founding this replica has executed
+  event_number last_event;         // the highest event number executed here, removed events included
 };
 
 /// Owned by one partition actor, hence unsynchronised. Deterministic: equal inputs give equal outputs. `handle` accepts
@@ -119,6 +122,8 @@ private:
   void carry_out(const entity_ref& from, delivered& d, outputs& out);
   void write_feed(log_index index, const entry_time& now, const std::vector<std::pair<entity_ref, delivered>>& results,
                   outputs& out);
+  /// Executes the entry's erasure steps, and takes them out of `steps_`. Their feed records join `results`.
+  void execute_erasure_steps(log_index index, std::vector<std::pair<entity_ref, delivered>>& results);
   void at_boundary(const reading& now, outputs& out);
   void passivate(const reading& now, outputs& out);
   void answer_queries(const reading& now, outputs& out);
@@ -162,6 +167,7 @@ private:
   host_time passivated_{};              // when idle entities were last looked for
   host_time checkpointed_{};            // when the last checkpoint began, or the replica started
   bool shrink_due_ = false;
+  std::uint64_t erasure_token_ = 0;
   std::uint64_t entries_total_ = 0;
   std::uint64_t commands_total_ = 0;
 

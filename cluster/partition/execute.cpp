@@ -139,6 +139,7 @@ void core::finish_entry(const reading& now, outputs& out) {
     if (d.forget_group)
       ended.push_back(from.event);
   }
+  execute_erasure_steps(index, results);
   write_feed(index, entry.now, results, out);
   for (auto event : ended) {
     moves_.forget(event, out);
@@ -163,6 +164,23 @@ void core::finish_entry(const reading& now, outputs& out) {
     out.notes.push_back({sender, std::move(ack)});
   }
   propose_waiting(now, out);
+}
+
+void core::execute_erasure_steps(log_index index, std::vector<std::pair<entity_ref, delivered>>& results) {
+  std::erase_if(steps_, [&](std::string_view body) {
+    proto::PartitionStep step;
+    if (!step.ParseFromArray(body.data(), static_cast<int>(body.size())) || !step.has_erasure())
+      return false;
+    erasure_token_ = step.erasure().token();
+    event_number event{step.erasure().event()};
+    if (step.erasure().record().empty()) {
+      checkpoints_.trim_through(index);
+    } else if (!state_.slots.is_here(event) || !state_.knows(event)) { // otherwise the event has written the record
+      // As the cluster's own record, since the event's stay in this partition is over.
+      results.emplace_back(entity_ref::of_catalogue(), delivered{}).second.facts.push_back(step.erasure().record());
+    }
+    return true;
+  });
 }
 
 void core::carry_out(const entity_ref& from, delivered& d, outputs& out) {

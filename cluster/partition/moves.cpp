@@ -139,6 +139,8 @@ std::string moves::execute(std::string_view body, log_index index, outputs& out)
   case proto::PartitionStep::kFoundedAnew:
     found_anew(step.founded_anew(), index, out);
     return {};
+  case proto::PartitionStep::kErasure: // the core has executed it
+    return {};
   case proto::PartitionStep::BODY_NOT_SET:
     break;
   }

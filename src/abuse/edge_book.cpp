@@ -33,6 +33,14 @@ std::vector<edge_book::client> edge_book::busiest(std::size_t most, wall_time no
   return found;
 }
 
+void edge_book::forget_users() {
+  std::lock_guard lock{lock_};
+  for (auto* table : {&all_, &seen_})
+    for (auto& n : *table)
+      if (n.who.starts_with("user:"))
+        n = {};
+}
+
 std::vector<edge_book::total> edge_book::totals() const {
   std::lock_guard lock{lock_};
   std::vector<total> all;

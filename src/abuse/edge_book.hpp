@@ -69,6 +69,8 @@ public:
 
   /// The busiest first, so many of those who were kept off and so many of the others.
   std::vector<client> busiest(std::size_t most, wall_time now) const;
+  /// After an erasure: forgets the clients that are known by their user id. The totals stay.
+  void forget_users();
   /// Since the node's start.
   std::vector<total> totals() const;
 

@@ -86,7 +86,7 @@ order_watch::line& order_watch::read_on(const event_feed& feed, const http::cred
   http::order_secrets order{*secrets.keys};
   feed.each_after(l.read, [&](const told_fact& f) {
     if (const auto* joined = f.what ? std::get_if<domain::user_joined>(&*f.what) : nullptr) {
-      l.marks.add(order.receipt_for(feed.event, joined->ticket, joined->user).mark(event));
+      l.marks.add(order.mark_of(feed.event, event, *joined));
       l.tickets.push_back(joined->ticket);
     }
     l.read = f.index;

@@ -67,6 +67,16 @@ void history_watch::record() {
   log_beginnings();
 }
 
+void history_watch::forget(const std::function<bool(event_number)>& is_meant) {
+  std::lock_guard lock{lock_};
+  std::vector<event_number> meant;
+  for (const auto& [event, all] : recorder_.stretches())
+    if (is_meant(event))
+      meant.push_back(event);
+  for (auto event : meant)
+    recorder_.forget(event);
+}
+
 void history_watch::log_beginnings() {
   auto logged = std::exchange(logged_, {});
   for (const auto& [number, all] : recorder_.stretches()) {

@@ -33,6 +33,8 @@ public:
 
   /// Once a second.
   void look();
+  /// Blocks. Deletes the history of these events. It begins again at the checkpoint in force.
+  void forget(const std::function<bool(event_number)>& is_meant);
   /// Blocks. `wanted` are of the plan's event.
   result<past_entities> entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted, wall_time at);
 

@@ -28,7 +28,7 @@ void append(std::string& page, const told_fact& f, event_number number, const st
   std::visit(
       overloaded{
           [&](const domain::user_joined& m) {
-            auto mark = secrets.receipt_for(number, m.ticket, m.user).mark(event);
+            auto mark = secrets.mark_of(number, event, m);
             w.field("joined", m.ticket.value).field("mark", http::base64url(mark));
             if (m.lane > 0)
               w.field("lane", m.lane);

@@ -1,4 +1,4 @@
-// Computes the seal of an event's facts while they are read, and checks them against an older seal.
+// Computes the seals of an event's facts while they are read, and checks them against an older seal.
 #pragma once
 
 #include "audit/event_feed.hpp"
@@ -6,30 +6,44 @@
 #include "crypto/crypto.hpp"
 
 #include <optional>
+#include <string>
+#include <unordered_map>
 
 namespace sluice::node {
 
-/// Pass it every fact of the event, in order, from one thread.
+/// The plain seal covers every byte, so an erasure ends it. The lasting one numbers the users in the order in which they appear,
+/// and leaves out their addresses. Pass it every fact of the event, in order, from one thread.
 class sealer {
 public:
-  /// `older`: the seal to check, if any.
-  explicit sealer(std::optional<facts_seal> older = {});
+  /// `older`: the seal to check, if any. `with_lasting` takes about twice as long.
+  explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true);
 
   void take(const told_fact& f);
 
-  /// The seal of all facts taken so far.
+  /// The seal of all facts taken so far. It is the lasting one while an erasure has yet to rewrite them.
   facts_seal now() const;
+  /// Empty: it is not computed.
+  std::optional<facts_seal> lasting() const;
 
-  /// Whether all facts that the older seal covers are present and unchanged; empty: there is no older seal.
+  /// Whether all facts that the older seal covers are present and unchanged; empty: there is no older seal, or it `is_outdated`.
   std::optional<bool> holds() const;
+
+  /// The older seal is a plain one that does not match, and people were erased after it was taken.
+  bool is_outdated() const { return older_ && !older_->is_lasting && !holds_ && has_later_erasure_; }
 
 private:
   void compare();
+  std::string without_people(domain::fact record);
 
   http::sha256_stream hash_;
+  std::optional<http::sha256_stream> lasting_hash_;
+  std::unordered_map<std::string, std::uint64_t> numbers_; // of users
+  std::uint64_t users_ = 0;
   std::uint64_t facts_ = 0;
   std::optional<facts_seal> older_;
   bool holds_ = false; // until the last fact that the older seal covers is taken
+  bool has_pending_erasure_ = false;
+  bool has_later_erasure_ = false;
 };
 
 } // namespace sluice::node

@@ -231,8 +231,12 @@ void write_breaches(codec::json_writer& w, const rule_recount& rules) {
 
 void write_seal(codec::json_writer& w, const sealer& sealed) {
   w.field("seal", to_text(sealed.now()));
+  if (auto lasting = sealed.lasting())
+    w.field("lastingSeal", to_text(*lasting));
   if (auto holds = sealed.holds())
     w.field("sealHolds", *holds);
+  if (sealed.is_outdated())
+    w.field("sealErased", true);
 }
 
 /// Writes a fact that records what an operator did; skips all others. `last` keeps the last change of the event.
@@ -255,6 +259,11 @@ void write_record(codec::json_writer& w, const told_fact& f, domain::event_chang
   } else if (const auto* k = std::get_if<domain::cluster_changed>(&*f.what)) {
     begin().field("what", k->what).field("subject", k->subject);
     w.field("detail", k->detail).field("by", k->by).end_object();
+  } else if (const auto* e = std::get_if<domain::users_erased>(&*f.what)) {
+    if (e->by.empty())
+      return; // the cluster's audit log has the erasure
+    begin().field("what", "customers erased").field("by", e->by).field("usersPerMinute", last.users_per_minute);
+    w.field("maxActiveUsers", last.max_active_users).field("detail", std::to_string(e->count)).end_object();
   } else if (auto entry = payment_entry_of(*f.what)) {
     begin().field("what", entry->what).field("by", entry->by).field("usersPerMinute", last.users_per_minute);
     w.field("maxActiveUsers", last.max_active_users).field("detail", entry->detail);
@@ -282,7 +291,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   limit_recount limits;
   rule_recount rules;
   chair_index chairs{plan.placed()};
-  sealer sealed{std::move(older)};
+  sealer sealed{std::move(older), !also}; // the reconciler recounts often, and shows no lasting seal
   std::uint64_t unreadable = 0;
   auto last = feed.each([&](const told_fact& f) {
     sealed.take(f);

@@ -3,6 +3,7 @@
 #include "codec/document.hpp"
 #include "core/sha256.hpp"
 #include "core/text_id.hpp"
+#include "domain/facts.hpp"
 
 #include <charconv>
 
@@ -40,6 +41,10 @@ receipt order_secrets::receipt_for(event_number event, ticket_number ticket, con
   constexpr std::size_t nonce_bytes = 16;
   auto tag = mac_.sign("receipt/" + std::to_string(event.value) + '/' + std::to_string(ticket.value));
   return {ticket, base64url({tag.data(), nonce_bytes}), user};
+}
+
+std::string order_secrets::mark_of(event_number event, std::string_view event_id, const domain::user_joined& joined) {
+  return joined.mark.empty() ? receipt_for(event, joined.ticket, joined.user).mark(event_id) : joined.mark;
 }
 
 std::string order_secrets::raffle_secret(event_number event) {

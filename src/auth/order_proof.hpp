@@ -7,6 +7,10 @@
 #include <string>
 #include <string_view>
 
+namespace sluice::domain {
+struct user_joined;
+} // namespace sluice::domain
+
 namespace sluice::http {
 
 /// What somebody gets when they join, as text: "17.NONCE.USER".
@@ -28,6 +32,9 @@ public:
   explicit order_secrets(const key_ring& keys);
 
   receipt receipt_for(event_number event, ticket_number ticket, const std::string& user);
+
+  /// What stands for a join in the public log. A record keeps its mark when its user is erased.
+  std::string mark_of(event_number event, std::string_view event_id, const domain::user_joined& joined);
 
   /// What the draw of a raffle follows from, beside what nobody knows before: 64 digits. Its SHA-256 is public from the beginning.
   std::string raffle_secret(event_number event);

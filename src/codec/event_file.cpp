@@ -9,6 +9,7 @@
 #include "core/near_word.hpp"
 #include "core/text_id.hpp"
 #include "domain/money.hpp"
+#include "domain/privacy/retention.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -151,6 +152,7 @@ public:
       s.finish();
     }
     read_cancel_policy(r);
+    read_retention(r);
     read_payment(r);
     read_categories(r);
     read_places(r);
@@ -234,6 +236,15 @@ private:
       r.fail(name, "must be a time such as 2026-12-24T19:30, a duration before the start such as 48h (whole numbers "
                    "of d, h, m or s), startsAt, or never if buyers cannot cancel");
     }
+  }
+
+  void read_retention(object_reader& r) {
+    const auto* value = r.take("retention");
+    if (value == nullptr || value->is == kind::null)
+      return;
+    d_.retention_seconds = domain::retention_from(value->text).value_or(0);
+    if (d_.retention_seconds == 0)
+      r.fail("retention", "must be a number of days up to 3660, such as 90d; leave it out to keep personal data");
   }
 
   void read_payment(object_reader& r) {

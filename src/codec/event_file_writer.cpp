@@ -2,6 +2,7 @@
 #include "codec/event_file.hpp"
 #include "codec/event_file_sale_writer.hpp"
 #include "codec/times.hpp"
+#include "domain/privacy/retention.hpp"
 
 #include <span>
 
@@ -44,6 +45,8 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   }
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
     w.field("cancelUntil", policy.at ? to_text(*policy.at) : domain::relative_text(policy));
+  if (d.retention_seconds > 0)
+    w.field("retention", domain::retention_text(d.retention_seconds));
   if (!d.payment.empty())
     w.field("payment", d.payment);
   if (!d.checkout_url.empty())

@@ -74,6 +74,22 @@ bool makes_sense(const domain::waiting_list_reply&) {
   return true;
 }
 
+bool makes_sense(const domain::erasure_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::retention_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::obstacles_reply&) {
+  return true;
+}
+
+bool makes_sense(const domain::erasure_listed&) {
+  return true;
+}
+
 bool makes_sense(const domain::joined_reply& r) {
   return r.node && r.generation != 0 && r.replication != 0;
 }

@@ -151,6 +151,9 @@ enum class errc : std::uint8_t {
   wrong_event = 184,
   scan_undone = 185,
   not_checked_in = 186,
+
+  // 215..: personal data
+  erasure_blocked = 215,
 };
 
 /// The stable upper-case word of the HTTP contract, such as "SEAT_NOT_AVAILABLE".

@@ -6,7 +6,7 @@
 namespace sluice {
 
 std::string to_text(const facts_seal& s) {
-  return std::to_string(s.facts) + "-" + s.digest;
+  return (s.is_lasting ? "L" : "") + std::to_string(s.facts) + "-" + s.digest;
 }
 
 std::optional<facts_seal> facts_seal_from(std::string_view text) {
@@ -15,6 +15,8 @@ std::optional<facts_seal> facts_seal_from(std::string_view text) {
     return std::nullopt;
   auto count = text.substr(0, text.size() - digits - 1);
   facts_seal s;
+  s.is_lasting = count.starts_with('L');
+  count.remove_prefix(s.is_lasting ? 1 : 0);
   auto parsed = std::from_chars(count.data(), count.data() + count.size(), s.facts);
   s.digest = text.substr(text.size() - digits);
   bool is_hex = std::all_of(s.digest.begin(), s.digest.end(),

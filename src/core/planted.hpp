@@ -59,7 +59,6 @@ enum class planted : std::uint8_t {
   skips_route,          // blocks take a direct hold although the event has rules
   quota_keeps_returned, // a partial refund does not free its ticket type's quota
   // erasure
-  erases_at_once,         // a session moves to its alias while messages of the same entry are on their way to it
   erasure_skips_partners, // the sessions of a party keep the name of an erased member
   erasure_forgets_owner,  // the event keeps the erased owner of a restored or box office booking
   erasure_keeps_address,  // a booking keeps its e-mail address under the alias
@@ -200,7 +199,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(rules_forget_pending),
     SLUICE_PLANTED(skips_route),
     SLUICE_PLANTED(quota_keeps_returned),
-    SLUICE_PLANTED(erases_at_once), SLUICE_PLANTED(erasure_skips_partners), SLUICE_PLANTED(erasure_forgets_owner),
+    SLUICE_PLANTED(erasure_skips_partners), SLUICE_PLANTED(erasure_forgets_owner),
     SLUICE_PLANTED(erasure_keeps_address),
     SLUICE_PLANTED(box_office_books_twice), SLUICE_PLANTED(box_office_hides_owner),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),

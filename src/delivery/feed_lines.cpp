@@ -95,7 +95,8 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   if (is_rehearsal(f.event) || (is_another && !names.id.empty()))
     return feed::verdict::go_on;
   auto what = codec::decode_fact(f.bytes);
-  if (what && std::holds_alternative<domain::contact_noted>(*what))
+  if (what &&
+      (std::holds_alternative<domain::contact_noted>(*what) || std::holds_alternative<domain::users_erased>(*what)))
     return feed::verdict::go_on;
   if (is_early(f, names, what)) {
     awaits_names_ = true;

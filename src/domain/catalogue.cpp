@@ -71,6 +71,7 @@ void catalogue::publish_all(const entry_time&, effects& out) {
   update.ticket_secret = ticket_secret();
   update.restored_at = state_.restored_at;
   update.lost_events = state_.lost_events;
+  update.erasures = state_.erasures;
   out.push_back(publish{std::move(update)});
 }
 
@@ -198,6 +199,9 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
       state_.former_events.push_back({n.event, n.slug});
     if (state_.former_events.size() > events_max)
       state_.former_events.erase(state_.former_events.begin());
+    if (n.retention_due) // in a full list it is due at once, so the list shrinks again
+      state_.erasures.deleted.push_back(
+          {n.event, n.slug, state_.erasures.deleted.size() < events_max ? *n.retention_due : wall_time{}});
     audit(cluster_changed{"event removed", n.slug, {}, n.by}, out);
     return;
   }

@@ -46,6 +46,7 @@ struct catalogue_state {
   wall_time restored_at{};               // of the last restore or recovery; zero: there was none
   std::vector<former_event> lost_events; // the numbers that current events had in a lost cluster
   std::string ticket_secret; // signs tickets and links to bookings; empty: it still follows from `wrapped_keys`
+  erasure_ledger erasures;
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -55,7 +56,7 @@ struct catalogue_state {
     f(9, m.last_node).values(10, m.join_tokens, &join_token::hash)(11, m.replication)(12, m.feature_level);
     f.unless(request_memory{}, 13, m.requests).values(14, m.bans, &ban::client)(15, m.former_events);
     f.fixed(16, m.sale_seed)(17, m.restored_at)(18, m.lost_events);
-    f.bytes(160, m.ticket_secret);
+    f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -100,6 +101,11 @@ private:
   void on(const moment& at, const renew_keys& c, effects& out);
   void on(const moment& at, const ban_client& c, effects& out);
   void on(const moment& at, const lift_ban& c, effects& out);
+  // privacy/catalogue_erasures.cpp
+  void on(const moment& at, const request_erasure& c, effects& out);
+  void on(const moment& at, const settle_erasure& c, effects& out);
+  void on(const moment& at, const begin_purge& c, effects& out);
+  void on(const moment& at, const note_purged& c, effects& out);
   // catalogue_nodes.cpp
   void on(const moment& at, const add_join_token& c, effects& out);
   void on(const moment& at, const join_cluster& c, effects& out);

@@ -4,6 +4,7 @@
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "domain/definition/sale_settings.hpp"
+#include "domain/privacy/erasure_ledger.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -101,6 +102,8 @@ struct node_entry {
   node_state state = node_state::active;
   std::string version;             // of the program, for people
   std::uint32_t feature_level = 0; // the newest that its program understands
+
+  bool has_data() const { return role == node_role::member && state != node_state::removed; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.name)(3, m.peer_address)(4, m.http_address).fixed(5, m.disk)(6, m.generation)(7, m.role);
@@ -327,19 +330,21 @@ struct event_summary {
   bool removed = false;
   std::string by = {}; // who removed it
   series_link series = {};
+  std::optional<wall_time> retention_due = std::nullopt; // of a removed event
 
   static constexpr std::uint32_t wire_number = 42;
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.slug)(3, m.name)(4, m.venue)(5, m.starts_at)(6, m.time_zone)(7, m.removed)(8, m.by);
-    f.unless(series_link{}, 80, m.series);
+    f.unless(series_link{}, 80, m.series)(225, m.retention_due);
   }
 
   friend bool operator==(const event_summary&, const event_summary&) = default;
 };
 
-using catalogue_message = std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node,
-                                       found_cluster, set_replication, activate_feature, renew_keys, ban_client,
-                                       lift_ban, note_deed, register_event, event_summary>;
+using catalogue_message =
+    std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node, found_cluster,
+                 set_replication, activate_feature, renew_keys, ban_client, lift_ban, note_deed, register_event,
+                 event_summary, request_erasure, settle_erasure, begin_purge, note_purged>;
 
 } // namespace sluice::domain

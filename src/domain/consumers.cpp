@@ -3,6 +3,7 @@
 #include "core/overloaded.hpp"
 #include "core/planted.hpp"
 #include "core/wall_correction.hpp"
+#include "domain/privacy/personal_fields.hpp"
 
 #include <algorithm>
 #include <set>
@@ -194,6 +195,11 @@ void consumers::apply(const moment& at, const consumers_message& m, effects& out
                    once(state_.requests, c.request_id, out, [&] { out.push_back(answer{add(c)}); });
                  },
                  [&](const control_consumer& c) { once(state_.requests, c.request_id, out, [&] { to_one(c); }); },
+                 [&](const redact_letters& c) {
+                   for (auto& [name, one] : state_.all)
+                     anonymise(one, c.user);
+                   out.push_back(answer{done{}});
+                 },
                  [&](const auto& c) { to_one(c); },
              },
              m);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/feed_offset.hpp"
+#include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 
 #include <algorithm>
@@ -266,7 +267,7 @@ struct report_sent {
 };
 
 using consumers_message =
-    std::variant<pulse, add_consumer, control_consumer, change_member, commit_offset, report_sent>;
+    std::variant<pulse, add_consumer, control_consumer, change_member, commit_offset, report_sent, redact_letters>;
 
 struct ask_consumers {
   std::string name;              // empty: all

@@ -5,6 +5,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/json_pointer.hpp"
 #include "domain/money.hpp"
+#include "domain/privacy/retention.hpp"
 
 #include <utility>
 
@@ -128,6 +129,9 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back({"/sale/closesAt", "is in the past: nothing is sold"});
   if (auto doubt = doubt_about_cancel_deadline(d, now); !doubt.empty())
     doubts.push_back({"/cancelUntil", std::move(doubt)});
+  if (auto ends = retention_ends(d); ends && *ends <= now)
+    doubts.push_back({"/retention", "has passed, counted from startsAt: buyers are erased for good once it has also "
+                                    "passed since the last sale"});
   for (std::size_t i = 0; i < d.categories.size() && doubts.size() < text_errors_max; ++i) {
     auto price = d.categories[i].price;
     auto units = units_of(d.currency);

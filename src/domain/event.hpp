@@ -100,7 +100,7 @@ struct event_head {
   std::uint32_t refunds_failed = 0;
   std::int64_t money_owed = 0;
   std::optional<cancellation_walk> cancellation;
-  std::map<reservation_id, restored_entry> restored; // by the bytes of each one's id, and of its hold's
+  std::map<reservation_id, restored_entry> restored; // and box office bookings; by id, restored ones also by hold
   bool counts_seekers = false;                       // the sessions of all visits report who is served
   bool raffle_was_closed = false;
   std::optional<announcement_walk> announcement;
@@ -111,6 +111,7 @@ struct event_head {
   bool tracks_seats = false; // the seat blocks report single seats
   seat_bitmaps free_seats;
   std::uint64_t checked_in = 0; // tickets
+  std::optional<applied_retention> retention;
 };
 
 /// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
@@ -170,6 +171,13 @@ private:
     std::vector<stock_at> waiting; // for the decision
     taken_stock taken;
     bool is_own = false; // nobody defined anything: the event looks through its stock
+  };
+
+  /// An erasure whose sessions have not all replied. Lives within one entry.
+  struct asked_erasure {
+    log_index index = 0; // of that entry
+    std::shared_ptr<const erasure_attempt> attempt;
+    std::vector<session_released> released;
   };
 
   void on(const moment& at, const pulse& c, effects& out); // begin and finish do the rest of what is due
@@ -282,7 +290,7 @@ private:
   void on(const moment& at, const cancel_area& c, effects& out);
   /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
   std::optional<refusal> why_needs_visit(const moment& at) const;
-  /// Whether the exchange goes ahead in a closed sale and in stopped blocks.
+  /// Whether the exchange or booking goes ahead in a closed sale and in stopped blocks.
   bool is_box_office(const hold_wish& wish) const;
   std::optional<refusal> why_not_exchange(const moment& at, const hold_wish& wish,
                                           const std::vector<priced_part>& taken) const;
@@ -332,6 +340,18 @@ private:
   // tickets (tickets/event_tickets.cpp)
   void on(const moment& at, const check_ins_changed& t, effects& out);
   reply owners_of(ticket_number entry) const;
+
+  // erasure (privacy/event_erasure.cpp)
+  void on(const moment& at, const erase_users& c, effects& out);
+  void on(const moment& at, const put_off_erasure& t, effects& out);
+  void on(const moment& at, const session_released& t, effects& out);
+  void on(const moment& at, const note_retention& c, effects& out);
+  /// Ends the user's entries that still wait.
+  void withdraw(const std::string& user, bool from_queue, effects& out);
+  void finish_erasure(effects& out);
+  void move_sessions(const std::vector<session_released>& released, const std::shared_ptr<const alias_table>& aliases,
+                     effects& out) const;
+  std::optional<wall_time> retention_due() const; // see retention_reply
 
   // owners (event_owners.cpp)
   reply owner_of(const reservation_id& id) const;
@@ -402,6 +422,7 @@ private:
   std::uint32_t published_servable_ = 0;
   log_index stock_moved_ = 0; // the entry that changed the stock last
   std::optional<asked_definition> asked_;
+  asked_erasure erasing_;
   std::vector<ticket_number> unasked_;             // admitted in this superstep; empty after `finish`
   std::vector<ticket_number> entered_;             // what gates have yet to hear: visits that began,
   std::vector<ticket_number> exited_;              // and ended

@@ -5,6 +5,7 @@
 #include "core/web_address.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/json_pointer.hpp"
+#include "domain/privacy/retention.hpp"
 
 #include <algorithm>
 #include <map>
@@ -372,6 +373,8 @@ std::vector<definition_error> check(const event_definition& d, bool printed, std
   check_origins(d.origins, c);
   check_limits(d.limits, c);
   check_cancel_policy(d.cancel_until, c);
+  if (d.retention_seconds > retention_seconds_max)
+    c.fail("/retention", "must be at most 3660 days");
   check_payment(d, c);
   if (d.currency.size() != 3 ||
       !std::all_of(d.currency.begin(), d.currency.end(), [](char x) { return x >= 'A' && x <= 'Z'; }))
@@ -449,6 +452,7 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/cancelUntil", to_ms(*d.cancel_until.at));
   else
     put("/cancelUntil", relative_text(d.cancel_until));
+  put("/retention", d.retention_seconds == 0 ? std::string{} : retention_text(d.retention_seconds));
   put("/currency", d.currency);
   put("/payment", d.payment.empty() ? std::string{"default"} : d.payment);
   put("/checkoutUrl", d.checkout_url);

@@ -253,6 +253,8 @@ reply event::ask(const entry_time& now, const event_query& q) const {
     return owners_of(wanted->entry);
   if (const auto* wanted = std::get_if<ask_waiting_list>(&q))
     return list_entries(now, *wanted);
+  if (std::holds_alternative<ask_retention>(q))
+    return retention_reply{retention_due(), room_.book().last()};
   const auto& c = std::get<ask_ticket>(q);
   auto ticket = own(c.user, c.ticket);
   return ticket ? reply{reply_for(*ticket, now)} : refusal{errc::ticket_unknown, {}, {}};

@@ -289,6 +289,7 @@ struct catalogue_update {
   wall_time restored_at{};
   std::vector<former_event> lost_events = {};
   std::string ticket_secret = {};
+  erasure_ledger erasures = {};
 
   static constexpr std::uint32_t wire_number = 6;
 
@@ -296,7 +297,7 @@ struct catalogue_update {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.events)(6, m.keys)(7, m.nodes);
     f(8, m.replication)(9, m.feature_level)(10, m.bans)(11, m.former_events);
     f.fixed(12, m.sale_seed)(13, m.restored_at)(14, m.lost_events);
-    f.bytes(160, m.ticket_secret);
+    f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
   }
 
   friend bool operator==(const catalogue_update&, const catalogue_update&) = default;

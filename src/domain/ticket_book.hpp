@@ -3,6 +3,7 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "domain/privacy/alias.hpp"
 #include "domain/states.hpp"
 #include "domain/user_index.hpp"
 
@@ -54,6 +55,8 @@ public:
   std::string_view user_of(ticket_number t) const;
   log_time joined(ticket_number t) const;
   void set_state(ticket_number t, ticket_state s);
+  /// In all rows. The book must have none of the aliases.
+  void rename(const alias_table& aliases);
 
   static std::uint32_t chunk_of(ticket_number t) { return (t.value - 1) / ticket_chunk::capacity; }
 

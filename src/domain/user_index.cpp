@@ -2,6 +2,8 @@
 
 #include "core/assert.hpp"
 
+#include <utility>
+
 namespace sluice::domain {
 
 user_index::user_index() : directory_{std::make_shared<segment>()} {}
@@ -24,6 +26,20 @@ void user_index::replace(std::uint64_t hash, ticket_number before, ticket_number
       slot.ticket = after.value;
       return;
     }
+  }
+}
+
+void user_index::erase(std::uint64_t hash, ticket_number ticket) {
+  auto& seg = *directory_[bucket_of(hash)];
+  auto at = slot_of(hash);
+  for (; seg.slots[at].ticket != ticket.value; at = next(at))
+    SLUICE_ASSERT(seg.slots[at].ticket != 0, "the user index lost a ticket");
+  seg.slots[at] = {};
+  --seg.used;
+  // A search stops at the first free slot, so the rest of the run is placed again.
+  for (at = next(at); seg.slots[at].ticket != 0; at = next(at)) {
+    --seg.used;
+    place(seg, std::exchange(seg.slots[at], {}));
   }
 }
 

@@ -36,6 +36,9 @@ public:
   /// The user's ticket `before` is replaced by `after`.
   void replace(std::uint64_t hash, ticket_number before, ticket_number after);
 
+  /// Removes the user's ticket.
+  void erase(std::uint64_t hash, ticket_number ticket);
+
   std::size_t bytes() const;
 
 private:

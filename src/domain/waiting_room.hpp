@@ -132,6 +132,8 @@ public:
   bool is_queued(std::string_view user) const;
   /// Forgets the party of a ticket that has ended.
   void dissolve_party(ticket_number t);
+  /// In the queue table and in parties. The table must have none of the aliases.
+  void rename(const alias_table& aliases);
 
   /// Returns what was suspended before.
   suspension suspend(suspension wanted) { return std::exchange(count_.suspended, wanted); }

@@ -50,7 +50,8 @@ bool accept(stretch& s, const partition::note_source& note) {
 bool ends(const stretch& s, std::string_view body) {
   proto::PartitionStep step;
   return !step.ParseFromArray(body.data(), static_cast<int>(body.size())) || step.has_founded_anew() ||
-         step.slot() == slot_of(s.event).value || step.part().luggage().feature_level() > s.level;
+         (!step.has_erasure() && step.slot() == slot_of(s.event).value) ||
+         step.part().luggage().feature_level() > s.level;
 }
 
 /// Those that partition::core::is_for_nobody lets through.

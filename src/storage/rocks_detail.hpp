@@ -38,6 +38,9 @@ inline void must(const rocksdb::Status& status, std::string_view doing, const st
             __LINE__, remedy_for(status));
 }
 
+/// Small, so that `purge` can fill it. The MANIFEST of a store of 100 GB begins at about this size.
+constexpr std::size_t manifest_bytes_max = 512 * 1024;
+
 constexpr const char* lost_records_file = "lost-records";
 
 /// Before a store is opened without its damaged records: a process that ends right after must still know at its next start.

@@ -70,8 +70,8 @@ opened_rocks open_rocks(const rocks_settings& settings) {
   db.track_and_verify_wals_in_manifest = true;
   // A torn tail is normal after a crash; damage before it shortens the log, which the durable mark finds out.
   db.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
-  // Writing over an old file spares the file system a size change per sync: about half the time of an fdatasync.
-  db.recycle_log_file_num = 4;
+  // No `recycle_log_file_num`: RocksDB ignores it in this recovery mode, and a reused file would keep erased data.
+  db.max_manifest_file_size = manifest_bytes_max;
   db.max_total_wal_size = 512ull * 1024 * 1024;
   db.max_bgerror_resume_count = 0;
   db.listeners.push_back(std::make_shared<stop_on_error>());

@@ -58,6 +58,10 @@ std::vector<reply> one_of_each() {
           scan_reply{errc::already_checked_in, true},
           contact_reply{{"b@example.com", true}},
           owners_reply{{"alice", "bob"}},
+          erasure_reply{{"erased-a"}, true},
+          retention_reply{at(9), {3}},
+          obstacles_reply{true, false, true, false, true, 2},
+          erasure_listed{{{"id", erasure_kind::event, {}, "show", {{4}}, {}, "root"}, at(10)}},
           waiting_list_reply{{listed_entry{}}, true, true}};
 }
 

@@ -239,6 +239,15 @@ TEST_CASE("repeat: an event is removed once", "[domain][repeat]") {
   }
 }
 
+TEST_CASE("repeat: somebody is erased once", "[domain][repeat]") {
+  test::paid_sale g;
+  g.buy();
+  thrice_as<erasure_reply>(g, the_event,
+                           erase_users{{{"alice", alias_for("salt", group::number, "alice")}}, 1, "root"});
+  CHECK(g.all<users_erased>().size() == 1);
+  thrice_as<done>(g, the_event, note_retention{{1}});
+}
+
 TEST_CASE("repeat: a way through the line", "[domain][repeat]") {
   group g;
   auto d = group::two_blocks_and_a_floor();

@@ -34,6 +34,9 @@ sluice_program(spoil-state SOURCES spoil_state.cpp LINKS sluice_storage sluice_p
 # For secrets_test.
 sluice_program(store-text SOURCES store_text.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
 
+# For erasure_test.
+sluice_program(folder-search SOURCES folder_search.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
+
 # For clock_test and future_time_test.
 add_library(shifted-clock MODULE shifted_clock.cpp)
 set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
@@ -56,6 +59,7 @@ e2e_test(edge_test TIMEOUT 240)
 e2e_test(identity_provider_test TIMEOUT 120)
 e2e_test(order_test TIMEOUT 240)
 e2e_test(tickets_test TIMEOUT 120)
+e2e_test(erasure_test TIMEOUT 400 CORES 2)
 e2e_test(support_test TIMEOUT 240 CORES 2)
 e2e_test(timeline_test TIMEOUT 240 CORES 2)
 e2e_test(exchange_test TIMEOUT 120)

@@ -9,7 +9,7 @@ sluice_library(sluice_control_sim SOURCES control_*.cpp EXCEPT control_sim_test 
 target_include_directories(sluice_control_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 sluice_test(control_sim_tests MODULE sim TIMEOUT 900 SOURCES control_sim_test.cpp LINKS sluice_control_sim)
 
-sluice_library(sluice_sim SOURCES *.cpp sales/*.cpp EXCEPT "raft_sim.*|control_.*|.*_test" UNITS 4 SPEED background
+sluice_library(sluice_sim SOURCES *.cpp privacy/*.cpp sales/*.cpp EXCEPT "raft_sim.*|control_.*|.*_test" UNITS 4 SPEED background
   LINKS sluice_history sluice_reconciliation sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/tests")

@@ -14,7 +14,7 @@ checkers::checkers(scene& run, const sim_provider& provider)
                                                                                                             stock,
                                                                                                             provider},
       answers{run, asked, lines, stock, money}, replay{run}, tokens{run}, limits{run, asked, lines, chairs, stock},
-      standby{run, lines, stock, limits}, joins{run, lines}, sales{run, asked, lines, stock}, run_{run} {
+      standby{run, lines, stock, limits}, joins{run, lines}, sales{run, asked, lines, stock}, erased{run}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
   lines.may_be_sold_out = [this](event_number event) {
     return stock.sold_out(event, sales.lists.reserved_max(event), sales.lists.offered(event));
@@ -94,6 +94,9 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
   bool is_current = follows(leader, partition) && positions_[partition].index >= index;
   if (!is_current)
     ++run_.counts[deed::late_answers];
+  const auto* owner = std::get_if<domain::owner_reply>(&r);
+  if (erased.concerns(question.to, *question.what) || (owner != nullptr && domain::is_alias(owner->user)))
+    return; // the records show what came of it
   if (const auto* defined = lines.definition(question.to.event))
     tokens.answered(to.node, *defined, question.to, *question.what, r);
   if (const auto* join = question.what->get_if<domain::join>(); join != nullptr && is_current)
@@ -133,10 +136,12 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
   auto level = std::prev(positions_[partition].levels.upper_bound(index))->second;
   std::vector<domain::fact> facts;
   for (const auto& item : record.items())
-    if (auto fact = codec::decode_fact(item.fact()))
+    if (auto fact = codec::decode_fact(item.fact())) {
+      erased.read({item.event()}, item.index() != 0 ? item.index() : index, *fact);
       facts.push_back(std::move(*fact));
-    else
+    } else {
       return run_.fail("feed", "a fact does not parse");
+    }
   exchange_reader exchanges;
   for (std::span<const domain::fact> rest{facts}; !rest.empty();) {
     auto first = rest;

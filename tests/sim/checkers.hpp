@@ -13,6 +13,7 @@
 #include "check_stock.hpp"
 #include "check_tokens.hpp"
 #include "history.hpp"
+#include "privacy/erased_people.hpp"
 #include "sales/sales_checkers.hpp"
 #include "scene.hpp"
 #include "sim_provider.hpp"
@@ -44,6 +45,7 @@ public:
   standby_checker standby;
   join_checker joins;
   sales_checkers sales;
+  erased_people erased;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
   /// For the reconciler, as the models learn of them; may be null.

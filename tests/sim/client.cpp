@@ -11,6 +11,7 @@ constexpr std::uint32_t tries_max = 4;
 void network::call(entity_ref to, maker make, handler done) {
   auto x = std::make_shared<exchange>();
   x->to = std::move(to);
+  x->to.user = checkers_.erased.person_behind(x->to.user);
   x->make = std::move(make);
   x->done = std::move(done);
   send(x);
@@ -19,6 +20,9 @@ void network::call(entity_ref to, maker make, handler done) {
 void network::ask(entity_ref to, test::any_message m, handler done) {
   auto x = std::make_shared<exchange>();
   x->to = std::move(to);
+  x->to.user = checkers_.erased.person_behind(x->to.user);
+  if (auto* q = m.get_if<domain::ask_ticket>())
+    q->user = checkers_.erased.name_in_engine(x->to.event, q->user);
   x->make = [m = std::move(m)] { return m; };
   x->done = std::move(done);
   x->is_query = true;
@@ -47,11 +51,15 @@ void network::send(const exchange_pointer& x) {
 
 void network::arrive(const exchange_pointer& x, const std::shared_ptr<const test::any_message>& m,
                      std::uint32_t attempt, node_id node) {
-  home_.node(node).request(x->to, m, x->is_query, [this, x, attempt](const node_answer& a) {
-    if (run_.strikes(fault::lost_answer, run_.settings.answer_lost))
-      return;
-    run_.time.after(run_.dice.between(0, run_.settings.request_time), [this, x, a, attempt] { back(x, a, attempt); });
-  });
+  if (checkers_.erased.brings_back(x->to, *m))
+    return;
+  home_.node(node).request(checkers_.erased.address_for(x->to, *m), m, x->is_query,
+                           [this, x, attempt](const node_answer& a) {
+                             if (run_.strikes(fault::lost_answer, run_.settings.answer_lost))
+                               return;
+                             run_.time.after(run_.dice.between(0, run_.settings.request_time),
+                                             [this, x, a, attempt] { back(x, a, attempt); });
+                           });
 }
 
 void network::back(const exchange_pointer& x, const node_answer& a, std::uint32_t attempt) {

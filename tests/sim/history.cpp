@@ -104,6 +104,10 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
       [&](const domain::leave& c) {
         leaves_.insert({event, c.ticket, c.user});
       },
+      [&](const domain::erase_users& c) {
+        for (const auto& r : c.users)
+          erasures_.insert({event, r.user});
+      },
       [&](const domain::mark_away& c) {
         for (auto t : c.tickets)
           silent_.insert({event, t});

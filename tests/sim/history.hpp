@@ -57,8 +57,10 @@ public:
   bool joined(event_number event, const std::string& user) const { return joins_.contains({event, user}); }
 
   bool left(event_number event, ticket_number t, const std::string& user) const {
-    return leaves_.contains({event, t, user});
+    return leaves_.contains({event, t, user}) || erased(event, user);
   }
+
+  bool erased(event_number event, const std::string& user) const { return erasures_.contains({event, user}); }
 
   bool used(event_number event, ticket_number t) const { return uses_.contains({event, t}); }
 
@@ -137,7 +139,7 @@ private:
 
   std::map<hold_id, asked_hold> holds_;
   std::map<reservation_id, asked_payment> payments_;
-  std::set<std::pair<event_number, std::string>> joins_;
+  std::set<std::pair<event_number, std::string>> joins_, erasures_;
   std::set<std::pair<event_number, ticket_number>> silent_, uses_;
   std::set<std::tuple<event_number, ticket_number, std::string>> leaves_, completes_, claims_;
   std::set<std::pair<hold_id, std::string>> releases_;

@@ -66,6 +66,8 @@ void replica::installed() {
 }
 
 void replica::handle(partition::input in) {
+  if (auto* proposed = std::get_if<partition::propose>(&in))
+    std::erase_if(proposed->proposals, [this](const auto& p) { return node_.all_checkers().erased.brings_back(p); });
   if (std::holds_alternative<partition::tick>(in)) {
     ticks_ = stood_still_at_ == run_.time.now() ? ticks_ + 1 : 0;
     stood_still_at_ = run_.time.now();

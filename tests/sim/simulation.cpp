@@ -11,6 +11,7 @@
 #include "historian.hpp"
 #include "operator_client.hpp"
 #include "page_buyers.hpp"
+#include "privacy/erasure_operator.hpp"
 #include "provider_follower.hpp"
 #include "reckoning.hpp"
 #include "reconciliation_audit.hpp"
@@ -59,6 +60,7 @@ public:
       u.begin();
     crowd_.begin();
     refunds_.begin();
+    erasures_.begin();
     provider_.begin_outages();
     storms_.begin();
     clocks_.begin();
@@ -187,6 +189,8 @@ private:
     last.everything_ended();
     bans_.check(checkers_.catalogue());
     last.replicas_agree();
+    if (going())
+      erasures_.check_disks();
     if (run_.settings.replay)
       for (std::uint32_t p = 0; p < assigned_.partitions() && going(); ++p)
         replay_from_the_beginning(run_, checkers_.replay, home_.node({1}).config_of({p}));
@@ -232,6 +236,7 @@ private:
   historian historian_{run_, checkers_, home_};
   box_office box_office_{run_, checkers_, net_, operators_};
   guest_desk guest_desk_{run_, checkers_, net_, operators_};
+  erasure_operator erasures_{run_, checkers_, net_, home_};
   door_staff door_{run_, checkers_, net_};
   std::deque<user_client> users_;
   std::deque<sales_buyer> second_tabs_;

@@ -232,6 +232,8 @@ enum class deed : std::uint8_t {
   offer_accepted,
   seats_released,
   booked_at_box_office,
+  erased,
+  erasure_blocked,
   area_cancelled,
   checked_in,
   scan_refused,
@@ -324,6 +326,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "offer_accepted",
                                                                                           "seats_released",
                                                                                           "booked_at_box_office",
+                                                                                          "erased",
+                                                                                          "erasure_blocked",
                                                                                           "area_cancelled",
                                                                                           "checked_in",
                                                                                           "scan_refused"};

@@ -57,6 +57,12 @@ std::string words_for(const domain::fact& f) {
             return "joined " + x.user + " ticket " + number(x.ticket.value) +
                    (x.lane > 0 ? " lane " + number(x.lane) : std::string{}) + party_words(x.party);
           },
+          [](const domain::users_erased& x) {
+            std::string text = "erased";
+            for (const auto& r : x.users)
+              text += " " + r.user;
+            return text;
+          },
           [](const domain::users_admitted& x) {
             std::string text = "admitted";
             for (auto t : x.tickets)

@@ -3,6 +3,7 @@
 #include "codec/made_id.hpp"
 #include "codec/times.hpp"
 #include "core/ascii.hpp"
+#include "domain/privacy/retention.hpp"
 #include "event_text.hpp"
 
 #include <algorithm>
@@ -150,6 +151,8 @@ public:
     }
     if (const auto& policy = d_.cancel_until; !policy.is_default())
       line(0, "cancelUntil: " + (policy.at ? when(*policy.at) : domain::relative_text(policy)));
+    if (d_.retention_seconds > 0)
+      line(0, "retention: " + domain::retention_text(d_.retention_seconds));
     line(0, "currency: " + scalar(d_.currency));
     if (!d_.categories.empty())
       line(0, "categories:");

@@ -138,6 +138,10 @@ std::string with_seal(const std::string& path, const std::string& seal) {
 void check_seal(const codec::document& answer, const std::string& what, const std::string& seal) {
   if (seal.empty())
     return;
+  if (flag_in(answer, "sealErased"))
+    throw failure{exit_code::refused, "the digest (seal) of " + what +
+                                          " cannot be checked: personal data that it covers was erased since. Use the "
+                                          "lasting seal of that run, which begins with L"};
   if (answer.find("sealHolds") == nullptr)
     throw failure{exit_code::refused,
                   "the partition's leader runs a version that does not support --seal; upgrade that node first"};
@@ -151,6 +155,8 @@ void check_seal(const codec::document& answer, const std::string& what, const st
 
 void show_seal(const codec::document& answer, const std::string& seal) {
   put_line("seal " + printable(text_in(answer, "seal")) + (seal.empty() ? "" : "; the given seal holds"));
+  if (auto lasting = text_in(answer, "lastingSeal"); !lasting.empty())
+    put_line("lasting digest " + printable(lasting) + ", which still holds after an erasure");
 }
 
 } // namespace

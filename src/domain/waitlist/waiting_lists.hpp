@@ -1,6 +1,7 @@
 // An event's waiting lists: who is next for returned stock, and which stock the public cannot have yet.
 #pragma once
 
+#include "domain/privacy/alias.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 
 #include <cstdint>
@@ -57,6 +58,7 @@ public:
   const waiting_entry& add(waiting_entry entry);
   /// Ends a live entry, unless it `is_attempted`.
   const waiting_entry& end(entry_number number, waiting_state state);
+  void rename(const alias_table& aliases);
 
   /// When `close_orphans` and `step` have work. `may_offer`: otherwise only the former counts.
   std::optional<log_time> due(bool may_offer) const;

@@ -76,7 +76,7 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   if (!may_follow || e.user != f.user || e.wish != f.wish)
     return fail(at, event, f.entry, "is " + std::string{word_of(f.state)} + " after " + std::string{word_of(e.state)});
   if ((f.state == left && !asked_.unlisted(event, f.entry, f.user)) ||
-      (f.state == removed && !asked_.unlisted(event, f.entry, {})))
+      (f.state == removed && !asked_.unlisted(event, f.entry, {}) && !asked_.erased(event, f.user)))
     return fail(at, event, f.entry, "ended, which nobody asked for");
   e.state = f.state;
   if (f.state == waiting) {

@@ -1,0 +1,181 @@
+#include "domain/privacy/personal_fields.hpp"
+
+#include "core/planted.hpp"
+#include "domain/session.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::string_view user_client = "user:";
+constexpr std::string_view erased_text = "(erased)";
+
+bool has_client_list(const cluster_changed& entry) {
+  return entry.what == "calls kept off" && entry.detail.find(';') != std::string::npos;
+}
+
+/// The list reads "; most often user:ann (why), 192.0.2.7 (why)", and a user id can have any of these characters.
+bool lists_erased_client(std::string_view detail, const alias_lookup& alias_of) {
+  for (auto at = detail.find(user_client); at != std::string_view::npos; at = detail.find(user_client, at + 1)) {
+    auto rest = detail.substr(at + user_client.size());
+    for (auto end = rest.find(" ("); end != std::string_view::npos; end = rest.find(" (", end + 1))
+      if (alias_of(rest.substr(0, end)) != nullptr)
+        return true;
+  }
+  return false;
+}
+
+bool anonymise_audit_entry(cluster_changed& entry, const alias_lookup& alias_of) {
+  if (has_client_list(entry))
+    return lists_erased_client(entry.detail, alias_of) && drop_client_list(entry);
+  const auto* alias =
+      names_user(entry) ? alias_of(std::string_view{entry.subject}.substr(user_client.size())) : nullptr;
+  if (alias == nullptr)
+    return false;
+  entry.subject = std::string{user_client} + *alias;
+  entry.detail.clear(); // free text about the person
+  return true;
+}
+
+template <class State, class Visitor>
+void each_partner(State& state, const Visitor& visit) {
+  for (auto& [id, hold] : state.shares.holds)
+    for (auto& share : hold.shares)
+      visit(share.user);
+  for (auto& share : state.shares.by_leader)
+    visit(share.user);
+  if (state.admission)
+    for (auto& member : state.admission->members)
+      visit(member.user);
+}
+
+bool is_word_character(char c) {
+  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+void redact_reason(std::string& text, std::string_view user) {
+  for (auto at = text.find('@'); at != std::string::npos; at = text.find('@')) {
+    constexpr std::string_view around = " \t\r\n<>";
+    auto first = text.find_last_of(around, at) + 1; // npos becomes 0
+    text.replace(first, std::min(text.find_first_of(around, at), text.size()) - first, erased_text);
+  }
+  for (auto at = text.find(user); !user.empty() && at != std::string::npos; at = text.find(user, at)) {
+    auto end = at + user.size();
+    bool is_whole =
+        (at == 0 || !is_word_character(text[at - 1])) && (end == text.size() || !is_word_character(text[end]));
+    if (is_whole)
+      text.replace(at, user.size(), erased_text);
+    at += is_whole ? erased_text.size() : 1;
+  }
+}
+
+} // namespace
+
+// ---- feed records ---------------------------------------------------------------------------------------------------
+
+std::vector<std::string*> users_in(fact& record) {
+  std::vector<std::string*> users;
+  std::visit(
+      [&](auto& body) {
+        if constexpr (requires { body.user; })
+          users.push_back(&body.user);
+        if constexpr (requires { body.party; })
+          for (auto& member : body.party)
+            users.push_back(&member);
+      },
+      record);
+  std::erase_if(users, [](const std::string* user) { return user->empty(); });
+  return users;
+}
+
+bool anonymise(fact& record, const alias_lookup& alias_of) {
+  if (auto* entry = std::get_if<cluster_changed>(&record))
+    return anonymise_audit_entry(*entry, alias_of);
+  bool has_changed = false;
+  for (auto* user : users_in(record))
+    if (const auto* alias = alias_of(*user)) {
+      *user = *alias;
+      has_changed = true;
+    }
+  if (auto* contact = std::get_if<contact_noted>(&record); contact != nullptr && has_changed)
+    *contact = {contact->user, contact->reservation, {}};
+  return has_changed;
+}
+
+bool drop_client_list(cluster_changed& entry) {
+  if (!has_client_list(entry))
+    return false;
+  entry.detail.erase(entry.detail.find(';'));
+  return true;
+}
+
+bool names_user(const cluster_changed& entry) {
+  return entry.subject.starts_with(user_client);
+}
+
+// ---- sessions -------------------------------------------------------------------------------------------------------
+
+obstacles_reply obstacles_in(const session_state& state) {
+  obstacles_reply open;
+  open.offer = !state.offers.empty();
+  open.hold = std::ranges::any_of(state.holds, [&](const auto& hold) { return !state.offers.contains(hold.first); });
+  for (const auto& [id, r] : state.reservations) {
+    auto is_open = [](const refund_record& refund) {
+      return refund.state == refund_state::pending || refund.is_owed();
+    };
+    bool refunds = r.pay.step == charge_step::refund || std::ranges::any_of(r.refunds, is_open);
+    open.refund = open.refund || refunds;
+    open.payment = open.payment || (!refunds && (r.is_being_paid() || r.pay.step || r.next_deadline()));
+    open.dispute = open.dispute || r.dispute == dispute_state::open;
+    open.tickets += r.state == reservation_state::confirmed ? r.count() : 0;
+  }
+  return open;
+}
+
+std::set<std::string> partners_in(const session_state& state) {
+  std::set<std::string> partners;
+  each_partner(state, [&](const std::string& user) { partners.insert(user); });
+  return partners;
+}
+
+void replace_partners(session_state& state, const alias_table& aliases) {
+  each_partner(state, [&](std::string& user) { replace_by_alias(user, aliases); });
+}
+
+void anonymise(session_state& state) {
+  state.keys.clear();
+  state.lapsed.clear();
+  state.released.clear();
+  state.offer_contact = {};
+  state.passed_over_with.reset();
+  if (state.reservations.empty())
+    state.groups.clear(); // otherwise they decide which exchanges are allowed
+  for (auto& [id, r] : state.reservations) {
+    if (!is_planted(planted::erasure_keeps_address))
+      r.contact = {};
+    r.booking_digest = 0;
+    r.pay.card.clear();
+    if (r.pay.hold)
+      r.pay.hold->extended_by.clear();
+    if (r.pay.checkout) {
+      r.pay.checkout->redirect_url.clear();
+      r.pay.checkout->terms.continue_url.clear();
+    }
+    for (auto& refund : r.refunds)
+      if (refund.source == refund_source::buyer)
+        refund.key.clear(); // the keys of shops and operators stay, so that a repeat refunds nothing
+  }
+}
+
+// ---- consumers ------------------------------------------------------------------------------------------------------
+
+void anonymise(consumer& c, std::string_view user) {
+  redact_reason(c.last_failure, user);
+  for (auto* letters : {&c.letters, &c.last_skipped})
+    for (auto& l : *letters)
+      redact_reason(l.last.reason, user);
+}
+
+} // namespace sluice::domain

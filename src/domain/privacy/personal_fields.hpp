@@ -1,0 +1,41 @@
+// Where feed records, sessions and dead letters name people, and how they stop doing so.
+#pragma once
+
+#include "domain/facts.hpp"
+#include "domain/privacy/erasure_messages.hpp"
+
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace sluice::domain {
+
+struct consumer;
+
+/// The user ids in an event's feed record. Valid until the record changes.
+std::vector<std::string*> users_in(fact& record);
+
+/// Returns a user's alias; null: the user is not erased.
+using alias_lookup = std::function<const std::string*(std::string_view user)>;
+
+/// Replaces erased users in a record of an event or of the cluster's audit log, and deletes their addresses and names.
+/// False: nothing changed.
+bool anonymise(fact& record, const alias_lookup& alias_of);
+
+/// Deletes the list of clients from an audit entry about rejected calls. False: the entry has none.
+bool drop_client_list(cluster_changed& entry);
+/// Whether this audit entry is about one user.
+bool names_user(const cluster_changed& entry);
+
+obstacles_reply obstacles_in(const session_state& state);
+/// The users with whom the session shares seats or a visit; it may be one of them.
+std::set<std::string> partners_in(const session_state& state);
+void replace_partners(session_state& state, const alias_table& aliases);
+/// Deletes addresses, names, card tokens, links and idempotency keys. Needs a state without obstacles.
+void anonymise(session_state& state);
+
+/// See redact_letters.
+void anonymise(consumer& c, std::string_view user);
+
+} // namespace sluice::domain

@@ -1,0 +1,24 @@
+// The `retention` setting of an event: how long after it everybody in it is erased.
+#pragma once
+
+#include "core/time.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace sluice::domain {
+
+struct event_definition;
+
+constexpr std::uint32_t retention_seconds_max = 3'660 * 86'400;
+
+/// Reads "90d" or "90 days", and likewise hours and seconds. Minutes are refused, since "6m" could be meant as months.
+std::optional<std::uint32_t> retention_from(std::string_view text);
+std::string retention_text(std::uint32_t seconds);
+
+/// The period runs from the latest of the event's start, the sale's scheduled close and the last sale. Empty: there is none.
+std::optional<wall_time> retention_ends(const event_definition& definition, wall_time last_sale = {});
+
+} // namespace sluice::domain

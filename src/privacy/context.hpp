@@ -1,0 +1,36 @@
+// The parts of a node that this module works with.
+#pragma once
+
+#include "actors/read_pools.hpp"
+#include "audit/history_watch.hpp"
+#include "auth/credentials.hpp"
+#include "indexing/follower.hpp"
+#include "rpc/command_port.hpp"
+#include "rpc/questions.hpp"
+#include "storage/log_writer.hpp"
+
+namespace sluice::privacy {
+
+struct context {
+  storage::rocks_store& store;
+  storage::log_writer& log;
+  const http::read_models& models;
+  actors::cluster_router& routes;
+  actors::partition_status_table& statuses;
+  node::questions& calls;
+  node::command_port& commands;
+  actors::read_pools& pools;
+  indexing::follower& indexes;
+  node::history_watch& history;
+  std::function<bool(event_number)> leads;
+  std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+  std::function<void()> forget_clients;                              // see edge_book::forget_users
+};
+
+/// The id that an event has or had; empty: it was deleted long ago.
+std::string event_id_of(const domain::catalogue_update& catalogue, event_number event);
+
+/// The events that have keys in this part of the shelf.
+std::vector<event_number> events_on(const storage::shelf& shelf, storage::shelf_part part);
+
+} // namespace sluice::privacy

@@ -1,0 +1,170 @@
+#include "privacy/erasure_driver.hpp"
+
+#include "codec/fact.hpp"
+
+#include <algorithm>
+
+namespace sluice::privacy {
+
+namespace {
+
+std::optional<error> error_in(const domain::reply& reply) {
+  const auto* why = std::get_if<domain::refusal>(&reply);
+  if (why == nullptr)
+    return std::nullopt;
+  return error{why->why, why->detail.empty() ? std::string{code_of(why->why)} : why->detail};
+}
+
+error no_answer_from(partition_id partition) {
+  return {errc::node_not_ready, "the leader of partition " + std::to_string(partition.value) + " does not answer"};
+}
+
+} // namespace
+
+std::string erasure_driver::step(time_point now) {
+  constexpr std::chrono::seconds first_wait{2};
+  constexpr std::chrono::seconds failed_wait_max{60};
+  constexpr std::chrono::seconds blocked_wait_max{3'600}; // each attempt reads all feeds
+  auto catalogue = cluster_.catalogue();
+  const auto& ledger = catalogue->erasures;
+  std::erase_if(retries_, [&](const auto& known) {
+    const auto* e = ledger.find(known.first);
+    return e == nullptr || e->is_applied;
+  });
+  std::string failure;
+  std::vector<std::string> applied;
+  for (const auto& e : ledger.all) {
+    const auto& id = e.request.id;
+    if (e.is_applied) {
+      if (e.round == 0)
+        applied.push_back(id);
+      continue;
+    }
+    auto& next = retries_[id];
+    if (next.wait.count() > 0 && now < next.at)
+      continue;
+    auto is_done = apply(e, ledger.round + 1);
+    next.wait = std::clamp(2 * next.wait, first_wait, is_done ? blocked_wait_max : failed_wait_max);
+    next.at = now + next.wait;
+    if (!is_done)
+      failure = "erasure=" + id + " why=" + is_done.why().detail;
+    else if (*is_done)
+      applied.push_back(id);
+  }
+  if (!applied.empty() || owes_purge_)
+    if (auto why = begin_purge(std::move(applied)))
+      failure = "why=" + why->detail;
+  return failure;
+}
+
+result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round) {
+  const auto& request = e.request;
+  std::optional<ticket_number> last_entry; // taken first: who joins during the erasure may be missed
+  if (request.kind == domain::erasure_kind::retention && cluster_.exists(request.events.front())) {
+    auto reply = cluster_.ask_retention(request.events.front());
+    if (auto why = error_in(reply))
+      return *why;
+    last_entry = std::get<domain::retention_reply>(reply).last_entry;
+  }
+  attempt a{request, round};
+  for (partition_id p{0}; p.value < cluster_.partitions() && !a.is_called_off; ++p.value)
+    if (auto why = erase_in(p, a))
+      return *why;
+  auto blocked = a.is_called_off ? 0 : static_cast<std::uint32_t>(a.blocked.size());
+  if (auto why = error_in(cluster_.redact_letters(request.user)))
+    return *why;
+  if (blocked == 0 && last_entry && !a.is_called_off)
+    if (auto why = error_in(cluster_.note_retention(request.events.front(), *last_entry)))
+      return *why;
+  if (blocked == 0 || blocked != e.blocked)
+    if (auto why = error_in(cluster_.tell_catalogue(domain::settle_erasure{request.id, blocked})))
+      return *why;
+  return blocked == 0;
+}
+
+std::optional<error> erasure_driver::erase_in(partition_id partition, attempt& a) {
+  node::question::mentions::search search{partition, 0, a.request.user, a.request.events};
+  do {
+    auto page = cluster_.find(search);
+    if (!page)
+      return no_answer_from(partition);
+    for (const auto& [event, users] : page->found) {
+      std::vector<domain::renaming> batch;
+      for (const auto& user : users) {
+        batch.push_back({user, domain::alias_for(a.request.salt, event, user)});
+        if (batch.size() < domain::erase_users::users_max && &user != &users.back())
+          continue;
+        if (auto why = erase_batch(partition, event, std::exchange(batch, {}), a); why || a.is_called_off)
+          return why;
+      }
+    }
+    search.after = page->next;
+  } while (search.after != 0);
+  return std::nullopt;
+}
+
+/// The event goes first, since it may refuse. The partition then gets the record too, in case the event has left it.
+std::optional<error> erasure_driver::erase_batch(partition_id partition, event_number event,
+                                                 std::vector<domain::renaming> users, attempt& a) {
+  domain::users_erased record{.event = event, .round = a.round};
+  if (cluster_.exists(event)) {
+    bool is_retention = a.request.kind == domain::erasure_kind::retention;
+    auto reply = cluster_.erase(event, {users, a.round, a.request.by, is_retention});
+    if (auto why = error_in(reply)) {
+      a.is_called_off = is_retention && why->code == errc::action_not_allowed;
+      return a.is_called_off ? std::nullopt : why;
+    }
+    const auto& outcome = std::get<domain::erasure_reply>(reply);
+    std::erase_if(users, [&](const auto& r) { return std::ranges::count(outcome.blocked, r.alias) > 0; });
+    a.blocked.insert(outcome.blocked.begin(), outcome.blocked.end());
+    record.keeps_marks = outcome.keeps_marks;
+  }
+  if (users.empty())
+    return std::nullopt;
+  owes_purge_ = true;
+  record.count = static_cast<std::uint32_t>(users.size());
+  record.users = std::move(users);
+  if (!cluster_.log_step({partition, event, codec::encode(domain::fact{std::move(record)})}))
+    return no_answer_from(partition);
+  return std::nullopt;
+}
+
+/// Every log is trimmed, since a refused command leaves a name in a log and in no feed.
+std::optional<error> erasure_driver::begin_purge(std::vector<std::string> applied) {
+  for (partition_id p{0}; p.value < cluster_.partitions(); ++p.value)
+    if (!cluster_.log_step({p, {}, {}}))
+      return no_answer_from(p);
+  auto why = error_in(cluster_.tell_catalogue(domain::begin_purge{std::move(applied), random_()}));
+  owes_purge_ = owes_purge_ && why.has_value();
+  return why;
+}
+
+// ---- retention ------------------------------------------------------------------------------------------------------
+
+void erasure_driver::apply_retention(event_number event, const std::string& id, wall_time now) {
+  auto reply = cluster_.ask_retention(event);
+  if (const auto* known = std::get_if<domain::retention_reply>(&reply);
+      known != nullptr && known->due && *known->due <= now)
+    request_retention(event, id);
+}
+
+void erasure_driver::apply_retention_of_deleted(wall_time now) {
+  auto catalogue = cluster_.catalogue();
+  for (const auto& event : catalogue->erasures.deleted)
+    if (event.due <= now)
+      request_retention(event.number, event.id);
+}
+
+/// It leaves room in the list for operators' requests. What is left out, or fails, is still due at the next look.
+void erasure_driver::request_retention(event_number event, const std::string& id) {
+  auto catalogue = cluster_.catalogue();
+  const auto& all = catalogue->erasures.all;
+  auto unfinished = std::ranges::count_if(all, [](const auto& e) { return !e.is_finished(); });
+  bool is_requested = std::ranges::any_of(
+      all, [&](const auto& e) { return !e.is_applied && std::ranges::count(e.request.events, event) > 0; });
+  if (!is_requested && static_cast<std::size_t>(unfinished) < domain::erasure_ledger::unfinished_max / 2)
+    cluster_.tell_catalogue(
+        domain::request_erasure{random_(), domain::erasure_kind::retention, {}, id, {event}, random_(), {}});
+}
+
+} // namespace sluice::privacy

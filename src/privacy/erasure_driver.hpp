@@ -1,0 +1,78 @@
+// Applies the erasures that the catalogue lists, and requests those that retention periods call for.
+#pragma once
+
+#include "domain/publications.hpp"
+#include "rpc/erasure_calls.hpp"
+
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+
+namespace sluice::privacy {
+
+/// What the driver needs of the cluster. Every function blocks until it has an answer, or an error.
+class cluster_access {
+public:
+  virtual ~cluster_access() = default;
+
+  virtual std::shared_ptr<const domain::catalogue_update> catalogue() const = 0;
+  virtual std::uint32_t partitions() const = 0;
+  virtual bool exists(event_number event) const = 0;
+
+  virtual domain::reply tell_catalogue(const domain::catalogue_message& command) = 0;
+  virtual domain::reply erase(event_number event, const domain::erase_users& command) = 0;
+  virtual domain::reply ask_retention(event_number event) = 0;
+  virtual domain::reply note_retention(event_number event, ticket_number last_entry) = 0;
+  virtual domain::reply redact_letters(const std::string& user) = 0;
+  virtual result<node::question::mentions::page> find(const node::question::mentions::search& search) = 0;
+  virtual bool log_step(const node::question::erasure_step::request& step) = 0;
+};
+
+/// Runs on the catalogue's leader. It keeps nothing that matters: every step can be repeated, by any node, after any failure.
+/// Unsynchronised.
+class erasure_driver {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  /// `random`: returns 32 random hexadecimal digits.
+  erasure_driver(cluster_access& cluster, std::function<std::string()> random)
+      : cluster_{cluster}, random_{std::move(random)} {}
+
+  /// Does what is due. Returns what failed, for the log; empty: nothing.
+  std::string step(time_point now);
+
+  /// Requests the erasure of everybody in the event, if its retention period has passed.
+  void apply_retention(event_number event, const std::string& id, wall_time now);
+  /// The same for all deleted events.
+  void apply_retention_of_deleted(wall_time now);
+
+private:
+  struct attempt {
+    const domain::request_erasure& request;
+    std::uint32_t round = 0;
+    std::set<std::string> blocked = {}; // aliases
+    bool is_called_off = false;         // the retention period was extended
+  };
+
+  struct retry {
+    time_point at;
+    std::chrono::seconds wait{0};
+  };
+
+  /// Returns whether nobody was blocked.
+  result<bool> apply(const domain::erasure& e, std::uint32_t round);
+  std::optional<error> erase_in(partition_id partition, attempt& a);
+  std::optional<error> erase_batch(partition_id partition, event_number event, std::vector<domain::renaming> users,
+                                   attempt& a);
+  std::optional<error> begin_purge(std::vector<std::string> applied);
+  void request_retention(event_number event, const std::string& id);
+
+  cluster_access& cluster_;
+  std::function<std::string()> random_;
+  std::map<std::string, retry> retries_; // by erasure
+  bool owes_purge_ = false;              // somebody was erased since the last purge began
+};
+
+} // namespace sluice::privacy

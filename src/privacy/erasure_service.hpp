@@ -1,0 +1,62 @@
+// Hosts this module in a node: the driver, the purges, and the calls of routes and other nodes.
+#pragma once
+
+#include "privacy/erasure_driver.hpp"
+#include "privacy/partition_service.hpp"
+#include "privacy/purge_job.hpp"
+#include "rpc/erasures.hpp"
+
+namespace sluice::privacy {
+
+/// Thread-safe. Its threads have a low priority, and do nothing while the catalogue lists no work.
+class erasure_service final : public rpc::erasures, private cluster_access {
+public:
+  explicit erasure_service(context node);
+
+  /// Call once a second. Does not block.
+  void tick();
+  /// Call after the node's calls and commands have stopped.
+  void stop();
+
+  void trace(const std::string& user, on_traces done) override;
+
+private:
+  /// When an event was last asked whether its retention period has passed.
+  struct retention_look {
+    std::chrono::steady_clock::time_point at;
+    std::uint32_t period_seconds = 0;
+  };
+
+  std::shared_ptr<const domain::catalogue_update> catalogue() const override { return node_.models.catalogue(); }
+
+  std::uint32_t partitions() const override { return node_.routes.assigned().partitions(); }
+
+  bool exists(event_number event) const override;
+  domain::reply tell_catalogue(const domain::catalogue_message& command) override;
+  domain::reply erase(event_number event, const domain::erase_users& command) override;
+  domain::reply ask_retention(event_number event) override;
+  domain::reply note_retention(event_number event, ticket_number last_entry) override;
+  domain::reply redact_letters(const std::string& user) override;
+  result<node::question::mentions::page> find(const node::question::mentions::search& search) override;
+  bool log_step(const node::question::erasure_step::request& step) override;
+
+  void drive();
+  void look_at_retention();
+  result<std::vector<rpc::customer_trace>> traces_of(const std::string& user);
+
+  context node_;
+  std::atomic<bool> stopping_{false};
+  purge_job purges_{node_, stopping_};
+  partition_service partitions_{node_, purges_};
+  // On `driving_` only:
+  erasure_driver driver_;
+  event_number polled_;
+  std::map<event_number, retention_look> retention_looks_;
+  std::string last_failure_;
+
+  actors::worker driving_{"erasure", 10};
+  actors::worker purging_{"purge", 15};
+  actors::worker tracing_{"erasure-check", 10};
+};
+
+} // namespace sluice::privacy

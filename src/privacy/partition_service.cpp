@@ -1,0 +1,86 @@
+#include "privacy/partition_service.hpp"
+
+#include "codec/fact.hpp"
+#include "crypto/crypto.hpp"
+#include "privacy/feed_mentions.hpp"
+#include "sluice/log_entry.pb.h"
+
+namespace sluice::privacy {
+
+namespace question = node::question;
+
+partition_service::partition_service(const context& node, const purge_job& purges) : node_{node} {
+  node.calls.answer_with<question::mentions>([this](const question::mentions& q, const auto& done) {
+    constexpr std::size_t waiting_max = 100;
+    auto read = [this, search = q.body.record, done] { done(question::mentions::answer{find(search)}); };
+    if (!led(q.body.record.partition) || !reader_.run(std::move(read), waiting_max))
+      done(rpc::not_the_leader());
+  });
+  node.calls.answer_with<question::erasure_step>(
+      [this](const question::erasure_step& q, auto done) { log_step(q.body.record, std::move(done)); });
+  node.calls.answer_with<question::purge_progress>(
+      [this, &purges](const question::purge_progress& q, const auto& done) {
+        if (auto status = led(q.partition))
+          return done(question::purge_progress::answer{status->applied, purges.rewritten()});
+        done(rpc::not_the_leader());
+      });
+}
+
+question::mentions::page partition_service::find(const question::mentions::search& search) const {
+  node_.log.drain_feed();
+  auto found = search.user.empty() ? find_everybody(node_.store, search.partition, search.after,
+                                                    {search.events.begin(), search.events.end()})
+                                   : find_user(node_.store, search.partition, search.after, search.user);
+  if (!search.user.empty() && found.next == 0)
+    for (auto event : events_on(node_.store, storage::shelf_part::stretches))
+      if (!found.users.contains(event) && node_.routes.partition_of(event) == search.partition &&
+          history_names(event, search.user))
+        found.users[event].insert(search.user);
+  question::mentions::page page{{}, found.next};
+  for (const auto& [event, users] : found.users)
+    page.found.push_back({event, {users.begin(), users.end()}});
+  return page;
+}
+
+bool partition_service::history_names(event_number event, const std::string& user) const {
+  constexpr std::size_t one_byte_lengths = 128;
+  auto encoded = user.size() < one_byte_lengths ? static_cast<char>(user.size()) + user : user;
+  bool is_named = false;
+  node_.store.scan(shelf_key(storage::shelf_part::stretch_data, event), {}, [&](auto, std::string_view bytes) {
+    is_named = bytes.find(encoded) != std::string_view::npos;
+    return !is_named;
+  });
+  return is_named;
+}
+
+void partition_service::log_step(const question::erasure_step::request& request,
+                                 node::questions::on_answer<question::erasure_step> done) {
+  auto record = codec::decode_fact(request.record);
+  bool is_valid = request.record.empty() || (record && std::holds_alternative<domain::users_erased>(*record));
+  // An older program would stop at this step.
+  if (!is_valid || !led(request.partition) || node_.models.catalogue()->feature_level < domain::erasure_level)
+    return done(rpc::declined());
+  std::uint64_t token = 0;
+  http::fill_random(&token, sizeof token);
+  proto::PartitionStep step;
+  step.mutable_erasure()->set_token(token);
+  step.mutable_erasure()->set_event(request.event.value);
+  step.mutable_erasure()->set_record(request.record);
+  partition::proposal p;
+  p.is_step = true;
+  p.body = step.SerializeAsString();
+  node_.statuses.await(
+      request.partition, [token](const partition::status& s) { return s.erasure_token == token; },
+      std::chrono::steady_clock::now() + question::erasure_step::timeout - std::chrono::seconds{1},
+      [done = std::move(done)](const std::optional<partition::status>& executed) {
+        done(executed ? result<question::accepted>{question::accepted{}} : rpc::declined());
+      });
+  node_.routes.local().propose(request.partition, {std::move(p)});
+}
+
+std::optional<partition::status> partition_service::led(partition_id partition) const {
+  auto status = node_.statuses.of(partition);
+  return status && status->leading ? status : std::nullopt;
+}
+
+} // namespace sluice::privacy

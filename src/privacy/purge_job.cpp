@@ -1,0 +1,204 @@
+#include "privacy/purge_job.hpp"
+
+#include "auth/order_proof.hpp"
+#include "privacy/feed_rewriter.hpp"
+#include "rpc/erasure_calls.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace sluice::privacy {
+
+namespace {
+
+// Both count towards the deadline in docs/personal-data.md.
+constexpr std::chrono::minutes rush_wait_max{30};
+constexpr std::chrono::minutes rest_max{10};
+
+std::string partition_text(partition_id partition) {
+  return "partition " + std::to_string(partition.value);
+}
+
+} // namespace
+
+void purge_job::step() {
+  constexpr std::chrono::minutes warn_every{5};
+  bool is_rush = is_busy();
+  auto catalogue = node_.models.catalogue();
+  const auto& ledger = catalogue->erasures;
+  auto now = clock::now();
+  if (!current_) {
+    reported_ = std::max(reported_, ledger.purged_by(node_.calls.self()));
+    rewritten_ = reported_;
+    if (ledger.round <= reported_) {
+      // A node that was removed since may have been the last one that an erasure waited for.
+      auto is_stuck = [](const domain::erasure& e) { return e.round != 0 && !e.is_finished(); };
+      auto is_done = [&](const domain::node_entry& n) {
+        return !n.has_data() || ledger.purged_by(n.id) == ledger.round;
+      };
+      if (std::ranges::any_of(ledger.all, is_stuck) && std::ranges::all_of(catalogue->nodes, is_done))
+        node_.commands.send(entity_ref::of_catalogue(), domain::note_purged{node_.calls.self(), reported_});
+      return;
+    }
+    node_.forget_clients();
+    current_ = purge{.round = ledger.round, .before = reported_, .began = now, .warned = now};
+  }
+  auto& p = *current_;
+  if (now < rests_until_ || (is_rush && now < p.began + rush_wait_max))
+    return;
+  if (p.at == stage::rewrite)
+    p.round = ledger.round; // one purge serves all rounds so far
+  if (auto awaited = advance(p); !awaited.empty()) {
+    if (!stopping_ && now >= p.warned + warn_every) {
+      p.warned = now;
+      spdlog::warn("erasure.purge-waits round={} for={}", p.round, awaited);
+    }
+    return;
+  }
+  auto took = clock::now() - now;
+  spdlog::info("erasure.purged round={} records={} ms={}", p.round, p.records,
+               std::chrono::duration_cast<milliseconds>(took).count());
+  rests_until_ = clock::now() + std::min<clock::duration>(4 * took, rest_max); // erasures can follow each other all day
+  reported_ = p.round;
+  current_.reset();
+}
+
+std::string purge_job::advance(purge& p) {
+  if (!node_.statuses.is_complete())
+    return "this node's replicas to start";
+  if (node_.statuses.all().empty()) // a bridge
+    p.at = stage::report;
+  if (p.at == stage::rewrite) {
+    if (auto awaited = rewrite_feeds(p); !awaited.empty())
+      return awaited;
+    rewritten_ = p.round;
+    p.at = stage::await_leaders;
+  }
+  if (p.at == stage::await_leaders) {
+    if (auto awaited = await_leaders(p); !awaited.empty())
+      return awaited;
+    // A snapshot that came meanwhile may be from before its source had rewritten its feed.
+    if (auto awaited = rewrite_feeds(p); !awaited.empty())
+      return awaited;
+    if (auto awaited = drop_derived_data(p); !awaited.empty())
+      return awaited;
+    p.at = stage::compact;
+  }
+  if (p.at == stage::compact) {
+    if (auto awaited = compact(); !awaited.empty())
+      return awaited;
+    p.at = stage::report;
+  }
+  auto reply = node_.commands.send(entity_ref::of_catalogue(), domain::note_purged{node_.calls.self(), p.round});
+  return std::holds_alternative<domain::refusal>(reply) ? "the catalogue's leader" : "";
+}
+
+std::string purge_job::rewrite_feeds(purge& p) {
+  auto secrets = node_.secrets();
+  if (!secrets)
+    return "the cluster's keys";
+  std::map<partition_id, log_index> checkpoints;
+  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
+    if (!has_replica(partition))
+      continue;
+    auto leader = node_.calls.wait_for_leader(partition, node::question::purge_progress{partition});
+    if (!leader)
+      return "the leader of " + partition_text(partition);
+    auto is_ready = [applied = leader->applied](const partition::status& s) {
+      return s.applied >= applied && !s.owes_trim && !s.fetching;
+    };
+    auto own = node::awaited<std::optional<partition::status>>(stopping_, [&](auto done) {
+      node_.statuses.await(partition, is_ready, clock::now() + std::chrono::seconds{2}, std::move(done));
+    });
+    if (!own || !*own)
+      return "this replica of " + partition_text(partition) + " to catch up and take a checkpoint";
+    checkpoints[partition] = (*own)->checkpoint_index;
+  }
+  http::order_secrets order{*secrets->keys};
+  auto catalogue = node_.models.catalogue();
+  std::map<event_number, std::string> ids;
+  auto mark_of = [&](event_number event, const domain::user_joined& joined) {
+    auto [id, is_new] = ids.try_emplace(event);
+    if (is_new)
+      id->second = event_id_of(*catalogue, event);
+    return order.mark_of(event, id->second, joined);
+  };
+  for (const auto& [partition, checkpoint] : checkpoints) {
+    auto write = [this, at = partition](const auto& records) { node_.indexes.replace(at, records); };
+    auto outcome =
+        rewrite_feed({node_.store, partition, write, mark_of, [this] { return stopping_.load(); }}, checkpoint);
+    if (!outcome.is_complete)
+      return "the next start";
+    p.records += outcome.records;
+    for (const auto& [event, round] : outcome.rounds)
+      if (round > p.before)
+        p.events.insert(event);
+  }
+  return {};
+}
+
+/// Archives and snapshots are made from the leaders' feeds, and would bring the names back.
+std::string purge_job::await_leaders(const purge& p) const {
+  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
+    auto leader = node_.calls.wait_for_leader(partition, node::question::purge_progress{partition});
+    if (!leader || leader->rewritten < p.round)
+      return "the leader of " + partition_text(partition) + " to rewrite its feed";
+  }
+  return {};
+}
+
+std::string purge_job::drop_derived_data(const purge& p) {
+  // Without a replica of an event's partition, this node cannot tell whether somebody was erased from it.
+  auto is_affected = [this, events = p.events](event_number event) {
+    return events.contains(event) || !node_.models.exists(event) || !has_replica(node_.routes.partition_of(event));
+  };
+  node_.history.forget(is_affected);
+  auto is_dropped = node::awaited<bool>(stopping_, [&](auto done) {
+    node_.pools.waiting_for_peers.run([&store = node_.store, is_affected, done] { // the thread that uses archives
+      for (auto event : events_on(store, storage::shelf_part::archives))
+        if (is_affected(event))
+          store.erase(shelf_key(storage::shelf_part::archives, event));
+      done(true);
+    });
+  });
+  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
+    if (auto replica = node_.routes.local().handle_of(partition))
+      caf::anon_send(replica, actors::shrink_now{}); // `inspect` lists the emptied sessions until they are passivated
+    while (!stopping_ && !node_.indexes.catch_up(partition)) { // after a snapshot, this deletes the old index
+    }
+  }
+  return is_dropped ? "" : "the thread of the archives";
+}
+
+std::string purge_job::compact() {
+  switch (node_.store.purge(node_.routes.assigned().partitions(), stopping_)) {
+  case storage::rocks_store::purge_outcome::done:
+    return {};
+  case storage::rocks_store::purge_outcome::no_room:
+    rests_until_ = clock::now() + std::chrono::minutes{1};
+    return "free disk space: twice the size of the store, or 4 GB if that is less";
+  case storage::rocks_store::purge_outcome::in_use:
+  case storage::rocks_store::purge_outcome::stopped:
+    break;
+  }
+  return "a backup, snapshot or report that still reads old files";
+}
+
+bool purge_job::is_busy() {
+  constexpr std::uint64_t rush_commands_per_second = 200;
+  std::uint64_t commands = 0;
+  for (const auto& replica : node_.statuses.all())
+    commands += replica.commands_total;
+  auto now = clock::now();
+  auto elapsed = std::chrono::ceil<std::chrono::seconds>(now - std::exchange(counted_, now));
+  return commands - std::exchange(commands_, commands) >
+         rush_commands_per_second * static_cast<std::uint64_t>(elapsed.count());
+}
+
+bool purge_job::has_replica(partition_id partition) const {
+  auto s = node_.statuses.of(partition);
+  return s && (s->applied > 0 || s->consensus.last_index > 0 || s->fetching);
+}
+
+} // namespace sluice::privacy

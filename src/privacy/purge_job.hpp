@@ -1,0 +1,59 @@
+// Removes erased data from this node's data folder, whenever the catalogue begins a round of purges.
+#pragma once
+
+#include "privacy/context.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <set>
+
+namespace sluice::privacy {
+
+/// `step` blocks, and is for one thread. After a restart the round begins again, since only the catalogue records its end.
+class purge_job {
+public:
+  purge_job(const context& node, std::atomic<bool>& stopping) : node_{node}, stopping_{stopping} {}
+
+  /// Goes as far as it can. Call it once a second.
+  void step();
+
+  /// The last round for which this node's feeds are rewritten. Thread-safe.
+  std::uint32_t rewritten() const { return rewritten_; }
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  enum class stage : std::uint8_t { rewrite, await_leaders, compact, report };
+
+  struct purge {
+    std::uint32_t round = 0;
+    std::uint32_t before = 0; // the last round that this node has reported
+    clock::time_point began;
+    stage at = stage::rewrite;
+    std::set<event_number> events = {}; // with erasures since `before`
+    std::size_t records = 0;            // that were rewritten
+    clock::time_point warned = {};
+  };
+
+  /// These return what the purge waits for; empty: nothing.
+  std::string advance(purge& p);
+  std::string rewrite_feeds(purge& p);
+  std::string await_leaders(const purge& p) const;
+  std::string drop_derived_data(const purge& p);
+  std::string compact();
+
+  /// Whether this node has executed commands at the rate of a sale since the last call.
+  bool is_busy();
+  bool has_replica(partition_id partition) const;
+
+  const context& node_;
+  std::atomic<bool>& stopping_;
+  std::atomic<std::uint32_t> rewritten_{0};
+  std::optional<purge> current_;
+  std::uint32_t reported_ = 0;
+  clock::time_point rests_until_{};
+  std::uint64_t commands_ = 0; // as of `counted_`
+  clock::time_point counted_ = clock::now();
+};
+
+} // namespace sluice::privacy

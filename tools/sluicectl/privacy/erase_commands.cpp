@@ -1,0 +1,156 @@
+#include "privacy/erase_commands.hpp"
+
+#include "confirmation.hpp"
+#include "fields.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <thread>
+
+namespace sluice::ctl {
+
+namespace {
+
+constexpr const char* erasures_path = "/admin/v1/erasures";
+
+struct erase_arguments {
+  std::string user;
+  std::string email;
+  std::string event;
+  std::string erasure;
+  bool is_dry_run = false;
+  bool is_confirmed = false;
+  unsigned wait_seconds = 60;
+};
+
+/// An address can be on other people's bookings too, so several users are never erased at once.
+std::string user_with_address(admin_api& api, const std::string& email) {
+  std::string body;
+  codec::json_writer{body}.begin_object().field("query", email).end_object();
+  auto found = api.send(verb::post, "/admin/v1/customers/search", body, "searching", true);
+  if (!list_in(found.body, "missingPartitions").empty() || !list_in(found.body, "indexingPartitions").empty())
+    throw failure{exit_code::not_ready, "not all partitions could be searched; nothing was erased, try again"};
+  std::vector<std::string> users;
+  for (const auto& customer : list_in(found.body, "customers"))
+    if (text_in(customer, "userId") == email || std::ranges::any_of(list_in(customer, "matches"), [](const auto& m) {
+          return text_in(m, "matchedBy") == "email";
+        }))
+      users.push_back(text_in(customer, "userId"));
+  if (users.empty())
+    throw failure{exit_code::refused, "no customer has this address; if it is the user id, give it without --email"};
+  if (users.size() > 1)
+    throw failure{exit_code::refused, std::to_string(users.size()) + " user ids have this address; list them with "
+                                                                     "`sluicectl find`, and erase each by its id"};
+  return users.front();
+}
+
+admin_api::answer post_erasure(admin_api& api, const erase_arguments& a, bool is_dry_run) {
+  std::string body;
+  codec::json_writer w{body};
+  w.begin_object().field(a.event.empty() ? "userId" : "event", a.event.empty() ? a.user : a.event);
+  w.field("dryRun", is_dry_run).end_object();
+  return api.send(verb::post, erasures_path, body, "reading the feed", true);
+}
+
+void show_affected_events(const codec::document& plan) {
+  table t{{"EVENT", "VALID TICKETS", "OPEN"}};
+  bool has_tickets = false;
+  for (const auto& e : list_in(plan, "events")) {
+    t.add({text_in(e, "event") + (flag_in(e, "deleted") ? " (deleted)" : ""), figure_in(e, "validTickets"),
+           texts_in(e, "open", "-")});
+    has_tickets = has_tickets || number_in(e, "validTickets") > 0;
+  }
+  if (t.size() == 0)
+    return put_line("no event has records of this user id");
+  t.print();
+  if (has_tickets)
+    put_line("the tickets stay valid, but Sluice can no longer send them, or tell their holder of a change");
+}
+
+std::string erasure_progress(const codec::document& e) {
+  auto state = text_in(e, "state");
+  if (state == "FINISHED")
+    return "finished: no node's data folder has the data";
+  if (state == "PURGING")
+    return "waiting for " + texts_in(e, "waitingForNodes", "the nodes") + " to purge; running nodes do so by " +
+           text_in(e, "deadline");
+  if (state == "BLOCKED")
+    return "waiting for " + figure_in(e, "blockedCustomers") + " with an open hold, payment, refund, offer or visit";
+  return "erasing";
+}
+
+void erase_people(const settings& s, erase_arguments a) {
+  admin_api api{s};
+  if (a.event.empty() && a.user.empty() == a.email.empty())
+    throw failure{exit_code::usage, "give either a user id or --email"};
+  if (!a.email.empty())
+    a.user = user_with_address(api, a.email);
+  if (a.is_dry_run || !s.json) {
+    auto plan = post_erasure(api, a, true);
+    s.json ? put_line(plan.text) : show_affected_events(plan.body);
+    if (a.is_dry_run)
+      return;
+    if (flag_in(plan.body, "blocked"))
+      throw failure{exit_code::refused, "nothing was erased, since something is open: wait until holds and offers have "
+                                        "ended, and payments, refunds and disputes are settled"};
+  }
+  if (!a.is_confirmed)
+    confirm("erase",
+            "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) + "? This cannot be undone.",
+            "erase");
+  auto erasure = post_erasure(api, a, false);
+  auto id = text_in(erasure.body, "id");
+  auto until = std::chrono::steady_clock::now() + std::chrono::seconds{a.wait_seconds};
+  for (progress shown{!s.json};
+       text_in(erasure.body, "state") != "FINISHED" && std::chrono::steady_clock::now() < until;) {
+    shown.show(erasure_progress(erasure.body));
+    std::this_thread::sleep_for(std::chrono::milliseconds{250});
+    if (auto all = api.get_if_available(erasures_path)) // this node may not have heard of it yet
+      if (std::ranges::any_of(list_in(all->body, "erasures"), [&](const auto& e) { return text_in(e, "id") == id; }))
+        erasure = api.get_if_available(std::string{erasures_path} + "/" + url_part(id)).value_or(erasure);
+  }
+  if (s.json)
+    return put_line(erasure.text);
+  put_line("erasure " + printable(id) + ": " + printable(erasure_progress(erasure.body)));
+  if (text_in(erasure.body, "state") != "FINISHED")
+    put_line("it continues; see: sluicectl customer erasures " + printable(id));
+}
+
+void list_erasures(const settings& s, const erase_arguments& a) {
+  admin_api api{s};
+  auto found = api.get(a.erasure.empty() ? erasures_path : std::string{erasures_path} + "/" + url_part(a.erasure));
+  if (s.json)
+    return put_line(found.text);
+  table t{{"ERASURE", "OF", "REQUESTED", "BY", "PROGRESS"}};
+  for (const auto& e : a.erasure.empty() ? list_in(found.body, "erasures") : std::vector{found.body})
+    t.add({text_in(e, "id"), text_in(e, "kind") == "CUSTOMER" ? "one customer" : "everybody in " + text_in(e, "event"),
+           text_in(e, "requestedAt"), text_in(e, "kind") == "RETENTION" ? "(retention)" : text_in(e, "by"),
+           erasure_progress(e)});
+  t.size() == 0 ? put_line("no erasures") : t.print();
+}
+
+} // namespace
+
+void add_erase_commands(CLI::App& app, const settings& common, std::function<void()>& run, const CLI::Validator& is_id,
+                        const CLI::Validator& is_text) {
+  auto given = std::make_shared<erase_arguments>();
+  auto& customer = *app.get_subcommand("customer");
+  auto* one = customer.add_subcommand("erase", "Erase a customer's user id and addresses from all events, for good");
+  one->add_option("user", given->user, "User ID")->check(is_text)->type_name("");
+  one->add_option("--email", given->email, "Find the user ID by this address")->check(is_text)->type_name("ADDRESS");
+  auto* all =
+      app.get_subcommand("event")->add_subcommand("erase", "Erase everybody in a closed or deleted event, for good");
+  all->add_option("event", given->event, "Event ID")->required()->check(is_id)->type_name("");
+  for (auto* command : {one, all}) {
+    command->callback([&run, &common, given] { run = [&common, given] { erase_people(common, *given); }; });
+    command->add_flag("--dry-run", given->is_dry_run, "Only show the events, valid tickets and what is open");
+    command->add_flag("--yes", given->is_confirmed, "Do not ask for confirmation");
+    command->add_option("--wait", given->wait_seconds, "Wait this long for the erasure to finish (default 60)")
+        ->type_name("SECONDS");
+  }
+  auto* list = customer.add_subcommand("erasures", "Show whether erasures are finished");
+  list->add_option("erasure", given->erasure, "Only this one")->check(is_id)->type_name("");
+  list->callback([&run, &common, given] { run = [&common, given] { list_erasures(common, *given); }; });
+}
+
+} // namespace sluice::ctl
