@@ -79,8 +79,6 @@ if(NOT SLUICE_PURE_ONLY)
   target_include_directories(sluice_test_node PRIVATE "${PROJECT_SOURCE_DIR}/tests")
   sluice_test(analytics_tests MODULE analytics LINKS sluice_analytics sluice_test_node)
   sluice_test(privacy_tests MODULE privacy LINKS sluice_privacy RocksDB::rocksdb-shared)
-  # Lists the files of a data folder that hold a text, for end-to-end tests.
-  sluice_program(folder-search SOURCES support/folder_search_main.cpp LINKS sluice_core RocksDB::rocksdb-shared)
   sluice_test(http_tests MODULE http LINKS sluice_test_node)
   sluice_test(purchase_tests MODULE http SOURCES http/purchase/*.cpp LINKS sluice_test_node)
   sluice_test(idle_tests MODULE http SOURCES http/idle/*.cpp LINKS sluice_test_node)

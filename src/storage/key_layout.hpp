@@ -12,7 +12,7 @@ namespace sluice::storage {
 
 // Column families:
 //   default  node facts "N" name · votes "V" partition · checkpoint attempts "A" partition · checkpoint in force "C" partition
-//           pieces to sweep "D" partition · sightings of other replicas "S" partition
+//           pieces to sweep "D" partition · sightings of other replicas "S" partition · "Z" padding, during a purge
 //   log      partition (2) index (8)                      → checksum (8) term (8) kind (1) payload
 //   state    partition (2) event (4) kind (1) block (4) user 0x00 piece (4) ~checkpoint (8) → flag (1) bytes
 //   feed     partition (2) index (8)                      → FeedRecord
