@@ -51,8 +51,10 @@ void connection::start() {
   boost::system::error_code ignored;
   socket_.next_layer().set_option(asio::ip::tcp::no_delay{true}, ignored);
   enter(phase::idle);
-  // A new client must begin its first request within the header timeout, not the longer idle timeout.
-  deadline_ = owner_.now() + (spare ? spare_timeout : owner_.limits().header_timeout);
+  // A new client must begin its first request within the header timeout, not the longer idle timeout. A TLS handshake
+  // gets as much again: when a crowd reconnects, one that is cut off has cost its CPU time in vain, and comes back.
+  auto timeout = owner_.limits().header_timeout * (socket_.is_secure() ? 2 : 1);
+  deadline_ = owner_.now() + (spare ? spare_timeout : timeout);
   read_more();
 }
 

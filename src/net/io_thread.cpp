@@ -2,6 +2,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include <netinet/tcp.h>
 #include <pthread.h>
 #include <sys/socket.h>
 
@@ -14,6 +15,14 @@ using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT
 constexpr std::chrono::milliseconds tick_every{20};
 constexpr unsigned ticks_per_sweep = 25; // check connection deadlines twice a second
 constexpr std::uint64_t spare_max = 64;  // descriptors are kept free for them
+
+/// The client of a connection that was just accepted has closed it, or has waited so long that it soon will.
+bool has_waited_in_vain(tcp_socket& socket, std::chrono::milliseconds patience) {
+  tcp_info info{};
+  socklen_t size = sizeof info;
+  return getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) == 0 &&
+         (info.tcpi_state != TCP_ESTABLISHED || std::chrono::milliseconds{info.tcpi_last_data_recv} > patience);
+}
 
 } // namespace
 
@@ -130,6 +139,12 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
     return;
   }
   ++shared_.figures.connections_total;
+  // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
+  if (shared_.tls && has_waited_in_vain(socket, shared_.limits.header_timeout)) {
+    shared_.figures.connections_refused += 1;
+    accept();
+    return;
+  }
   auto address = peer.address().to_string();
   bool counted = shared_.counts(client_address::from(address).value_or(client_address{}));
   // Streams left `connections`, but each one uses a file descriptor, too.

@@ -113,6 +113,21 @@ class Edge(Case):
             for s in idle:
                 s.close()
 
+    def test_a_client_that_gave_up_while_it_waited_costs_no_handshake(self):
+        def refused():
+            connection = http.client.HTTPSConnection(self.node.host, self.node.port, timeout=20, context=self.node.context())
+            connection.request("GET", "/metrics")
+            lines = connection.getresponse().read().decode().splitlines()
+            connection.close()
+            return next(float(line.split()[1]) for line in lines if line.startswith("sluice_http_connections_refused_total"))
+        before = refused()
+        self.node.pause()
+        try:
+            socket.create_connection((self.node.host, self.node.port)).close()
+        finally:
+            self.node.resume()
+        wait_for(lambda: refused() > before, 10, "the node drops the connection")
+
     def test_the_certificate_changes_without_dropping_anybody(self):
         def serial():
             with self.node.connect() as s:

@@ -81,22 +81,32 @@ public:
       due_.push_back(p.arrived);
   }
 
+  /// Input goes before timers. Real people each have their own CPU: if this process lacks time, it must delay new
+  /// requests, not let those that were answered time out.
   void run() {
-    time_point scanned;
-    while (!run_.is_over) {
-      bool is_idle = sockets_.serve();
-      if (auto now = clock::now(); now - scanned >= 10ms) {
-        scanned = now;
-        for (std::size_t i = 0; i < due_.size(); ++i)
-          if (due_[i] <= now)
-            wake(people_[i]);
-      }
-      if (is_idle)
+    while (!run_.is_over)
+      if (sockets_.serve() && wake_some())
         std::this_thread::sleep_for(2ms); // waking for each packet would take much of the CPU from the nodes
-    }
   }
 
 private:
+  /// Continues a scan for people who are due, or begins one every 10 ms. True: the scan is complete.
+  bool wake_some() {
+    auto now = clock::now();
+    if (scanned_ == due_.size() && now - scan_began_ >= 10ms) {
+      scanned_ = 0;
+      scan_began_ = now;
+    }
+    for (unsigned woken = 0; scanned_ < due_.size() && woken < 32; ++scanned_) {
+      if (due_[scanned_] > now)
+        continue;
+      time(measure::client_delay, now - due_[scanned_]);
+      wake(people_[scanned_]);
+      ++woken;
+    }
+    return scanned_ == due_.size();
+  }
+
   std::vector<person> populate(std::size_t client) {
     std::vector<person> people;
     auto all = book_.people.all().size();
@@ -521,6 +531,8 @@ private:
   std::vector<time_point> due_;                                          // by person; apart, so that a scan is cheap
   std::vector<bool> is_counted_ = std::vector<bool>(2 * people_.size()); // by lane, in `progress::connections`
   crowd_sockets sockets_;
+  std::size_t scanned_ = 0; // of `due_`
+  time_point scan_began_;
 };
 
 } // namespace

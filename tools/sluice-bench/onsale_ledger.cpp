@@ -11,9 +11,10 @@ namespace sluice::bench::onsale {
 
 std::string_view name_of(measure m) {
   constexpr std::array<std::string_view, measure_count> names{
-      "page",        "icon",      "event",         "status",      "availability", "join",       "ticket",   "bundle",
-      "stream",      "readiness", "claim",         "planState",   "plan",         "planStream", "hold",     "pay",
-      "reservation", "leave",     "firstPosition", "frontUpdate", "backUpdate",   "notice",     "reconnect"};
+      "page",          "icon",        "event",      "status",    "availability", "join",
+      "ticket",        "bundle",      "stream",     "readiness", "claim",        "planState",
+      "plan",          "planStream",  "hold",       "pay",       "reservation",  "leave",
+      "firstPosition", "frontUpdate", "backUpdate", "notice",    "reconnect",    "clientDelay"};
   return names.at(static_cast<std::size_t>(m));
 }
 

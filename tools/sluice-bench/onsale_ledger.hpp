@@ -45,6 +45,7 @@ enum class measure : std::uint8_t {
   back_update,    // the same for the others
   notice,         // from the operator's request to the message's arrival
   reconnect,      // from the loss of a stream to the first event of the next
+  client_delay,   // by how much a client process was late with an arrival, a poll or a retry
   count
 };
 
