@@ -13,6 +13,9 @@ add_test(NAME browser_payment_tests COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CUR
 set_tests_properties(browser_payment_tests PROPERTIES LABELS browser SKIP_RETURN_CODE 77 TIMEOUT 600 PROCESSORS 2
                      ENVIRONMENT "${SLUICE_BROWSER_ENVIRONMENT}")
 file(GLOB console_tests CONFIGURE_DEPENDS console*_test.py)
+if(NOT SLUICE_ALL_TESTS)
+  list(FILTER console_tests EXCLUDE REGEX console_cluster_test)
+endif()
 foreach(file IN LISTS console_tests)
   get_filename_component(name "${file}" NAME_WE)
   add_test(NAME browser_${name}s COMMAND "${Python3_EXECUTABLE}" "${file}")

@@ -1,8 +1,10 @@
-"""The console on three nodes: sessions across nodes, the cluster's actions, and the loss of a majority."""
+"""The console on three nodes: sessions across nodes, the cluster's actions, and the loss of a majority.
+Runs only under `tools/check --all`."""
 import sys
 
 sys.dont_write_bytecode = True
 from console_case import ConsoleTest, main  # noqa: E402
+from alerts_test import Pager  # noqa: E402
 from cluster import ClusterCase  # noqa: E402
 from harness import Customer, definition, wait_for  # noqa: E402
 
@@ -12,7 +14,11 @@ def url_of(node):
 
 
 class OnThreeNodes(ConsoleTest, ClusterCase):
-    OPTIONS = ("--alert-after", "1s")
+    @classmethod
+    def make_cluster(cls):
+        cls.pager = Pager(cls.folder)
+        cls.programs.append(cls.pager)
+        return super().make_cluster(options=cls.pager.flags())
 
     def key(self, role):
         return self.cluster[1].key
@@ -40,9 +46,22 @@ class OnThreeNodes(ConsoleTest, ClusterCase):
         wait_for(lambda: self.cluster.describe()["partitions"][0]["term"] > term, 30, "a new leader")
         self.browser.press("button", "Rebalance…")
         self.confirm()
-        self.browser.press("button", "Drain…")  # three replicas need all three nodes
+        self.browser.press("button", "Drain…")
+        self.confirm()
+        self.browser.press("button", "Remove…")  # refused: its replicas have nowhere to go
         self.browser.click("dialog button[type=submit]")
         self.browser.find("dialog [role=alert]")
+        self.browser.press("dialog button", "Cancel")
+        self.browser.press("button", "Activate…")
+        self.confirm()
+        self.assertEqual({node["state"] for node in self.cluster.describe()["nodes"]}, {"ACTIVE"})
+        self.cluster.await_replicated()
+
+        self.browser.press("#menu a", "Alerts")
+        self.browser.press("button", "Send a test alert…")
+        self.confirm()
+        self.browser.wait_text("Delivered", "dialog")
+        self.assertIn("TEST", [alert["code"] for alert in self.pager.alerts])
 
     def test_3_without_a_majority(self):
         first, second, third = self.cluster.nodes
@@ -52,6 +71,7 @@ class OnThreeNodes(ConsoleTest, ClusterCase):
         self.open("/cluster", "admin", "ko")
         self.browser.wait_text("1 / 3", seconds=60)
         self.browser.wait_text("심각", "#alerts", 60)
+        self.browser.wait_text("준비 안 됨")
         self.look("cluster-down-ko")
         third.kill()
         self.browser.wait_text("화면이 최신 상태가 아닙니다", "#stale")

@@ -121,7 +121,7 @@ class Events(ConsoleTest):
 
         self.open("/events/talk/file", "viewer", "ko")
         self.browser.wait_text("Talk <b>1</b>", "h1")
-        self.upload(TALK.format(id="talk", price="59.00") + ONE_DATE + "description: Part #2\n")
+        self.upload(TALK.format(id="talk", price="59.00").replace("도서관", "도서관 #2") + ONE_DATE)
         self.browser.wait_text("변경 있음")
         self.assertRegex(self.browser.text(), r"(?s)ends before #2.*€49.00\s+€59.00")
         self.assertNotIn("적용…", self.buttons())

@@ -354,7 +354,7 @@ class Gate(Case):
         def needs_operator(path, operation):  # a shop's calls are part of a purchase, and door staff use their phones
             has_own_role = operation["tags"] == ["external checkout"] or path.startswith("/api/v1/door/")
             return operation.get("security") == [{"adminKey": []}] and not has_own_role
-        routes = [(method.upper(), path, needs_operator(path, operation) or path == "/metrics")
+        routes = [(method.upper(), path, needs_operator(path, operation) or path.startswith(("/metrics", "/admin")))
                   for path, item in described.items() for method, operation in item.items()
                   if method in ("get", "put", "post", "patch", "delete")]
         self.assertIn(("GET", "/api/v1/feed", True), routes)

@@ -56,7 +56,7 @@ class Logs(ClusterCase):
         self.assertEqual((events_of(self.bridge, "quiet"), events_of(self.member, "quiet")), ({}, {}))
         self.assertNotIn("bob", self.bridge.log_text())
 
-        changes = [json.loads(line) for line in self.member.log_text().splitlines() if "log.level-changed" in line]
+        changes = [r["fields"] for r in records(self.member) if r["event"] == "log.level-changed"]
         self.assertEqual((changes[-1]["to"], changes[-1]["key"]), ("debug", "admin"))
 
         self.levels("warn", "--for", "1s")

@@ -19,7 +19,7 @@ function summary(cluster, nodes) {
   return figures([
     { label: t`Nodes reachable`, value: `${up} / ${nodes.length}`, tone: up < nodes.length ? 'bad' : 'good' },
     { label: t`Partitions with a leader`, value: `${led} / ${partitions.length}`, tone: led < partitions.length ? 'bad' : 'good' },
-    { label: t`Largest lag`, value: count(Math.max(0, ...partitions.map(lagOf))), detail: t`log entries` },
+    { label: t`Largest lag`, value: led ? count(Math.max(...partitions.map(lagOf))) : '–', detail: t`log entries` },
     { label: t`Replicas per partition`, value: known(cluster.replication, count), detail: t`Feature level ${cluster.featureLevel}` },
   ]);
 }
@@ -35,10 +35,11 @@ const findingTable = (/** @type {any[]} */ findings) =>
     findings,
   );
 
-function nodeState(/** @type {any} */ node) {
+function nodeState(/** @type {any} */ node, /** @type {any[]} */ findings) {
   if (!node.reachable) return badge(t`Unreachable`, 'bad');
   if (node.state === 'DRAINING') return badge(t`Draining`, 'warn');
-  return node.serving === false ? badge(t`Not ready`, 'warn') : badge(t`Serving`, 'good');
+  const isUnready = node.serving === false || findings.some((f) => f.blocksReadiness && f.node === node.name);
+  return isUnready ? badge(t`Not ready`, 'warn') : badge(t`Serving`, 'good');
 }
 
 /** @type {(node: any, offer: Offer) => HTMLElement} */
@@ -52,13 +53,13 @@ function nodeActions({ name, state, role }, offer) {
   return actions(change('drain', t`Drain`, t`Drain ${name}?`, text));
 }
 
-/** @type {(nodes: any[], offer: Offer) => HTMLElement} */
-const nodeTable = (nodes, offer) =>
+/** @type {(nodes: any[], findings: any[], offer: Offer) => HTMLElement} */
+const nodeTable = (nodes, findings, offer) =>
   table(
     t`Nodes`,
     [
       { title: t`Node`, cell: (n) => twoLines(n.role === 'BRIDGE' ? t`${n.name} (bridge)` : n.name, n.httpAddress) },
-      { title: t`State`, cell: nodeState },
+      { title: t`State`, cell: (n) => nodeState(n, findings) },
       { title: t`Leads`, numeric: true, cell: (n) => known(n.leads, count) },
       { title: t`Load`, numeric: true, cell: (n) => known(n.loadPercent, (load) => percent(load / 100)) },
       { title: t`Memory`, numeric: true, cell: (n) => known(n.memoryBytes, bytes) },
@@ -119,7 +120,7 @@ export function showNodes(/** @type {import('../frame/index.js').Context} */ { r
       root,
       summary(cluster, nodes),
       cluster.findings?.length > 0 && card(t`Findings`, findingTable(cluster.findings)),
-      card(t`Nodes`, nodeTable(nodes, offer)),
+      card(t`Nodes`, nodeTable(nodes, cluster.findings ?? [], offer)),
       card(t`Partitions`, partitionTable(cluster, offer), actions(nodes.length > 1 && offer('admin', t`Rebalance…`, rebalance))),
     );
   }

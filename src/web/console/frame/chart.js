@@ -17,6 +17,9 @@ const library = async () => (await import('chart.js')).default;
 
 const colour = (/** @type {string} */ name) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
+/** Half a step on each side, for the outer bars. Chart.js's own offset would take a whole tick. */
+const withMargins = (/** @type {number[]} */ times) => [1.5 * times[0] - times[1] / 2, times[times.length - 1] + (times[1] - times[0]) / 2];
+
 /** Chart.js has no date adapter here, so time is a linear axis with ticks at round times. */
 function timeAxis(/** @type {number[]} */ times, /** @type {string | undefined} */ timeZone, /** @type {number} */ width) {
   const [min, max] = [times[0], times[times.length - 1]];
@@ -66,7 +69,7 @@ export function chart({ title, type = 'line', x = 'time', timeZone, format = cou
 
   function chartOptions() {
     const color = colour('muted');
-    const across = x === 'time' && data.xs.length > 1 ? timeAxis(data.xs, timeZone, node.clientWidth) : { type: 'category', ticks: {} };
+    const across = x === 'time' && data.xs.length > 1 ? timeAxis(type === 'bar' ? withMargins(data.xs) : data.xs, timeZone, node.clientWidth) : { type: 'category', ticks: {} };
     const callbacks = {
       title: (/** @type {any[]} */ items) => nameOf(data.xs[items[0].dataIndex]),
       label: (/** @type {any} */ item) => `${item.dataset.label}: ${format(item.parsed.y)}`,
@@ -77,7 +80,7 @@ export function chart({ title, type = 'line', x = 'time', timeZone, format = cou
       interaction: { mode: 'index', intersect: false },
       plugins: { legend: { display: data.series.length > 1, align: 'start', labels: { color, boxWidth: 12, boxHeight: 12 } }, tooltip: { callbacks } },
       scales: {
-        x: { ...across, stacked, offset: type === 'bar', grid: { display: false }, ticks: { ...across.ticks, color, maxRotation: 0 } },
+        x: { ...across, stacked, offset: type === 'bar' && across.type === 'category', grid: { display: false }, ticks: { ...across.ticks, color, maxRotation: 0 } },
         y: {
           stacked,
           beginAtZero: true,
