@@ -16,7 +16,7 @@
 
 namespace sluice::bench::onsale {
 
-constexpr std::size_t nodes_max = 256;
+constexpr std::size_t nodes_max = 64;       // of a cluster
 constexpr std::size_t party_size = 2;       // seats per buyer
 constexpr std::uint64_t front_size = 1'000; // positions that are reported as "front"
 

@@ -352,7 +352,7 @@ void add_onsale(CLI::App& app, chosen_run& chosen) {
   add("--think-seconds", s->think_seconds, 0, 60, "a buyer's pause before choosing seats, and before paying");
   add("--watching", s->watching, 0, 1, "share of people whose page stays visible and polls on a second connection");
   add("--leaving", s->leaving, 0, 0.9, "share of people who leave the queue during the sale");
-  add("--bridges", s->bridges, 0, 200, "bridge processes; 0: as many as the limit on open files needs");
+  add("--bridges", s->bridges, 0, 61, "bridge processes; 0: as many as the limit on open files needs");
   add("--clients", s->clients, 0, 200, "client processes; 0: as many as the limit on open files needs");
   add("--time-limit", s->limit_seconds, 1, 3'000, "seconds from the first arrival after which the run stops and fails");
   sub->add_flag("--tls", s->has_tls, "use TLS to the nodes and between them");
