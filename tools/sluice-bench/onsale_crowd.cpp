@@ -270,7 +270,7 @@ private:
   /// Between two polls. `ticket` stands for "no step": see `wake`.
   void wait_in_queue(person& p) {
     p.step = measure::ticket;
-    due(p) = std::min({p.heard + silence_timeout, p.availability_due, p.readiness_due});
+    due(p) = std::max(clock::now(), std::min({p.heard + silence_timeout, p.availability_due, p.readiness_due}));
   }
 
   void wake(person& p) {
