@@ -19,6 +19,7 @@ namespace {
 
 constexpr log_index run_length = 64;
 constexpr std::size_t batch_bytes = 512 * 1024;
+constexpr std::size_t batch_items = 1024; // decoded facts are large, and should stay in the processor's cache
 constexpr std::size_t cursor_bytes = 16;
 constexpr milliseconds pass_interval{500};
 
@@ -146,7 +147,7 @@ bool follower::step(partition_id partition) {
   std::size_t size = 0;
   bool is_end = true;
   parts_.feeds.scan_feed(partition, read.index, [&](log_index index, std::string_view bytes) {
-    is_end = size < batch_bytes;
+    is_end = size < batch_bytes && std::ranges::all_of(items, [](const auto& own) { return own.size() < batch_items; });
     if (!is_end)
       return false;
     size += bytes.size() + 1;
@@ -154,8 +155,10 @@ bool follower::step(partition_id partition) {
     read = {index, record.at()};
     for (auto event : record.events())
       runs.emplace(event, index / run_length);
-    for (std::size_t i = 0; i < projections_.size(); ++i)
+    for (std::size_t i = 0; i < projections_.size(); ++i) {
+      items[i].reserve(2 * batch_items);
       decode_for(*projections_[i], record, items[i]);
+    }
     return true;
   });
   if (size == 0)

@@ -174,6 +174,9 @@ void customer_history::follow(const domain::stock_moved& m) {
   bool is_presumed = presumed_holds_.contains(m.hold);
   if ((!is_presumed && !holds_.contains(m.hold)) || exchange_holds_.contains(m.hold))
     return;
+  for (auto entry = entries_.rbegin(); entry != entries_.rend() && entry->at == at_; ++entry)
+    if (entry->hold == m.hold && !entry->source.empty())
+      return; // an exchange is followed by records that release its hold and make it again
   // A restore brings back bookings whose queue entries were given out again.
   bool is_foreign = is_presumed && (m.move == move::pinned || m.move == move::confirmed);
   bool was_refused = m.move == move::released && held_in_[m.hold] == index_; // by another of its blocks
@@ -232,8 +235,10 @@ void customer_history::tell(const domain::refund_moved& m) {
     auto& added = add(std::move(code));
     added.reservation = m.reservation;
     added.source = word_of(refund.source);
-    added.by = refund.by;
-    added.reason = refund.reason;
+    if (m.is_new) {
+      added.by = refund.by;
+      added.reason = refund.reason;
+    }
     return added;
   };
   if (m.is_new && !refund.parts.empty())
@@ -266,6 +271,7 @@ void customer_history::tell(const domain::items_exchanged& m) {
                     : m.reservation ? "reservation.exchanged"
                                     : "hold.exchanged");
   added.reservation = m.reservation;
+  added.hold = m.hold;
   added.parts = m.took.empty() ? m.gave : m.took;
   if (!m.took.empty())
     added.gave = m.gave;

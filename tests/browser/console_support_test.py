@@ -4,7 +4,7 @@ import pathlib
 import re
 
 from console_case import ConsoleTest, main
-from page_case import CONCERT
+from node import CONCERT
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CARD, DECLINED = "4242424242424242", "4000000000009995"
@@ -25,10 +25,9 @@ class Support(ConsoleTest):
         hold = self.stack.hold(event, admission, {"seats": list(seats)})[1]["holdId"]
         return self.stack.pay(event, admission, hold, {"method": "card", "card": card, "email": f"{user}@example.com"})[1]["reservationId"]
 
-    def search(self, text, event=""):
-        self.browser.type("input[name=event]", event)
+    def search(self, text, language="en"):
         self.browser.type("input[name=query]", text)
-        self.browser.keys("Enter")
+        self.browser.press("button", "Search" if language == "en" else "검색")
 
     def test_an_operator_refunds_once_exchanges_and_resends(self):
         self.sell("gig", "ann", "A-2-1", card=DECLINED)
@@ -83,11 +82,11 @@ class Support(ConsoleTest):
         self.assertIn("티켓이 1매", self.browser.text("dialog"))
         self.confirm()
         self.browser.wait_text("삭제가 끝났습니다", seconds=60)
-        self.search(booked)
+        self.search(booked, "ko")
         self.browser.wait_text("삭제된 고객")
         self.assertNotIn("bob", self.browser.text())
 
-        self.search("cy")
+        self.search("cy", "ko")
         self.browser.wait_text("일치하는 고객이 없습니다")
         self.look("support-empty-ko")
         self.browser.press("button", "대기열에서도 검색")
@@ -111,6 +110,28 @@ class Support(ConsoleTest):
         self.look("support-list")
         self.browser.press("td button", "di")
         self.browser.wait_text(booked)
+
+    def test_ticket_types_in_an_area_and_best_seats_are_booked_and_refunded(self):
+        self.stack.put_event(**{**CONCERT, "id": "family", "ticketTypes": [{"id": "adult", "name": "Adult"}, {"id": "child", "name": "Child"}]})
+        self.open("/events/family/box-office")
+        for where, total in (("best:front", "€267.00"), ("area:pit", "€105.00")):
+            self.browser.click(f"option[value='{where}']")
+            self.browser.type("input[name=quantity-1]", "2")
+            self.browser.press("button", "Book")
+            self.confirm()
+            self.browser.wait_text(total)
+            self.browser.press(*(("button", "Next booking") if where == "best:front" else ("a", "Open in Support")))
+        self.browser.press("button", "Refund")
+        self.browser.type("dialog input[name=item-1]", "1")
+        self.browser.type("dialog input[name=reason]", "ill")
+        self.confirm()
+        self.browser.wait_text("Returned Standing in front of the stage × 1 (Child)")
+        self.browser.press("button", "Refund")
+        self.browser.press("dialog button", "Select all")
+        self.browser.type("dialog input[name=reason]", "ill too")
+        self.confirm()
+        self.browser.wait_text("Was refunded €70.00")
+        self.assertIn("The booking was cancelled", self.browser.text())
 
     def test_a_viewer_is_offered_neither(self):
         self.open("/support", "viewer")

@@ -79,6 +79,16 @@ TEST_CASE("history: has the customer's own holds and no others", "[support]") {
     CHECK(codes_of("ann", log) == "queue.joined hold.made hold.lapsed");
     CHECK(history_of("ann", log).entries().back().parts.size() == 2);
   }
+  SECTION("an exchange is one entry") {
+    std::vector<priced_part> parts{{{1}, false, {{0}}}};
+    log_entries log{{user_joined{{1}, "ann"}},
+                    {stock(hold_of(1), held)},
+                    {stock(hold_of(1, 1), held), items_held{hold_of(1, 1), "ann", hold_purpose::exchange},
+                     items_exchanged{std::nullopt, hold_of(1), "ann", parts, parts, parts}, stock(hold_of(1), released),
+                     stock(hold_of(1, 1), released), stock(hold_of(1), held)},
+                    {stock(hold_of(1), lapsed)}};
+    CHECK(codes_of("ann", log) == "queue.joined hold.made hold.exchanged hold.lapsed");
+  }
   SECTION("the members of a party share a queue entry") {
     log_entries log{{user_joined{{1}, "ann", {"bob"}}},
                     {stock(hold_of(1), held)},

@@ -2,7 +2,8 @@
 
     SLUICE_BIN=build/bin python3 tests/e2e/search_bench.py [--events 2000] [--bookings 1000000] [--searches 50]
 
-sluice-bench fills the node with free bookings, spread over all events. Customers with every kind of id book before and after that.
+sluice-bench fills the node with free bookings: a twentieth in many small events, and the rest in a few large ones, which sell much faster.
+Customers with every kind of id book before and after that.
 The searches run again after a restart, with cold caches. Exits with 1 if a search takes 200 ms or more."""
 import argparse
 import pathlib
@@ -29,19 +30,20 @@ def book_known(node, numbers):
                            "short code": {"query": code}, "seat": {"query": seat, "event": EVENT}}
 
 
-def fill(node, options):
+def fill(node, events, bookings):
+    """Sells in so many new events until the node has `bookings`."""
     def sold():
         lines = node.client(node.key).get("/metrics").body.decode().splitlines()
         return int(sum(float(line.split()[-1]) for line in lines if line.startswith("sluice_sold")))
     began = time.monotonic()
-    bench = node.bench("journey", "--free", "--events-per-run", options.events, "--warm-up", 0, "--seconds", 3600)
+    bench = node.bench("journey", "--free", "--events-per-run", events, "--connections", 2048, "--warm-up", 0, "--seconds", 3600)
     try:
-        while bench.poll() is None and sold() < options.bookings:
-            time.sleep(2)
+        while bench.poll() is None and sold() < bookings:
+            time.sleep(4)
     finally:
         bench.kill()
-    assert sold() >= options.bookings, bench.communicate()
-    print(f"{options.events} events and {sold()} bookings, after {time.monotonic() - began:.0f} s", flush=True)
+    assert sold() >= bookings, bench.communicate()
+    print(f"{events} more events, {sold()} bookings in all, after {time.monotonic() - began:.0f} s and {node.cpu_seconds():.0f} s of CPU", flush=True)
 
 
 def timed(node, route, body):
@@ -80,7 +82,9 @@ def measure(when, node, known):
 def run(node, options):
     node.put_event(definition(EVENT, rows=options.searches, seats=1, tickets=True, contact="optional"))
     known = list(book_known(node, range(options.searches // 2)))
-    fill(node, options)
+    large = max(1, options.events // 200)
+    fill(node, options.events - large, options.bookings // 20)
+    fill(node, large, options.bookings)
     known += book_known(node, range(options.searches // 2, options.searches))
     longest = measure("after the sale", node, known)
     node.stop(120)

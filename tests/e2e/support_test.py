@@ -81,7 +81,7 @@ class OnOneNode(Case):
 
     def test_an_export_has_queues_parties_and_deleted_events_and_is_audited(self):
         self.node.put_event(definition("gone", contact="optional"))
-        self.node.put_event(definition("line", admission={"partySize": 2}))
+        self.node.put_event(definition("line", partySize=2))
         book(Customer(self.node, "gone", "bea").enter(), "A-1-1")
         self.node.act("gone", "close")
         self.node.admin("DELETE", "/events/gone?force=true")
@@ -103,7 +103,8 @@ class OnOneNode(Case):
         self.assertNotIn("bea", json.dumps(record).replace(exported["reference"], ""))
 
     def test_a_waiting_list_and_a_shops_order(self):
-        self.node.put_event(definition("course", rows=0, area=1, payment="external", waitingList=True))
+        self.node.put_event(definition("course", rows=0, payment="external",
+                                       areas=[{"id": "floor", "name": "Floor", "category": "seat", "capacity": 1, "waitingList": True}]))
         dora = Customer(self.node, "course", "dora").enter()
         emil = Customer(self.node, "course", "emil").enter()
         booked = self.node.client(self.node.key).post(f"{dora.base}/holds/{dora.hold_area('floor', 1)}/book", {"orderId": "Order 17", "amount": 5000})

@@ -99,7 +99,7 @@ function eventCard(event, canMail, reload) {
     el('div', {}, el('h3', { class: 'lead' }, title), el('p', { class: 'muted small', text: `${when} · ${t`Times in ${event.timeZone}`}` })),
     el(
       'div',
-      { class: 'columns' },
+      { class: 'columns support-details' },
       el('div', { class: 'stack' }, el('h4', { text: t`Bookings` }), bookings.length ? bookings : el('p', { class: 'muted', text: t`None in this event.` })),
       el('div', { class: 'stack' }, el('h4', { text: t`History` }), timeline(event), event.truncated && note(t`Later entries are left out.`, 'warn')),
     ),

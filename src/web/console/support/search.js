@@ -123,6 +123,6 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
   searchForm.classList.add('support-search');
   const hint = el('p', { class: 'muted small', text: t`User id, e-mail address, name, reservation id, short code, order id, provider’s id, or seat.` });
   root.append(card('', searchForm, hint), results);
-  if (reservation) searchForm.requestSubmit();
+  if (reservation) searchForm.querySelector('button').click();
   else searchForm.querySelector('input').focus();
 }
