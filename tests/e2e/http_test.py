@@ -181,7 +181,7 @@ class Routing(HttpCase):
 
     def test_unknown_routes_and_wrong_methods(self):
         for path in ("/nothing", "/api/v1", "/api/v1/events/show/queue/", "//", "/API/v1/events",
-                     "/.git/config", "/admin", "/metrics/x"):
+                     "/.git/config", "/admin/v1", "/metrics/x"):
             with self.subTest(path=path):
                 self.assert_code("GET", path, 404, "NOT_FOUND")
         line, health = {"GET", "HEAD", "POST", "DELETE"}, {"GET", "HEAD"}
