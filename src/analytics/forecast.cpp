@@ -5,6 +5,7 @@
 
 #include <cmath>
 #include <limits>
+#include <utility>
 
 namespace sluice::analytics {
 
@@ -21,6 +22,7 @@ struct starting_point {
   double active = 0;
   double choosing = 0;
   double available = 0;
+  double held = 0;
   double visit_max = 0;
   double horizon = 0;
   bool admits_by_stock = false;
@@ -32,7 +34,7 @@ class admission_curve {
 public:
   /// `pace`: `low` for slow admission, `high` for fast.
   admission_curve(const starting_point& from, const buyer_behaviour& buyers, bound pace)
-      : rate_{from.rate * estimate{0.92, 0.98, 1.01}.*pace}, free_{from.cap - from.active},
+      : rate_{from.rate * estimate{0.94, 1, 1.02}.*pace}, free_{from.cap - from.active},
         sigmas_{estimate{-1.5, 0, 1.5}.*pace}, lengths_{lengths_of(from, buyers, pace)},
         vacancies_{lengths_, occupancy_of(from, buyers)} {}
 
@@ -97,15 +99,37 @@ struct run_result {
   std::optional<double> sell_out;
 };
 
+/// Visitors at one stage of their visit, which they leave after an exponentially distributed time.
+struct visitor_stage {
+  double size = 0;
+  double mean_seconds = 0;
+
+  /// Returns how many left during a step in which `entering` came.
+  double pass(double step, double entering) {
+    auto done = -std::expm1(-step / mean_seconds);
+    auto left = size * done + entering * (1 - done * mean_seconds / step);
+    size += entering - left;
+    return left;
+  }
+};
+
+/// Notes when a falling amount passes below one half, which it may have done within the step that ends at `time`.
+void note_end(std::optional<double>& end, double before, double after, double time, double step) {
+  if (!end && after < 0.5)
+    end = time - step * std::min((0.5 - after) / std::max(before - after, 1e-9), 1.0);
+}
+
 run_result run_scenario(const starting_point& from, const buyer_behaviour& buyers, const expected_demand& demand,
                         const scenario& s) {
+  constexpr double share_without_seats = 0.75; // of a visit's time
   auto queue = demand.queue.*s.crowd;
   auto ahead = queue;
   auto available = from.available;
   auto decay = std::max(demand.decay_seconds.*s.crowd, 1.0);
-  // With admission by stock, seats are set aside for every visitor until the visit ends.
-  auto choosing = from.admits_by_stock ? from.active : from.choosing;
-  auto choice_seconds = std::max(from.admits_by_stock ? s.admissions.mean_visit() : buyers.choice_seconds, 0.1);
+  visitor_stage choosing{from.choosing, std::max(buyers.choice_seconds, 0.1)};
+  // Admission by stock sets seats aside for every visitor who has none, even for one who has gone.
+  visitor_stage seatless{std::max(from.active - from.held / buyers.seats_per_purchase, 0.0),
+                         share_without_seats * s.admissions.mean_visit()};
   run_result result;
   if (ahead < 0.5)
     result.wait = 0;
@@ -114,27 +138,37 @@ run_result run_scenario(const starting_point& from, const buyer_behaviour& buyer
     auto step = std::min(std::max(time / 50, 1.0), from.horizon - time);
     auto stay = std::exp(-(buyers.give_up_rate.*s.giving_up) * step);
     queue = queue * stay + demand.arrivals.*s.crowd * decay * std::exp(-time / decay) * -std::expm1(-step / decay);
-    ahead *= stay;
     time += step;
     auto room = std::max(s.admissions.until(time) - allowed, 0.0);
     allowed += room;
     if (from.admits_by_stock && !result.sell_out) {
       auto servable = available / buyers.seats_per_purchase + 0.5;
-      room = std::clamp(servable * (1 + step / choice_seconds) - choosing, 0.0, room);
+      room = std::clamp(servable * (1 + step / seatless.mean_seconds) - seatless.size, 0.0, room);
     }
     auto admitted = std::min(room, queue);
     queue -= admitted;
-    ahead -= room;
-    auto done = -std::expm1(-step / choice_seconds);
-    auto chosen = choosing * done + admitted * (1 - done * choice_seconds / step);
-    choosing += admitted - chosen;
-    available -= chosen * buyers.seats_per_visit.*s.appetite;
-    if (!result.wait && ahead < 0.5)
-      result.wait = time;
-    if (!result.sell_out && available < 0.5)
-      result.sell_out = time;
+    seatless.pass(step, admitted);
+    auto ahead_before = std::exchange(ahead, ahead * stay - room);
+    auto available_before =
+        std::exchange(available, available - choosing.pass(step, admitted) * buyers.seats_per_visit.*s.appetite);
+    note_end(result.wait, ahead_before, ahead, time, step);
+    note_end(result.sell_out, available_before, available, time, step);
   }
   return result;
+}
+
+/// The likely time, within bounds that also allow for what the model leaves out. Empty times mean never.
+bounds<double> with_margin(std::optional<double> low, std::optional<double> likely, std::optional<double> high,
+                           double margin) {
+  constexpr double least_margin = 5; // seconds
+  if (!likely)
+    return {low, {}, {}};
+  if (*likely == 0)
+    return {0, 0, high};
+  bounds<double> b{std::max(std::min(low.value_or(*likely), *likely) / (1 + margin) - least_margin, 0.0), likely, {}};
+  if (high)
+    b.high = std::max(*high, *likely) * (1 + margin) + least_margin;
+  return b;
 }
 
 seconds whole(double time) {
@@ -160,6 +194,7 @@ starting_point start_of(const sale_forecast& f, const http::sale_state& sale, co
   from.active = sale.active;
   from.choosing = static_cast<double>(own.choosing);
   from.available = static_cast<double>(f.stock) - sale.stock.held - sale.stock.confirmed;
+  from.held = sale.stock.held;
   from.visit_max = 1.02 * std::max(a.active_ttl_seconds, a.claim_window_seconds);
   from.horizon = horizon_max;
   if (sale.closes_at)
@@ -187,25 +222,19 @@ void project(sale_forecast& f, const starting_point& from, const buyer_behaviour
   const admission_curve fast{from, buyers, high};
   auto run = [&](const scenario& s) { return run_scenario(from, buyers, demand, s); };
   auto middle = run({usual, likely, likely, likely});
-  auto wait = [](std::optional<double> time) { return time ? std::optional{whole(*time)} : std::nullopt; };
-  f.wait = {wait(run({fast, low, high, low}).wait), wait(middle.wait), wait(run({slow, high, low, likely}).wait)};
-  if (f.wait.likely) { // the runs take discrete steps, and stock can reverse their order
-    f.wait.low = std::min(f.wait.low.value_or(*f.wait.likely), *f.wait.likely);
-    f.wait.high = f.wait.high ? std::max(f.wait.high, f.wait.likely) : std::nullopt;
-  }
+  // Under admission by stock, the last seats depend on a handful of visitors.
+  auto margin = from.admits_by_stock ? 0.25 : 0.04;
+  auto wait = with_margin(run({fast, low, high, low}).wait, middle.wait, run({slow, high, low, high}).wait, margin);
+  auto length = [](std::optional<double> time) { return time ? std::optional{whole(*time)} : std::nullopt; };
+  f.wait = {length(wait.low), length(wait.likely), length(wait.high)};
   f.visit_seconds = usual.mean_visit();
   f.seats_per_visit = buyers.seats_per_visit.likely;
   if (from.available < 1)
     return;
+  auto end =
+      with_margin(run({fast, high, low, high}).sell_out, middle.sell_out, run({slow, low, high, low}).sell_out, margin);
   auto moment = [&](std::optional<double> time) { return time ? std::optional{f.start + whole(*time)} : std::nullopt; };
-  f.sell_out = {moment(run({fast, high, low, high}).sell_out), moment(middle.sell_out),
-                moment(run({slow, low, high, low}).sell_out)};
-  if (f.sell_out.likely) {
-    f.sell_out.low = std::min(f.sell_out.low.value_or(*f.sell_out.likely), *f.sell_out.likely);
-    f.sell_out.high = f.sell_out.high ? std::max(f.sell_out.high, f.sell_out.likely) : std::nullopt;
-  } else {
-    f.sell_out.high.reset();
-  }
+  f.sell_out = {moment(end.low), moment(end.likely), moment(end.high)};
   f.outlook = f.sell_out.likely ? sell_out_outlook::likely
               : f.sell_out.low  ? sell_out_outlook::possible
                                 : sell_out_outlook::unlikely;

@@ -52,7 +52,7 @@ estimate estimate::around(double likely, double spread) {
 }
 
 buyer_behaviour behaviour_in(const sale_profile& sale, double away) {
-  constexpr double drift = 0.08; // buyers behave differently as a sale goes on
+  constexpr double drift = 0.1; // buyers behave differently as a sale goes on
   auto chosen = std::max(real(sale.chosen), 1.0);
   auto unpaid = real(sale.held) / std::max(real(sale.taken), 1.0);
   auto chance = input_sigmas * std::sqrt(1 / (real(sale.purchases) + 1));
@@ -60,11 +60,11 @@ buyer_behaviour behaviour_in(const sale_profile& sale, double away) {
   buyer_behaviour b;
   b.visits = sale.visits;
   // Some of the seats that are held will come back.
-  b.seats_per_visit = estimate::around(seats_per_visit_of(sale) * (1 - 0.2 * unpaid),
+  b.seats_per_visit = estimate::around(seats_per_visit_of(sale) * (1 - 0.4 * unpaid),
                                        std::hypot(std::hypot(drift, chance), unfinished, 0.3 * unpaid));
   b.seats_per_purchase = seats_per_purchase_of(sale);
   b.choice_seconds = std::chrono::duration<double>{sale.choice_time}.count();
-  b.give_up_rate = give_up_rate_of(real(sale.gave_up) + away, sale.waiting_ms, 0.5);
+  b.give_up_rate = give_up_rate_of(real(sale.gave_up) + away, sale.waiting_ms, 0.8);
   return b;
 }
 

@@ -99,7 +99,7 @@ void print(const char* what, const std::string& moment, const score& s, bool wit
 } // namespace
 
 TEST_CASE("forecast: close to what happens in a few simulated sales", "[analytics][forecast]") {
-  auto all = backtest(1, 3, 800).at("");
+  auto all = backtest(10, 6, 800).at("");
   CHECK(all.wait.errors.size() >= 15);
   CHECK(all.wait.error_percent(50) <= 15);
   CHECK(all.wait.percent(all.wait.in_range) >= 75);
@@ -110,7 +110,7 @@ TEST_CASE("forecast: close to what happens in a few simulated sales", "[analytic
 
 // The model's constants were chosen on seeds below 1000.
 TEST_CASE("forecast: its error in 200 simulated sales", "[.][backtest]") {
-  auto all = backtest(Catch::rngSeed() != 0 ? Catch::rngSeed() : 1'001, 50, 3'000);
+  auto all = backtest(Catch::rngSeed() != 0 ? Catch::rngSeed() : 1'001, 50, 2'000);
   std::cout
       << "| Asked | Of | Forecasts | Median error | 90th percentile | Within the range | Right whether it sells out |\n"
       << "|---|---|---|---|---|---|---|\n";

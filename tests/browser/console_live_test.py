@@ -89,7 +89,7 @@ class Live(ConsoleTest):
         self.await_figures(figures)
 
     def test_an_admin_sees_a_queue_that_sells_nothing(self):
-        self.stack.put_event(id="door", name="A queue before a shop")
+        self.stack.put_event(id="door", name="A queue before a shop", gate="renewed")
         self.open("/events/door/live", role="admin")
         self.browser.wait_text("Nobody has joined yet.")
         self.await_figures({"Waiting": "0", "Admitted now": "0"})

@@ -82,7 +82,7 @@ class Timeline(ClusterCase):
         cluster.put_event(definition("earlier", rows=0, area=100, price=0, venue="Annex"))
         for _ in range(32):
             customer = Customer(node, "earlier").enter()
-            self.assertIn(customer.try_pay(customer.hold_area("floor", 2), {}).status, (200, 201, 202))
+            self.assertIn(customer.try_pay(customer.hold_area("floor", 2), {"method": "free"}).status, (200, 201, 202))
         self.assertEqual(fetch(cluster[2], "earlier/forecast")["basis"], "THIS_SALE")
         node.act("earlier", "close")
         forecast = wait_for(lambda: (f := fetch(cluster[3], "next/forecast?rate=6"))["basis"] == "EARLIER_SALES" and f, 10)

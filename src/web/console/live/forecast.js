@@ -26,7 +26,7 @@ function sellOutOf(/** @type {any} */ { sellOut, asOf, timeZone }) {
   const time = (/** @type {string} */ at) => (isSoon ? timeOfDay : moment)(at, timeZone);
   if (outlook === 'LIKELY') {
     const detail = latest ? t`${time(earliest)} to ${time(latest)}` : t`${time(earliest)} at the earliest, possibly never`;
-    return { value: t`About ${time(likely)}`, detail };
+    return { value: t`Around ${time(likely)}`, detail };
   }
   if (outlook === 'POSSIBLE') return { value: t`Probably not`, detail: t`${time(earliest)} at the earliest` };
   if (outlook === 'UNLIKELY') return { value: t`Not expected`, detail: t`at the present demand` };

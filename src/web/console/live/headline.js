@@ -67,7 +67,7 @@ export function headline(event, sells) {
 
   function showFigures() {
     if (!stats) return;
-    const waitingDetail = stats.awayUsers ? t`${count(stats.awayUsers)} of them away` : t`${count(stats.admittedLastMinute)} admitted in the last minute`;
+    const waitingDetail = stats.awayUsers ? t`${count(stats.awayUsers)} of them away` : t`${count(stats.admittedLastMinute)} admitted/min`;
     const queue = [
       { label: t`Waiting`, value: count(stats.waitingUsers), detail: waitingDetail },
       { label: t`Admitted now`, value: count(stats.activeUsers), detail: t`of at most ${count(stats.maxActiveUsers)}` },

@@ -25,12 +25,8 @@ function show({ root, signal, query, event }) {
   });
   root.append(
     top.node,
-    el(
-      'div',
-      { class: 'split live-body' },
-      el('div', { class: 'stack live-side' }, panel.node, outlook.node),
-      el('div', { class: 'stack' }, charts, el('div', { class: 'live-pair' }, sells ? hall(event, signal) : null, steps.node)),
-    ),
+    el('div', { class: 'split live-row' }, el('div', { class: 'stack live-side' }, panel.node, outlook.node), charts),
+    el('div', { class: 'split live-row' }, sells ? hall(event, signal) : null, steps.node),
   );
 
   async function loadStats() {

@@ -26,7 +26,7 @@ export const korean = {
 
   'Waiting': '대기',
   '{0} of them away': '그중 {0}명 자리 비움',
-  '{0} admitted in the last minute': '최근 1분간 {0}명 입장',
+  '{0} admitted/min': '분당 {0}명 입장',
   'Admitted now': '현재 입장',
   'of at most {0}': '최대 {0}명',
   'Held': '확보',
@@ -116,6 +116,7 @@ export const korean = {
   'At least {0}': '최소 {0}',
   '{0} to {1}': '{0} ~ {1}',
   'About {0}': '약 {0}',
+  'Around {0}': '{0}경',
   'No wait': '대기 없음',
   'Queue at the opening': '판매 시작 시 대기 인원',
   'Longest wait after the opening': '판매 시작 후 최장 대기 시간',

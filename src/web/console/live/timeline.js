@@ -38,12 +38,13 @@ export function timeline(event, sells, query, signal, onFunnel) {
     return { node: el('div', {}, el('h3', {}, title, unit), drawing.node), draw };
   }
 
+  const shortMoney = (/** @type {number} */ minor) => money(minor, event.currency).replace(/[.,]00(?!\d)/, '');
   const queue = panel(t`Queue`, [['waiting', t`Waiting`], ['active', t`Admitted`]]);
   const panels = sells
     ? [
         queue,
         panel(t`Seats`, [['sold', t`Sold`], ['held', t`Held`]]),
-        panel(t`Revenue`, [['revenue', t`Revenue`]], { format: (minor) => money(minor, event.currency) }),
+        panel(t`Revenue`, [['revenue', t`Revenue`]], { format: shortMoney }),
         panel(t`Payments`, [['purchases', t`Succeeded`], ['paymentFailures', t`Failed`]], { type: 'bar', stacked: true }),
       ]
     : [queue, panel(t`Arrivals`, [['joined', t`Joined`], ['admitted', t`Admitted`]], { type: 'bar' })];
