@@ -126,7 +126,8 @@ struct node::components {
       {backup_folder_of(settings), settings.backup_recipients, who, peers, routes, replicas.statuses(), calls, pools}};
   backup_scheduler scheduled_backups{{settings, peers, backups, [this] { return health.has_served(); }, jobs, metrics}};
   cluster_admin_service admin{{who, peers, backups, health, metrics}};
-  sale_report_service reports{{models, routes, calls, event_feeds, audits, queues.order(), leads, secrets, metrics}};
+  sale_report_service reports{
+      {models, routes, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
 

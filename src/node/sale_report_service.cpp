@@ -34,6 +34,14 @@ rpc::on_text explaining(const char* advice, rpc::on_text done) {
   };
 }
 
+/// Whoever asks for a report's page goes on to format it, which must not hold up the thread that receives from peers.
+rpc::on_text on_worker(actors::worker& worker, rpc::on_text done) {
+  return [&worker, done = std::move(done)](result<std::string> r) {
+    if (!worker.run([done, page = std::move(r)] { done(page); }))
+      done(rpc::declined());
+  };
+}
+
 std::string seal_text(const std::optional<facts_seal>& seal) {
   return seal ? to_text(*seal) : std::string{};
 }
@@ -104,6 +112,8 @@ void sale_report_service::run(const http::sale_request& request, rpc::on_text do
                     std::move(done));
   if (parts_.leads(request.event))
     return parts_.audits.run(request, done);
+  if (request.task == http::sale_task::report && request.hops == 0)
+    done = on_worker(parts_.pools.waiting_for_peers, std::move(done));
   question::sale forwarded{{request}};
   if (++forwarded.body.record.hops > report_hops_max)
     return done(rpc::no_leader());

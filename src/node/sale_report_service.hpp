@@ -21,6 +21,7 @@ public:
     std::function<bool(event_number)> leads;
     std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
     metrics::registry& metrics;
+    actors::read_pools& pools;
   };
 
   explicit sale_report_service(parts p);

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """The console's Reports view. SLUICE_BIN: folder of sluiced and sandbox-provider."""
-import base64
 import csv
 import pathlib
 import secrets
@@ -31,6 +30,15 @@ class Reports(ConsoleTest):
     def choose(self, name, value):
         self.browser.click(f"select[name={name}] option[value='{value}']")
 
+    def downloaded(self, name):
+        with tempfile.TemporaryDirectory() as folder:
+            self.browser.cdp("Browser.setDownloadBehavior", behavior="allow", downloadPath=folder)
+            self.browser.press("button", "Download CSV")
+            file = pathlib.Path(folder) / name
+            self.browser.wait(lambda: file.exists() and file.stat().st_size, "the download", 60)
+            self.assertTrue(file.read_bytes().startswith(b"\xef\xbb\xbf"))
+            return list(csv.DictReader(file.read_text("utf-8-sig").splitlines()))
+
     def test_an_operator_reads_pages_downloads_and_prints(self):
         self.sell("reports-en")
         self.open("/events/reports-en/reports?by=category")
@@ -45,19 +53,12 @@ class Reports(ConsoleTest):
         self.browser.press("button", "Next")
         self.browser.wait_text("Rows 101–122")
 
-        with tempfile.TemporaryDirectory() as folder:
-            self.browser.cdp("Browser.setDownloadBehavior", behavior="allow", downloadPath=folder)
-            self.browser.press("button", "Download CSV")
-            file = pathlib.Path(folder) / "reports-en-attendees.csv"
-            self.browser.wait(lambda: file.exists() and file.stat().st_size, "the download")
-            self.assertTrue(file.read_bytes().startswith(b"\xef\xbb\xbf"))
-            rows = list(csv.DictReader(file.read_text("utf-8-sig").splitlines()))
+        rows = self.downloaded("reports-en-attendees.csv")
         self.assertEqual((len(rows), rows[0]["Name"]), (122, "김민준"))
 
         self.browser.press("a", "Printable page")
         self.browser.wait_text("Tickets: 120, checked in: 0")
         self.assertEqual(len(self.browser.all(".reports-sheet")), 2)
-        (OUTPUT / "console-reports.pdf").write_bytes(base64.b64decode(self.browser.cdp("Page.printToPDF")["data"]))
 
     def test_a_class_list_in_korean(self):
         self.sell("reports-ko")
@@ -68,6 +69,17 @@ class Reports(ConsoleTest):
         self.browser.press("a", "인쇄용 화면")
         self.browser.wait_text("티켓 2매, 입장 0매")
         self.look("reports-print-ko")
+        self.browser.cdp("Emulation.setEmulatedMedia", media="print")
+        self.addCleanup(self.browser.cdp, "Emulation.setEmulatedMedia", media="")
+        self.browser.screenshot(OUTPUT / "console-reports-paper-ko.png")
+        self.assertTrue(self.browser.text("body").startswith("Block A"), self.browser.text("body"))
+
+    def test_a_download_joins_its_pages(self):
+        self.stack.put_event(**{**CONCERT, "id": "reports-large", "areas": [{**CONCERT["areas"][0], "capacity": 11_000}]})
+        for _ in range(11):
+            self.post("/events/reports-large/reservations", {"items": [{"area": "pit", "quantity": 1000}], "payment": "cash", "ignoreLimits": True})
+        self.open("/events/reports-large/reports?report=attendees")
+        self.assertEqual([row["Area ID"] for row in self.downloaded("reports-large-attendees.csv")], ["pit"] * 11_000)
 
     def test_a_viewer_gets_only_sales(self):
         self.stack.put_event(**{**CONCERT, "id": "reports-empty"})

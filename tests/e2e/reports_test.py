@@ -5,6 +5,7 @@ import io
 import json
 import shutil
 
+from cluster import ClusterCase
 from harness import Case, Customer, definition, main, wait_for
 from readers import MailSink
 
@@ -154,6 +155,35 @@ class Restore(Office):
         self.assertEqual([(row["Payment"], row["Tickets"]) for row in self.saved("sales", "show", "--by", "payment")],
                          [("card", "1"), ("cash", "1"), ("terminal", "1")])
         self.assert_adds_up(self.node, "show")
+
+
+class Failover(ClusterCase):
+    TLS = False
+
+    def test_keys_and_reports_outlast_a_move_and_a_new_leader(self):
+        self.cluster.put_event(definition("show"))
+        asked, leader = self.cluster[1], self.cluster[3]
+
+        def book(key):
+            done = asked.ctl("reservation", "create", "show", "--best", "2", "--payment", "cash", "--idempotency-key", key, "--json")
+            self.assertEqual(done.returncode, 0, done)
+            return json.loads(done.stdout)["reservationId"]
+
+        def attendees():
+            return [row["reservationId"] for row in asked.admin("GET", "/events/show/reports/attendees")["rows"]]
+        first = book("one")
+        self.assertEqual(attendees(), [first] * 2)
+        partition = next(p for p in (1, 2) if p != self.cluster.homes["show"])
+        asked.move("show", partition)
+        self.cluster.make_lead(leader, partition)
+        second = book("two")
+        self.assertCountEqual(attendees(), [first, second] * 2)
+        leader.kill()
+        self.assertEqual([book("one"), book("two")], [first, second])
+        bought = Customer(asked, "show").enter().buy("A-2-10")["reservationId"]
+        self.assertCountEqual(attendees(), [first, second] * 2 + [bought])
+        for node in self.cluster.nodes:
+            node.kill()
 
 
 if __name__ == "__main__":

@@ -46,6 +46,7 @@ export const korean = {
   'Printable report': '인쇄용 보고서',
   'Provider': '결제사',
   "Provider's page": '결제사 페이지',
+  'Recorded': '기록됨',
   'Refunded': '환불',
   'Refunds': '환불 내역',
   'Refunds appear here as soon as they are made.': '환불이 발생하면 바로 여기에 표시됩니다.',
@@ -61,7 +62,6 @@ export const korean = {
   'This list is too long to print.': '목록이 너무 길어 인쇄할 수 없습니다.',
   'Ticket type': '권종',
   'Tickets': '티켓',
-  'Tickets returned: {0}': '취소된 티켓 {0}매',
   'Tickets: {0}, checked in: {1}': '티켓 {0}매, 입장 {1}매',
   'Times are in {0}.': '시각은 {0} 기준입니다.',
   'Total': '합계',
@@ -71,4 +71,5 @@ export const korean = {
   'included in the revenue': '순매출에 포함됨',
   'of {0} paid': '결제 금액 {0}',
   'of {0} sold': '총 판매 {0}매',
+  '{0} returned': '취소 {0}매',
 };

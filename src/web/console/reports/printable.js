@@ -17,7 +17,9 @@ function byArea(/** @type {any[]} */ rows) {
   return [...lists.values()];
 }
 
-export async function showPrintable(/** @type {import('../frame/index.js').Context} */ { root, signal, query, event }) {
+export async function showPrintable(/** @type {import('../frame/index.js').Context} */ { heading, root, signal, query, event }) {
+  heading.classList.add('no-print');
+  root.classList.add('reports-paper');
   const choice = choiceIn(query, event);
   const back = el('a', { class: 'button', href: href('/events/:event/reports', { event: event.id }, choice), text: t`Back to the report` });
   const report = await readReport(choice, event, { limit: rowsMax, signal });

@@ -20,12 +20,14 @@ const words = () => ({
   state: { PENDING: t`Pending`, SUCCEEDED: t`Refunded`, FAILED: t`Failed`, UNCERTAIN: t`Uncertain`, RESOLVED: t`Resolved` },
 });
 
-/** @type {Record<string, string[]>} Sales show all that are not in `salesOmitted`. */
+/** @type {Record<string, string[]>} The most important come first, since a phone shows only those at a glance. */
 const listColumns = {
-  refunds: ['startsAt', 'event', 'refundedAt', 'person', 'amount', 'returned', 'state', 'payment', 'source', 'reason'],
+  sales: ['tickets', 'revenue', 'sold', 'returned', 'exchanged', 'gross', 'refunded', 'moved', 'disputed'],
+  refunds: ['event', 'refundedAt', 'person', 'amount', 'returned', 'state', 'payment', 'source', 'reason'],
   attendees: ['startsAt', 'areaName', 'row', 'number', 'person', 'ticketTypeName', 'checkedInAt'],
 };
-const salesOmitted = ['category', 'ticketType', 'currency', 'event'];
+const groupColumns = ['day', 'hour', 'minute', 'startsAt', 'categoryName', 'ticketTypeName', 'payment'];
+const paidByHand = ['external', 'cash', 'terminal', 'invoice'];
 const alwaysShown = ['tickets', 'revenue', 'person', 'checkedInAt', 'amount'];
 
 /** @type {(row: any, column: Column, timeZone: string) => string} */
@@ -35,6 +37,7 @@ export function cellText(row, { key, type }, timeZone) {
   if (type === 'money') return money(value, row.currency);
   if (type === 'count') return count(value);
   if (type === 'time') return moment(value, timeZone);
+  if (key === 'state' && value === 'SUCCEEDED' && paidByHand.includes(row.payment)) return t`Recorded`;
   return words()[key]?.[value] ?? value;
 }
 
@@ -53,8 +56,10 @@ function personCell(/** @type {any} */ row, /** @type {boolean} */ isLinked) {
 export function columnsOf(report, omitted = []) {
   /** @type {Column[]} */
   const all = [...report.columns, { key: 'person', type: 'text', title: t`Person` }];
-  const wanted = listColumns[report.report]?.flatMap((key) => all.filter((c) => c.key === key)) ?? report.columns.filter((/** @type {Column} */ c) => !salesOmitted.includes(c.key));
-  return wanted.filter((/** @type {Column} */ { key }) => !omitted.includes(key) && (alwaysShown.includes(key) || report.rows.some((/** @type {any} */ row) => row[key])));
+  const groups = report.totals ? all.filter((c) => groupColumns.includes(c.key)) : [];
+  const wanted = [...groups, ...listColumns[report.report].flatMap((key) => all.filter((c) => c.key === key))];
+  const isOnlyLabel = (/** @type {string} */ key) => groups.length === 1 && groups[0].key === key;
+  return wanted.filter(({ key }) => !omitted.includes(key) && (alwaysShown.includes(key) || isOnlyLabel(key) || report.rows.some((/** @type {any} */ row) => row[key])));
 }
 
 /**
@@ -84,7 +89,7 @@ export const totalFigures = (/** @type {any} */ total) =>
   figures([
     { label: t`Revenue`, value: money(total.revenue, total.currency), detail: t`of ${money(total.gross, total.currency)} paid` },
     { label: t`Tickets`, value: count(total.tickets), detail: t`of ${count(total.sold)} sold` },
-    { label: t`Refunded`, value: money(total.refunded, total.currency), detail: t`Tickets returned: ${count(total.returned)}` },
+    { label: t`Refunded`, value: money(total.refunded, total.currency), detail: t`${count(total.returned)} returned` },
     ...(total.disputed ? [{ label: t`Disputed`, value: money(total.disputed, total.currency), detail: t`included in the revenue`, tone: /** @type {const} */ ('warn') }] : []),
   ]);
 

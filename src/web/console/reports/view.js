@@ -50,7 +50,7 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
     const before = (cursors.length - 1) * pageSize;
     const turn = (/** @type {string} */ text, /** @type {string[]} */ to) => button(text, () => load(to, true), { class: 'small' });
     return (
-      !report.totals &&
+      Boolean(report.next || before) &&
       el(
         'div',
         { class: 'reports-paging' },
@@ -64,8 +64,9 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
   function draw(report, cursors) {
     if (!report.rows.length && cursors.length === 1) return content.replaceChildren(card('', nothingIn(choice.report)));
     const title = reportChoices().find(([value]) => value === choice.report)[1];
-    const omitted = choice.scope || report.totals ? [] : ['event', 'startsAt'];
-    const zone = el('p', { class: 'muted small', text: t`Times are in ${report.timeZone}.` });
+    const omitted = [...(choice.scope || report.totals ? [] : ['event', 'startsAt']), ...(choice.area ? ['areaName'] : [])];
+    const hasTimes = report.columns.some((/** @type {any} */ column) => ['date', 'time'].includes(column.type));
+    const zone = hasTimes && el('p', { class: 'muted small', text: t`Times are in ${report.timeZone}.` });
     const bars = report.totals && salesChart(report, loading.signal);
     const parts = [...(report.totals ?? []).map(totalFigures), bars?.node, card(title, reportTable(title, report, { omitted }), paging(report, cursors), zone)];
     content.replaceChildren(...parts.filter(Boolean));
