@@ -78,4 +78,10 @@ TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[consol
   CHECK_THAT(first_mistake(repeated + "c: [*b, *b, *b, *b, *b, *b]\n"), Contains("too much text"));
 }
 
+TEST_CASE("an upload that is refused for its size is not searched for warnings") {
+  std::vector<codec::document_error> mistakes;
+  CHECK(http::convert_event_text("event", talk + std::string(600'000, '\n'), mistakes).doubts.empty());
+  CHECK(mistakes.size() == 1);
+}
+
 } // namespace upload_test

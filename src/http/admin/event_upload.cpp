@@ -73,7 +73,7 @@ converted_file convert_event_text(std::string_view file_name, std::string text,
   else
     refuse_other_files(file, found);
   auto converted = found.empty() ? convert_document(file, found) : converted_file{};
-  if (!codec::is_json_text({}, text))
+  if (text.size() <= yaml_bytes_max && !codec::is_json_text({}, text))
     converted.doubts = codec::cut_by_comments(text);
   for (auto& mistake : found)
     codec::locate_mistake(file, mistake);
