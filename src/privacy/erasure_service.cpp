@@ -116,7 +116,10 @@ domain::reply erasure_service::tell_catalogue(const domain::catalogue_message& c
 domain::reply erasure_service::erase(event_number event, const domain::erase_users& command) {
   auto began = std::chrono::steady_clock::now();
   auto reply = node_.commands.send(entity_ref::of_event(event), command);
-  if (command.users.size() > 1 && !stopping_)
+  auto is_neighbour = [&](const auto& other) {
+    return other->number() != event && node_.routes.partition_of(other->number()) == node_.routes.partition_of(event);
+  };
+  if (command.users.size() > 1 && !stopping_ && std::ranges::any_of(node_.models.active(), is_neighbour))
     std::this_thread::sleep_for(
         std::min<std::chrono::nanoseconds>(9 * (std::chrono::steady_clock::now() - began), std::chrono::seconds{1}));
   return reply;

@@ -7,6 +7,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <thread>
 
 namespace sluice::privacy {
 
@@ -18,6 +19,19 @@ constexpr std::chrono::minutes rest_max{10};
 
 std::string partition_text(partition_id partition) {
   return "partition " + std::to_string(partition.value);
+}
+
+/// `inspect` lists an emptied session under its user id until it is passivated. Each request takes up to 10,000 sessions that have
+/// been idle for a second, and a partition has at most 50,000.
+void passivate_sessions(actors::cluster_router& routes) {
+  constexpr int requests = 5;
+  std::this_thread::sleep_for(std::chrono::seconds{1});
+  for (int request = 0; request < requests; ++request) {
+    for (partition_id partition{0}; partition.value < routes.assigned().partitions(); ++partition.value)
+      if (auto replica = routes.local().handle_of(partition))
+        caf::anon_send(replica, actors::shrink_now{});
+    std::this_thread::sleep_for(milliseconds{20});
+  }
 }
 
 } // namespace
@@ -59,7 +73,7 @@ void purge_job::step() {
   auto took = clock::now() - now;
   spdlog::info("erasure.purged round={} records={} ms={}", p.round, p.records,
                std::chrono::duration_cast<milliseconds>(took).count());
-  rests_until_ = clock::now() + std::min<clock::duration>(4 * took, rest_max); // erasures can follow each other all day
+  rests_until_ = clock::now() + std::min<clock::duration>(took, rest_max); // erasures can follow each other all day
   reported_ = p.round;
   current_.reset();
 }
@@ -162,12 +176,10 @@ std::string purge_job::drop_derived_data(const purge& p) {
       done(true);
     });
   });
-  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
-    if (auto replica = node_.routes.local().handle_of(partition))
-      caf::anon_send(replica, actors::shrink_now{}); // `inspect` lists the emptied sessions until they are passivated
+  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value)
     while (!stopping_ && !node_.indexes.catch_up(partition)) { // after a snapshot, this deletes the old index
     }
-  }
+  passivate_sessions(node_.routes);
   return is_dropped ? "" : "the thread of the archives";
 }
 

@@ -1,4 +1,5 @@
 """Erasure: what the APIs return and what the data folders hold, before and after."""
+import datetime
 import json
 import re
 import secrets
@@ -162,7 +163,7 @@ class OnOneNode(Case):
         node.put_event(definition("show"))
         user = name()
         Customer(node, "show", user).join()
-        node.admin("POST", "/consumers", {"name": "shop", "from": "start", "types": ["queue.joined"]})
+        node.admin("POST", "/consumers", {"name": "shop", "from": "start", "types": ["ticket.joined"]})
         member = Member(node, "shop", "one")
         member.join()
         joined, = member.read()
@@ -177,7 +178,7 @@ class OnOneNode(Case):
         node = self.start()
         users = {event: name() for event in ("past", "deleted", "future")}
         for event, user in users.items():
-            starts = "2031-05-01T20:00" if event == "future" else "2020-05-01T20:00"
+            starts = f"{datetime.date.today() + datetime.timedelta(days=9 if event == 'future' else -2)}T20:00"
             node.put_event(definition(event, startsAt=starts))
             Customer(node, event, user).enter().buy("A-1-1")
             node.put_event(definition(event, startsAt=starts, retention="3s"))
@@ -214,11 +215,11 @@ class OnOneNode(Case):
         node.build = new
         node.start()
         self.assert_problem(post(node, "/admin/v1/erasures", {"userId": user}), 409, "ACTION_NOT_ALLOWED")
-        self.ctl(node, "cluster", "activate-feature", "5", "--yes")
+        self.ctl(node, "cluster", "activate-feature", "5")
         erase(node, userId=user)
         erase(node, userId=others[0])
         self.assertIn("finished", self.ctl(node, "event", "erase", "gone", "--yes", "--wait", "90"))
-        self.assertEqual(post(node, f"/admin/v1/reservations/{reservation}/refunds", {"reason": "asked"}).status, 200)
+        self.assertEqual(post(node, f"/admin/v1/reservations/{reservation}/refunds", {"reason": "asked", "seats": ["A-1-1"]}).status, 200)
         self.assert_adds_up(node, "show")
         node.kill()
         self.assertEqual(places(node, user, *others), [])

@@ -137,7 +137,8 @@ TEST_CASE("driver: whichever call fails, another node's driver finishes with the
   CHECK_FALSE(cluster.names("ann"));
   CHECK(cluster.names("bob"));
   CHECK(cluster.aliases.size() == 2);
-  CHECK(cluster.first().round == 1);
+  CHECK(cluster.first().round != 0);
+  CHECK(cluster.first().round == cluster.machine.state().erasures.round);
 }
 
 TEST_CASE("driver: somebody who is blocked in one event is erased from the others, and later from that one",

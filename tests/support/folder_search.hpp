@@ -54,7 +54,9 @@ inline std::set<std::string> places_with(const std::filesystem::path& folder, co
     families.emplace_back(name, rocksdb::ColumnFamilyOptions{});
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* opened = nullptr;
-  check(rocksdb::DB::OpenForReadOnly({}, path, families, &handles, &opened));
+  rocksdb::DBOptions options;
+  options.track_and_verify_wals_in_manifest = true; // as the store has it; otherwise RocksDB wants to write
+  check(rocksdb::DB::OpenForReadOnly(options, path, families, &handles, &opened));
   std::unique_ptr<rocksdb::DB> db{opened};
   std::vector<rocksdb::LiveFileMetaData> live;
   db->GetLiveFilesMetaData(&live);
