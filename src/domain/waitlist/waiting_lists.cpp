@@ -97,7 +97,9 @@ void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
   auto* p = change_pool(id);
   if (p == nullptr)
     return;
-  p->available = available;
+  // Stock that no attempt has taken is gone, as after a lower capacity. It must not count as reserved any longer.
+  if (available < std::exchange(p->available, available) && attempts_.empty())
+    p->considered = std::min(p->considered, available);
   // A failed attempt can take stock and put it back. During a pass only `step` compares, or that would restart it for ever.
   if (p->next)
     return;

@@ -44,6 +44,21 @@ TEST_CASE_METHOD(listed_sale, "waiting list: stock that returns in any way is of
   CHECK(is_refused("fast", {one(lab)}).why == errc::seat_not_available);
 }
 
+TEST_CASE("waiting list: stock that goes away during a pass is no longer reserved", "[domain][waitlist]") {
+  const list_id lab{block_number{1}};
+  waiting_lists lists;
+  lists.define({{lab, {lab}}});
+  waiting_entry entry;
+  entry.user = "ann";
+  entry.list = lab;
+  entry.wish.quantity = 1;
+  lists.add(entry);
+  lists.set_available(lab, 12);
+  REQUIRE(lists.reserved() == 12);
+  lists.set_available(lab, 1);
+  CHECK(lists.reserved() == 1); // more would hide other areas' places, and the event would seem sold out
+}
+
 TEST_CASE_METHOD(listed_sale, "waiting list: an offer goes on when it expires or is declined", "[domain][waitlist]") {
   apply();
   auto id = buys("ann", {one(lab)});
