@@ -123,6 +123,8 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
     return error{errc::node_not_ready, "the event's leader is starting; try again"};
   const auto& d = plan->definition();
   auto board = view->with_board([](const http::serving_board& b) { return b.figures(); });
+  // Any query keeps the event's entity in memory, so that the opening does not wait for a large plan to be decoded.
+  parts_.commands->post(entity_ref::of_event(event), domain::ask_ticket{}, [](const domain::reply&) {});
   auto mistakes = domain::check(d, false);
   std::vector<finding> all{
       {"definition", mistakes.empty() ? "" : mistakes.front().pointer + " " + mistakes.front().detail},

@@ -9,6 +9,7 @@
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <thread>
@@ -113,9 +114,15 @@ void rocks_store::clean(partition_id partition, const std::vector<std::pair<enti
   rocksdb::WriteBatch all;
   rocksdb::ReadOptions read;
   read.prefix_same_as_start = true;
+  read.fill_cache = false; // it would keep the plans of idle events in memory
+  // In the order of the keys, so that neighbours share the read of a block.
+  std::vector<std::pair<std::string, std::uint32_t>> sorted;
+  sorted.reserve(pieces.size());
+  for (const auto& [of, number] : pieces)
+    sorted.emplace_back(entity_prefix(partition, of), number);
+  std::sort(sorted.begin(), sorted.end());
   std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, state_)};
-  for (const auto& [of, number] : pieces) {
-    auto prefix = entity_prefix(partition, of);
+  for (const auto& [prefix, number] : sorted) {
     bool newest_seen = false;
     for (at->Seek(piece_key(prefix, number, versions.in_force)); at->Valid(); at->Next()) {
       auto key = view(at->key());
@@ -219,6 +226,7 @@ loaded_pieces rocks_store::load(partition_id partition, const entity_ref& of) {
   loaded_pieces pieces;
   rocksdb::ReadOptions read;
   read.prefix_same_as_start = true;
+  read.fill_cache = of.kind == entity_kind::session; // the others are large, and stay in memory while they are used
   std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, state_)};
   std::optional<std::uint32_t> done; // the piece whose visible version was seen
   for (at->Seek(prefix); at->Valid() && view(at->key()).starts_with(prefix); at->Next()) {

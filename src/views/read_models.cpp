@@ -20,13 +20,8 @@ plan_view::plan_view(std::shared_ptr<const domain::placed_event> placed)
   for (const auto& block : placed_->blocks) {
     if (!block.retired)
       places_.emplace(block.id, &block);
-    std::uint32_t gone = 0;
-    for (seat_index s = 0; s < block.seats.size(); ++s)
-      if (!block.seats[s].retired)
-        seats_.emplace(block.seats[s].id, std::make_pair(block.number, s));
-      else if (!block.seats[s].kept)
-        ++gone;
-    gone_.push_back(gone);
+    auto gone = std::ranges::count_if(block.seats, [](const auto& seat) { return seat.retired && !seat.kept; });
+    gone_.push_back(static_cast<std::uint32_t>(gone));
     auto is_like_first = [&](const auto& seat) {
       return !seat.retired && seat.category == block.seats.front().category;
     };
@@ -79,10 +74,7 @@ domain::stock_counts plan_view::listed(block_number number, domain::stock_counts
 }
 
 std::optional<std::pair<block_number, seat_index>> plan_view::find_seat(std::string_view id) const {
-  auto known = seats_.find(id);
-  if (known == seats_.end())
-    return std::nullopt;
-  return known->second;
+  return seats_.find(id);
 }
 
 const domain::placed_block* plan_view::find_place(std::string_view id) const {

@@ -11,6 +11,7 @@
 #include "views/newcomers.hpp"
 #include "views/pass_users.hpp"
 #include "views/plan_cache.hpp"
+#include "views/seat_finder.hpp"
 #include "views/serving_board.hpp"
 #include "views/site_use.hpp"
 #include "views/unchecked_passes.hpp"
@@ -93,7 +94,7 @@ private:
   std::shared_ptr<const domain::placed_event> placed_;
   mutable std::once_flag hall_made_;
   mutable std::shared_ptr<const hall_view> hall_;
-  std::unordered_map<std::string_view, std::pair<block_number, seat_index>> seats_;
+  seat_finder seats_{*placed_};
   std::unordered_map<std::string_view, const domain::placed_block*> places_;
   std::vector<std::uint32_t> gone_;                           // by block: retired seats that nobody owns
   std::vector<std::optional<std::uint32_t>> sole_categories_; // by block

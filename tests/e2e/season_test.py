@@ -119,6 +119,9 @@ class Season(Case):
         self.ctl("refund", "resolve", bookings[0] + "-1", "--reason", "bank transfer", "--yes")
         self.provider.dispute(bookings[1])
         wait_for(lambda: self.node.act("owed", "reconcile") and facts(self.node, event="owed", type="payment.disputed"), 40, "the dispute is known", 0.2)
+        self.assert_kept("owed", "the sale has mismatches")
+        (mismatch,) = self.node.act("owed", "reconcile")["mismatches"]
+        self.ctl("reconcile", "owed", "--accept", mismatch["id"], "--reason", "answered at the provider")
         self.assert_kept("owed", "dispute about reservation " + bookings[1])
 
 
