@@ -3,7 +3,8 @@
     SLUICE_BIN=build/bin python3 tests/e2e/console_bench.py [PURCHASES_A_SECOND]
 
 One node sells a hall of 20 000 seats at a steady rate. In turns, no console is open, or many are, since one is below the noise. They
-sign in, and make the view's requests at the view's intervals. Exits with 1 if one console adds 2 % or more."""
+sign in, and make the view's requests at the view's intervals. A busier node forms larger batches, which can hide their cost, so it is
+measured again once the buyers have stopped. Exits with 1 if by either measure one console adds 2 % or more."""
 import heapq
 import pathlib
 import re
@@ -16,7 +17,7 @@ from harness import Node, Provider
 from programs import wait_for
 
 CONSOLE = pathlib.Path(__file__).resolve().parents[2] / "src" / "web" / "console"
-CONSOLES, TURNS, TURN_SECONDS = 40, 5, 4
+CONSOLES, TURNS, TURN_SECONDS = 40, 4, 4
 
 
 def polls(event):
@@ -72,11 +73,14 @@ def measure(node, rate):
     finally:
         load.kill()
         load.communicate()
+    turn(time.sleep)  # the last payments end
+    after = (turn(consoles.watch)[0] - turn(time.sleep)[0]) / TURN_SECONDS / CONSOLES
     alone = statistics.median(cpu / sold for (cpu, sold), _ in turns) * rate
     added = statistics.median(cpu - sold * cpu_alone / sold_alone for (cpu_alone, sold_alone), (cpu, sold) in turns) / TURN_SECONDS / CONSOLES
     print(f"the sale, at {rate} purchases a second: {1000 * alone:.1f} ms of CPU a second")
-    print(f"one console: {1000 * added:.2f} ms a second, or {100 * added / alone:.2f} % of the sale's CPU")
-    return added / alone
+    for when, cost in (("during", added), ("after", after)):
+        print(f"one console, {when} the sale: {1000 * cost:.2f} ms a second, or {100 * cost / alone:.2f} % of the sale's CPU")
+    return max(added, after) / alone
 
 
 def main():

@@ -7,6 +7,7 @@
 #include "event_summary.hpp"
 #include "event_text.hpp"
 #include "fields.hpp"
+#include "forecast/forecast_text.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -426,6 +427,9 @@ void show_event(const settings& s, const std::string& event) {
       rate < definition.admission.users_per_minute)
     heading += "# admission rate lowered to " + grouped(rate) +
                " users per minute; for the reason, see `sluicectl audit " + definition.id + "`\n";
+  if (const auto* limit = status.find("limitedBy"); limit != nullptr && text_in(status, "phase") == "QUEUEING")
+    heading +=
+        "# " + limiting_factor_text(*limit) + "; for the wait, see `sluicectl event forecast " + definition.id + "`\n";
   if (status.find("cancellation") != nullptr)
     heading += "# cancelled; for the refunds, see `sluicectl event cancel " + definition.id + "`\n";
   if (number_in(status, "refundsFailed") > 0)
@@ -593,6 +597,10 @@ void show_stats(const settings& s, const std::string& event) {
   for (const auto& [name, value] : stats.body.fields)
     if (name == "cancellation")
       t.add({name, flag_in(value, "finished") ? "finished" : "under way"});
+    else if (name == "limitedBy")
+      t.add({name, text_in(value, "code") + ": " + limiting_factor_text(value)});
+    else if (value.is == codec::document::kind::boolean)
+      t.add({name, value.boolean ? "yes" : "no"});
     else if (name == "waitingList")
       t.add({name, figure_in(value, "waiting") + " waiting, " + figure_in(value, "offered") + " offered"});
     else if (name == "revenue" || name == "moneyOwed")

@@ -2,6 +2,7 @@
 #include "codec/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "http/admin/admin_calls.hpp"
+#include "views/limiting_factor.hpp"
 #include "views/viewer_redaction.hpp"
 #include "views/views.hpp"
 
@@ -10,7 +11,8 @@ namespace sluice::http::routes {
 namespace {
 
 void event_stats(bridge& b, const call_ptr& c) {
-  auto total = stock_of(*c->event, *c->plan);
+  auto sale = sale_state::of(*c->event, *c->plan);
+  auto limit = limiting_factor_of(sale, b.services().node.analytics->is_provider_away(c->plan->definition().payment));
   std::string text;
   codec::json_writer w{text};
   c->event->with_board([&](const serving_board& board) {
@@ -21,7 +23,11 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.field("lastTicket", f.last_ticket.value).field("admittedTotal", f.admitted_total);
     w.field("admittedLastMinute", board.admitted_last_minute()).field("completedTotal", f.completed_total);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
-    write_counts(w, total);
+    w.field("configuredUsersPerMinute", sale.configured_rate);
+    write_limiting_factor(w.key("limitedBy"), sale, limit);
+    if (!f.text.empty())
+      w.field("message", f.text);
+    write_counts(w, sale.stock);
     w.field("sold", f.sold).field("revenue", f.revenue).field("currency", c->plan->definition().currency);
     w.field("unsettledPayments", f.charges_open)
         .field("stuckPayments", f.payments_stuck)
@@ -40,6 +46,8 @@ void event_stats(bridge& b, const call_ptr& c) {
       w.field("warmUp", f.warm.has_passed() ? "passed" : "failed: " + f.warm.failure);
     if (b.services().node.health->is_leaderless(c->event->number()))
       w.field("standsStill", true);
+    if (c->event->is_stale())
+      w.field("stale", true);
     w.field("asOf", codec::to_text(board.as_of())).field("version", board.version()).end_object();
   });
   b.answer_json(c, 200, std::move(text));
