@@ -1,6 +1,7 @@
 #include "privacy/erasure_driver.hpp"
 
 #include "codec/fact.hpp"
+#include "privacy/purge_timing.hpp"
 
 #include <algorithm>
 
@@ -17,6 +18,13 @@ std::optional<error> error_in(const domain::reply& reply) {
 
 error no_answer_from(partition_id partition) {
   return {errc::node_not_ready, "the leader of partition " + std::to_string(partition.value) + " does not answer"};
+}
+
+/// Whether both may erase the same person in the same event.
+bool may_overlap(const domain::request_erasure& a, const domain::request_erasure& b) {
+  if (a.user.empty() != b.user.empty())
+    return true;
+  return a.user.empty() ? std::ranges::find_first_of(a.events, b.events) != a.events.end() : a.user == b.user;
 }
 
 } // namespace
@@ -41,9 +49,10 @@ std::string erasure_driver::step(time_point now) {
       continue;
     }
     auto& next = retries_[id];
-    if (next.wait.count() > 0 && now < next.at)
+    if ((next.wait.count() > 0 && now < next.at) || (!next.has_failed && overlaps_failed(e, ledger)))
       continue;
-    auto is_done = apply(e, ledger.round + 1);
+    auto is_done = apply(e, ledger.round + 1, next);
+    next.has_failed = !is_done;
     next.wait = std::clamp(2 * next.wait, first_wait, is_done ? blocked_wait_max : failed_wait_max);
     next.at = now + next.wait;
     if (!is_done)
@@ -51,25 +60,46 @@ std::string erasure_driver::step(time_point now) {
     else if (*is_done)
       applied.push_back(id);
   }
-  if (!applied.empty() || owes_purge_)
+  if (applied.empty() && !owes_purge_) {
+    purge_due_.reset();
+  } else if (!waits_for_rush(now)) {
     if (auto why = begin_purge(std::move(applied)))
-      failure = "why=" + why->detail;
+      return "why=" + why->detail;
+    purge_due_.reset();
+  }
   return failure;
 }
 
-result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round) {
+/// A failed erasure may have renamed somebody in an event but not in its former partition. Another would use another alias there.
+bool erasure_driver::overlaps_failed(const domain::erasure& e, const domain::erasure_ledger& ledger) const {
+  return std::ranges::any_of(retries_, [&](const auto& other) {
+    return other.second.has_failed && may_overlap(e.request, ledger.find(other.first)->request);
+  });
+}
+
+/// After a trim, every follower that lags needs a whole snapshot.
+bool erasure_driver::waits_for_rush(time_point now) {
+  purge_due_ = purge_due_.value_or(now);
+  return cluster_.is_in_rush() && now < *purge_due_ + rush_wait_max;
+}
+
+result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round, retry& earlier) {
   const auto& request = e.request;
+  // A later attempt skips somebody who was erased and has come back. It leaves the period due, so that a new erasure follows.
+  bool is_first = e.blocked == 0 && earlier.wait.count() == 0;
   std::optional<ticket_number> last_entry; // taken first: who joins during the erasure may be missed
-  if (request.kind == domain::erasure_kind::retention && cluster_.exists(request.events.front())) {
+  if (is_first && request.kind == domain::erasure_kind::retention && cluster_.exists(request.events.front())) {
     auto reply = cluster_.ask_retention(request.events.front());
     if (auto why = error_in(reply))
       return *why;
     last_entry = std::get<domain::retention_reply>(reply).last_entry;
   }
-  attempt a{request, round};
+  attempt a{request, earlier, round};
   for (partition_id p{0}; p.value < cluster_.partitions() && !a.is_called_off; ++p.value)
     if (auto why = erase_in(p, a))
       return *why;
+  std::ranges::sort(a.erased);
+  earlier.erased = std::move(a.erased);
   auto blocked = a.is_called_off ? 0 : static_cast<std::uint32_t>(a.blocked.size());
   if (auto why = error_in(cluster_.redact_letters(request.user)))
     return *why;
@@ -121,7 +151,10 @@ std::optional<error> erasure_driver::erase_batch(partition_id partition, event_n
   }
   if (users.empty())
     return std::nullopt;
-  owes_purge_ = true;
+  for (const auto& user : users) { // every attempt finds somebody again who has come back, but erases nothing
+    a.erased.push_back(std::hash<std::string>{}(user.alias));
+    owes_purge_ = owes_purge_ || !std::ranges::binary_search(a.earlier.erased, a.erased.back());
+  }
   record.count = static_cast<std::uint32_t>(users.size());
   record.users = std::move(users);
   if (!cluster_.log_step({partition, event, codec::encode(domain::fact{std::move(record)})}))

@@ -20,6 +20,7 @@ public:
   virtual std::shared_ptr<const domain::catalogue_update> catalogue() const = 0;
   virtual std::uint32_t partitions() const = 0;
   virtual bool exists(event_number event) const = 0;
+  virtual bool is_in_rush() const = 0;
 
   virtual domain::reply tell_catalogue(const domain::catalogue_message& command) = 0;
   virtual domain::reply erase(event_number event, const domain::erase_users& command) = 0;
@@ -49,20 +50,26 @@ public:
   void apply_retention_of_deleted(wall_time now);
 
 private:
+  struct retry {
+    time_point at;
+    std::chrono::seconds wait{0};    // zero: this driver has made no attempt
+    bool has_failed = false;         // the last attempt
+    std::vector<std::size_t> erased; // by the last complete attempt: sorted hashes of aliases
+  };
+
   struct attempt {
     const domain::request_erasure& request;
+    const retry& earlier;
     std::uint32_t round = 0;
+    std::vector<std::size_t> erased = {};
     std::set<std::string> blocked = {}; // aliases
     bool is_called_off = false;         // the retention period was extended
   };
 
-  struct retry {
-    time_point at;
-    std::chrono::seconds wait{0};
-  };
-
+  bool overlaps_failed(const domain::erasure& e, const domain::erasure_ledger& ledger) const;
+  bool waits_for_rush(time_point now);
   /// Returns whether nobody was blocked.
-  result<bool> apply(const domain::erasure& e, std::uint32_t round);
+  result<bool> apply(const domain::erasure& e, std::uint32_t round, retry& earlier);
   std::optional<error> erase_in(partition_id partition, attempt& a);
   std::optional<error> erase_batch(partition_id partition, event_number event, std::vector<domain::renaming> users,
                                    attempt& a);
@@ -73,6 +80,7 @@ private:
   std::function<std::string()> random_;
   std::map<std::string, retry> retries_; // by erasure
   bool owes_purge_ = false;              // somebody was erased since the last purge began
+  std::optional<time_point> purge_due_;  // since when a purge should begin
 };
 
 } // namespace sluice::privacy

@@ -18,7 +18,11 @@ erasure_service::erasure_service(context node)
 void erasure_service::tick() {
   if (catalogue()->feature_level < domain::erasure_level)
     return;
-  purging_.run([this] { purges_.step(); }, 1);
+  std::uint64_t commands = 0;
+  for (const auto& replica : node_.statuses.all())
+    commands += replica.commands_total;
+  is_in_rush_ = rush_.is_rush(commands, std::chrono::steady_clock::now());
+  purging_.run([this] { purges_.step(is_in_rush_); }, 1);
   if (node_.leads(entity_ref::of_catalogue().event))
     driving_.run([this] { drive(); }, 1);
 }

@@ -4,6 +4,7 @@
 #include "privacy/erasure_driver.hpp"
 #include "privacy/partition_service.hpp"
 #include "privacy/purge_job.hpp"
+#include "privacy/purge_timing.hpp"
 #include "rpc/erasures.hpp"
 
 namespace sluice::privacy {
@@ -13,7 +14,7 @@ class erasure_service final : public rpc::erasures, private cluster_access {
 public:
   explicit erasure_service(context node);
 
-  /// Call once a second. Does not block.
+  /// Call once a second, from one thread. Does not block.
   void tick();
   /// Call after the node's calls and commands have stopped.
   void stop();
@@ -31,6 +32,8 @@ private:
 
   std::uint32_t partitions() const override { return node_.routes.assigned().partitions(); }
 
+  bool is_in_rush() const override { return is_in_rush_; }
+
   bool exists(event_number event) const override;
   domain::reply tell_catalogue(const domain::catalogue_message& command) override;
   domain::reply erase(event_number event, const domain::erase_users& command) override;
@@ -46,6 +49,8 @@ private:
 
   context node_;
   std::atomic<bool> stopping_{false};
+  rush_meter rush_; // in `tick` only
+  std::atomic<bool> is_in_rush_{false};
   purge_job purges_{node_, stopping_};
   partition_service partitions_{node_, purges_};
   // On `driving_` only:

@@ -1,7 +1,9 @@
 #include "privacy/purge_job.hpp"
 
 #include "auth/order_proof.hpp"
+#include "core/wall_clock.hpp"
 #include "privacy/feed_rewriter.hpp"
+#include "privacy/purge_timing.hpp"
 #include "rpc/erasure_calls.hpp"
 
 #include <spdlog/spdlog.h>
@@ -13,9 +15,9 @@ namespace sluice::privacy {
 
 namespace {
 
-// Both count towards the deadline in docs/personal-data.md.
-constexpr std::chrono::minutes rush_wait_max{30};
-constexpr std::chrono::minutes rest_max{10};
+constexpr std::chrono::minutes rest_max{10}; // counts towards the deadline in docs/personal-data.md
+/// The node's fact that has `installed_snapshots` as of the last time they were known to hold no erased names.
+constexpr const char* clean_snapshots_fact = "purged.snapshots";
 
 std::string partition_text(partition_id partition) {
   return "partition " + std::to_string(partition.value);
@@ -36,16 +38,16 @@ void passivate_sessions(actors::cluster_router& routes) {
 
 } // namespace
 
-void purge_job::step() {
+void purge_job::step(bool is_rush) {
   constexpr std::chrono::minutes warn_every{5};
-  bool is_rush = is_busy();
   auto catalogue = node_.models.catalogue();
   const auto& ledger = catalogue->erasures;
   auto now = clock::now();
   if (!current_) {
     reported_ = std::max(reported_, ledger.purged_by(node_.calls.self()));
     rewritten_ = reported_;
-    if (ledger.round <= reported_) {
+    auto repeated = reported_ > 0 ? round_to_repeat(ledger) : std::nullopt;
+    if (ledger.round <= reported_ && !repeated) {
       // A node that was removed since may have been the last one that an erasure waited for.
       auto is_stuck = [](const domain::erasure& e) { return e.round != 0 && !e.is_finished(); };
       auto is_done = [&](const domain::node_entry& n) {
@@ -56,7 +58,8 @@ void purge_job::step() {
       return;
     }
     node_.forget_clients();
-    current_ = purge{.round = ledger.round, .before = reported_, .began = now, .warned = now};
+    auto before = repeated ? std::min(reported_, *repeated - 1) : reported_;
+    current_ = purge{.round = ledger.round, .before = before, .began = now, .warned = now};
   }
   auto& p = *current_;
   if (now < rests_until_ || (is_rush && now < p.began + rush_wait_max))
@@ -75,6 +78,7 @@ void purge_job::step() {
                std::chrono::duration_cast<milliseconds>(took).count());
   rests_until_ = clock::now() + std::min<clock::duration>(took, rest_max); // erasures can follow each other all day
   reported_ = p.round;
+  node_.store.put_fact(clean_snapshots_fact, p.snapshots);
   current_.reset();
 }
 
@@ -129,6 +133,7 @@ std::string purge_job::rewrite_feeds(purge& p) {
       return "this replica of " + partition_text(partition) + " to catch up and take a checkpoint";
     checkpoints[partition] = (*own)->checkpoint_index;
   }
+  p.snapshots = installed_snapshots();
   http::order_secrets order{*secrets->keys};
   auto catalogue = node_.models.catalogue();
   std::map<event_number, std::string> ids;
@@ -197,15 +202,22 @@ std::string purge_job::compact() {
   return "a backup, snapshot or report that still reads old files";
 }
 
-bool purge_job::is_busy() {
-  constexpr std::uint64_t rush_commands_per_second = 200;
-  std::uint64_t commands = 0;
-  for (const auto& replica : node_.statuses.all())
-    commands += replica.commands_total;
-  auto now = clock::now();
-  auto elapsed = std::chrono::ceil<std::chrono::seconds>(now - std::exchange(counted_, now));
-  return commands - std::exchange(commands_, commands) >
-         rush_commands_per_second * static_cast<std::uint64_t>(elapsed.count());
+std::string purge_job::installed_snapshots() const {
+  std::string all;
+  for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value)
+    if (auto number = node_.store.get_fact(storage::installed_fact(partition)))
+      all += std::to_string(partition.value) + ":" + *number + " ";
+  return all;
+}
+
+std::optional<std::uint32_t> purge_job::round_to_repeat(const domain::erasure_ledger& ledger) {
+  auto snapshots = installed_snapshots();
+  if (snapshots == node_.store.get_fact(clean_snapshots_fact).value_or(""))
+    return std::nullopt;
+  auto round = first_round_at_risk(ledger, wall_now());
+  if (!round)
+    node_.store.put_fact(clean_snapshots_fact, snapshots);
+  return round;
 }
 
 bool purge_job::has_replica(partition_id partition) const {

@@ -15,7 +15,7 @@ public:
   purge_job(const context& node, std::atomic<bool>& stopping) : node_{node}, stopping_{stopping} {}
 
   /// Goes as far as it can. Call it once a second.
-  void step();
+  void step(bool is_rush);
 
   /// The last round for which this node's feeds are rewritten. Thread-safe.
   std::uint32_t rewritten() const { return rewritten_; }
@@ -27,12 +27,13 @@ private:
 
   struct purge {
     std::uint32_t round = 0;
-    std::uint32_t before = 0; // the last round that this node has reported
+    std::uint32_t before = 0; // the last round whose names this node cannot have
     clock::time_point began;
     stage at = stage::rewrite;
     std::set<event_number> events = {}; // with erasures since `before`
     std::size_t records = 0;            // that were rewritten
     clock::time_point warned = {};
+    std::string snapshots = {}; // `installed_snapshots` before the feeds were last rewritten
   };
 
   /// These return what the purge waits for; empty: nothing.
@@ -42,8 +43,10 @@ private:
   std::string drop_derived_data(const purge& p);
   std::string compact();
 
-  /// Whether this node has executed commands at the rate of a sale since the last call.
-  bool is_busy();
+  /// Changes whenever a replica installs a snapshot.
+  std::string installed_snapshots() const;
+  /// The first round that must be purged again because of a snapshot; empty: none.
+  std::optional<std::uint32_t> round_to_repeat(const domain::erasure_ledger& ledger);
   bool has_replica(partition_id partition) const;
 
   const context& node_;
@@ -52,8 +55,6 @@ private:
   std::optional<purge> current_;
   std::uint32_t reported_ = 0;
   clock::time_point rests_until_{};
-  std::uint64_t commands_ = 0; // as of `counted_`
-  clock::time_point counted_ = clock::now();
 };
 
 } // namespace sluice::privacy

@@ -1,6 +1,7 @@
 #include "reconciliation/context.hpp"
 
 #include "core/planted.hpp"
+#include "domain/privacy/alias.hpp"
 
 #include <algorithm>
 
@@ -33,10 +34,20 @@ bool command_queue::advance(outputs& out) {
   return waiting_.empty();
 }
 
+/// An `ask_owner` belongs to the session call behind it. That call's user is from the feed, which names an erased customer until it
+/// is rewritten. If the event does not answer, the call is not sent and counts as refused.
 void command_queue::take(const domain::reply& reply) {
   if (!is_sent_)
     return;
   is_sent_ = false;
+  if (const auto* call = std::get_if<event_call>(&waiting_.front().first);
+      call != nullptr && std::holds_alternative<domain::ask_owner>(call->message)) {
+    waiting_.pop_front();
+    if (const auto* owner = std::get_if<domain::owner_reply>(&reply); owner != nullptr && domain::is_alias(owner->user))
+      std::get<session_call>(waiting_.front().first).user = owner->user;
+    if (auto why = error_in(reply); !why || why->code == errc::reservation_unknown)
+      return;
+  }
   auto is = waiting_.front().second;
   waiting_.pop_front();
   auto refused = error_in(reply);

@@ -52,10 +52,12 @@ std::optional<result<sale_report>> sale_check::advance(const context& c) {
 void sale_check::send_changes() {
   stage_ = stage::noting;
   commands_ = {};
-  for (const auto& hint : latest_.hints)
-    commands_.add(session_call{self_, hint.user, hint.command}, command_queue::role::optional);
-  for (const auto& change : latest_.changes)
-    commands_.add(session_call{self_, change.user, change.command}, command_queue::role::optional);
+  auto send = [this](const auto& to) {
+    commands_.add(event_call{self_, domain::ask_owner{to.command.reservation}}); // see command_queue::take
+    commands_.add(session_call{self_, to.user, to.command}, command_queue::role::optional);
+  };
+  std::ranges::for_each(latest_.hints, send);
+  std::ranges::for_each(latest_.changes, send);
 }
 
 void sale_check::remember_changes(const context& c) const {

@@ -90,8 +90,10 @@ void sale_job::add_acceptance(const context& c, const mismatch& m, domain::misma
     found.awaits_orders = false;
   bool records_refund = m.on_accept && !m.user.empty() && c.node.catalogue->feature_level >= domain::accounts_level;
   // The refund first: once the mismatch is accepted, nothing would record it.
-  if (records_refund)
+  if (records_refund) {
+    commands_.add(event_call{self_, domain::ask_owner{m.on_accept->reservation}}); // see command_queue::take
     commands_.add(session_call{self_, m.user, *m.on_accept});
+  }
   commands_.add(
       event_call{self_, domain::settle_mismatch{m.id, "accepted", m.detail + ": " + request_->reason, request_->by}},
       found == before ? role::last_of_step : role::required);
@@ -105,6 +107,7 @@ void sale_job::add_repair(const context& c, const mismatch& m) {
   domain::settle_mismatch audit{m.id, "repaired", m.detail + ": " + m.remedy, request_->by};
   if (m.fix == mismatch::repair::cancel) {
     commands_.add(event_call{self_, std::move(audit)});
+    commands_.add(event_call{self_, domain::ask_owner{*m.reservation}}); // see command_queue::take
     commands_.add(session_call{self_, m.user, domain::cancel_reservation{*m.reservation, true}}, role::last_of_step);
     return;
   }

@@ -2,6 +2,7 @@
 #include "codec/fact.hpp"
 #include "domain/catalogue.hpp"
 #include "privacy/erasure_driver.hpp"
+#include "privacy/purge_timing.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -27,6 +28,7 @@ struct small_cluster final : privacy::cluster_access {
   std::set<std::string> aliases;
   bool retention_has_passed = true;
   bool is_retention_noted = false;
+  bool is_rush = false;
   int calls_until_failure = -1;
   int ids = 0;
 
@@ -43,6 +45,8 @@ struct small_cluster final : privacy::cluster_access {
   std::uint32_t partitions() const override { return 2; }
 
   bool exists(event_number event) const override { return event == moved; }
+
+  bool is_in_rush() const override { return is_rush; }
 
   reply tell_catalogue(const catalogue_message& command) override {
     if (std::holds_alternative<begin_purge>(command))
@@ -120,6 +124,8 @@ struct small_cluster final : privacy::cluster_access {
            std::ranges::any_of(feeds, [&](const auto& f) { return f.second.contains(user); });
   }
 
+  std::uint32_t round() const { return machine.state().erasures.round; }
+
   const erasure& first() const { return machine.state().erasures.all.at(0); }
 };
 
@@ -176,6 +182,108 @@ TEST_CASE("driver: retention", "[privacy]") {
   CHECK(cluster.is_retention_noted == cluster.retention_has_passed);
   CHECK(cluster.names("bob") == !cluster.retention_has_passed);
   CHECK(cluster.feeds[{1, deleted}].size() == 2);
+}
+
+TEST_CASE("driver: a retention run that took several attempts leaves the period due", "[privacy]") {
+  small_cluster cluster;
+  auto driver = cluster.new_driver();
+  driver.apply_retention(moved, "show", wall_time_from_ms(5));
+  privacy::erasure_driver::time_point now;
+  SECTION("somebody was blocked, and another node goes on") {
+    cluster.paying = {"bob"};
+    driver.step(now);
+    cluster.paying.clear();
+    cluster.new_driver().step(now);
+  }
+  SECTION("a call failed") {
+    cluster.calls_until_failure = 3;
+    CHECK_FALSE(driver.step(now).empty());
+    driver.step(now + 2s);
+  }
+  REQUIRE(cluster.first().is_applied);
+  CHECK_FALSE(cluster.is_retention_noted);
+  driver.apply_retention(moved, "show", wall_time_from_ms(5));
+  driver.step(now + 3s);
+  CHECK(cluster.is_retention_noted);
+}
+
+TEST_CASE("driver: an attempt that erases nobody new begins no purge", "[privacy]") {
+  small_cluster cluster;
+  cluster.paying = {"bob"};
+  auto driver = cluster.new_driver();
+  driver.apply_retention(moved, "show", wall_time_from_ms(5));
+  privacy::erasure_driver::time_point now;
+  for (int attempt = 0; attempt < 3; ++attempt) {
+    cluster.feeds[{1, moved}].insert("ann"); // she has come back
+    driver.step(now += 1h);
+    CHECK(cluster.round() == 1);
+  }
+  cluster.feeds[{1, moved}].insert("dee");
+  driver.step(now + 1h);
+  CHECK(cluster.round() == 2);
+}
+
+TEST_CASE("driver: a failed erasure holds back those that may concern the same person", "[privacy]") {
+  small_cluster cluster;
+  cluster.request_ann();
+  cluster.tell_catalogue(request_erasure{"all", erasure_kind::event, {}, "show", {moved}, std::string(32, 't'), {}});
+  cluster.tell_catalogue(request_erasure{"cy", erasure_kind::customer, "cy", {}, {}, std::string(32, 'u'), {}});
+  cluster.calls_until_failure = 2; // after the event, before its former partition
+  auto driver = cluster.new_driver();
+  privacy::erasure_driver::time_point now;
+  CHECK_FALSE(driver.step(now).empty());
+  driver.step(now + 1s);
+  CHECK(cluster.names("bob"));
+  CHECK_FALSE(cluster.names("cy"));
+  driver.step(now + 2s);
+  CHECK_FALSE(cluster.names("bob"));
+  CHECK_FALSE(cluster.names("ann"));
+  CHECK_FALSE(cluster.aliases.contains(alias_for(std::string(32, 't'), moved, "ann")));
+}
+
+TEST_CASE("driver: the trim waits for a rush to pass, but not for ever", "[privacy]") {
+  small_cluster cluster;
+  cluster.is_rush = true;
+  cluster.request_ann();
+  auto driver = cluster.new_driver();
+  privacy::erasure_driver::time_point now;
+  driver.step(now);
+  driver.step(now + privacy::rush_wait_max - 2s);
+  CHECK_FALSE(cluster.names("ann"));
+  CHECK(cluster.trimmed.empty());
+  CHECK(cluster.round() == 0);
+  cluster.is_rush = GENERATE(false, true);
+  driver.step(now += privacy::rush_wait_max - (cluster.is_rush ? 0s : 1s));
+  CHECK(cluster.first().round == 1);
+
+  cluster.is_rush = true; // the next one waits anew
+  cluster.tell_catalogue(request_erasure{"cy", erasure_kind::customer, "cy", {}, {}, std::string(32, 'u'), {}});
+  driver.step(now + 1min);
+  CHECK(cluster.round() == 1);
+}
+
+TEST_CASE("purge: a rush is more than 200 commands a second", "[privacy]") {
+  privacy::rush_meter meter;
+  privacy::erasure_driver::time_point now;
+  CHECK_FALSE(meter.is_rush(9'000, now));
+  CHECK_FALSE(meter.is_rush(9'200, now + 1s));
+  CHECK(meter.is_rush(9'401, now + 2s));
+  CHECK_FALSE(meter.is_rush(9'700, now + 4s));
+  CHECK_FALSE(meter.is_rush(0, now + 5s)); // a replica has started again
+}
+
+TEST_CASE("purge: a snapshot may bring back the names of unfinished and recent erasures", "[privacy]") {
+  auto now = wall_time_from_ms(1'800'000'000'000);
+  erasure_ledger ledger;
+  ledger.all.emplace_back();
+  CHECK_FALSE(privacy::first_round_at_risk(ledger, now));
+  ledger.round = 5;
+  CHECK(privacy::first_round_at_risk(ledger, now) == 5U); // it is blocked, and others were purged meanwhile
+  ledger.all[0].round = 3;
+  CHECK(privacy::first_round_at_risk(ledger, now) == 3U);
+  ledger.all[0].finished = now;
+  CHECK(privacy::first_round_at_risk(ledger, now + 59min) == 3U);
+  CHECK_FALSE(privacy::first_round_at_risk(ledger, now + 1h));
 }
 
 } // namespace erasure_driver_test

@@ -7,6 +7,7 @@
 #include "domain/consumers.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/retention.hpp"
+#include "reconciliation/sale_world.hpp"
 #include "support/paid_sale.hpp"
 #include "support/queue_sale.hpp"
 
@@ -133,6 +134,11 @@ TEST_CASE("erasure: a booking outlives its buyer's name", "[domain][erasure]") {
     CHECK(g.look(g.first, alias("alice")).state == reservation_state::refunded);
     CHECK(g.head().revenue == 0);
   }
+  SECTION("it takes no new address") {
+    send_tickets again{g.first, buyer_contact{"alice@example.org"}, "again", "root"};
+    CHECK(g.refused(session_of(alias("alice")), again) == errc::action_not_allowed);
+    CHECK(g.all<contact_noted>().size() == 1);
+  }
   SECTION("a repeat leaves somebody alone who has come back") {
     g.admit("alice");
     auto records = g.facts.size();
@@ -141,6 +147,37 @@ TEST_CASE("erasure: a booking outlives its buyer's name", "[domain][erasure]") {
     CHECK(g.of("alice").state().admission);
     CHECK(g.of(alias("alice")).state().reservations.size() == 1);
   }
+}
+
+TEST_CASE("erasure: an exchange loses its key, and a repeat of it still changes nothing", "[domain][erasure]") {
+  test::paid_sale g;
+  g.buy();
+  exchange_items exchange{.key = "key-of-alice",
+                          .hold = group::hold_named(9),
+                          .reservation = g.first,
+                          .give = {group::seats(1, {0})},
+                          .take = {group::seats(1, {4})},
+                          .source = refund_source::shop};
+  g.get<reservation_reply>(g.alice, exchange);
+  REQUIRE(erases(g, "alice"));
+  CHECK(saved(g, {alias("alice")}).find("alice") == std::string::npos);
+  g.get<reservation_reply>(session_of(alias("alice")), exchange);
+  CHECK(g.all<items_exchanged>().size() == 1);
+}
+
+TEST_CASE("erasure: the reconciler uses the alias while the feed still has the name", "[privacy]") {
+  test::sale_world w{"stripe"};
+  auto id = w.buy("alice", 0);
+  w.pass(5min, 1s);
+  REQUIRE(erases(w.cluster, "alice"));
+  w.session_calls.clear();
+  auto& report = w.change(id).report;
+  report.refunded = 10;
+  report.refunds = {{"re_1", 0, 10, refund_state::succeeded}};
+  w.pass(5min, 1s);
+  CHECK(w.booking_of(id).refunds.size() == 1);
+  for (const auto& call : w.session_calls)
+    CHECK(call.user == alias("alice"));
 }
 
 TEST_CASE("erasure: what is open blocks it, and changes nothing", "[domain][erasure]") {

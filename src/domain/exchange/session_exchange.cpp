@@ -105,7 +105,7 @@ std::optional<reply> session::exchanged_before(const moment& at, const exchange_
   if (log == state_.exchanges.end())
     return std::nullopt;
   for (const auto& made : log->second.made)
-    if (made.key == c.key)
+    if (made.key == c.key || (made.key.empty() && made.hash == digest_of_exchange(c))) // an erasure deletes the keys
       return made.hash == digest_of_exchange(c)
                  ? describe_exchanged(at, c)
                  : refusal{errc::idempotency_key_reused, "the key was used for another exchange", {}};

@@ -152,6 +152,9 @@ void anonymise(session_state& state) {
   state.passed_over_with.reset();
   if (state.reservations.empty())
     state.groups.clear(); // otherwise they decide which exchanges are allowed
+  for (auto& [hold, log] : state.exchanges)
+    for (auto& made : log.made)
+      made.key.clear(); // its hash still recognises a shop's repeat
   for (auto& [id, r] : state.reservations) {
     if (!is_planted(planted::erasure_keeps_address))
       r.contact = {};

@@ -72,6 +72,10 @@ void session::on(const moment&, const send_tickets& c, effects& out) {
   if (std::ranges::find(r->resends, request) == r->resends.end()) {
     if (r->state != reservation_state::confirmed)
       return refuse(errc::action_not_allowed, "only the mail of a confirmed booking can be sent again");
+    // An erasure of the event passes over aliases, so it would never delete the address.
+    if (c.contact && is_alias(user_))
+      return refuse(errc::action_not_allowed,
+                    "this booking's customer was erased, so it takes no address; use the link to its tickets");
     if (c.by.empty() && r->resends.size() >= buyer_resends_max)
       return refuse(errc::action_not_allowed, "this booking's mail was sent too often; contact the organiser");
     r->resends.push_back(std::move(request));
