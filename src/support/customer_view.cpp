@@ -25,7 +25,9 @@ void write_match(codec::json_writer& w, const customer_match& match, const domai
   if (event == catalogue.events.end())
     w.field("deleted", true);
   else
-    w.field("eventName", event->name);
+    w.field("eventName", event->name)
+        .field("startsAt", codec::to_text(event->starts_at))
+        .field("timeZone", event->time_zone);
   w.field("matchedBy", match.matched_by);
   if (match.reservation)
     w.field("reservationId", to_text(*match.reservation));

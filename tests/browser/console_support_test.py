@@ -16,14 +16,16 @@ window.fetch = async (url, options) => {
   window.fetch = real;
   throw new TypeError('lost');
 };"""
+KEEP_DOWNLOADS = "const real = URL.createObjectURL; URL.createObjectURL = (blob) => real(window.saved = blob);"
 
 
 class Support(ConsoleTest):
-    def sell(self, event, user, *seats, card=CARD):
-        self.stack.put_event(**{**CONCERT, "id": event, "tickets": True, "contact": "optional", "notices": "en", "keepActiveAfterBooking": True})
+    def sell(self, event, user, *seats, card=CARD, email=None, **settings):
+        self.stack.put_event(**{**CONCERT, "id": event, "tickets": True, "contact": "optional", "notices": "en", "keepActiveAfterBooking": True,
+                                "offSale": [{"id": "house", "name": "House seats", "seats": ["A-3-9"]}], **settings})
         _, admission = self.stack.enter(event, user)
         hold = self.stack.hold(event, admission, {"seats": list(seats)})[1]["holdId"]
-        return self.stack.pay(event, admission, hold, {"method": "card", "card": card, "email": f"{user}@example.com"})[1]["reservationId"]
+        return self.stack.pay(event, admission, hold, {"method": "card", "card": card, "email": email or f"{user}@example.com"})[1]["reservationId"]
 
     def search(self, text, language="en"):
         self.browser.type("input[name=query]", text)
@@ -56,11 +58,17 @@ class Support(ConsoleTest):
         self.browser.type("dialog input[name=seats-0]", "Z-9-9")
         self.browser.type("dialog input[name=reason]", "restricted view")
         self.browser.click("dialog[open] button[type=submit]")
-        self.browser.find("dialog .note.bad")
-        self.browser.type("dialog input[name=seats-0]", "A-3-3")
+        self.browser.wait_text("This event has no such seat: Z-9-9.", "dialog")
+        self.browser.type("dialog input[name=seats-0]", "A-3-9")
+        self.browser.click("dialog[open] button[type=submit]")
+        self.browser.wait_text("Kept off sale: Block A, row 3, seat 9. An exchange cannot take such a seat.", "dialog")
+        self.browser.click("dialog select[name=row] option[value='3']")
+        self.browser.click("dialog input[value=A-3-9]")
+        self.browser.click("dialog input[value=A-3-3]")
         self.look("support-exchange")
         self.confirm()
         self.browser.wait_text("Exchanged Block A, row 1, seat 1 for Block A, row 3, seat 3")
+        self.assertIn("A-3-3", self.browser.text(".support-booking .facts"))
 
         self.browser.press("button", "Resend tickets")
         self.browser.type("dialog input[name=email]", "anne@example.com")
@@ -76,6 +84,7 @@ class Support(ConsoleTest):
         self.stack.join("erase", "cy")
         self.open(f"/support?reservation={booked}", "admin", "ko")
         self.browser.wait_text("예매했습니다: Block A 1열 1번")
+        self.assertIn("결제 대행사 ID", self.browser.text())
         self.look("support-ko")
         self.browser.press("button", "개인정보 삭제")
         self.browser.click("dialog input[name=understood]")
@@ -95,13 +104,19 @@ class Support(ConsoleTest):
     def test_the_box_office_books_for_a_guest(self):
         booked = self.sell("desk", "di", "A-1-1")
         self.open("/events/desk/box-office")
-        self.browser.type("input[name=seats-0]", "A-1-2, A-1-3")
+        self.browser.click("input[value=A-1-2]")
+        self.assertFalse(self.browser.all("input[value=A-1-1]"), "a sold seat is not offered")
+        self.browser.click("select[name=block] option[value=B]")
+        self.browser.click("input[value=B-1-3]")
         self.browser.type("input[name=name]", "Eve Park")
         self.browser.type("input[name=email]", "di@example.com")
         self.look("box-office")
         self.browser.press("button", "Book")
+        self.browser.wait_text("€153.00", "dialog")
+        self.assertIn("Block A, row 1, seat 2; Block B, row 1, seat 3", self.browser.text("dialog"))
+        self.look("box-office-total")
         self.confirm()
-        self.browser.wait_text("€178.00")
+        self.browser.wait_text("€153.00")
         self.look("box-office-booked")
         self.browser.press("a", "Open in Support")
         self.browser.wait_text("Eve Park")
@@ -118,6 +133,7 @@ class Support(ConsoleTest):
             self.browser.click(f"option[value='{where}']")
             self.browser.type("input[name=quantity-1]", "2")
             self.browser.press("button", "Book")
+            self.browser.wait_text(total, "dialog")
             self.confirm()
             self.browser.wait_text(total)
             self.browser.press(*(("button", "Next booking") if where == "best:front" else ("a", "Open in Support")))
@@ -132,6 +148,74 @@ class Support(ConsoleTest):
         self.confirm()
         self.browser.wait_text("Was refunded €70.00")
         self.assertIn("The booking was cancelled", self.browser.text())
+
+    def test_the_total_follows_the_prices_of_ticket_types(self):
+        categories = [{**c, "ticketTypes": []} if c["id"] == "balcony" else c for c in CONCERT["categories"]]
+        types = [{"id": "adult", "name": "Adult"}, {"id": "child", "name": "Child", "prices": {"stalls": 1000}}]
+        self.stack.put_event(**{**CONCERT, "id": "priced", "categories": categories, "ticketTypes": types})
+        self.open("/events/priced/box-office")
+        self.browser.type("input[name=seats-0]", "B-1-1, L-1-1")
+        self.browser.click("select[name=type] option[value='1']")
+        self.browser.click("input[value=A-1-1]")
+        self.browser.press("button", "Book")
+        self.browser.wait_text("Block A, row 1, seat 1: the ticket type Child is not sold there.")
+        self.browser.type("input[name=seats-1]", "B-1-2")
+        self.browser.press("button", "Book")
+        self.browser.wait_text("€116.00", "dialog")
+        self.confirm()
+        self.browser.wait_text("€116.00")
+
+    def test_the_box_office_says_in_korean_why_a_seat_is_refused(self):
+        self.sell("house", "hal", "A-1-1")
+        self.open("/events/house/box-office", language="ko")
+        self.browser.type("input[name=seats-0]", "A-1-1")
+        self.browser.press("button", "예매")
+        self.browser.click("dialog[open] button[type=submit]")
+        self.browser.wait_text("빈 좌석이 아닙니다: Block A 1열 1번.", "dialog")
+        self.browser.press("dialog button", "취소")
+        self.browser.click("input[value=A-1-1]")
+        self.browser.click("select[name=row] option[value='3']")
+        self.browser.click("input[value=A-3-9]")
+        self.browser.press("button", "예매")
+        self.browser.wait_text("판매 보류 좌석입니다: Block A 3열 9번. 예매하려면 “판매 보류 좌석 허용”을 선택하세요.")
+        self.browser.click("input[name=offSale]")
+        self.browser.press("button", "예매")
+        self.confirm()
+        self.browser.wait_text("예매 완료")
+
+    def test_all_customers_with_an_address_are_exported_and_erased(self):
+        self.sell("play-1", "v-1", "A-1-1", email="fay@example.com", name="Hamlet", startsAt="2099-03-01T19:30", timeZone="Asia/Seoul")
+        self.sell("play-2", "v-2", "A-1-1", email="Fay@example.com", name="Hamlet", startsAt="2099-03-02T19:30", timeZone="Asia/Seoul")
+        other = self.sell("other", "v-3", "A-1-1", email="gus@example.com")
+        self.open("/support", "admin")
+        self.search("fay@example.com")
+        self.browser.wait_text("2 customers have the address fay@example.com")
+        self.assertRegex(self.browser.text("table"), r"(?s)Hamlet · [^\n]*2099, (7:30|19:30).*Asia/Seoul")
+        self.look("support-address")
+        self.browser.run(KEEP_DOWNLOADS)
+        self.browser.press("button", "Export all with this address")
+        self.browser.wait(lambda: self.browser.run("return Boolean(window.saved)"), "the export")
+        exported = json.loads(self.browser.run("return window.saved.text()"))
+        self.assertEqual(sorted((c["userId"], c["events"][0]["event"]) for c in exported["customers"]), [("v-1", "play-1"), ("v-2", "play-2")])
+
+        self.browser.type("input[name=event]", "Hamlet")
+        self.search("A-1-1")
+        self.browser.wait_text("Choose an event")
+        self.look("support-events")
+        self.browser.press("tr:first-child td button", "Hamlet")
+        self.browser.press("button", "Erase only this customer")
+        self.browser.wait_text("Other customers with the address fay@example.com are not erased: 1.", "dialog")
+        self.browser.press("dialog button", "Cancel")
+        self.look("support-shared")
+        self.browser.press("button", "Erase all with this address")
+        self.browser.wait_text("Erase all 2 customers with the address fay@example.com?", "dialog")
+        self.browser.click("dialog input[name=understood]")
+        self.confirm()
+        self.browser.wait_text("All 2 customers are erased", seconds=60)
+        self.search("fay@example.com")
+        self.browser.wait_text("No customer found")
+        self.search("gus@example.com")
+        self.browser.wait_text(other)
 
     def test_a_viewer_is_offered_neither(self):
         self.open("/support", "viewer")

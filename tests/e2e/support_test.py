@@ -102,6 +102,21 @@ class OnOneNode(Case):
         self.assertEqual((record["what"], record["subject"], record["by"]), ("customer exported", exported["reference"], "admin"))
         self.assertNotIn("bea", json.dumps(record).replace(exported["reference"], ""))
 
+    def test_an_export_by_address_has_all_its_customers_and_an_unknown_customer_fails(self):
+        self.node.put_event(definition("twice", contact="optional"))
+        for user, seat, email in (("v-1", "A-1-1", "fay@example.org"), ("v-2", "A-1-2", "Fay@example.org"), ("v-3", "A-1-3", "gus@example.org")):
+            self.ctl("reservation", "create", "twice", "--items", seat, "--payment", "cash", "--user", user, "--email", email)
+        file = self.folder / "fay.json"
+        self.assertIn("2 customers in 1 event", self.ctl("customer", "export", "--email", "fay@example.org", "-o", str(file)))
+        exported = json.loads(file.read_text())
+        self.assertEqual((exported["email"], sorted(c["userId"] for c in exported["customers"])), ("fay@example.org", ["v-1", "v-2"]))
+
+        file = self.folder / "nobody.json"
+        self.assertIn("use --email", self.ctl("customer", "export", "fay@example.org", "-o", str(file), exits=1))
+        self.assertIn("no customer has this address", self.ctl("customer", "export", "--email", "nobody@example.org", "-o", str(file), exits=1))
+        self.assertFalse(file.exists())
+        self.assertIn("either", self.ctl("customer", "export", exits=2))
+
     def test_a_waiting_list_and_a_shops_order(self):
         self.node.put_event(definition("course", rows=0, payment="external",
                                        areas=[{"id": "floor", "name": "Floor", "category": "seat", "capacity": 1, "waitingList": True}]))

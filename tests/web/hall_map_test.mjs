@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { contains, distance, nearestTowards } from '../../src/web/buyer/seats/geometry.js';
-import { outlineOf, Plan, statusCodes } from '../../src/web/buyer/seats/plan.js';
+import { coversSeats, nameBeforeRow, outlineOf, Plan, statusCodes } from '../../src/web/buyer/seats/plan.js';
 import { seatPixels, Viewport } from '../../src/web/buyer/seats/viewport.js';
 
 function rowThrough(id, points) {
@@ -20,6 +20,20 @@ function isInside(path, { x, y }) {
   });
   return crossings.length % 2 === 1;
 }
+
+test('a label covers the seats under it, also when it is turned', () => {
+  const { blocks } = planOf(rowThrough('1', [[0, 0], [10, 0], [20, 0]]));
+  assert.equal(coversSeats(blocks, { x: 10, y: 4, angle: 0 }, 60, 6), true);
+  assert.equal(coversSeats(blocks, { x: 10, y: 14, angle: 0 }, 60, 6), false);
+  assert.equal(coversSeats(blocks, { x: 60, y: 0, angle: 0 }, 60, 6), false);
+  assert.equal(coversSeats(blocks, { x: 34, y: 14, angle: Math.PI / 4 }, 60, 6), true);
+  assert.equal(coversSeats(blocks, { x: 34, y: 14, angle: -Math.PI / 4 }, 60, 6), false);
+});
+
+test('a seat in a later part of a section names its row once', () => {
+  const names = ['Second tier, from row J', 'Stalls, from row 3, seat 9', 'Stalls, left'];
+  assert.deepEqual(names.map(nameBeforeRow), ['Second tier', 'Stalls', 'Stalls, left']);
+});
 
 test('a plan gives each seat its id, category, kind and position', () => {
   const plan = new Plan({

@@ -4,7 +4,9 @@
 #include "fields.hpp"
 #include "private_file.hpp"
 
+#include <algorithm>
 #include <memory>
+#include <set>
 
 namespace sluice::ctl {
 
@@ -15,6 +17,7 @@ struct customer_arguments {
   std::string event;
   bool is_thorough = false;
   std::string output;
+  std::string email = {};
 };
 
 admin_api::answer ask_about_customer(admin_api& api, const std::string& route, const customer_arguments& a) {
@@ -126,24 +129,65 @@ void find_customer(const settings& s, const customer_arguments& a) {
   }
 }
 
-void export_one_customer(const settings& s, const customer_arguments& a) {
+/// Without accounts, a person is a new customer with each purchase.
+std::vector<std::string> customers_to_export(admin_api& api, const customer_arguments& a) {
+  if (a.email.empty())
+    return {a.text};
+  auto found = ask_about_customer(api, "search", {a.email, {}, false, {}});
+  if (flag_in(found.body, "truncated"))
+    throw failure{exit_code::refused, "too many bookings have this address; list their customers with `sluicectl "
+                                      "find ADDRESS --event ID`, and export each by its id"};
+  require_complete_answer(found.body);
+  auto has_address = [&](const codec::document& match) {
+    auto by = text_in(match, "matchedBy");
+    return by == "email" || (by == "userId" && a.email.find('@') != std::string::npos);
+  };
+  std::vector<std::string> users;
+  for (const auto& customer : list_in(found.body, "customers"))
+    if (auto user = text_in(customer, "userId");
+        !user.empty() && std::ranges::any_of(list_in(customer, "matches"), has_address))
+      users.push_back(std::move(user));
+  if (users.empty())
+    throw failure{exit_code::refused, "no customer has this address; if it is the user id, give it without --email"};
+  return users;
+}
+
+std::string export_of_address(const std::string& email, const std::vector<std::string>& customers) {
+  std::string text;
+  codec::json_writer w{text};
+  w.begin_object().field("email", email).key("customers").begin_array();
+  for (const auto& customer : customers)
+    w.raw(customer);
+  w.end_array().end_object();
+  return text;
+}
+
+void export_customers(const settings& s, const customer_arguments& a) {
+  if (a.text.empty() == a.email.empty())
+    throw failure{exit_code::usage, "give either a user id or --email"};
   std::optional<new_private_file> file;
   if (!a.output.empty())
     file.emplace(a.output);
   admin_api api{s};
-  auto exported = ask_about_customer(api, "export", a);
-  auto events = list_in(exported.body, "events").size();
-  if (!file) {
-    put_line(s.json ? exported.text : pretty(exported.body));
-  } else {
-    if (!file->write_line(pretty(exported.body)))
-      throw failure{exit_code::refused, "cannot write " + a.output + ": " + std::strerror(errno)};
-    file->keep();
-    say("sluicectl: wrote " + printable(a.output) + ", with the data of " + std::to_string(events) +
-        (events == 1 ? " event" : " events"));
+  std::vector<std::string> customers;
+  std::set<std::string> events;
+  for (auto& user : customers_to_export(api, a)) {
+    auto exported = ask_about_customer(api, "export", {std::move(user), {}, false, {}});
+    if (list_in(exported.body, "events").empty() && exported.body.find("blocked") == nullptr)
+      throw failure{exit_code::refused, "no customer has this user id; for an e-mail address, use --email"};
+    for (const auto& event : list_in(exported.body, "events"))
+      events.insert(text_in(event, "event"));
+    customers.push_back(s.json && !file ? exported.text : pretty(exported.body));
   }
-  if (events == 0)
-    say("sluicectl: no event has this user id; to get the id for an e-mail address, use: sluicectl find ADDRESS");
+  auto text = a.email.empty() ? customers.front() : export_of_address(a.email, customers);
+  if (!file)
+    return put_line(text);
+  if (!file->write_line(text))
+    throw failure{exit_code::refused, "cannot write " + a.output + ": " + std::strerror(errno)};
+  file->keep();
+  auto counted = [](std::size_t n, const char* noun) { return std::to_string(n) + " " + noun + (n == 1 ? "" : "s"); };
+  say("sluicectl: wrote " + printable(a.output) + ", with the data of " + counted(customers.size(), "customer") +
+      " in " + counted(events.size(), "event"));
 }
 
 } // namespace
@@ -172,9 +216,13 @@ void add_customer_commands(CLI::App& app, const settings& common, std::function<
         ->type_name("ID");
     one->add_flag("--thorough", given->is_thorough, "Also search the queues of all events; slower");
   }
-  command(customer, "export", "Export everything about a customer as JSON; recorded in the audit log", "user",
-          "User ID", export_one_customer)
-      ->add_option("-o,--output", given->output, "Write to this new file, which only you can read")
+  auto* exporting = command(customer, "export", "Export everything about a customer as JSON; recorded in the audit log",
+                            "user", "User ID", export_customers);
+  exporting->get_option("user")->required(false);
+  exporting->add_option("--email", given->email, "Export all customers who have this address")
+      ->check(is_text)
+      ->type_name("ADDRESS");
+  exporting->add_option("-o,--output", given->output, "Write to this new file, which only you can read")
       ->type_name("FILE");
 }
 

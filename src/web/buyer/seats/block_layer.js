@@ -2,7 +2,7 @@
 import { el, setText, svg } from '../dom.js';
 import { count, t } from '../format.js';
 import { grown, overlap, pointText, seatSize } from './geometry.js';
-import { outlineOf } from './plan.js';
+import { coversSeats, outlineOf } from './plan.js';
 
 /**
  * @typedef {import('./plan.js').Block} Block
@@ -18,17 +18,24 @@ const lineHeight = 1.25;
 const widthOf = (/** @type {string} */ text) => [...text].reduce((sum, c) => sum + (c > '\u1100' && c !== '€' ? 1 : 0.58), 0);
 
 /**
- * The transform that puts a line of text before the middle of the block's uppermost row, and along it.
+ * Where a line of text stands before the middle of the block's uppermost row, and along it.
  * @param {Block} block
+ * @returns {import('./geometry.js').Point & {angle: number}} in radians
  */
 function headingPosition({ rows, box, x }) {
   const middle = (/** @type {Block['rows'][0]} */ { seats }) => [seats[(seats.length - 1) >> 1], seats[seats.length >> 1]];
   const row = middle(rows[0])[0].y <= middle(rows[rows.length - 1])[0].y ? rows[0] : rows[rows.length - 1];
   const [a, b] = middle(row);
   const [first, last] = [row.seats[0], row.seats[row.seats.length - 1]];
-  const degrees = (Math.atan((last.y - first.y) / (last.x - first.x)) * 180) / Math.PI || 0;
-  if (Math.abs(degrees) > 60) return `translate(${pointText({ x, y: box.top - 2 * seatSize })})`; // above the rows' names
-  return `translate(${pointText({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })}) rotate(${degrees.toFixed(1)}) translate(0 ${-1.4 * seatSize})`;
+  const angle = Math.atan((last.y - first.y) / (last.x - first.x)) || 0;
+  if (Math.abs(angle) > Math.PI / 3) return { x, y: box.top - 2 * seatSize, angle: 0 }; // above the rows' names
+  const gap = 1.4 * seatSize;
+  return { x: (a.x + b.x) / 2 + gap * Math.sin(angle), y: (a.y + b.y) / 2 - gap * Math.cos(angle), angle };
+}
+
+function headingTransform(/** @type {Block} */ block) {
+  const at = headingPosition(block);
+  return `translate(${pointText(at)}) rotate(${((at.angle * 180) / Math.PI).toFixed(1)})`;
 }
 
 /** @param {Plan} plan */
@@ -47,6 +54,7 @@ export class BlockLayer {
    * @param {(block: Block) => Offer} offerOf
    */
   constructor(plan, offerOf) {
+    this.plan = plan;
     this.offerOf = offerOf;
     this.drawn = new Map(
       plan.blocks.map((block) => {
@@ -111,7 +119,7 @@ export class BlockLayer {
       one.isNear = view.showsSeats;
       const [shown, size] = view.showsSeats ? this.heading(block, view.scale) : this.fitting(block, one.lines, view.scale);
       const top = (((1 - shown.length) / 2) * lineHeight * size) / view.scale;
-      one.label.setAttribute('transform', view.showsSeats ? headingPosition(block) : `translate(${pointText(block)})`);
+      one.label.setAttribute('transform', view.showsSeats ? headingTransform(block) : `translate(${pointText(block)})`);
       one.label.setAttribute('font-size', size / view.scale);
       [...one.label.children].forEach((span, i) => {
         setText(span, shown[i] ?? '');
@@ -121,7 +129,7 @@ export class BlockLayer {
   }
 
   /**
-   * One line above the block's seats, and its size in pixels.
+   * One line above the block's seats, and its size in pixels. None where it would cover the seats of another block.
    * @param {Block} block
    * @param {number} scale
    * @returns {[string[], number]}
@@ -130,7 +138,9 @@ export class BlockLayer {
     const size = 12;
     const whole = this.describe(block);
     const fits = widthOf(whole) * size <= (block.box.right - block.box.left + 4 * seatSize) * scale;
-    return [[fits ? whole : block.name], size];
+    const others = this.plan.blocks.filter((other) => other !== block);
+    const isClear = (/** @type {string} */ text) => !coversSeats(others, headingPosition(block), (widthOf(text) * size) / scale, size / scale);
+    return [(fits ? [whole, block.name] : [block.name]).filter(isClear).slice(0, 1), size];
   }
 
   /**

@@ -129,6 +129,24 @@ export function outlineOf({ rows, seats }) {
 }
 
 /**
+ * Whether a rectangle, turned around its centre, would cover a part of a seat.
+ * @param {Block[]} blocks
+ * @param {Point & {angle: number}} centre
+ * @param {number} width
+ * @param {number} height
+ */
+export function coversSeats(blocks, centre, width, height) {
+  const [along, across] = [width / 2 + 0.4 * seatSize, height / 2 + 0.4 * seatSize];
+  const [cos, sin] = [Math.cos(centre.angle), Math.sin(centre.angle)];
+  const isCovered = (/** @type {Point} */ { x, y }) =>
+    Math.abs((x - centre.x) * cos + (y - centre.y) * sin) < along && Math.abs((y - centre.y) * cos - (x - centre.x) * sin) < across;
+  return blocks.some((block) => contains(grown(block.box, along + across), centre) && block.seats.some(isCovered));
+}
+
+/** A block's name before the name of a row. An import calls the later parts of a large section "Stalls, from row 21". */
+export const nameBeforeRow = (/** @type {string} */ name) => name.replace(/(?!^), from row [^,]+(, seat [^,]+)?$/, '');
+
+/**
  * Unpacks `statuses` of `GET …/plan/state`: two seats in each hexadecimal digit.
  * @param {string} text
  */

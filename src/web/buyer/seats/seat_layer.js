@@ -4,6 +4,7 @@ import { svg } from '../dom.js';
 import { t } from '../format.js';
 import { seatPath } from '../seat_shape.js';
 import { contains, grown, nearest, nearestTowards, overlap, pointText, seatSize } from './geometry.js';
+import { nameBeforeRow } from './plan.js';
 
 /**
  * @typedef {import('./plan.js').Plan} Plan
@@ -79,7 +80,7 @@ export class SeatLayer {
 
   /** @param {Row} row */
   newLine(row) {
-    const node = svg('g', { role: 'row', 'aria-label': `${row.block.name}, ${t`Row ${row.id}`}` });
+    const node = svg('g', { role: 'row', 'aria-label': `${nameBeforeRow(row.block.name)}, ${t`Row ${row.id}`}` });
     return { node, name: svg('text', { text: row.id }), seats: /** @type {Seat[]} */ ([]) };
   }
 

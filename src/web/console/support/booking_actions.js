@@ -67,17 +67,20 @@ export function refund(/** @type {Booking} */ booking) {
  */
 export async function exchange(booking, eventId) {
   const give = bookedItemFields(t`Give back`, booking.items);
-  const take = stockFields(t`Take instead`, await api('GET', path`/events/${eventId}`));
+  const take = await stockFields(t`Take instead`, await api('GET', path`/events/${eventId}`), {
+    offersOffSale: false,
+    offSaleAdvice: t`An exchange cannot take such a seat. Choose another, or refund the ticket and book the seat at the box office.`,
+  });
   const post = postOnce();
   return confirmAction({
     title: t`Exchange tickets?`,
     text: t`The new tickets may cost the same or less; any difference is refunded.`,
     confirm: t`Exchange`,
     fields: [give.node, take.node, reasonField()],
-    run({ reason }) {
+    async run({ reason }) {
       if (!give.chosen().length) throw new Error(t`Choose the tickets to give back.`);
-      const { items, best } = take.chosen();
-      return post(path`/reservations/${booking.reservationId}/exchange`, { give: requestItems(give.chosen()), take: items, best, reason });
+      const { items, best } = await take.chosen();
+      return post(path`/reservations/${booking.reservationId}/exchange`, { give: requestItems(give.chosen()), take: items, best, reason }).catch(take.refused);
     },
     done: t`The tickets were exchanged.`,
   });

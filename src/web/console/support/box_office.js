@@ -23,14 +23,17 @@ function bookedCard(/** @type {any} */ booking) {
   );
 }
 
-export function showBoxOffice(/** @type {import('../frame/index.js').Context} */ { root, event }) {
+export async function showBoxOffice(/** @type {import('../frame/index.js').Context} */ { root, event }) {
   const payments = [
     ['cash', t`Cash`],
     ['terminal', t`Card terminal`],
     ['invoice', t`Invoice`],
     ['complimentary', t`Complimentary`],
   ];
-  const tickets = stockFields(t`Tickets`, event);
+  const tickets = await stockFields(t`Tickets`, event, {
+    offersOffSale: true,
+    offSaleAdvice: t`To book such a seat, tick “Allow seats that are kept off sale”.`,
+  });
   tickets.node.append(
     field(t`Payment`, { name: 'payment', options: payments, hint: t`Sluice records the payment; you take the money yourself.` }),
     field(t`Allow seats that are kept off sale`, { name: 'offSale', type: 'checkbox' }),
@@ -49,13 +52,16 @@ export function showBoxOffice(/** @type {import('../frame/index.js').Context} */
   const post = postOnce();
 
   async function book(/** @type {Record<string, string>} */ values) {
-    const { items, best, text } = tickets.chosen();
+    const offSale = Boolean(values.offSale);
+    const { items, best, text, total } = await tickets.chosen(offSale);
+    const isFree = values.payment === 'complimentary';
     const texts = ['payment', 'name', 'email', 'userId', 'orderId', 'reason'].map((name) => [name, values[name].trim() || undefined]);
     const body = {
       ...Object.fromEntries(texts),
       items: items.length ? items : undefined,
       best,
-      offSale: Boolean(values.offSale),
+      amount: isFree ? undefined : total, // the node books only at the total that was shown
+      offSale,
       ignoreLimits: Boolean(values.ignoreLimits),
     };
     let booking = null;
@@ -63,12 +69,13 @@ export function showBoxOffice(/** @type {import('../frame/index.js').Context} */
       title: t`Book these tickets?`,
       text: facts([
         [t`Tickets`, text],
+        [t`Total`, el('strong', { class: 'lead', text: money(isFree ? 0 : total, event.currency) })],
         [t`Payment`, payments.find(([id]) => id === values.payment)[1]],
         [t`Name`, body.name],
         [t`E-mail address`, body.email],
       ]),
       confirm: t`Book`,
-      run: async () => (booking = await post(path`/events/${event.id}/reservations`, body)),
+      run: async () => (booking = await post(path`/events/${event.id}/reservations`, body).catch((problem) => tickets.refused(problem, offSale))),
     });
     if (!booking) return;
     root.replaceChildren(bookedCard(booking));

@@ -53,6 +53,7 @@ function bookingPart(booking, event, canMail, reload) {
     el('p', { text: itemsText(booking.items) }),
     facts([
       [t`Reason`, state === 'FAILED' && booking.reason && reasonText(booking.reason)],
+      [t`Seat ids`, booking.items.flatMap((item) => item.seat ?? []).join(', ')],
       [t`Refunded`, refunded('SUCCEEDED')],
       [t`Refund pending`, refunded('PENDING')],
       [t`Owed`, refunded('FAILED', 'UNCERTAIN')],
@@ -109,17 +110,19 @@ function eventCard(event, canMail, reload) {
 /**
  * @param {Customer} customer
  * @param {{reload: () => Promise<void>, erase: () => Promise<void>}} handlers
+ * @param {HTMLElement[]} groupCards about others who have one of the customer's addresses
  * @returns {HTMLElement[]}
  */
-export function customerCards({ userId, reference, events, blocked }, { reload, erase }) {
+export function customerCards({ userId, reference, events, blocked }, { reload, erase }, groupCards) {
   const contacts = new Set(events.flatMap((e) => e.history.flatMap((entry) => [entry.name, entry.email])).filter(Boolean));
   const exportAll = () => download('/customers/export', `${reference}.json`, { method: 'POST', body: { userId } });
+  const [exportText, eraseText] = groupCards.length ? [t`Export only this customer`, t`Erase only this customer`] : [t`Export`, t`Erase`];
   const header = el(
     'div',
     { class: 'support-line support-customer' },
     el('div', {}, el('h2', { text: customerName(userId), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') })),
-    !isErased(userId) && actions(actionButton(t`Export`, exportAll), can('admin') && actionButton(t`Erase`, erase)),
+    !isErased(userId) && actions(actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
   );
   const ban = blocked ? [note(t`This customer is blocked until ${moment(blocked.until)}.`, 'warn')] : [];
-  return [header, ...ban, ...events.map((event) => eventCard(event, !isErased(userId), reload))];
+  return [header, ...ban, ...groupCards, ...events.map((event) => eventCard(event, !isErased(userId), reload))];
 }

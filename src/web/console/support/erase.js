@@ -1,5 +1,5 @@
-// Erasing a customer: a dry run, the confirmation, and the progress.
-import { api, card, confirmAction, el, field, inform, moment, note, path, poll } from '../frame/index.js';
+// Erasing a customer, or all who have one address: a dry run, the confirmation, and the progress.
+import { api, card, confirmAction, el, field, inform, moment, note, path, poll, setText } from '../frame/index.js';
 import { t } from './words.js';
 
 /** @typedef {{id: string, state: string, deadline?: string, waitingForNodes?: string[]}} Erasure */
@@ -10,51 +10,74 @@ function obstacleText(/** @type {string} */ kind) {
   return known[kind] ?? kind;
 }
 
-/** @returns {Promise<Erasure | null>} null unless it has begun */
-export async function erase(/** @type {string} */ user) {
-  /** @type {{blocked: boolean, events: {event: string, validTickets: number, open: string[]}[]}} */
-  const { blocked, events } = await api('POST', '/erasures', { body: { userId: user, dryRun: true } });
-  if (blocked) {
+/**
+ * @param {{users: string[], address?: string}} whom one customer, or with `address` all who have it
+ * @param {import('./address.js').Group[]} [shared] the one customer's addresses that others have too
+ * @returns {Promise<Erasure[]>} those that have begun
+ */
+export async function erase({ users, address }, shared = []) {
+  /** @type {{blocked: boolean, events: {event: string, validTickets: number, open: string[]}[]}[]} */
+  const plans = [];
+  for (const userId of users) plans.push(await api('POST', '/erasures', { body: { userId, dryRun: true } }));
+  const events = plans.flatMap((plan) => plan.events);
+  if (plans.some((plan) => plan.blocked)) {
     const open = events.filter((e) => e.open.length).map((e) => el('li', { text: `${e.event}: ${e.open.map(obstacleText).join(', ')}` }));
-    await inform(t`This customer cannot be erased yet`, el('p', { text: t`Try again once these are settled:` }), el('ul', { class: 'bullets' }, open));
-    return null;
+    const title = address ? t`These customers cannot be erased yet` : t`This customer cannot be erased yet`;
+    await inform(title, el('p', { text: t`Try again once these are settled:` }), el('ul', { class: 'bullets' }, open));
+    return [];
   }
   const valid = events.reduce((sum, e) => sum + e.validTickets, 0);
-  let erasure = null;
+  /** @type {Erasure[]} */
+  const begun = [];
   await confirmAction({
-    title: t`Erase ${user}?`,
-    text: t`Their user id, name and addresses are removed from every event, for good. Bookings and money stay, without a name.`,
+    title: address ? t`Erase all ${users.length} customers with the address ${address}?` : t`Erase ${users[0]}?`,
+    text: address
+      ? t`Their user ids, names and addresses are removed from every event, for good. Bookings and money stay, without a name.`
+      : t`This user id, and the name and addresses on its bookings, are removed for good. Bookings and money stay, without a name.`,
     confirm: t`Erase`,
     danger: true,
     fields: [
+      address && el('p', { class: 'muted small', text: users.join(', ') }),
+      ...shared.map((group) => note(t`Other customers with the address ${group.address} are not erased: ${group.users.length - 1}.`, 'warn')),
       valid > 0 && note(t`Tickets for events that have not begun: ${valid}. They stay valid, but you can no longer contact their holder.`, 'warn'),
       field(t`I understand that this cannot be undone`, { name: 'understood', type: 'checkbox', required: true }),
     ],
-    run: async () => (erasure = await api('POST', '/erasures', { body: { userId: user } })),
+    async run() {
+      for (const userId of users.slice(begun.length)) begun.push(await api('POST', '/erasures', { body: { userId } }));
+    },
   });
-  return erasure;
+  if (begun.length && begun.length < users.length) {
+    await inform(t`Not all customers were erased`, el('p', { text: t`Only ${begun.length} of ${users.length} are being erased. Search for the address again to erase the others.` }));
+  }
+  return begun;
 }
 
 function progressText(/** @type {Erasure} */ { state, deadline, waitingForNodes = [] }) {
-  if (state === 'FINISHED') return t`The customer is erased, and no node holds their data any more.`;
   if (state === 'BLOCKED') return t`The erasure waits until a hold, payment or refund is settled.`;
   if (state !== 'PURGING') return t`The customer is being erased…`;
   return t`The data is being removed from the disks of ${waitingForNodes.join(', ')}, by ${moment(deadline)} at the latest.`;
 }
 
 /**
- * @param {Erasure} erasure
+ * @param {Erasure[]} erasures
  * @param {AbortSignal} signal
  */
-export function erasureProgress(erasure, signal) {
-  const status = el('p', { role: 'status', text: progressText(erasure) });
+export function erasureProgress(erasures, signal) {
+  const status = el('p', { role: 'status', text: progressText(erasures[0]) });
   const polling = new AbortController();
   signal.addEventListener('abort', () => polling.abort());
+  let finished = 0;
   async function refresh() {
-    const now = await api('GET', path`/erasures/${erasure.id}`, { signal: polling.signal });
-    status.textContent = progressText(now);
-    if (now.state === 'FINISHED') polling.abort();
+    for (; finished < erasures.length; ++finished) {
+      const now = await api('GET', path`/erasures/${erasures[finished].id}`, { signal: polling.signal });
+      if (now.state !== 'FINISHED') return setText(status, progressText(now));
+    }
+    status.textContent =
+      finished > 1
+        ? t`All ${finished} customers are erased, and no node holds their data any more.`
+        : t`The customer is erased, and no node holds their data any more.`;
+    polling.abort();
   }
   poll(refresh, 1_000, polling.signal);
-  return card(t`Erasure`, status, el('p', { class: 'muted small' }, el('code', { text: erasure.id })));
+  return card(t`Erasure`, status, el('p', { class: 'muted small' }, el('code', { text: erasures.map(({ id }) => id).join(', ') })));
 }

@@ -1,6 +1,9 @@
 // Form fields that choose tickets: of a booking, or from an event's stock.
 import { el, field } from '../frame/index.js';
+import { Hall } from './hall.js';
 import { itemText } from './history_words.js';
+import { hasTicketTypes, priceOf } from './prices.js';
+import { seatIdsIn, seatPicker } from './seat_picker.js';
 import { t } from './words.js';
 
 /** @typedef {import('./history_words.js').Item} Item */
@@ -54,36 +57,84 @@ function stockChoices(event) {
  * One field for each ticket type, since a family's order mixes them.
  * @param {string} title
  * @param {any} event its file
+ * @param {{offersOffSale: boolean, offSaleAdvice: string}} options
  */
-export function stockFields(title, event) {
-  /** @type {{id?: string, name?: string}[]} */
+export async function stockFields(title, event, { offersOffSale, offSaleAdvice }) {
+  const hall = new Hall(event.id, offSaleAdvice);
+  if (event.sections?.length) await hall.load();
+  /** @type {import('./prices.js').TicketType[]} */
   const types = event.ticketTypes?.length ? event.ticketTypes : [{}];
   const named = (/** @type {string} */ label, /** @type {typeof types[0]} */ type) => (type.id ? `${label}: ${type.name || type.id}` : label);
   const kind = field(t`Where`, { name: 'where', options: stockChoices(event) });
-  const hint = t`Seat ids with commas between them, such as A-1-1, A-1-2`;
+  const hint = t`Tick seats above, or type their ids with commas between them.`;
   const seats = types.map((type, i) => field(named(t`Seats`, type), { name: `seats-${i}`, hint: i === 0 ? hint : undefined }));
   const quantities = types.map((type, i) => field(named(t`Quantity`, type), { name: `quantity-${i}`, type: 'number', min: 0, value: i === 0 ? 1 : 0 }));
+  const inputsOf = (/** @type {HTMLElement[]} */ fields) => types.map((type, i) => ({ type, input: fields[i].querySelector('input') }));
+  const picker = hall.plan?.seats.length ? seatPicker(hall, event, inputsOf(seats), offersOffSale) : null;
   const select = kind.querySelector('select');
   const details = el('div', { class: 'stack' });
-  const showDetails = () => details.replaceChildren(...(select.value === 'seats:' ? seats : quantities));
+  const showDetails = () => details.replaceChildren(...(select.value === 'seats:' ? [picker?.node ?? '', ...seats] : quantities));
   select.addEventListener('change', showDetails);
   showDetails();
 
-  /** @returns {{items: object[], best?: object, text: string}} */
-  function chosen() {
-    const [how, id] = select.value.split(':');
-    const typed = (/** @type {HTMLElement[]} */ fields) => types.map((type, i) => ({ type, value: fields[i].querySelector('input').value }));
-    if (how === 'seats') {
-      const all = typed(seats).flatMap(({ type, value }) => (value.match(/[^\s,;]+/g) ?? []).map((seat) => ({ type, seat })));
-      if (!all.length) throw new Error(t`Name at least one seat.`);
-      return { items: all.map(({ type, seat }) => ({ seat, ticketType: type.id })), text: all.map(({ type, seat }) => named(seat, type)).join(', ') };
-    }
-    const counts = typed(quantities).flatMap(({ type, value }) => (Number(value) > 0 ? [{ type, quantity: Number(value) }] : []));
-    if (!counts.length) throw new Error(t`Enter a quantity.`);
-    const text = counts.map(({ type, quantity }) => `${named(select.selectedOptions[0].text, type)} × ${quantity}`).join(', ');
-    if (how === 'area') return { items: counts.map(({ type, quantity }) => ({ area: id, quantity, ticketType: type.id })), text };
-    const ticketTypes = types[0].id ? Object.fromEntries(counts.map(({ type, quantity }) => [type.id, quantity])) : undefined;
-    return { items: [], best: { category: id, quantity: counts.reduce((sum, c) => sum + c.quantity, 0), ticketTypes }, text };
+  async function refresh() {
+    if (!picker) return;
+    await hall.load();
+    picker.draw();
   }
-  return { node: group(title, [kind, details]), chosen };
+
+  /**
+   * @param {string} place in words
+   * @param {string} category
+   * @param {typeof types[0]} wanted
+   */
+  function line(place, category, wanted, quantity = 1) {
+    const type = hasTicketTypes(event, category) ? wanted : {};
+    const price = priceOf(event, category, type);
+    if (price === undefined && !type.id) throw new Error(t`The event has changed. Reload the page.`);
+    if (price === undefined) throw new Error(t`${place}: the ticket type ${type.name || type.id} is not sold there. Choose another type.`);
+    return { ticketType: type.id, quantity, amount: price * quantity, text: type.id ? `${place} (${type.name || type.id})` : place };
+  }
+  const summary = (/** @type {ReturnType<typeof line>[]} */ lines) => ({
+    text: lines.map((one) => one.text).join('; '),
+    total: lines.reduce((sum, one) => sum + one.amount, 0),
+  });
+
+  async function chosenSeats(/** @type {boolean} */ allowsOffSale) {
+    const all = inputsOf(seats).flatMap(({ type, input }) => seatIdsIn(input).map((seat) => ({ type, seat })));
+    const ids = all.map(({ seat }) => seat);
+    if (!ids.length) throw new Error(t`Name at least one seat.`);
+    if (new Set(ids).size < ids.length) throw new Error(t`A seat is named twice. Remove one of the two.`);
+    await refresh();
+    hall.requireKnown(ids);
+    if (!allowsOffSale) hall.requireOnSale(ids);
+    const lines = all.map(({ type, seat }) => line(hall.nameOf(seat), hall.plan.byId.get(seat).category, type));
+    return { items: lines.map(({ ticketType }, i) => ({ seat: ids[i], ticketType })), ...summary(lines) };
+  }
+
+  /** @returns {Promise<{items: object[], best?: object, text: string, total: number}>} */
+  async function chosen(allowsOffSale = false) {
+    const [how, id] = select.value.split(':');
+    if (how === 'seats') return chosenSeats(allowsOffSale);
+    const category = how === 'best' ? id : event.areas.find((/** @type {any} */ area) => area.id === id).category;
+    const lines = inputsOf(quantities)
+      .filter(({ input }) => Number(input.value) > 0)
+      .map(({ type, input }) => line(`${select.selectedOptions[0].text} × ${input.value}`, category, type, Number(input.value)));
+    if (!lines.length) throw new Error(t`Enter a quantity.`);
+    const quantity = lines.reduce((sum, one) => sum + one.quantity, 0);
+    const isTyped = Boolean(lines[0].ticketType);
+    if (how === 'area') {
+      const items = isTyped ? lines.map((one) => ({ area: id, quantity: one.quantity, ticketType: one.ticketType })) : [{ area: id, quantity }];
+      return { items, ...summary(lines) };
+    }
+    const ticketTypes = isTyped ? Object.fromEntries(lines.map((one) => [one.ticketType, one.quantity])) : undefined;
+    return { items: [], best: { category, quantity, ticketTypes }, ...summary(lines) };
+  }
+
+  /** Throws a refusal again in the page's words, and shows what is free now. */
+  async function refused(/** @type {any} */ problem, allowsOffSale = false) {
+    if (problem.code === 'SEAT_NOT_AVAILABLE') await refresh();
+    hall.rethrow(problem, allowsOffSale);
+  }
+  return { node: group(title, [kind, details]), chosen, refused };
 }

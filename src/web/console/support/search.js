@@ -1,15 +1,20 @@
 // The Support view. What is searched for stays out of the address, and so out of the browser's history.
 import { actionButton, api, card, el, empty, field, form, moment, note, say, table } from '../frame/index.js';
+import { findGroup, groupCard, groupIn } from './address.js';
 import { customerCards, customerName } from './customer.js';
 import { erase, erasureProgress } from './erase.js';
+import { eventField, eventList, eventsCalled } from './event_field.js';
 import { t } from './words.js';
 
 /**
  * @typedef {{query: string, event?: string, thorough?: boolean}} Search
- * @typedef {{userId: string, matches: {event: string, eventName?: string, matchedBy: string, reservationId?: string, at: string}[]}} Found
+ * @typedef {{event: string, eventName?: string, startsAt?: string, timeZone?: string, matchedBy: string, reservationId?: string,
+ *   at: string}} Match
+ * @typedef {{userId: string, matches: Match[]}} Found
  */
 
 const settlingMs = 2_000;
+const addressesMax = 20;
 
 function matchText(/** @type {string} */ kind) {
   /** @type {Record<string, string>} */
@@ -47,13 +52,27 @@ function customerList(customers, open) {
     userId
       ? actionButton(customerName(userId), () => open(userId), { class: 'small' })
       : [t`Restored booking without an owner`, el('small', {}, el('code', { text: distinct(matches.map((m) => m.reservationId)) }))];
+  const performance = (/** @type {Match} */ m) => [m.eventName ?? m.event, m.startsAt && moment(m.startsAt, m.timeZone)].filter(Boolean).join(' · ');
+  /** In the zone of the history: the event's, or UTC once it is deleted. */
+  const latest = (/** @type {Match} */ { at, timeZone = 'UTC' }) => [moment(at, timeZone), el('small', { class: 'muted', text: timeZone })];
   const columns = [
     { title: t`Customer`, cell: who },
-    { title: t`Events`, cell: (/** @type {Found} */ c) => distinct(c.matches.map((m) => m.eventName ?? m.event)) },
+    { title: t`Events`, cell: (/** @type {Found} */ c) => [...new Set(c.matches.map(performance))].map((text) => el('div', { text })) },
     { title: t`Found by`, cell: (/** @type {Found} */ c) => distinct(c.matches.map((m) => matchText(m.matchedBy))) },
-    { title: t`Latest`, cell: (/** @type {Found} */ c) => moment(c.matches[0].at) },
+    { title: t`Latest`, cell: (/** @type {Found} */ c) => latest(c.matches[0]) },
   ];
   return card(t`Choose a customer`, table(t`Customers`, columns, customers));
+}
+
+/**
+ * @param {import('./customer.js').Customer} customer
+ * @param {AbortSignal} signal
+ */
+async function sharedAddresses({ events }, signal) {
+  const given = events.flatMap((e) => [...e.reservations, ...e.history]).flatMap(({ email }) => email || []);
+  const addresses = [...new Map(given.map((address) => [address.toLowerCase(), address])).values()];
+  const groups = await Promise.all(addresses.slice(0, addressesMax).map((address) => findGroup(address, signal)));
+  return { shared: groups.filter((group) => group.users.length > 1), isComplete: addresses.length <= addressesMax && !groups.some((group) => group.hasGaps) };
 }
 
 export async function showSearch(/** @type {import('../frame/index.js').Context} */ { root, signal, query }) {
@@ -68,6 +87,14 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     return shown.signal;
   }
 
+  /** @type {(...whom: Parameters<typeof erase>) => Promise<void>} */
+  async function eraseAndFollow(...whom) {
+    const erasures = await erase(...whom);
+    if (!erasures.length) return;
+    searchForm.reset();
+    results.replaceChildren(erasureProgress(erasures, showNext()));
+  }
+
   /**
    * @param {string} userId
    * @param {Search} search
@@ -77,19 +104,18 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     const own = showNext();
     async function load() {
       const customer = await api('POST', '/customers/history', { body: { userId, event, thorough }, signal: own });
-      results.replaceChildren(...notes, ...gapNotes(customer), ...customerCards(customer, { reload, erase: eraseCustomer }));
+      const { shared, isComplete } = await sharedAddresses(customer, own).catch(() => ({ shared: [], isComplete: false }));
+      if (own.aborted) return false;
+      const groups = shared.map((group) => groupCard(group, eraseAndFollow));
+      const doubts = isComplete ? [] : [note(t`Other customers may have the same address. Search for it before you export or erase.`, 'warn')];
+      const cards = customerCards(customer, { reload, erase: () => eraseAndFollow({ users: [userId] }, shared) }, groups);
+      results.replaceChildren(...notes, ...gapNotes(customer), ...doubts, ...cards);
       results.querySelector('h2').focus({ preventScroll: true });
       return JSON.stringify(customer).includes('"PENDING"');
     }
     /** Most refunds succeed within a moment, so a pending one is worth one more look. */
     async function reload() {
       if (await load()) setTimeout(() => document.querySelector('dialog') || load().catch(() => {}), settlingMs);
-    }
-    async function eraseCustomer() {
-      const erasure = await erase(userId);
-      if (!erasure) return;
-      searchForm.reset();
-      results.replaceChildren(erasureProgress(erasure, showNext()));
     }
     await load();
   }
@@ -104,7 +130,10 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     const open = (/** @type {string} */ user) => openCustomer(user, search, notes);
     if (customers.length === 1 && customers[0].userId) return open(customers[0].userId);
     say(t`Customers found: ${customers.length}`);
-    if (customers.length) return results.replaceChildren(...notes, customerList(customers, open));
+    const here = groupIn(customers, search.query.trim());
+    const group = search.event && here.users.length ? await findGroup(here.address, own) : here;
+    const groups = group.users.length > 1 ? [groupCard(group, eraseAndFollow)] : [];
+    if (customers.length) return results.replaceChildren(...notes, customerList(customers, open), ...groups);
     const hasSearchedQueues = search.event || search.thorough;
     const nobody = empty(
       t`No customer found`,
@@ -114,12 +143,31 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     results.replaceChildren(...notes, nobody);
   }
 
+  /** An id comes first, since a deleted event has no name. */
+  async function findIn(/** @type {string} */ text, /** @type {string} */ event) {
+    try {
+      if (/^[\w.~-]{0,64}$/.test(event)) return await find({ query: text, event: event || undefined });
+    } catch (problem) {
+      if (problem.code !== 'EVENT_UNKNOWN') throw problem;
+    }
+    results.replaceChildren();
+    const page = await eventsCalled(event, showNext());
+    function choose(/** @type {string} */ id) {
+      fields[1].querySelector('input').value = id;
+      return find({ query: text, event: id });
+    }
+    if (!page.events.length) throw new Error(t`No event has this name or id. Type a part of its name, or leave the field empty.`);
+    if (page.events.length === 1) return choose(page.events[0].id);
+    say(t`Choose an event`);
+    results.replaceChildren(eventList(page, choose));
+  }
+
   const reservation = query.get('reservation');
   const fields = [
     field(t`Customer`, { name: 'query', type: 'search', required: true, maxlength: 512, spellcheck: 'false', value: reservation }),
-    field(t`Event id (optional)`, { name: 'event', spellcheck: 'false', autocapitalize: 'none' }),
+    eventField(signal),
   ];
-  const searchForm = form(fields, t`Search`, (values) => find({ query: values.query, event: values.event.trim() || undefined }));
+  const searchForm = form(fields, t`Search`, (values) => findIn(values.query, values.event.trim()));
   searchForm.classList.add('support-search');
   const hint = el('p', { class: 'muted small', text: t`User id, e-mail address, name, reservation id, short code, order id, provider’s id, or seat.` });
   root.append(card('', searchForm, hint), results);
