@@ -58,7 +58,8 @@ class Live(ConsoleTest):
         self.change("Change the cap", "maxActiveUsers", "10")
         self.change("Change the message", "message", "<b>Back soon</b>")
         self.browser.wait_text("<b>Back soon</b>", ".live-settings")
-        for action, sentence in (("Resume", "Nothing limits the sale"), ("Close the sale", "The sale is closed."), ("Open the sale", "Nothing limits the sale")):
+        for action, sentence in (("Resume", "Nothing limits the sale"), ("Close the sale", "The sale is closed."),
+                                 ("Open the sale", "Nothing limits the sale")):
             self.browser.press("main button", action)
             self.confirm()
             self.browser.wait_text(sentence, ".live-status")

@@ -206,7 +206,8 @@ class Walk(Running):
         left = {f"{m.upper()} {p}" for p, item in self.specification.document["paths"].items() for m in item}
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
-        text = r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$|/order/log$|embed.js| /plain"
+        text = (r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$"
+                r"|/order/log$|embed.js| /plain")
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 

@@ -45,7 +45,11 @@ void answer_purchase(bridge& b, const call_ptr& c, const domain::reservation_rep
 /// The buyer does not know the hold's id, and could not release it.
 void release_and_refuse(bridge& b, const call_ptr& c, const hold_id& hold, const domain::refusal& why) {
   b.partitions().propose(session_of(c), domain::release_hold{c->who.id, hold},
-                         [&b, c, why](const domain::reply&, log_index) { b.fail_with_token(c, why); });
+                         [&b, c, why](const domain::reply& reply, log_index) {
+                           // The hold may still exist. A retry gets here again.
+                           const auto* failed = std::get_if<domain::refusal>(&reply);
+                           b.fail_with_token(c, failed != nullptr && status_of(failed->why) == 503 ? *failed : why);
+                         });
 }
 
 void refuse_purchase(bridge& b, const call_ptr& c, const hold_id& hold, const domain::refusal& why) {

@@ -145,6 +145,8 @@ void print_report_table(const settings& s, const report_arguments& a) {
 void run_report(const settings& s, const report_arguments& a) {
   if (s.json && a.is_csv)
     throw failure{exit_code::usage, "give either --json or --csv"};
+  if (a.output.ends_with(".xlsx") || a.output.ends_with(".xls") || a.output.ends_with(".ods"))
+    throw failure{exit_code::usage, "a report is written as CSV, which spreadsheets open; name the file *.csv"};
   bool is_csv = !s.json && (a.is_csv || !a.output.empty());
   if (!is_csv && !a.separator.empty())
     throw failure{exit_code::usage, "--separator is for CSV; add --csv or --output"};
