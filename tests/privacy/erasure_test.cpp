@@ -157,7 +157,7 @@ TEST_CASE("erasure: an exchange loses its key, and a repeat of it still changes 
                           .reservation = g.first,
                           .give = {group::seats(1, {0})},
                           .take = {group::seats(1, {4})},
-                          .source = refund_source::shop};
+                          .source = refund_source::admin};
   g.get<reservation_reply>(g.alice, exchange);
   REQUIRE(erases(g, "alice"));
   CHECK(saved(g, {alias("alice")}).find("alice") == std::string::npos);
