@@ -6,7 +6,8 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <tuple>
+#include <map>
+#include <utility>
 
 namespace sluice::http::routes {
 
@@ -170,27 +171,39 @@ void report_on_event(bridge& b, const call_ptr& c) {
   report_on(b, c, Kind, {c->event->number()}, c->plan->definition().time_zone);
 }
 
+/// The time zones of a series' dates, by their start and number. The catalogue learns of a new date a moment after its
+/// event is defined, so it counts only for events that are not loaded.
+auto dates_of_series(const read_models& models, const std::string& id) {
+  std::map<std::pair<wall_time, event_number>, std::string> dates;
+  for (const auto& entry : models.not_loaded())
+    if (entry.series == id)
+      dates.emplace(std::pair{entry.starts_at, entry.number}, entry.time_zone);
+  for (const auto& event : models.all()) {
+    auto plan = event->summary();
+    if (!plan || plan->definition().series.id != id)
+      continue;
+    std::erase_if(dates, [&](const auto& date) { return date.first.second == event->number(); }); // loaded meanwhile
+    dates.emplace(std::pair{plan->definition().starts_at, event->number()}, plan->definition().time_zone);
+  }
+  return dates;
+}
+
 template <report_kind Kind>
 void report_on_series(bridge& b, const call_ptr& c) {
   const auto& id = c->parameters.front();
   if (!is_valid_name(id))
     return b.fail(c, errc::bad_id, "a series id is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
-  auto catalogue = b.services().models.catalogue();
-  std::vector<const domain::catalogue_entry*> dates;
-  for (const auto& entry : catalogue->events)
-    if (entry.defined && entry.series == id)
-      dates.push_back(&entry);
+  auto dates = dates_of_series(b.services().models, id);
   if (dates.empty()) {
     if (!b.is_loading(c, false))
       b.fail(c, errc::not_found, "there is no series with this id; `sluicectl event list` shows the events");
     return;
   }
-  std::ranges::sort(dates, {}, [](const auto* date) { return std::tie(date->starts_at, date->number); });
   std::vector<event_number> events;
   events.reserve(dates.size());
-  for (const auto* date : dates)
-    events.push_back(date->number);
-  report_on(b, c, Kind, events, dates.front()->time_zone);
+  for (const auto& [date, time_zone] : dates)
+    events.push_back(date.second);
+  report_on(b, c, Kind, events, dates.begin()->second);
 }
 
 } // namespace
