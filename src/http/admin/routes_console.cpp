@@ -1,5 +1,6 @@
 // The console: its page, the runbook, and signing in. None of these routes writes to the replicated log.
 #include "codec/times.hpp"
+#include "domain/catalogue.hpp"
 #include "http/content_coding.hpp"
 #include "http/pages.hpp"
 #include "http/routes.hpp"
