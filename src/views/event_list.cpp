@@ -14,7 +14,9 @@ char in_lower_case(char c) {
 }
 
 bool has_part(std::string_view text, std::string_view lower_case_part) {
-  return lower_case_part.empty() || !std::ranges::search(text, lower_case_part, {}, in_lower_case).empty();
+  auto matches = [](char in_text, char in_part) { return in_lower_case(in_text) == in_part; };
+  return lower_case_part.empty() ||
+         std::search(text.begin(), text.end(), lower_case_part.begin(), lower_case_part.end(), matches) != text.end();
 }
 
 bool matches_names(const event_list_query& query, std::string_view id, std::string_view name, std::string_view series) {
