@@ -78,17 +78,21 @@ void customer_service::stop() {
 
 // ---- asking ----
 
+namespace {
+
+struct partition_round {
+  std::mutex lock;
+  std::uint32_t open = 0;
+  search_result found;
+  std::function<void(search_result)> done;
+};
+
+} // namespace
+
 template <class Question>
 void customer_service::ask_partitions(partition_query query, search_result found, on_found done) {
-  struct round {
-    std::mutex lock;
-    std::uint32_t open = 0;
-    search_result found;
-    on_found done;
-  };
-
   auto partitions = parts_.routes.assigned().partitions();
-  auto shared = std::make_shared<round>();
+  auto shared = std::make_shared<partition_round>();
   shared->open = partitions;
   shared->found = std::move(found);
   shared->done = std::move(done);

@@ -85,7 +85,7 @@ TEST_CASE_METHOD(steady_sale, "forecast: a steady sale goes on, or follows other
   CHECK((f.sell_out.low < f.sell_out.likely && f.sell_out.likely < f.sell_out.high));
 
   CHECK(wait({.event = {}, .rate = 120}) == near(1'200));
-  CHECK(wait({.event = {}, .rate = 6'000}) == near(2'330 * 30 / 100));
+  CHECK(wait({.event = {}, .rate = 6'000}) == near(2'330 * 30 / 100.0));
   CHECK(wait({.event = {}, .max_active = 15}) == near(4'800));
   CHECK(sell_out({.event = {}, .stock = 2'000}) == near(420));
   CHECK(ask({.event = {}, .stock = 1'000}).outlook == sell_out_outlook::reached);
