@@ -229,7 +229,9 @@ TEST_CASE("purge: deleted data is in the files until it runs, and in none afterw
   stopping = false;
   pinned.reset();
   REQUIRE(store.purge(1, stopping) == storage::rocks_store::purge_outcome::done);
-  CHECK(test::places_with(feed.folder.path(), name) == std::set<std::string>{});
+  auto places = test::places_with(feed.folder.path(), name);
+  CAPTURE(places);
+  CHECK(places.empty());
   CHECK(test::places_with(feed.folder.path(), "Bystander.Octavian").contains("family feed"));
 
   feed.store.emplace(storage::rocks_settings{feed.folder.path()});
