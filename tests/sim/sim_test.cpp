@@ -19,11 +19,9 @@ namespace {
 
 #ifdef __SANITIZE_ADDRESS__
 constexpr std::uint64_t seeds = 100;
-constexpr std::uint64_t first_seed = 101;
 constexpr std::uint64_t counted = seeds / 2; // so few runs scatter: half of what a thousand show is enough
 #else
 constexpr std::uint64_t seeds = 1'000;
-constexpr std::uint64_t first_seed = 1;
 constexpr std::uint64_t counted = seeds;
 #endif
 
@@ -40,7 +38,7 @@ run_report play(std::uint64_t seed, std::uint32_t nodes_max = 0) {
 TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything holds", "[sim]") {
   tally all;
   std::uint64_t thin = 0;
-  for (std::uint64_t seed = first_seed; seed < first_seed + seeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     auto report = play(seed);
     INFO("sluice-sim --seed " << seed << " --trace: step=" << report.step << " " << report.checker << ": "
                               << report.what);
