@@ -15,16 +15,18 @@ void ticket_set::clear() {
 void ticket_set::add(ticket_number t) {
   auto word = t.value / 64;
   if (word >= bits_.size()) {
-    auto runs = t.value / run + 1;
+    auto runs = std::bit_ceil(t.value / run + 1);
     bits_.resize(std::size_t{runs} * (run / 64));
-    // A Fenwick tree grows by being rebuilt, which is cheap: a million tickets need about 250 nodes.
+    // A Fenwick tree grows by being rebuilt. Its size doubles, so that this is rare.
     tree_.assign(runs + 1, 0);
     for (std::uint32_t r = 0; r < runs; ++r) {
       std::uint32_t count = 0;
       for (std::uint32_t w = 0; w < run / 64; ++w)
         count += static_cast<std::uint32_t>(std::popcount(bits_[std::size_t{r} * (run / 64) + w]));
-      for (auto node = r + 1; node < tree_.size(); node += node & (~node + 1))
-        tree_[node] += count;
+      auto node = r + 1;
+      tree_[node] += count;
+      if (auto parent = node + (node & (~node + 1)); parent < tree_.size())
+        tree_[parent] += tree_[node];
     }
   }
   auto bit = 1ull << (t.value % 64);

@@ -18,7 +18,7 @@
 namespace sluice::http {
 
 /// Counts its tickets in any range in logarithmic time.
-/// A bitmap, one bit per ticket, with a Fenwick tree over runs of 4 096 tickets (Fenwick, "A new data structure for
+/// A bitmap, one bit per ticket, with a Fenwick tree over runs of 256 tickets (Fenwick, "A new data structure for
 /// cumulative frequency tables", 1994).
 class ticket_set {
 public:
@@ -32,7 +32,7 @@ public:
   std::uint32_t between(ticket_number after, ticket_number until) const;
 
 private:
-  static constexpr std::uint32_t run = 4096;
+  static constexpr std::uint32_t run = 256;
 
   std::uint32_t up_to(std::uint32_t ticket) const;
   void count(ticket_number t, std::uint32_t change);

@@ -1,6 +1,12 @@
-// How often a queue stream sends a new position. Each update costs a packet, and far from the front it matters little.
+// How often queue streams send a new position. Each update costs a packet, so a push thread with too many streams, or
+// too little CPU time, sends fewer to those far from the front.
 #pragma once
 
+#include "core/clock_source.hpp"
+#include "core/hash.hpp"
+#include "core/time.hpp"
+
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 
@@ -10,18 +16,44 @@ namespace sluice::http {
 constexpr std::uint32_t queue_front = 1'000;
 
 /// The time between two checks of a stream behind the front, which bounds the delay of an admission or a notice.
-constexpr std::chrono::milliseconds back_check_every{500};
+constexpr milliseconds back_check_every{500};
 
-/// When the position that was sent at `sent` may be replaced. Behind the front, each queue number has its own moments, so
-/// that an event which reaches everybody at once does not put all later updates in step.
-constexpr std::chrono::steady_clock::time_point next_position_at(std::chrono::steady_clock::time_point sent,
-                                                                 std::uint32_t users_ahead, std::uint64_t ticket) {
-  using std::chrono::milliseconds;
-  if (users_ahead < queue_front)
-    return sent + milliseconds{1'000};
-  const milliseconds every{users_ahead < 10 * queue_front ? 2'000 : 5'000};
-  const milliseconds offset{static_cast<std::int64_t>(ticket % 100) * 100};
-  return sent + every - (sent.time_since_epoch() + offset) % every;
-}
+/// Chooses the interval behind the front so that the thread is busy for a third of the time. Waiting for a core counts as
+/// busy, so positions also yield to purchases on a machine that is short of CPU time. Reads no clock.
+class position_pace {
+public:
+  static constexpr milliseconds interval_min{1'000};
+  static constexpr milliseconds interval_max{10'000}; // a page's stream gets a ping by then, which costs as much
+
+  /// The thread has spent this long on checking streams and writing to them.
+  void add_busy(steady_time::duration busy) { busy_ += busy; }
+
+  /// Adjusts the interval once a second.
+  void tick(steady_time now) {
+    auto elapsed = now - measured_from_;
+    if (elapsed < std::chrono::seconds{1})
+      return;
+    milliseconds wanted{interval_.count() * 3 * busy_ / elapsed};
+    interval_ = std::clamp((interval_ + wanted) / 2, interval_min, interval_max);
+    measured_from_ = now;
+    busy_ = {};
+  }
+
+  milliseconds back_interval() const { return interval_; }
+
+  /// When the position that was sent at `sent` may be replaced. Behind the front, up to a quarter of the interval is
+  /// taken off at random, so that the updates after a message to everybody do not stay in step.
+  steady_time next_at(steady_time sent, std::uint32_t users_ahead, std::uint64_t ticket) const {
+    if (users_ahead < queue_front)
+      return sent + interval_min;
+    auto chance = mix(ticket ^ static_cast<std::uint64_t>(sent.time_since_epoch().count())) % 256;
+    return sent + std::max(interval_min, interval_ - interval_ * static_cast<std::int64_t>(chance) / 1'024);
+  }
+
+private:
+  milliseconds interval_ = interval_min;
+  steady_time measured_from_{};
+  steady_time::duration busy_{};
+};
 
 } // namespace sluice::http

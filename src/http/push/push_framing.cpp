@@ -23,7 +23,9 @@ std::string event_stream_head(std::string_view fields, std::string_view) {
 }
 
 std::string server_sent_event(std::string_view event, std::string_view id, std::string_view json, bool) {
-  std::string bytes = "event: ";
+  std::string bytes;
+  bytes.reserve(event.size() + id.size() + json.size() + 24);
+  bytes += "event: ";
   bytes += event;
   if (!id.empty())
     (bytes += "\nid: ") += id;

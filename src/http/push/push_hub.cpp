@@ -183,6 +183,7 @@ void push_hub::forget(const push_stream& s) {
 void push_hub::tick() {
   auto now = clock_.steady();
   requester_->tick(now);
+  pace_.tick(now);
   std::erase_if(streams_, [&](const open_stream& s) {
     bool is_over = now >= s.rests_until && s.stream->over();
     if (is_over)
@@ -215,8 +216,9 @@ void push_hub::look_at(std::size_t from) {
       continue;
     s.look(now);
     s.keep_alive(now);
-    streams_[i].rests_until = now + s.rest();
+    streams_[i].rests_until = s.rests_until(now);
   }
+  pace_.add_busy(clock_.steady() - now);
   looking_ = to < streams_.size();
   if (looking_)
     asio::post(context_, [this, to] { look_at(to); });

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "http/bridge.hpp"
+#include "http/push/position_pace.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -85,6 +86,7 @@ private:
   std::atomic<std::size_t> reservation_streams_{0};            // size of by_user_, for other threads
   broadcasts<plan_broadcast> plan_broadcasts_;
   broadcasts<seats_broadcast> seats_broadcasts_;
+  position_pace pace_;
   bool looking_ = false;
   bool stopping_ = false;
   std::thread thread_;

@@ -1,7 +1,6 @@
 #include "http/push/push_stream.hpp"
 
 #include "core/text_id.hpp"
-#include "http/push/position_pace.hpp"
 
 #include <boost/asio/buffer.hpp>
 
@@ -30,6 +29,10 @@ requester& push_stream::partitions() {
 
 steady_time push_stream::steady_now() const {
   return hub_.clock_.steady();
+}
+
+const position_pace& push_stream::pace() const {
+  return hub_.pace_;
 }
 
 void push_stream::begin(std::string_view fields, std::string_view accept) {
@@ -206,16 +209,18 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
                    });
 }
 
-std::chrono::milliseconds ticket_stream::rest() const {
-  return is_at_back_ ? back_check_every : std::chrono::milliseconds{};
+steady_time ticket_stream::rests_until(steady_time now) const {
+  if (!is_at_back_)
+    return now;
+  auto next_position = pace().next_at(said_, queue_front, who_.ticket.value);
+  return next_position > now ? std::min(next_position, now + back_check_every) : now + back_check_every;
 }
 
 std::chrono::steady_clock::time_point ticket_stream::due_at(const ticket_view& v) const {
   if (known_.empty() || v.state != state_ || v.text != text_)
     return said_;
-  bool has_only_moved = v.phase == phase_ && v.opens_at == opens_at_ && v.in_draw == in_draw_ &&
-                        v.is_away == is_away_ && v.is_standby == is_standby_;
-  return next_position_at(said_, has_only_moved ? v.users_ahead : 0, v.ticket.value);
+  bool has_only_moved = circumstances_of(v) == circumstances_;
+  return pace().next_at(said_, has_only_moved ? v.users_ahead : 0, v.ticket.value);
 }
 
 void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_point now) {
@@ -228,6 +233,7 @@ void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_po
   known_ = tag;
   said_ = now;
   std::string json;
+  json.reserve(320);
   write_ticket(json, v, {});
   auto id = std::to_string(v.version);
   if (v.text != text_) {
@@ -236,13 +242,9 @@ void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_po
     codec::json_writer{notice}.begin_object().field("message", v.text).end_object();
     send_later("notice", id, notice);
   }
-  bool news = v.state != state_ || v.opens_at != opens_at_; // a postponement also concerns those admitted
+  bool news = v.state != state_ || v.opens_at != circumstances_.opens_at; // a postponement also concerns those admitted
   state_ = v.state;
-  opens_at_ = v.opens_at;
-  phase_ = v.phase;
-  in_draw_ = v.in_draw;
-  is_away_ = v.is_away;
-  is_standby_ = v.is_standby;
+  circumstances_ = circumstances_of(v);
   switch (v.state) {
   case domain::ticket_state::admitted:
   case domain::ticket_state::active:

@@ -25,8 +25,8 @@ public:
   /// Sends an event if the client's picture has changed. Called about ten times a second.
   virtual void look(std::chrono::steady_clock::time_point now) = 0;
 
-  /// How long the hub may leave the stream alone after a `look`.
-  virtual std::chrono::milliseconds rest() const { return {}; }
+  /// Until when the hub may leave the stream alone after a `look` at `now`.
+  virtual steady_time rests_until(steady_time now) const { return now; }
 
   /// The user whose reservation changes `changed` receives. Null: none.
   virtual const claims* listener() const { return nullptr; }
@@ -68,6 +68,7 @@ protected:
 
   requester& partitions();
   steady_time steady_now() const;
+  const position_pace& pace() const;
 
 private:
   void write(std::string bytes);
@@ -111,12 +112,27 @@ class ticket_stream final : public push_stream {
 public:
   ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c);
   void look(std::chrono::steady_clock::time_point now) override;
-  std::chrono::milliseconds rest() const override;
+  steady_time rests_until(steady_time now) const override;
   void changed(const domain::reservation_update& update) override;
 
   const claims* listener() const override { return &who_; }
 
 private:
+  /// What is sent within a second of its change, at any position.
+  struct circumstances {
+    std::optional<wall_time> opens_at;
+    domain::event_phase phase{};
+    std::optional<bool> in_draw;
+    bool is_away = false;
+    bool is_standby = false;
+
+    bool operator==(const circumstances&) const = default;
+  };
+
+  static circumstances circumstances_of(const ticket_view& v) {
+    return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby};
+  }
+
   /// When this view is due, if the client has another.
   std::chrono::steady_clock::time_point due_at(const ticket_view& v) const;
   void say(const ticket_view& v, std::chrono::steady_clock::time_point now);
@@ -126,12 +142,8 @@ private:
   claims who_;
   std::string known_;
   std::string text_;
-  std::optional<wall_time> opens_at_;
   domain::ticket_state state_{};
-  domain::event_phase phase_{};
-  std::optional<bool> in_draw_;
-  bool is_away_ = false;
-  bool is_standby_ = false;
+  circumstances circumstances_;
   bool is_at_back_ = false; // see position_pace.hpp
   std::uint64_t seen_ = 0;
   std::chrono::steady_clock::time_point said_{};

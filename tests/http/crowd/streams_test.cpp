@@ -92,7 +92,7 @@ TEST_CASE("availability: it is never older than the last change", "[http][stock]
     }
 }
 
-TEST_CASE("queue stream: behind the front, positions are rarer but news is not", "[http][stream]") {
+TEST_CASE("queue stream: a node with time to spare sends every position each second", "[http][stream]") {
   test_node node;
   node.put_event("show", R"("usersPerMinute":120)");
   std::vector<customer> queue;
@@ -107,7 +107,7 @@ TEST_CASE("queue stream: behind the front, positions are rarer but news is not",
   back.news();
   node.pass(8s);
   CHECK(occurrences(front.news(), "event: position") == 8);
-  CHECK(occurrences(back.news(), "event: position") == 4);
+  CHECK(occurrences(back.news(), "event: position") == 8);
 
   node.admin("POST", "/events/show/actions/message", R"({"message":"Soon"})");
   node.pass(http::back_check_every + 100ms);
@@ -120,19 +120,41 @@ TEST_CASE("queue stream: behind the front, positions are rarer but news is not",
   CHECK_THAT(back.news(), Contains("event: expired"));
 }
 
-TEST_CASE("queue stream: updates that were sent together spread evenly over the next interval", "[http][stream]") {
-  const std::chrono::steady_clock::time_point sent{123'456ms};
-  auto [ahead, seconds] = GENERATE(table<std::uint32_t, int>({{1'000, 2}, {9'999, 2}, {10'000, 5}, {5'000'000, 5}}));
-  const std::chrono::seconds every{seconds};
-  std::map<std::int64_t, int> by_second;
-  for (std::uint64_t ticket = 1; ticket <= 100; ++ticket) {
-    auto next = http::next_position_at(sent, ahead, ticket);
-    REQUIRE((next > sent && next <= sent + every));
-    REQUIRE((http::next_position_at(next, ahead, ticket) == next + every));
-    ++by_second[(next - sent - 1ms) / 1s];
+TEST_CASE("position pace: the interval is three times what one round of updates takes", "[http][stream]") {
+  auto [round, expected] =
+      GENERATE(table<milliseconds, milliseconds>({{100ms, 1s}, {500ms, 1'500ms}, {2s, 6s}, {8s, 10s}}));
+  http::position_pace pace;
+  steady_time now{1h};
+  auto run = [&](milliseconds one_round, std::chrono::seconds length) {
+    for (auto until = now + length; now < until; now += 100ms) {
+      pace.tick(now);
+      pace.add_busy(
+          std::min<std::chrono::microseconds>(100'000us * one_round.count() / pace.back_interval().count(), 100ms));
+    }
+  };
+  run(round, 15s);
+  CHECK(pace.back_interval().count() == Approx(expected.count()).epsilon(0.01));
+  run(100ms, 8s);
+  CHECK(pace.back_interval() == 1s);
+}
+
+TEST_CASE("position pace: under load the front keeps its second, and the back spreads out", "[http][stream]") {
+  http::position_pace pace;
+  steady_time now{1h};
+  for (int second = 0; second < 10; ++second) {
+    pace.add_busy(1s);
+    pace.tick(now += 1s);
   }
-  for (int second = 0; second < seconds; ++second)
-    CHECK(by_second[second] == 100 / seconds);
+  REQUIRE(pace.back_interval() == 10s);
+  std::map<std::int64_t, int> by_half_second;
+  for (std::uint64_t ticket = 1; ticket <= 5'000; ++ticket) {
+    REQUIRE((pace.next_at(now, http::queue_front - 1, ticket) == now + 1s));
+    auto delay = pace.next_at(now, http::queue_front, ticket) - now;
+    REQUIRE((delay > 7'500ms && delay <= 10s));
+    ++by_half_second[(delay - 1ms) / 500ms];
+  }
+  for (const auto& [half_second, count] : by_half_second)
+    CHECK(count == Approx(1'000).epsilon(0.15));
 }
 
 TEST_CASE("burst cache: only a burst of calls shares a value, and only for 100 ms", "[node]") {
@@ -140,9 +162,9 @@ TEST_CASE("burst cache: only a burst of calls shares a value, and only for 100 m
   const std::chrono::steady_clock::time_point start{1h};
   int computed = 0;
   std::vector<int> values;
-  for (auto after : {0ms, 0ms, 1ms, 2ms, 3ms, 99ms, 100ms, 101ms})
+  for (auto after : {0ms, 0ms, 1ms, 2ms, 3ms, 99ms, 100ms, 101ms, 200ms, 600ms, 601ms})
     values.push_back(cache.get(start + after, [&] { return ++computed; }));
-  CHECK(values == std::vector{1, 2, 3, 4, 4, 4, 5, 6});
+  CHECK(values == std::vector{1, 2, 3, 4, 4, 4, 5, 5, 6, 7, 8});
 }
 
 TEST_CASE("limits: those per address and of streams grow with the node, unless they are set", "[http][limits]") {
