@@ -99,11 +99,16 @@ struct gate::machinery {
 
   /// Hands the connections to the threads in turn.
   asio::awaitable<void> accept() {
+    // A busy event loop's turn takes milliseconds, so several connections are taken in each; fewer if they need handshakes.
+    const std::size_t at_once = workers.size() * (shared.how.certificate.empty() ? 16 : 1);
     error_code failed;
     for (std::size_t turn = 0; !shared.is_draining; ++turn) {
       auto& worker = *workers[turn % workers.size()];
       asio::ip::tcp::socket socket{worker.context};
-      co_await listener->async_accept(socket, asio::redirect_error(asio::use_awaitable, failed));
+      if (turn % at_once != 0)
+        listener->accept(socket, failed);
+      if (!socket.is_open())
+        co_await listener->async_accept(socket, asio::redirect_error(asio::use_awaitable, failed));
       if (!failed) {
         start_session(worker, std::move(socket));
       } else if (!shared.is_draining) { // out of descriptors: the open connections go first

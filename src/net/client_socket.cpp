@@ -25,7 +25,8 @@ std::shared_ptr<ssl_ctx_st> edge_tls::load() const {
   SSL_CTX_set_mode(context.get(),
                    SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION | SSL_OP_IGNORE_UNEXPECTED_EOF);
-  SSL_CTX_set_read_ahead(context.get(), 1); // one system call for a record, not two
+  SSL_CTX_set_read_ahead(context.get(), 1);  // one system call for a record, not two
+  SSL_CTX_set_num_tickets(context.get(), 1); // enough to resume the next connection; each costs a packet
   ERR_clear_error();
   if (SSL_CTX_use_certificate_chain_file(context.get(), certificate_.c_str()) != 1)
     throw std::runtime_error{"cannot read the certificate in " + certificate_};

@@ -13,8 +13,9 @@ namespace {
 using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
 
 constexpr std::chrono::milliseconds tick_every{20};
-constexpr unsigned ticks_per_sweep = 25; // check connection deadlines twice a second
-constexpr std::uint64_t spare_max = 64;  // descriptors are kept free for them
+constexpr unsigned ticks_per_sweep = 25;  // check connection deadlines twice a second
+constexpr std::uint64_t spare_max = 64;   // descriptors are kept free for them
+constexpr unsigned accepts_per_turn = 16; // of the event loop; as much work as one TLS handshake
 
 /// The client of a connection that was just accepted has closed it, or has waited so long that it soon will.
 bool has_waited_in_vain(tcp_socket& socket, std::chrono::milliseconds patience) {
@@ -55,6 +56,7 @@ io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
   acceptor_.open(at.protocol());
   acceptor_.set_option(asio::socket_base::reuse_address{true});
   acceptor_.set_option(reuse_port{true});
+  acceptor_.non_blocking(true);
   acceptor_.bind(at);
   acceptor_.listen(65'535); // the kernel lowers it to net.core.somaxconn
 }
@@ -131,18 +133,28 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
     });
     return;
   }
+  add_connection(std::move(socket));
+  // A busy thread's turn takes milliseconds. With one connection in each, a crowd would wait in the backlog for seconds.
+  for (unsigned accepted = 1; accepted < accepts_per_turn && !shared_.tls; ++accepted) {
+    boost::system::error_code none; // an error recurs in the asynchronous call
+    auto next = acceptor_.accept(context_, none);
+    if (none)
+      break;
+    add_connection(std::move(next));
+  }
+  accept();
+}
+
+void io_thread::add_connection(tcp_socket socket) {
   now_ = std::chrono::steady_clock::now();
   boost::system::error_code gone;
   auto peer = socket.remote_endpoint(gone);
-  if (gone) {
-    accept();
+  if (gone)
     return;
-  }
   ++shared_.figures.connections_total;
   // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
   if (shared_.tls && has_waited_in_vain(socket, shared_.limits.header_timeout)) {
     shared_.figures.connections_refused += 1;
-    accept();
     return;
   }
   auto address = peer.address().to_string();
@@ -165,7 +177,6 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
     connections_.push_back(c);
     c->start();
   }
-  accept();
 }
 
 void io_thread::turn_away(tcp_socket socket) {

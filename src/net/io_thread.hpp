@@ -134,6 +134,7 @@ public:
 private:
   void accept();
   void on_accept(const boost::system::error_code& ec, tcp_socket socket);
+  void add_connection(tcp_socket socket);
   void turn_away(tcp_socket socket);
   void on_tick();
 
