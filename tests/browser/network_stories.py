@@ -123,6 +123,19 @@ class Loading(RelayedTest):
         self.assertLessEqual(sum(e.size for e in loaded), BYTES_MAX, loaded)
         self.no_complaints()
 
+    def test_a_first_visit_shows_the_position_that_the_join_gives(self):
+        self.put(SMALL)
+        self.stack.enter(self.event, "inside")
+        self.relay.fault = lambda e: relay.SILENCE if (e.method, e.path.endswith("/queue")) == ("GET", True) else None
+        self.browser.open(f"{self.relay.url}/#/event/{self.event}")
+        self.join()
+        self.await_first_place()
+        until_join = self.relay.exchanges[:1 + next(i for i, e in enumerate(self.relay.exchanges) if e.method == "POST")]
+        loaded = {(e.method, e.path): e.size for e in until_join}  # the form refreshes its figures while a person types
+        self.assertLessEqual(len(loaded), REQUESTS_MAX, loaded)
+        self.assertLessEqual(sum(loaded.values()), BYTES_MAX, loaded)
+        self.assertEqual(sum(e.path.endswith(self.event) for e in self.relay.exchanges), 1, "the event is read once")
+
     def test_every_coding_gives_the_same_page(self):
         def fetched(coding, path):
             return subprocess.run(["curl", "-sf", "--noproxy", "*", "--compressed", "-H", f"Accept-Encoding: {coding}", self.stack.url + path],

@@ -90,12 +90,13 @@ function showSteps(step) {
 }
 
 /// Goes on after a view stored a step. Only from paying is there a way back, so only that step is one more in the history.
-function go() {
+/// `known`: what the view has just read, and the next one would read again.
+function go(known) {
   const [, , id] = place();
   const step = store.stepOf(id);
   if (step === 'checkout') location.hash = addressOf(id, step);
   else history.replaceState(null, '', addressOf(id, step));
-  show();
+  show(known);
 }
 
 /// Where one was in a long list: kept with its entry in the history, so that the way back leads there.
@@ -114,7 +115,7 @@ function placeInList(signal) {
 }
 
 /// Shows what the address and the store ask for.
-function show() {
+function show(known) {
   const handed = takeOver(place());
   noteWayBack(place()[1] === 'event' ? place()[2] : null);
   if (handed) history.replaceState(null, '', addressOf(handed, 'line')); // the ticket stays out of the history
@@ -141,6 +142,7 @@ function show() {
     id: next.id,
     rest: next.rest,
     signal: leaving.signal,
+    known,
     go,
     title: (text) => (document.title = `${text} · Sluice`),
     step: showSteps,
@@ -207,7 +209,7 @@ addEventListener('online', () => {
   tell('');
   say(t`You are online again`);
 });
-addEventListener('hashchange', show);
+addEventListener('hashchange', () => show());
 // Back from a provider's page or a shop, the browser may show this page as it was left. The payment has moved on since.
 addEventListener('pageshow', (e) => {
   if (!e.persisted || !/^(checkout|receipt|booking):/.test(shown)) return;

@@ -10,6 +10,8 @@ import { phase } from './problems.js';
 import * as store from './store.js';
 import { keepsCookies } from './way_back.js';
 
+const eventFreshFor = 60_000;
+
 function categories(event) {
   const left = new Map();
   const hasPrices = !isFree(event);
@@ -66,6 +68,7 @@ function joiner(event) {
 
 export async function mount(root, { id, signal, go, title, step }) {
   const event = await api.event(id, { signal });
+  const readAt = api.now();
   title(event.name);
   const sells = event.categories.length > 0;
   if (!sells) step(null);
@@ -137,7 +140,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user });
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
-      else go();
+      else go({ ticket, event: api.now() - readAt < eventFreshFor ? event : undefined });
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');

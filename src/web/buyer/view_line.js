@@ -63,8 +63,8 @@ const special = {
 };
 
 export async function mount(root, context) {
-  const { id, signal, go, title } = context;
-  const event = await api.event(id, { signal });
+  const { id, signal, go, title, known } = context;
+  const event = known?.event ?? (await api.event(id, { signal }));
   title(t`In line`);
   if (!event.categories.length) context.step(null);
   const own = store.journey(id);
@@ -318,4 +318,5 @@ export async function mount(root, context) {
     },
     following.signal,
   );
+  if (known?.ticket) show(known.ticket);
 }

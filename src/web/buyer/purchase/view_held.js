@@ -43,7 +43,7 @@ export async function mount(root, { id, signal, go, title }) {
       orderTable(own.hold, event),
       left.node,
       box.node,
-      el('p', { class: 'actions' }, button(t`Continue to payment`, go, { class: 'main' }), release),
+      el('p', { class: 'actions' }, button(t`Continue to payment`, () => go(), { class: 'main' }), release),
     ),
   );
   left.until(own.hold.expiresAt);
