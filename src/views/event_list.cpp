@@ -1,5 +1,6 @@
 #include "views/event_list.hpp"
 
+#include "core/ascii.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
@@ -9,12 +10,8 @@ namespace sluice::http {
 
 namespace {
 
-char in_lower_case(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 bool has_part(std::string_view text, std::string_view lower_case_part) {
-  auto matches = [](char in_text, char in_part) { return in_lower_case(in_text) == in_part; };
+  auto matches = [](char in_text, char in_part) { return ascii_lower_case(in_text) == in_part; };
   return lower_case_part.empty() ||
          std::search(text.begin(), text.end(), lower_case_part.begin(), lower_case_part.end(), matches) != text.end();
 }
@@ -72,7 +69,7 @@ result<event_list_query> read_event_list_query(const request& r) {
   query.text = text.value_or("");
   if (query.text.size() > text_bytes_max)
     return error{errc::bad_value, "q must be at most 200 bytes"};
-  std::ranges::transform(query.text, query.text.begin(), in_lower_case);
+  query.text = ascii_lower_case(query.text);
   if (phases && (query.phases = phases_named(*phases)).empty())
     return error{errc::bad_value, "phase must be one or more of SCHEDULED, PREQUEUE, OPEN, QUEUEING, PAUSED, DRAINING, "
                                   "SOLD_OUT and CLOSED, separated by commas"};

@@ -1,9 +1,9 @@
 // Holds: seats or places set aside for an admitted user.
 #include "core/text_id.hpp"
+#include "http/public/hold_request.hpp"
 #include "http/routes.hpp"
 #include "views/item_view.hpp"
 #include "views/views.hpp"
-#include "views/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -33,23 +33,14 @@ void make_hold(bridge& b, const call_ptr& c) {
   auto once = b.once(c, *body);
   if (!once)
     return b.fail(c, once.why());
-  std::vector<codec::document_error> mistakes;
-  auto wanted = wanted_hold_of(*c->plan, *body, mistakes);
-  if (!b.accept(c, mistakes))
+  auto command = prepare_hold(b, c, *body, std::move(*once));
+  if (!command)
     return;
-  if (!wanted)
-    return b.fail(c, wanted.why());
-  if (wanted->level > 1 && !b.is_active(c, wanted->level))
-    return;
-  auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
-  b.propose_once(
-      c, domain::request_hold{std::move(*once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)},
-      [&b, c](const domain::reply& reply, log_index) {
-        if (const auto* why = std::get_if<domain::refusal>(&reply))
-          return b.fail_with_token(c, *why);
-        answer_hold(b, c, reply, 201);
-      });
+  b.propose_once(c, *command, [&b, c](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail_with_token(c, *why);
+    answer_hold(b, c, reply, 201);
+  });
 }
 
 void show_hold(bridge& b, const call_ptr& c) {

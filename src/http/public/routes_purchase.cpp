@@ -1,9 +1,9 @@
 // Holds and pays in one call, by proposing the commands of both routes one after the other.
 #include "core/hash.hpp"
+#include "http/public/hold_request.hpp"
 #include "http/public/own_reservation.hpp"
 #include "http/public/payment_calls.hpp"
 #include "http/routes.hpp"
-#include "views/wanted_items.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -94,22 +94,14 @@ void purchase(bridge& b, const call_ptr& c) {
     return b.fail(c, once.why());
   std::vector<codec::document_error> mistakes;
   auto request = take_payment(*body, *c->plan, mistakes);
-  auto wanted = wanted_hold_of(*c->plan, *body, mistakes);
-  if (!b.accept(c, mistakes))
-    return;
-  if (!wanted)
-    return b.fail(c, wanted.why());
-  if (wanted->level > 1 && !b.is_active(c, wanted->level))
+  auto command = prepare_hold(b, c, *body, once_for_hold(*once), std::move(mistakes));
+  if (!command)
     return;
   auto prepared = prepare_payment(b, c, *once, std::move(request));
   if (!prepared)
     return;
-  auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
   auto payment = std::make_shared<prepared_payment>(std::move(*prepared));
-  domain::request_hold command{once_for_hold(std::move(*once)), c->who.id, id, std::move(wanted->parts),
-                               std::move(wanted->best)};
-  b.propose_once(c, command, [&b, c, payment](const domain::reply& reply, log_index) {
+  b.propose_once(c, *command, [&b, c, payment](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail_with_token(c, *why);
     if (const auto* r = std::get_if<domain::reservation_reply>(&reply)) // a retry after the cluster's keys changed

@@ -1,0 +1,25 @@
+#include "http/public/hold_request.hpp"
+
+#include "http/routes.hpp"
+#include "views/wanted_items.hpp"
+
+#include <utility>
+
+namespace sluice::http::routes {
+
+std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const codec::document& body,
+                                                 domain::idempotency once,
+                                                 std::vector<codec::document_error> mistakes) {
+  auto wanted = wanted_hold_of(*c->plan, body, mistakes);
+  if (!b.accept(c, mistakes))
+    return std::nullopt;
+  if (!wanted)
+    return reject(b, c, wanted.why());
+  if (wanted->level > 1 && !b.is_active(c, wanted->level))
+    return std::nullopt;
+  auto event = c->event->number();
+  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
+  return domain::request_hold{std::move(once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)};
+}
+
+} // namespace sluice::http::routes

@@ -1,0 +1,16 @@
+// The command for a hold, from the body of a request.
+#pragma once
+
+#include "http/bridge.hpp"
+
+#include <optional>
+#include <vector>
+
+namespace sluice::http::routes {
+
+/// `mistakes`: those found in other parts of the body, which are reported with the hold's. Empty: the call was answered.
+std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const codec::document& body,
+                                                 domain::idempotency once,
+                                                 std::vector<codec::document_error> mistakes = {});
+
+} // namespace sluice::http::routes
