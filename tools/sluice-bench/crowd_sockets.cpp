@@ -17,6 +17,8 @@ namespace sluice::bench {
 
 namespace {
 
+constexpr std::size_t tls_record_small = 1'024; // OpenSSL reads ahead by much more
+
 /// The value of a line such as "data: …" in a server-sent event.
 std::string_view event_line(std::string_view event, std::string_view prefix) {
   while (!event.empty()) {
@@ -138,7 +140,10 @@ void crowd_sockets::on_ready(lane_number i, bool has_hung_up) {
       bytes.remove_prefix(used);
     }
     l.in = bytes.size() == whole && !joined.empty() ? std::move(joined) : std::string{bytes};
-    if (!l.tls && !has_hung_up && static_cast<std::size_t>(size) < scratch_.size())
+    auto size_read = static_cast<std::size_t>(size);
+    bool is_short =
+        l.tls ? size_read < tls_record_small && SSL_has_pending(l.tls.get()) == 0 : size_read < scratch_.size();
+    if (is_short && !has_hung_up)
       break; // a short read has emptied the socket
   }
   flush(l);

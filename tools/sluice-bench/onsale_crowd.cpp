@@ -16,6 +16,7 @@ using namespace std::chrono_literals;
 constexpr auto request_timeout = 12s;
 constexpr auto first_event_timeout = 5s;
 constexpr auto silence_timeout = 13s;
+constexpr auto idle_timeout = 70s; // a little less than a node's
 constexpr auto availability_every = 10s;
 constexpr auto readiness_every = 15s;
 constexpr auto never = time_point::max();
@@ -54,6 +55,7 @@ struct person {
   bool is_watching = false;
   bool is_admitted = false;
   bool has_bundle = false;
+  bool was_idle = false;       // the call uses a connection that its node may be closing for idleness
   unsigned failures = 0;       // of this step
   std::uint64_t leaves_at = 0; // once so many seats are sold; 0: stays
   std::uint64_t position = 0;
@@ -90,21 +92,29 @@ public:
   }
 
 private:
-  /// Continues a scan for people who are due, or begins one every 10 ms. True: the scan is complete.
+  /// Wakes a few of the people who are due, those who have waited longest first. True: nobody else is due.
   bool wake_some() {
     auto now = clock::now();
-    if (scanned_ == due_.size() && now - scan_began_ >= 10ms) {
-      scanned_ = 0;
-      scan_began_ = now;
-    }
-    for (unsigned woken = 0; scanned_ < due_.size() && woken < 32; ++scanned_) {
-      if (due_[scanned_] > now)
+    if (woken_ == overdue_.size() && now - scanned_at_ >= 10ms)
+      scan(now);
+    for (auto until = std::min(woken_ + 32, overdue_.size()); woken_ < until; ++woken_) {
+      auto who = overdue_[woken_];
+      if (due_[who] > now) // an answer has come since the scan
         continue;
-      time(measure::client_delay, now - due_[scanned_]);
-      wake(people_[scanned_]);
-      ++woken;
+      time(measure::client_delay, now - due_[who]);
+      wake(people_[who]);
     }
-    return scanned_ == due_.size();
+    return woken_ == overdue_.size();
+  }
+
+  void scan(time_point now) {
+    scanned_at_ = now;
+    overdue_.clear();
+    woken_ = 0;
+    for (std::size_t who = 0; who < due_.size(); ++who)
+      if (due_[who] <= now)
+        overdue_.push_back(who);
+    std::sort(overdue_.begin(), overdue_.end(), [this](auto a, auto b) { return due_[a] < due_[b]; });
   }
 
   std::vector<person> populate(std::size_t client) {
@@ -235,7 +245,8 @@ private:
   void attempt(person& p) {
     if (plan_.has_cdn && is_cacheable(p.step))
       return proceed(p, {});
-    p.attempt_began = clock::now();
+    auto previous = std::exchange(p.attempt_began, clock::now());
+    p.was_idle = sockets_.is_open(p.call_lane) && p.attempt_began - previous >= idle_timeout;
     if (p.failures == 0)
       p.step_began = p.attempt_began;
     if (p.step == measure::join && record(p).join_sent == 0)
@@ -328,7 +339,7 @@ private:
     auto& p = people_[lane / 2];
     count(p, lane, sockets_.is_open(lane));
     p.is_calling = false;
-    if (p.number == 0 && p.position == 0 && !p.is_admitted) {
+    if (p.number == 0 && p.token.empty()) {
       ++run_.visit_requests;
       run_.visit_bytes += a.size;
     }
@@ -366,15 +377,18 @@ private:
       return wait_in_queue(p);
     switch (p.step) {
     case measure::event:
-      return go(p, p.is_admitted ? measure::plan_state : p.token.empty() ? measure::status : measure::ticket);
+      return go(p, p.is_admitted ? measure::plan_state : measure::status);
+    case measure::availability:
+      return go(p, p.token.empty() ? measure::join : measure::ticket);
     case measure::join:
       p.token = text_field(a.body, "token");
       record(p).ticket = number_field(a.body, "ticketNumber").value_or(0);
       record(p).join_acknowledged = stamp(clock::now());
-      return go(p, measure::event);
+      time(measure::first_position, clock::now() - p.arrived);
+      if (take_ticket(p, a.body, false))
+        go(p, measure::availability);
+      return;
     case measure::ticket:
-      if (p.position == 0)
-        time(measure::first_position, clock::now() - p.arrived);
       if (take_ticket(p, a.body, false))
         go(p, p.has_bundle ? measure::stream : measure::bundle);
       return;
@@ -510,7 +524,11 @@ private:
     std::string_view what = is_killed ? "cut off by a kill" : "connection lost";
     if (lane == p.call_lane) {
       if (!p.is_calling)
-        return; // an idle connection
+        return;                       // an idle connection
+      if (p.was_idle && !is_killed) { // browsers repeat such a request by themselves
+        note(p.step, "idle connection closed", false);
+        return attempt(p);
+      }
       note(p.step, what, !is_killed);
       return retry(p);
     }
@@ -531,8 +549,9 @@ private:
   std::vector<time_point> due_;                                          // by person; apart, so that a scan is cheap
   std::vector<bool> is_counted_ = std::vector<bool>(2 * people_.size()); // by lane, in `progress::connections`
   crowd_sockets sockets_;
-  std::size_t scanned_ = 0; // of `due_`
-  time_point scan_began_;
+  std::vector<std::size_t> overdue_; // people, as of the last scan
+  std::size_t woken_ = 0;            // of `overdue_`
+  time_point scanned_at_;
 };
 
 } // namespace
