@@ -8,4 +8,7 @@ sluice_library(sluice_config SOURCES config*.cpp SPEED cold HEADERS none LINKS s
 add_library(sluiced_main OBJECT main.cpp)
 sluice_compile(sluiced_main background asio)
 target_link_libraries(sluiced_main PUBLIC sluice_node)
-sluice_program(sluiced LINKS sluiced_main)
+# Of an inline function's copies, the linker keeps the first. Asio's event loop and std::string must not come from cold code.
+set(hot_objects net http rpc views auth actors partition domain)
+list(TRANSFORM hot_objects REPLACE ".+" "$<TARGET_OBJECTS:sluice_\\0>")
+sluice_program(sluiced SOURCES ${hot_objects} LINKS sluiced_main)
