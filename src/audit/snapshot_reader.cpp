@@ -50,7 +50,7 @@ void snapshot_reader::read(node::event_feed feed, const http::event_view& event,
   const auto& book = to.records.book;
   std::pair<std::int64_t, std::int64_t> sums; // as of the board
   log_index first = 0;
-  auto recount = node::verify_event(feed, event, plan, {}, [&](const node::told_fact& f) {
+  auto recount = node::verify_stock(feed, event, plan, [&](const node::told_fact& f) {
     to.records.take(f.at, *f.what);
     first = first == 0 ? f.index : first;
     if (f.index <= board.first)

@@ -274,46 +274,85 @@ void write_record(codec::json_writer& w, const told_fact& f, domain::event_chang
   }
 }
 
-} // namespace
-
-verified verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
-                      std::optional<facts_seal> older, const std::function<void(const told_fact&)>& also) {
-  // The machines' counts are as of each block's last change, so the recount of each block stops at that log index.
-  std::map<block_number, http::block_view> said;
-  std::map<block_number, log_index> until;
-  for (const auto& block : plan.placed().blocks)
-    event.with_block(block.number, [&](const http::block_view& b) {
-      said[block.number] = b;
-      until[block.number] = b.version;
-    });
-  recount told{until};
-  line_recount line;
-  limit_recount limits;
-  rule_recount rules;
-  chair_index chairs{plan.placed()};
-  sealer sealed{std::move(older), !also}; // the reconciler recounts often, and shows no lasting seal
-  std::uint64_t unreadable = 0;
-  auto last = feed.each([&](const told_fact& f) {
-    sealed.take(f);
-    if (f.what) {
-      if (also)
-        also(f);
+/// One pass over the feed, which recounts the blocks. `also` sees each readable fact.
+struct stock_pass {
+  stock_pass(const event_feed& feed, const http::event_view& event, const http::plan_view& plan, sealer& sealed,
+             const std::function<void(const told_fact&)>& also) {
+    // The machines' counts are as of each block's last change, so the recount of each block stops at that log index.
+    std::map<block_number, log_index> until;
+    for (const auto& block : plan.placed().blocks)
+      event.with_block(block.number, [&](const http::block_view& b) {
+        said[block.number] = b.counts;
+        until[block.number] = b.version;
+      });
+    recount told{until};
+    chair_index chairs{plan.placed()};
+    last = feed.each([&](const told_fact& f) {
+      sealed.take(f);
+      if (!f.what) {
+        ++unreadable;
+        return;
+      }
+      also(f);
       told.take(f.index, *f.what);
-      line.take(f.at, *f.what);
-      limits.take(*f.what);
-      rules.take(f.index, *f.what);
       if (const auto* named = std::get_if<domain::seats_named>(&*f.what))
         chairs.take(*named);
       else if (const auto* moved = std::get_if<domain::stock_moved>(&*f.what))
         chairs.take(*moved);
-    } else {
-      ++unreadable;
-    }
-  });
-  told.end_entry();
+    });
+    told.end_entry();
+    facts = told.facts();
+    recounted = std::move(told.blocks());
+    clashes = chairs.clashes();
+  }
+
+  std::map<block_number, domain::stock_counts> said;
+  std::map<block_number, told_block> recounted;
+  std::vector<chair_index::clash> clashes;
+  log_index last = 0;
+  std::uint64_t facts = 0;
+  std::uint64_t unreadable = 0;
+};
+
+std::int64_t available_in(const told_block& b) {
+  return std::int64_t{b.capacity} - static_cast<std::int64_t>(b.held + b.confirmed) - b.blocked;
+}
+
+bool agrees(const domain::stock_counts& counts, const told_block& b) {
+  return b.capacity == counts.capacity() && b.held == counts.held && b.confirmed == counts.confirmed &&
+         b.blocked == counts.blocked && available_in(b) == std::int64_t{counts.available} && b.strange == 0 &&
+         b.two_owners == 0 && b.oversold == 0;
+}
+
+} // namespace
+
+verified_stock verify_stock(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+                            const std::function<void(const told_fact&)>& also) {
+  sealer sealed{{}, false};
+  stock_pass pass{feed, event, plan, sealed, also};
+  verified_stock found{{}, pass.clashes.size(), sealed.now()};
+  for (const auto& block : plan.placed().blocks) {
+    const auto& b = pass.recounted[block.number];
+    if (const auto& counts = pass.said[block.number]; !agrees(counts, b))
+      found.misfits[block.number] = difference(counts, b);
+    found.oversold += b.oversold + b.two_owners;
+  }
+  return found;
+}
+
+std::string verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+                         std::optional<facts_seal> older) {
+  line_recount line;
+  limit_recount limits;
+  rule_recount rules;
+  sealer sealed{std::move(older)};
+  stock_pass pass{feed, event, plan, sealed, [&](const told_fact& f) {
+                    line.take(f.at, *f.what);
+                    limits.take(*f.what);
+                    rules.take(f.index, *f.what);
+                  }};
   rules.end_entry();
 
-  std::map<block_number, std::string> misfits;
   std::string blocks;
   std::string mismatches;
   codec::json_writer in_blocks{blocks};
@@ -322,27 +361,23 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   in_mismatches.begin_array();
   domain::stock_counts total;
   std::uint64_t oversold = 0;
-  auto clashes = chairs.clashes();
+  const auto& clashes = pass.clashes;
   std::uint64_t two_owners = clashes.size();
   auto over_limit = limits.seats_over_limit(plan.definition().limit_per_user);
-  bool ok = clashes.empty() && over_limit == 0 && rules.breaches() == 0 && line.overtaken == 0 && unreadable == 0 &&
-            sealed.holds().value_or(true);
+  bool ok = clashes.empty() && over_limit == 0 && rules.breaches() == 0 && line.overtaken == 0 &&
+            pass.unreadable == 0 && sealed.holds().value_or(true);
   for (const auto& block : plan.placed().blocks) {
-    const auto& b = told.blocks()[block.number];
-    const auto& counts = said[block.number].counts;
-    auto available = std::int64_t{b.capacity} - static_cast<std::int64_t>(b.held + b.confirmed) - b.blocked;
-    bool fits = b.capacity == counts.capacity() && b.held == counts.held && b.confirmed == counts.confirmed &&
-                b.blocked == counts.blocked && available == std::int64_t{counts.available} && b.strange == 0 &&
-                b.two_owners == 0 && b.oversold == 0;
+    const auto& b = pass.recounted[block.number];
+    const auto& counts = pass.said[block.number];
+    bool fits = agrees(counts, b);
     // Seats that the event file no longer has are recounted, too, but left out of the reported counts.
     auto listed = plan.listed(block.number, counts);
     auto gone = std::int64_t{counts.blocked} - listed.blocked;
     in_blocks.begin_object().field("id", block.id).field("capacity", std::int64_t{b.capacity} - gone);
-    in_blocks.field("available", available).field("held", b.held).field("confirmed", b.confirmed);
+    in_blocks.field("available", available_in(b)).field("held", b.held).field("confirmed", b.confirmed);
     in_blocks.field("blocked", listed.blocked).field("ok", fits);
     in_blocks.end_object();
     if (!fits) {
-      misfits[block.number] = difference(counts, b);
       in_mismatches.begin_object().field("block", block.id).field("available", counts.available);
       in_mismatches.field("held", counts.held).field("confirmed", counts.confirmed).field("blocked", counts.blocked);
       in_mismatches.field("strangeMoves", b.strange).end_object();
@@ -359,8 +394,8 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   in_mismatches.end_array();
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().field("ok", ok).field("event", plan.definition().id).field("index", last);
-  w.field("facts", told.facts()).field("unreadable", unreadable);
+  w.begin_object().field("ok", ok).field("event", plan.definition().id).field("index", pass.last);
+  w.field("facts", pass.facts).field("unreadable", pass.unreadable);
   write_seal(w, sealed);
   w.field("joined", line.joined).field("admitted", line.admitted);
   http::write_counts(w, total);
@@ -370,7 +405,7 @@ verified verify_event(const event_feed& feed, const http::event_view& event, con
   write_clashes(w, clashes);
   write_conflicts(w, event, plan.placed());
   w.key("blocks").raw(blocks).key("mismatches").raw(mismatches).end_object();
-  return {std::move(text), std::move(misfits), oversold + two_owners, sealed.now()};
+  return text;
 }
 
 std::string audit_event(const event_feed& feed, std::optional<facts_seal> older) {

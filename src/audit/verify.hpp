@@ -11,12 +11,16 @@
 
 namespace sluice::node {
 
-struct verified {
-  std::string json;
+struct verified_stock {
   std::map<block_number, std::string> misfits; // how each block's counts differ from the recount
   std::uint64_t oversold = 0;                  // times that a block had too little, or a seat two owners
   facts_seal seal;
 };
+
+/// The part of `verify_event` that the reconciler repeats. It keeps nothing for each visitor in the queue, so its memory does
+/// not grow with the crowd. `also` sees each readable fact.
+verified_stock verify_stock(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+                            const std::function<void(const told_fact&)>& also);
 
 /// Reads the event's whole feed and compares it, block by block, with what the machines report. JSON: {ok, event,
 /// index, facts, unreadable, seal, joined, admitted, available, held, confirmed, blocked, capacity, oversold,
@@ -24,9 +28,8 @@ struct verified {
 /// twoOwners:[…], kept:[…], keptSeats, withheld:[…],
 /// withheldSeats, blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
 /// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
-/// `also` sees each readable fact.
-verified verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
-                      std::optional<facts_seal> older, const std::function<void(const told_fact&)>& also = {});
+std::string verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+                         std::optional<facts_seal> older);
 
 /// What operators did to the event, oldest first. JSON: {records:[…], seal}; with an `older` seal also sealHolds.
 std::string audit_event(const event_feed& feed, std::optional<facts_seal> older);

@@ -130,7 +130,7 @@ result<std::string> sale_report_service::compute(const question::verify& q, cons
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
     return rpc::declined();
-  return verify_event(feed, *view, *plan, facts_seal_from(q.older)).json;
+  return verify_event(feed, *view, *plan, facts_seal_from(q.older));
 }
 
 result<std::string> sale_report_service::compute(const question::audit& q, const event_feed& feed) const {

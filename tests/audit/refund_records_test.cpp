@@ -179,7 +179,7 @@ TEST_CASE_METHOD(stored_event, "verify: a booking may return its seats one by on
     http::event_view event{{1}};
     event.set_plan(placed());
     event.apply(last, domain::block_update{{1}, {1}, true, {4 - sold, 0, sold, 0}, {}});
-    return node::verify_event(feed(), event, plan, {}).misfits;
+    return node::verify_stock(feed(), event, plan, [](const node::told_fact&) {}).misfits;
   };
   add(domain::stock_defined{{1}, 4, 0});
   for (auto how : {move::held, move::pinned, move::confirmed})
