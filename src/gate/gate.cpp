@@ -92,6 +92,7 @@ struct gate::machinery {
       listener->bind(where);
       listener->listen();
       listener->non_blocking(true);
+      listener->set_option(asio::socket_base::enable_connection_aborted{true}); // or Asio would wait for the next one
     } catch (const boost::system::system_error& e) {
       throw std::runtime_error{"cannot listen at " + shared.how.listen + ": " + e.code().message()};
     }

@@ -130,6 +130,8 @@ void http_server::write_metrics(metrics::scrape& out) const {
                 {{"status", std::to_string(i) + "xx"}});
   out.gauge("sluice_http_connections", "open connections", edge_.figures.connections);
   out.gauge("sluice_http_streams", "open event streams", edge_.figures.streams);
+  out.gauge("sluice_http_position_interval_seconds", "time between two positions on a stream far from the front",
+            std::chrono::duration<double>{edge_.figures.position_interval.load()}.count());
   out.counter("sluice_http_connections_total", "connections accepted", edge_.figures.connections_total);
   out.counter("sluice_http_connections_refused_total", "connections refused", edge_.figures.connections_refused);
   out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for lack of file descriptors",

@@ -191,6 +191,8 @@ public:
     bridge.tick(clock.steady());
     if (clock.passed % std::chrono::seconds{1} < time)
       models.release_idle();
+    if (are_pushes_overloaded)
+      pushes.pace().add_busy(time);
     if (clock.passed / http::push_hub::tick_every != hub_ticks)
       pushes.tick();
     run_until_idle();
@@ -214,6 +216,7 @@ public:
 
   void answered(unsigned) override {}
 
+  bool are_pushes_overloaded = false;
   manual_clock clock;
   fake_services fakes;
   fake_provider provider;
@@ -231,6 +234,10 @@ public:
 test_node::test_node() : host_{std::make_unique<host>()} {}
 
 test_node::~test_node() = default;
+
+void test_node::overload_pushes() {
+  host_->are_pushes_overloaded = true;
+}
 
 fake_services& test_node::fakes() {
   return host_->fakes;

@@ -90,6 +90,8 @@ public:
   bool within(std::chrono::milliseconds longest, const std::function<bool()>& holds);
   /// Wall time, as milliseconds since 1970.
   std::int64_t now() const;
+  /// From now on, the push hub counts all time as spent on its streams.
+  void overload_pushes();
   /// From now on, the wall clock of the bridge and the state machines is off by so much.
   void set_clock_error(std::chrono::milliseconds error);
 

@@ -17,7 +17,7 @@ namespace sluice::bench {
 
 namespace {
 
-constexpr std::size_t tls_record_small = 1'024; // OpenSSL reads ahead by much more
+constexpr std::size_t tls_read_small = 1'024; // OpenSSL reads ahead by much more
 
 /// The value of a line such as "data: …" in a server-sent event.
 std::string_view event_line(std::string_view event, std::string_view prefix) {
@@ -123,7 +123,7 @@ bool crowd_sockets::serve() {
 void crowd_sockets::on_ready(lane_number i, bool has_hung_up) {
   auto& l = lanes_[i];
   const auto generation = l.generation;
-  for (;;) {
+  for (std::size_t total = 0;;) {
     auto size = read(l);
     if (size < 0 || (size == 0 && has_hung_up))
       return lose(i);
@@ -140,9 +140,9 @@ void crowd_sockets::on_ready(lane_number i, bool has_hung_up) {
       bytes.remove_prefix(used);
     }
     l.in = bytes.size() == whole && !joined.empty() ? std::move(joined) : std::string{bytes};
-    auto size_read = static_cast<std::size_t>(size);
-    bool is_short =
-        l.tls ? size_read < tls_record_small && SSL_has_pending(l.tls.get()) == 0 : size_read < scratch_.size();
+    total += static_cast<std::size_t>(size);
+    bool is_short = l.tls ? total < tls_read_small && SSL_has_pending(l.tls.get()) == 0
+                          : static_cast<std::size_t>(size) < scratch_.size();
     if (is_short && !has_hung_up)
       break; // a short read has emptied the socket
   }

@@ -23,7 +23,7 @@ constexpr milliseconds back_check_every{500};
 class position_pace {
 public:
   static constexpr milliseconds interval_min{1'000};
-  static constexpr milliseconds interval_max{10'000}; // a page's stream gets a ping by then, which costs as much
+  static constexpr milliseconds interval_max{8'000}; // well below the silence after which a page reconnects
 
   /// The thread has spent this long on checking streams and writing to them.
   void add_busy(steady_time::duration busy) { busy_ += busy; }
@@ -33,8 +33,9 @@ public:
     auto elapsed = now - measured_from_;
     if (elapsed < std::chrono::seconds{1})
       return;
-    milliseconds wanted{interval_.count() * 3 * busy_ / elapsed};
-    interval_ = std::clamp((interval_ + wanted) / 2, interval_min, interval_max);
+    // A change delays or releases the waiting streams at once. Steps in proportion to the interval would oscillate.
+    milliseconds step{500 * (3 * busy_ - elapsed) / elapsed};
+    interval_ = std::clamp(interval_ + step, interval_min, interval_max);
     measured_from_ = now;
     busy_ = {};
   }

@@ -184,6 +184,7 @@ void push_hub::tick() {
   auto now = clock_.steady();
   requester_->tick(now);
   pace_.tick(now);
+  shared_.figures.position_interval = pace_.back_interval();
   std::erase_if(streams_, [&](const open_stream& s) {
     bool is_over = now >= s.rests_until && s.stream->over();
     if (is_over)

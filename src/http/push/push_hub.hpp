@@ -43,6 +43,9 @@ public:
 
   asio::io_context& context() { return context_; }
 
+  /// Only on the hub's thread.
+  position_pace& pace() { return pace_; }
+
   // Called on a bridge's thread: move the call's socket to the hub, or answer 503 if too many streams are open.
   void add_ticket_stream(bridge& b, const call_ptr& c);
   /// The same by WebSocket; the call has to ask for one.

@@ -184,9 +184,9 @@ export async function mount(root, context) {
     if (called) return callIn(v);
     if (prepare && !prepare.isConnected) root.append(prepare);
     lists.hidden = v.phase !== 'SOLD_OUT' || !hasWaitingLists(event);
-    const known = store.journey(id);
-    const most = Math.max(known.ahead ?? 0, v.usersAhead);
-    if (most !== known.ahead) store.update(id, { ahead: most });
+    const stored = store.journey(id);
+    const most = Math.max(stored.ahead ?? 0, v.usersAhead);
+    if (most !== stored.ahead) store.update(id, { ahead: most });
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
     setText(label, lots ? t`taking part in the draw` : t`your position in line`);

@@ -92,12 +92,12 @@ TEST_CASE("availability: it is never older than the last change", "[http][stock]
     }
 }
 
-TEST_CASE("queue stream: a node with time to spare sends every position each second", "[http][stream]") {
+TEST_CASE("queue stream: a busy node sends fewer positions behind the front, but all news", "[http][stream]") {
   test_node node;
   node.put_event("show", R"("usersPerMinute":120)");
   std::vector<customer> queue;
-  queue.reserve(http::queue_front + 60);
-  for (std::size_t i = 0; i < http::queue_front + 60; ++i)
+  queue.reserve(http::queue_front + 120);
+  for (std::size_t i = 0; i < http::queue_front + 120; ++i)
     queue.emplace_back(node, "show", "user-" + std::to_string(i)).join();
   node.pass(200ms);
   listener front{node.begin("GET", queue[100].base + "/queue/stream", {}, queue[100].token)};
@@ -108,6 +108,15 @@ TEST_CASE("queue stream: a node with time to spare sends every position each sec
   node.pass(8s);
   CHECK(occurrences(front.news(), "event: position") == 8);
   CHECK(occurrences(back.news(), "event: position") == 8);
+
+  node.overload_pushes();
+  node.pass(10s);
+  front.news();
+  back.news();
+  node.pass(12s);
+  CHECK(occurrences(front.news(), "event: position") == 12);
+  auto rare = occurrences(back.news(), "event: position");
+  CHECK((rare == 1 || rare == 2));
 
   node.admin("POST", "/events/show/actions/message", R"({"message":"Soon"})");
   node.pass(http::back_check_every + 100ms);
@@ -120,21 +129,36 @@ TEST_CASE("queue stream: a node with time to spare sends every position each sec
   CHECK_THAT(back.news(), Contains("event: expired"));
 }
 
-TEST_CASE("position pace: the interval is three times what one round of updates takes", "[http][stream]") {
-  auto [round, expected] =
-      GENERATE(table<milliseconds, milliseconds>({{100ms, 1s}, {500ms, 1'500ms}, {2s, 6s}, {8s, 10s}}));
+TEST_CASE("position pace: the thread settles at a third of its time, and recovers", "[http][stream]") {
+  constexpr std::size_t streams = 4'000;
+  const auto round = GENERATE(as<std::chrono::microseconds>{}, 500ms, 1s, 2s); // of one update to every stream
   http::position_pace pace;
   steady_time now{1h};
-  auto run = [&](milliseconds one_round, std::chrono::seconds length) {
-    for (auto until = now + length; now < until; now += 100ms) {
+  std::vector<steady_time> sent(streams, now);
+  auto busy_in_a_second = [&](std::chrono::microseconds each) {
+    std::chrono::microseconds busy{};
+    for (auto until = now + 1s; now < until; now += 100ms) {
       pace.tick(now);
-      pace.add_busy(
-          std::min<std::chrono::microseconds>(100'000us * one_round.count() / pace.back_interval().count(), 100ms));
+      for (std::size_t ticket = 0; ticket < streams; ++ticket) {
+        if (now < pace.next_at(sent[ticket], http::queue_front, ticket))
+          continue;
+        sent[ticket] = now;
+        now += each;
+        busy += each;
+        pace.add_busy(each);
+      }
     }
+    return std::chrono::duration<double>{busy}.count();
   };
-  run(round, 15s);
-  CHECK(pace.back_interval().count() == Approx(expected.count()).epsilon(0.01));
-  run(100ms, 8s);
+  for (int second = 0; second < 200; ++second)
+    busy_in_a_second(round / streams);
+  for (int second = 0; second < 20; ++second) {
+    auto began = now;
+    auto busy = busy_in_a_second(round / streams);
+    CHECK(busy / std::chrono::duration<double>{now - began}.count() == Approx(1.0 / 3).margin(0.07));
+  }
+  for (int second = 0; second < 20; ++second)
+    busy_in_a_second(1us);
   CHECK(pace.back_interval() == 1s);
 }
 
@@ -145,12 +169,12 @@ TEST_CASE("position pace: under load the front keeps its second, and the back sp
     pace.add_busy(1s);
     pace.tick(now += 1s);
   }
-  REQUIRE(pace.back_interval() == 10s);
+  REQUIRE(pace.back_interval() == 8s);
   std::map<std::int64_t, int> by_half_second;
-  for (std::uint64_t ticket = 1; ticket <= 5'000; ++ticket) {
+  for (std::uint64_t ticket = 1; ticket <= 4'000; ++ticket) {
     REQUIRE((pace.next_at(now, http::queue_front - 1, ticket) == now + 1s));
     auto delay = pace.next_at(now, http::queue_front, ticket) - now;
-    REQUIRE((delay > 7'500ms && delay <= 10s));
+    REQUIRE((delay > 6s && delay <= 8s));
     ++by_half_second[(delay - 1ms) / 500ms];
   }
   for (const auto& [half_second, count] : by_half_second)
