@@ -80,7 +80,8 @@ std::optional<reservation_id> reservation_named_by(std::string_view text) {
         return id;
     at = end + 1;
   }
-  return std::nullopt;
+  std::erase(lower, ' '); // the receipt shows it in groups
+  return lower.size() == id_size ? reservation_id_from(lower) : std::nullopt;
 }
 
 } // namespace sluice::support

@@ -98,6 +98,10 @@ TEST_CASE("search: everything that a customer can tell finds them", "[support]")
   for (const auto& text : {to_text(id), refund_id(id, 1), code, tickets::qr_text("https://t.example", code),
                            tickets::booking_link("https://t.example", id, signer.booking_key_of(id))})
     CHECK(feed.find(text) == texts{"ann 1 reservationId"});
+  auto as_on_receipt = to_text(id);
+  for (std::size_t at = 28; at > 0; at -= 4)
+    as_on_receipt.insert(at, " ");
+  CHECK(feed.find(as_on_receipt) == texts{"ann 1 reservationId"});
   CHECK(feed.find(short_code(id, {{1}, 7, 0})) == texts{"ann 1 shortCode"});
   CHECK(feed.find(short_code(id, {{2}, 0, 2})) == texts{"ann 1 shortCode"});
   CHECK(feed.find(short_code(id_in(2, 5), {{1}, 7, 0})) == texts{"cy 2 shortCode"});
