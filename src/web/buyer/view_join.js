@@ -77,6 +77,7 @@ export async function mount(root, { id, signal, go, title, step }) {
   const box = problemBox();
   const state = el('p', { class: 'state' });
   const opens = timer(t`The sale opens in`, signal);
+  opens.node.hidden = true;
   const who = joiner(event);
   const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
   const prepare = sells && !event.gate ? preparation(event, signal) : null;

@@ -79,6 +79,7 @@ export async function mount(root, context) {
   const why = el('p', { class: 'why', hidden: true });
   const advice = el('p', { class: 'muted small' });
   const opens = timer(t`The sale opens in`, signal);
+  opens.node.hidden = true;
   const calls = caller(event, signal);
   const fact = (name, value) => el('div', {}, el('dt', { text: name }), value);
   const leave = askFirst(t`Leave the line`, {
