@@ -37,7 +37,7 @@ void carry(domain::effects& effects, std::uint32_t ordinal, partition::delivered
                      out.answers.push_back({ordinal, box(std::move(a.body))});
                    },
                    [&](domain::tell& t) {
-                     out.tells.push_back({ordinal, std::move(t.to), boxed_tell(std::move(t.body))});
+                     out.tells.push_back({ordinal, std::move(t.to), boxed_tell(std::move(t.body)), t.is_deferred});
                    },
                    [&](domain::note& n) {
                      auto bytes = std::visit([](const auto& body) { return codec::encode(body); }, n.body);

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sluice::partition {
@@ -22,6 +23,7 @@ struct config {
   std::uint32_t founding = 1;                         // 1, plus one for each time the cluster was founded again
   std::vector<partition_id> lost;                     // partitions of which nothing was left at the latest founding
   std::string pulse;                                  // the encoded body of a pulse command
+  std::function<bool(std::string_view)> is_exclusive; // of a command's body: an entry has one such for each event
   std::size_t entry_commands_max = 4096;              // upper limit; pace.hpp chooses the number
   std::size_t entry_bytes_max = 1024 * 1024;
   std::size_t command_bytes_max = 8 * 1024 * 1024; // larger ones are refused: no link to a replica would carry them

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 
 namespace sluice::partition {
@@ -114,6 +115,10 @@ bool leadership::is_pulse(const proposal& p) const {
   return !p.from.node && !p.note && !p.ack && !p.is_step && p.body == config_.pulse;
 }
 
+bool leadership::is_exclusive(const proposal& p) const {
+  return p.to.kind == entity_kind::event && !p.is_step && config_.is_exclusive && config_.is_exclusive(p.body);
+}
+
 void leadership::line_up_pulses(const reading& now) {
   std::vector<proposal> pulses;
   for (auto& entity : state_.deadlines.take_due(log_time_at(now.host))) {
@@ -172,7 +177,10 @@ std::vector<proposal> leadership::next_batch() {
   auto most = pace_.entry_commands(config_.entry_commands_max, waiting_.size());
   std::vector<proposal> batch;
   std::size_t bytes = 0;
+  std::set<event_number> with_exclusive;
   while (!waiting_.empty() && batch.size() < most && bytes < config_.entry_bytes_max) {
+    if (is_exclusive(waiting_.front()) && !with_exclusive.insert(waiting_.front().to.event).second)
+      break;
     bytes += waiting_.front().bytes();
     batch.push_back(std::move(waiting_.front()));
     waiting_.pop_front();

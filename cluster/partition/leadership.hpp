@@ -82,6 +82,7 @@ public:
 
 private:
   bool is_pulse(const proposal& p) const;
+  bool is_exclusive(const proposal& p) const;
   /// Notices that the wall clock was set, or that the log is far ahead of it.
   void watch_wall_clock(const reading& now);
   void look_at_schedules(host_time now, std::vector<proposal>& pulses);

@@ -3,6 +3,8 @@
 #include "core/planted.hpp"
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 namespace sluice::partition {
 
@@ -36,8 +38,25 @@ std::vector<delivery> superstep::next() {
   std::stable_sort(tells.begin(), tells.end(), [](const auto& a, const auto& b) { return a.ordinal < b.ordinal; });
   ++step_;
   for (auto& t : tells)
-    add_message(t.tell->to, {t.ordinal, {}, std::move(t.tell->body)});
+    if (t.tell->is_deferred)
+      deferred_.push_back(std::move(*t.tell));
+    else
+      add_message(t.tell->to, {t.ordinal, {}, std::move(t.tell->body)});
+  if (!deferred_.empty())
+    release_deferred();
   return take_deliveries();
+}
+
+void superstep::release_deferred() {
+  std::set<event_number> busy;
+  for (const auto& d : gathering_)
+    busy.insert(d.to.event);
+  std::ranges::stable_sort(deferred_, {}, &delivered::tell::ordinal);
+  for (auto& t : std::exchange(deferred_, {}))
+    if (busy.contains(t.to.event))
+      deferred_.push_back(std::move(t));
+    else
+      add_message(t.to, {t.ordinal, {}, std::move(t.body)});
 }
 
 std::vector<std::pair<entity_ref, delivered>> superstep::finish() {

@@ -1,6 +1,6 @@
 // The execution of one committed entry. Step 1 hands each addressed entity its commands in entry order, as one batch.
 // Step 2 hands over the messages that entities sent each other in step 1, again one batch per entity, and so on until
-// there are none.
+// there are none. A deferred message waits until its event's entities have no other message left.
 #pragma once
 
 #include "cluster/partition/entry.hpp"
@@ -18,8 +18,8 @@ namespace sluice::partition {
 /// in (step, delivery, sequence) order, the same on every replica.
 class superstep {
 public:
-  /// A hold takes five steps. A longer chain than this is a bug in the machines.
-  static constexpr std::uint32_t steps_max = 16;
+  /// Stops an endless exchange of messages, which is a bug in the machines. Valid commands need fewer than 30 steps.
+  static constexpr std::uint32_t steps_max = 1'024;
 
   /// Starts an entry and returns the first step's deliveries. Leaves out the commands for which `skip(command)` is
   /// true.
@@ -55,6 +55,8 @@ public:
 private:
   void start(log_index index, log_entry entry);
   void add_message(const entity_ref& to, inbound message);
+  /// Adds the deferred messages of the events that have no other message in the next step.
+  void release_deferred();
   std::vector<delivery> take_deliveries();
 
   log_index index_ = 0;
@@ -65,6 +67,7 @@ private:
   std::unordered_map<entity_ref, std::uint32_t> position_of_; // in gathering_; never iterated
   std::vector<entity_ref> addressed_;                         // entities of the open step, by position
   std::vector<std::optional<delivered>> results_;             // results of the open step, by position
+  std::vector<delivered::tell> deferred_;
   std::vector<std::uint32_t> arrived_; // positions in the order their results came; only for planted::arrival_order
   std::vector<std::pair<entity_ref, delivered>> completed_; // results of earlier steps
 };

@@ -119,6 +119,7 @@ struct delivered {
     std::uint32_t ordinal;
     entity_ref to;
     boxed_message body;
+    bool is_deferred = false; // delivered when the event's entities have no other message left in this entry
   };
 
   struct note {

@@ -4,6 +4,8 @@
 #include "domain/feature_level.hpp"
 #include "sluice/message.pb.h"
 
+#include <google/protobuf/io/coded_stream.h>
+
 namespace sluice::codec {
 
 template <class Message>
@@ -60,6 +62,18 @@ bool is_from_newer_version(std::string_view bytes) {
       return false;
   proto::Message in;
   return in.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+}
+
+bool is_exclusive(std::string_view bytes) {
+  constexpr int wire_type_bits = 3;
+  google::protobuf::io::CodedInputStream in{reinterpret_cast<const std::uint8_t*>(bytes.data()),
+                                            static_cast<int>(bytes.size())};
+  auto number = in.ReadTag() >> wire_type_bits;
+  if (number != domain::control_event::wire_number)
+    return number == domain::define_event::wire_number || number == domain::erase_users::wire_number;
+  auto command = decode<domain::event_message>(bytes);
+  const auto* control = command ? std::get_if<domain::control_event>(&*command) : nullptr;
+  return control != nullptr && control->action == domain::event_action::remove;
 }
 
 std::string describe_message(std::string_view bytes) {

@@ -46,6 +46,7 @@ enum class planted : std::uint8_t {
   area_oversells,     // one place more than there is
   extends_lapsed,     // a session extends what its blocks let go in the same entry (found by simulation)
   removes_at_once,    // an event ends before the rest of its entry (found by simulation)
+  counts_supersteps,  // a removal or an erasure waits a fixed number of supersteps, which a long chain outlasts
   // tickets
   admits_twice,          // a second scan of a ticket succeeds
   keeps_returned_ticket, // the ticket of a seat that was refunded or exchanged stays valid
@@ -192,6 +193,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(no_lapse_first), SLUICE_PLANTED(pinned_lapses),
     SLUICE_PLANTED(releases_one_part), SLUICE_PLANTED(limit_forgets_paid), SLUICE_PLANTED(sale_never_closes),
     SLUICE_PLANTED(closed_for_good), SLUICE_PLANTED(opened_for_good), SLUICE_PLANTED(area_oversells), SLUICE_PLANTED(extends_lapsed), SLUICE_PLANTED(removes_at_once),
+    SLUICE_PLANTED(counts_supersteps),
     SLUICE_PLANTED(overlooks_moved), SLUICE_PLANTED(holds_withdrawn), SLUICE_PLANTED(sells_the_twin),
     SLUICE_PLANTED(charges_old_currency), SLUICE_PLANTED(grants_old_limit),
     SLUICE_PLANTED(admits_twice), SLUICE_PLANTED(keeps_returned_ticket), SLUICE_PLANTED(readmits_undone),

@@ -24,6 +24,7 @@ struct answer {
 struct tell {
   entity_ref to;
   std::variant<event_message, seat_block_message, area_message, session_message> body;
+  bool is_deferred = false; // delivered only when the group has no other message left in the entry
 
   template <entity_kind... Kinds, is_for<Kinds...> Body>
   tell(const entity_at<Kinds...>& entity, Body what) : to{entity} {

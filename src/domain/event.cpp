@@ -233,7 +233,7 @@ void event::on(const moment& at, const control_event& c, effects& out) {
     what = "draw";
     break;
   case event_action::remove:
-    return on(at, put_off_removal{c, removal_steps}, out);
+    return is_planted(planted::removes_at_once) ? remove(c, out) : put_off(at, put_off_removal{c, removal_steps}, out);
   }
   const auto& a = definition().admission;
   out.push_back(fact{event_changed{what, a.users_per_minute, a.max_active_users, c.by}});
@@ -243,10 +243,13 @@ void event::on(const moment& at, const control_event& c, effects& out) {
 
 /// The group ends with the entry. Were it removed at once, a command behind it would found the event anew beside blocks
 /// that still know the old one, and a refund that begins in this very entry would be forgotten.
-void event::on(const moment&, const put_off_removal& t, effects& out) {
-  if (t.steps == 0 || is_planted(planted::removes_at_once))
-    return remove(t.wish, out);
-  out.push_back(tell{entity_ref::of_event(number_), put_off_removal{t.wish, t.steps - 1}});
+void event::on(const moment& at, const put_off_removal& t, effects& out) {
+  if (t.steps > 0)
+    out.emplace_back(tell{entity_ref::of_event(number_), put_off_removal{t.wish, t.steps - 1}});
+  else if (erasing_.attempt && at.now.level >= deferral_level && !is_planted(planted::counts_supersteps))
+    put_off(at, t, out); // until the sessions have moved
+  else
+    remove(t.wish, out);
 }
 
 void event::remove(const control_event& c, effects& out) {

@@ -92,7 +92,10 @@ struct control_event {
   std::uint32_t level() const { return action == event_action::draw ? 4 : action == event_action::drain ? 2 : 1; }
 };
 
-/// No other chain of messages within a group takes more supersteps. The simulator checks this.
+/// From this feature level, a removal or an erasure waits until its group has no other message left in the entry.
+constexpr std::uint32_t deferral_level = 6;
+
+/// Below `deferral_level` it waits so many supersteps. No other chain of messages is longer, unless it meets a definition.
 constexpr std::uint32_t removal_steps = 10;
 
 /// Tell of an event to itself: decide about the removal `steps` supersteps later, after all else that the entry does to

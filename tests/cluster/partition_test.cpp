@@ -247,8 +247,26 @@ TEST_CASE("partition: where several come at a time, the next entry waits for mor
   CHECK(r.core().applied() == before + 4);
 }
 
+TEST_CASE("partition: an entry has one definition or removal of an event", "[cluster][partition]") {
+  config settings;
+  settings.is_exclusive = codec::is_exclusive;
+  replica r{settings};
+  open_house(r, {});
+  auto before = r.core().applied();
+  r.propose(the_event, join{"somebody"}); // keeps the log busy
+  r.propose(the_event, define_event{two_blocks(), 1, "test"});
+  r.propose(the_event, control_event{event_action::pause, {}, false, "test"});
+  r.propose(the_event, join{"ann"});
+  r.propose(the_event, define_event{two_blocks(), 1, "test"});
+  auto removed = r.propose(the_event, control_event{event_action::remove, {}, false, "test"});
+  r.pass(100ms);
+  CHECK(r.core().applied() == before + 4);
+  CHECK(std::holds_alternative<done>(r.answers.at(removed)));
+}
+
 TEST_CASE("partition: an event is removed after everything else in the entry", "[cluster][partition]") {
   replica r;
+  r.level = GENERATE(1U, deferral_level);
   open_house(r, {});
   r.propose(the_event, join{"somebody"}); // keeps the log busy
   auto removed = r.propose(the_event, control_event{event_action::remove, {}, false, "test"});

@@ -4,52 +4,69 @@
 #include "domain/messages.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::simulation {
 
 namespace {
 
-static_assert(domain::removal_steps + 3 < partition::superstep::steps_max);
+constexpr std::uint32_t released_steps_max = 15; // version 0.3 stops at more
+constexpr std::uint32_t expected_steps_max = 30;
+static_assert(expected_steps_max < partition::superstep::steps_max);
 
-template <class Tell>
-std::size_t count_tells(const partition::delivery& d) {
-  if (d.to.kind != entity_kind::event)
-    return 0;
-  return static_cast<std::size_t>(std::ranges::count_if(d.messages, [](const partition::inbound& m) {
-    const auto* told = static_cast<const domain::event_message*>(m.tell.body.get());
-    return told != nullptr && std::holds_alternative<Tell>(*told);
-  }));
+enum class role : std::uint8_t {
+  other,
+  waits,   // a removal or an erasure that counts down
+  decides, // one that has waited
+  erases,  // moves the sessions of an erasure
+};
+
+role role_of(const domain::event_message& told) {
+  if (const auto* removal = std::get_if<domain::put_off_removal>(&told))
+    return removal->steps > 0 ? role::waits : role::decides;
+  if (const auto* erasure = std::get_if<domain::put_off_erasure>(&told))
+    return erasure->steps > 0 ? role::waits : role::decides;
+  return std::holds_alternative<domain::session_released>(told) ? role::erases : role::other;
 }
 
-/// The messages with which an erasure ends its entry.
-bool is_of_erasure(entity_kind to, const partition::inbound& m) {
-  if (m.tell.body == nullptr)
-    return false;
-  if (to == entity_kind::event) {
-    const auto& told = *static_cast<const domain::event_message*>(m.tell.body.get());
-    return std::holds_alternative<domain::put_off_erasure>(told) ||
-           std::holds_alternative<domain::session_released>(told);
-  }
-  if (to != entity_kind::session)
-    return false;
-  const auto& told = *static_cast<const domain::session_message*>(m.tell.body.get());
-  return std::holds_alternative<domain::release_session>(told) || std::holds_alternative<domain::adopt_session>(told) ||
-         std::holds_alternative<domain::rename_partners>(told);
+role role_of(const domain::session_message& told) {
+  bool erases = std::holds_alternative<domain::release_session>(told) ||
+                std::holds_alternative<domain::adopt_session>(told) ||
+                std::holds_alternative<domain::rename_partners>(told);
+  return erases ? role::erases : role::other;
+}
+
+role role_of(entity_kind to, const partition::inbound& m) {
+  const void* told = m.tell.body.get();
+  if (told != nullptr && to == entity_kind::event)
+    return role_of(*static_cast<const domain::event_message*>(told));
+  if (told != nullptr && to == entity_kind::session)
+    return role_of(*static_cast<const domain::session_message*>(told));
+  return role::other;
 }
 
 } // namespace
 
 void superstep_checker::check(scene& run, const partition::delivery& d) {
-  if (count_tells<domain::put_off_definition>(d) > 0)
-    several_definitions_at_ = d.index;
-  auto of_erasure = std::ranges::count_if(d.messages, [&d](const auto& m) { return is_of_erasure(d.to.kind, m); });
-  if (count_tells<domain::put_off_removal>(d) + static_cast<std::size_t>(of_erasure) == d.messages.size())
-    return;
-  run.counts.longest_chain = std::max(run.counts.longest_chain, d.step);
-  auto limit = several_definitions_at_ == d.index ? partition::superstep::steps_max - 1 : domain::removal_steps;
-  if (d.step > limit)
+  if (std::exchange(index_, d.index) != d.index)
+    events_.clear();
+  auto& event = events_[d.to.event];
+  for (const auto& m : d.messages)
+    if (auto plays = role_of(d.to.kind, m); plays == role::other)
+      event.other = d.step;
+    else if (plays == role::decides && event.decided == 0)
+      event.decided = d.step;
+  run.counts.longest_chain = std::max(run.counts.longest_chain, event.other);
+  auto fail = [&](const std::string& why) {
     run.fail("supersteps", to_string(d.to) + " gets a message in superstep " + std::to_string(d.step) + " of index " +
-                               std::to_string(d.index) + ", beyond the limit of " + std::to_string(limit));
+                               std::to_string(d.index) + ", " + why);
+  };
+  bool defers = d.now.level >= domain::deferral_level;
+  if (auto limit = defers ? expected_steps_max : released_steps_max; d.step > limit)
+    return fail("beyond the limit of " + std::to_string(limit));
+  // An erasure that counts down asks the sessions in its last superstep, and they hear of that in the next.
+  if (event.decided != 0 && event.other > event.decided - (defers ? 1 : 0))
+    fail("although a removal or an erasure was decided in superstep " + std::to_string(event.decided));
 }
 
 } // namespace sluice::simulation

@@ -1,10 +1,12 @@
-// No chain of messages within a log entry is longer than an event's removal waits. Only a hold that has to wait for several
-// definitions of one entry may take longer, and it must stay below the partition's limit.
+// A removal or an erasure comes after all other messages of its event in the log entry, and no chain of messages comes near the
+// partition's limit. Below feature level 6, every entry also stays within the limit of version 0.3.
 #pragma once
 
 #include "scene.hpp"
 
 #include "cluster/partition/types.hpp"
+
+#include <map>
 
 namespace sluice::simulation {
 
@@ -15,7 +17,14 @@ public:
   void check(scene& run, const partition::delivery& d);
 
 private:
-  log_index several_definitions_at_ = 0;
+  /// Supersteps of the present entry; 0: none.
+  struct progress {
+    std::uint32_t decided = 0; // the first in which a removal or an erasure was decided
+    std::uint32_t other = 0;   // the last with any other message
+  };
+
+  log_index index_ = 0;
+  std::map<event_number, progress> events_;
 };
 
 } // namespace sluice::simulation

@@ -195,6 +195,18 @@ void operator_client::act(std::size_t which) {
     control(which, event_action::remove, run_.dice.coin());
 }
 
+void operator_client::burst() {
+  auto which = static_cast<std::size_t>(run_.dice.below(shows_.size()));
+  if (!shows_[which].defined)
+    return;
+  for (auto edits = run_.dice.below(5); edits > 0; --edits)
+    define(which, shows_[which].book->next(), run_.dice.coin());
+  for (auto others = run_.dice.below(3); others > 0; --others)
+    act(which);
+  if (run_.dice.below(4) == 0) // mostly refused, without force
+    control(which, event_action::remove);
+}
+
 void operator_client::rename(std::size_t which) {
   if (shows_[which].defined)
     define(which, shows_[which].book->renamed());

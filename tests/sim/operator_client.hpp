@@ -33,6 +33,9 @@ public:
   /// Applies the present definition under a name that it never had.
   void rename(std::size_t which);
 
+  /// Several edits of one event and other commands to it, all at once.
+  void burst();
+
   /// After the storm: nothing is paused or closed that could still finish.
   void settle();
 

@@ -1,5 +1,6 @@
 #include "plan.hpp"
 
+#include "codec/message.hpp"
 #include "core/wall_correction.hpp"
 #include "domain/payment_types.hpp"
 
@@ -142,6 +143,22 @@ void draw_clock_errors(plan& p, const run_options& options) {
   p.compares_clocks = p.nodes >= 3 && dice.below(3) == 0;
   if (p.compares_clocks)
     p.wall_jump_every = 0;
+}
+
+/// Version 0.3 does not keep definitions, removals and erasures apart. Logs of level 6 must be safe without that too.
+void draw_packing(plan& p, const run_options& options) {
+  constexpr auto packed_entry = static_cast<std::size_t>(fault::packed_entry);
+  p.level_6_from = p.level_5_from;
+  if (options.level_max < domain::deferral_level) {
+    p.faults.reset(packed_entry);
+    return;
+  }
+  chance dice{mix(options.seed) ^ 0x9AC4};
+  if (dice.below(5) == 0)
+    p.level_6_from = dice.between(p.level_5_from, std::max(p.level_5_from, p.storm));
+  if (dice.below(3) == 0 || p.level_6_from > 0)
+    p.cores.is_exclusive = codec::is_exclusive;
+  p.pack_every = p.faults[packed_entry] ? dice.between(2'000, 6'000) * ms : 0;
 }
 
 /// A seed that is limited to level 4 chooses none, so that its run stays the same.
@@ -287,6 +304,7 @@ plan plan::of(const run_options& options) {
   p.replicas = std::min(p.replicas, p.nodes);
   draw_clock_errors(p, options);
   draw_payments(p, options);
+  draw_packing(p, options);
   return p;
 }
 

@@ -101,6 +101,8 @@ struct plan {
   micros key_life = 0;            // of the provider's idempotency keys
   payment_plan payments;
 
+  micros pack_every = 0; // about, from one packed log entry to the next; 0: never
+
   micros wall_jump_every = 0;   // about; 0: never
   micros wrong_clock_every = 0; // likewise
   bool compares_clocks = false; // as nodes do in production; then only one clock is ever wrong
@@ -126,6 +128,7 @@ struct plan {
 
   micros level_4_from = 0; // until then the cluster's feature level is 3
   micros level_5_from = 0; // not before level_4_from
+  micros level_6_from = 0; // not before level_5_from
   bool is_audited = false; // warm-ups, mismatches, lost sales and a webhook
 
   std::uint64_t digest_every = 1; // indexes

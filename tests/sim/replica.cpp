@@ -66,8 +66,12 @@ void replica::installed() {
 }
 
 void replica::handle(partition::input in) {
-  if (auto* proposed = std::get_if<partition::propose>(&in))
+  if (auto* proposed = std::get_if<partition::propose>(&in)) {
     std::erase_if(proposed->proposals, [this](const auto& p) { return node_.all_checkers().erased.brings_back(p); });
+    if (run_.is_packing() && packed_.hold_back(proposed->proposals))
+      node_.clock().after(run_.packs_until - run_.time.now(),
+                          [this] { handle(partition::propose{packed_.take(run_.dice)}); });
+  }
   if (std::holds_alternative<partition::tick>(in)) {
     ticks_ = stood_still_at_ == run_.time.now() ? ticks_ + 1 : 0;
     stood_still_at_ = run_.time.now();

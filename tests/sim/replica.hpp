@@ -5,6 +5,7 @@
 #include "check_line.hpp"
 #include "check_supersteps.hpp"
 #include "digest.hpp"
+#include "entry_packer.hpp"
 #include "scene.hpp"
 
 #include "actors/entity_shell.hpp"
@@ -91,6 +92,7 @@ private:
   entry_stamps stamps_;                  // of its events
   log_index reached_ = 0;
   superstep_checker supersteps_;
+  held_commands packed_;
   digest digest_;
   std::set<entity_ref> touched_; // since the digest was last taken
   static constexpr micros never = std::numeric_limits<micros>::max();

@@ -47,6 +47,10 @@ public:
   milliseconds clock_error_max{};                                     // the largest there was
   std::function<wall_time(node_id)> time_used;                        // by a node's bridge and replicas
 
+  micros packs_until = 0; // leaders hold commands back until then; see entry_packer
+
+  bool is_packing() const { return time.now() < packs_until; }
+
   /// The right time.
   wall_time wall() const { return wall_time_from_ms(1'750'000'000'000 + wall_offset_ms + time.now() / ms); }
 
@@ -61,7 +65,10 @@ public:
   /// The feature level that is active in the cluster.
   std::uint32_t level() const {
     auto now = time.now();
-    auto active = now < settings.level_4_from ? 3 : now < settings.level_5_from ? 4 : domain::feature_level();
+    auto active = now < settings.level_4_from   ? 3
+                  : now < settings.level_5_from ? 4
+                  : now < settings.level_6_from ? 5
+                                                : domain::feature_level();
     return std::min(active, options.level_max);
   }
 

@@ -6,6 +6,7 @@
 #include "client.hpp"
 #include "clock_faults.hpp"
 #include "crowd.hpp"
+#include "entry_packer.hpp"
 #include "feed_readers.hpp"
 #include "full_replay.hpp"
 #include "historian.hpp"
@@ -59,6 +60,7 @@ public:
     for (auto& u : users_)
       u.begin();
     crowd_.begin();
+    packer_.begin();
     refunds_.begin();
     erasures_.begin();
     provider_.begin_outages();
@@ -224,6 +226,7 @@ private:
   operator_client operators_;
   ban_operator bans_;
   crowd crowd_;
+  entry_packer packer_{run_, [this] { operators_.burst(); }};
   page_buyers pages_{run_, checkers_, net_, provider_};
   shop shop_{run_, checkers_, net_};
   refund_operator refunds_{run_, checkers_, net_, operators_, provider_};

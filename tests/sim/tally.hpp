@@ -74,6 +74,8 @@ enum class fault : std::uint8_t {
   lost_webhook,
   repeated_webhook,
   late_webhook, // so that they arrive out of order
+  // from feature level 6
+  packed_entry, // many commands of operators and buyers share one log entry
   count_,
 };
 
@@ -135,7 +137,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault::count_)> 
                                                                                             "dispute",
                                                                                             "lost_webhook",
                                                                                             "repeated_webhook",
-                                                                                            "late_webhook"};
+                                                                                            "late_webhook",
+                                                                                            "packed_entry"};
 
 /// Operations that succeeded, as the engine answered them.
 enum class deed : std::uint8_t {

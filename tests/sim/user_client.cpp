@@ -25,6 +25,8 @@ void user_client::think() {
       return;
     if (!busy_)
       act();
+    else if (run_.is_packing() && ticket_ && admission_)
+      inside();
     think();
   });
 }

@@ -64,9 +64,13 @@ public:
       auto step = std::move(tells_);
       tells_.clear();
       std::stable_sort(step.begin(), step.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+      bool is_busy = std::ranges::any_of(step, [](const auto& told) { return !told.second.is_deferred; });
       for (auto& [ordinal, t] : step) {
         ordinal_ = ordinal;
-        deliver(t.to, widened(t.body));
+        if (t.is_deferred && is_busy)
+          tells_.emplace_back(ordinal, std::move(t));
+        else
+          deliver(t.to, widened(t.body));
       }
     }
     return answers_;

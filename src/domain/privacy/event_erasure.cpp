@@ -1,11 +1,11 @@
 // The event's side of an erasure. It is atomic, since all of it happens in one log entry:
 //
 //   superstep 1   the users leave the queue and the waiting lists; their sessions wake up
-//   10            everything else in the entry is done; the event asks the sessions for their states
-//   12            the event renames the users whose sessions agreed, and writes the feed record
-//   13            the aliases' sessions take over the states, and party partners learn the aliases
+//   n             everything else in the entry is done; the event asks the sessions for their states
+//   n + 2         the event renames the users whose sessions agreed, and writes the feed record
+//   n + 3         the aliases' sessions take over the states, and party partners learn the aliases
 //
-// From superstep 10 on only names change, so no chain of messages begins there.
+// From superstep n on only names change, so no chain of messages begins there.
 #include "core/planted.hpp"
 #include "domain/event.hpp"
 #include "domain/privacy/personal_fields.hpp"
@@ -61,7 +61,7 @@ void event::on(const moment& at, const erase_users& c, effects& out) {
     withdraw(user, !is_closed, out);
     out.push_back(tell{entity_ref::of_session(number_, user), prepare_erasure{}});
   }
-  on(at, put_off_erasure{std::move(attempt), removal_steps - 1}, out);
+  put_off(at, put_off_erasure{std::move(attempt), removal_steps - 1}, out);
 }
 
 void event::withdraw(const std::string& user, bool from_queue, effects& out) {
