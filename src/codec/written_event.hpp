@@ -34,7 +34,7 @@ struct written_head {
     f.unless(domain::waiting_lists{}, 120, h.lists)(121, h.seats_counted_in)(122, h.area_cancellation);
     f(140, h.tracks_seats)(141, h.free_seats);
     f(160, h.checked_in);
-    f(225, h.retention);
+    f(225, h.retention).unless(domain::owner_index{}, 240, h.owners);
   }
 };
 

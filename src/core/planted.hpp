@@ -63,6 +63,9 @@ enum class planted : std::uint8_t {
   erasure_skips_partners, // the sessions of a party keep the name of an erased member
   erasure_forgets_owner,  // the event keeps the erased owner of a restored or box office booking
   erasure_keeps_address,  // a booking keeps its e-mail address under the alias
+  // background work
+  forgets_recall,      // an entry of a waiting list gets no new turn when the rules begin to allow it
+  cancel_visits_queue, // a cancellation wakes the sessions of people who never held anything
   // the box office
   box_office_books_twice, // a key that is repeated for another guest books again
   box_office_hides_owner, // the event does not learn who has the booking
@@ -78,9 +81,11 @@ enum class planted : std::uint8_t {
   charges_old_currency, // whoever was inside pays in the currency of before
   grants_old_limit,     // and has the limit of before
   // idempotency
-  forgets_key,   // the key of a hold is not remembered
-  any_request,   // a key answers any request
-  extends_again, // only the last request to extend is remembered
+  forgets_refusal,  // a late copy of a refused request is executed
+  ends_visit_early, // a booking ends the visit while another hold of it is being made
+  forgets_key,      // the key of a hold is not remembered
+  any_request,      // a key answers any request
+  extends_again,    // only the last request to extend is remembered
   // payment
   capture_first,       // money before seats
   guesses_outcome,     // an unknown capture counts as refused
@@ -193,7 +198,8 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(no_lapse_first), SLUICE_PLANTED(pinned_lapses),
     SLUICE_PLANTED(releases_one_part), SLUICE_PLANTED(limit_forgets_paid), SLUICE_PLANTED(sale_never_closes),
     SLUICE_PLANTED(closed_for_good), SLUICE_PLANTED(opened_for_good), SLUICE_PLANTED(area_oversells), SLUICE_PLANTED(extends_lapsed), SLUICE_PLANTED(removes_at_once),
-    SLUICE_PLANTED(counts_supersteps),
+    SLUICE_PLANTED(counts_supersteps), SLUICE_PLANTED(forgets_refusal), SLUICE_PLANTED(ends_visit_early),
+    SLUICE_PLANTED(forgets_recall), SLUICE_PLANTED(cancel_visits_queue),
     SLUICE_PLANTED(overlooks_moved), SLUICE_PLANTED(holds_withdrawn), SLUICE_PLANTED(sells_the_twin),
     SLUICE_PLANTED(charges_old_currency), SLUICE_PLANTED(grants_old_limit),
     SLUICE_PLANTED(admits_twice), SLUICE_PLANTED(keeps_returned_ticket), SLUICE_PLANTED(readmits_undone),

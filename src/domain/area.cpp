@@ -38,7 +38,8 @@ void area::finish(const moment&, effects& out) {
     recorded_capacity_ = counts().capacity();
     out.push_back(fact{stock_defined{number_, recorded_capacity_, 0}});
   }
-  out.push_back(tell{entity_ref::of_event(event_), stock_changed{number_, counts()}});
+  out.push_back(tell{entity_ref::of_event(event_),
+                     stock_changed{number_, counts(), std::nullopt, std::exchange(new_holders_, {})}});
   out.push_back(publish{block_update{event_, number_, false, counts(), {}}});
   stock_changed_ = false;
 }
@@ -122,6 +123,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
   state_.held += t.quantity;
   bool fresh = state_.holds.add(t.hold, {t.user, t.quantity, t.deadline, t.pins ? at.index : 0});
   SLUICE_ASSERT(fresh, "a hold id was used twice");
+  new_holders_.push_back(t.user);
   record(t.hold, stock_move::held, t.quantity, out);
   if (t.pins)
     record(t.hold, stock_move::pinned, t.quantity, out);

@@ -77,9 +77,10 @@ private:
   event_number event_;
   block_number number_;
   area_state state_;
-  hold_deadlines deadlines_;            // of unpinned holds
-  std::uint32_t recorded_capacity_ = 0; // as the last stock_defined fact says
-  bool is_asked_ = false;               // until the event decided, within one entry
+  hold_deadlines deadlines_;             // of unpinned holds
+  std::uint32_t recorded_capacity_ = 0;  // as the last stock_defined fact says
+  bool is_asked_ = false;                // until the event decided, within one entry
+  std::vector<std::string> new_holders_; // until `finish`
   bool stock_changed_ = false;
   bool changed_ = false;
 };

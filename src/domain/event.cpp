@@ -28,8 +28,11 @@ event::event(event_number number, event_head head, waiting_room room)
 }
 
 void event::begin(const moment& at, effects& out) {
+  head_.lists.set_level(at.now.level);
   if (!founded())
     return;
+  if (at.now.level >= owner_index_level && stock_.held + stock_.confirmed == 0)
+    head_.owners.is_complete = true;
   recount_listed_seats(at);
   time_raffle(at, out);
   suspend_timeouts(at, out);
@@ -48,7 +51,7 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
             !is_one_of<body_type, std::variant<pulse, check_ins_changed, stock_changed, stock_taken, holding_changed,
                                                visit_done, sale_settled, charges_changed, count_received, types_changed,
                                                owner_changed, served_changed, offer_settled, offer_ended,
-                                               reconsider_user, session_released, person_served>>;
+                                               reconsider_user, buyer_standing, session_released, person_served>>;
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
@@ -345,6 +348,9 @@ void event::on(const moment& at, const stock_changed& t, effects&) {
   stock_ -= known;
   stock_ += known = t.counts; // the phase may follow; finish looks
   count_for_lists(at, t.block);
+  if (head_.owners.is_complete)
+    for (const auto& user : t.holders)
+      head_.owners.holders.insert(room_.book().find(user));
 }
 
 void event::on(const moment&, const visit_done& t, effects& out) {
@@ -364,6 +370,8 @@ void event::on(const moment& at, const sale_settled& t, effects& out) {
     }
   }
   head_.count_changed = board_changed_ = true;
+  if (head_.owners.is_complete && !t.user.empty())
+    head_.owners.buyers.insert(room_.book().find(t.user));
   if (head_.cancellation && !t.user.empty() && !is_planted(planted::keeps_late_payment))
     tell_cancelled(t.user, true, out);
 }

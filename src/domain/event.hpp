@@ -5,6 +5,7 @@
 #include "domain/effects.hpp"
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/owner_index.hpp"
 #include "domain/placement.hpp"
 #include "domain/request_memory.hpp"
 #include "domain/rules/hold_router.hpp"
@@ -113,6 +114,7 @@ struct event_head {
   seat_bitmaps free_seats;
   std::uint64_t checked_in = 0; // tickets
   std::optional<applied_retention> retention;
+  owner_index owners; // since feature level 6
 };
 
 /// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
@@ -312,6 +314,9 @@ private:
   void on(const moment& at, const offer_settled& t, effects& out);
   void on(const moment& at, const offer_ended& t, effects& out);
   void on(const moment& at, const reconsider_user& t, effects& out);
+  void on(const moment& at, const buyer_standing& t, effects& out);
+  /// Applies the checks of a routed hold to an entry's turn, and changes nothing.
+  waiting_lists::screen screen_at(const moment& at);
   void define_lists(const moment& at);
   std::uint32_t available_in(const moment& at, const list_id& pool);
   /// Gives the lists the present stock of the block that has `changed`; 0: of all.

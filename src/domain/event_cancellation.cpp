@@ -8,6 +8,15 @@
 
 namespace sluice::domain {
 
+namespace {
+
+bool may_have_session(ticket_state state, const waiting_lists& lists) {
+  bool has_entered = state != ticket_state::waiting && state != ticket_state::admitted;
+  return state != ticket_state::drawn && (has_entered || lists.was_used()); // offers need no visit
+}
+
+} // namespace
+
 void event::on(const moment& at, const cancel_event& c, effects& out) {
   if (c.reason.empty() || c.reason.size() > reason_max) {
     out.push_back(answer{refusal{errc::bad_value, "reason must be 1 to " + std::to_string(reason_max) + " bytes", {}}});
@@ -70,17 +79,16 @@ void event::begin_pass() {
 }
 
 std::int64_t event::walk_queue(std::int64_t room, effects& out) {
-  constexpr std::uint32_t rows_per_step = 10'000;
+  bool is_indexed = head_.owners.is_complete && !is_planted(planted::cancel_visits_queue);
+  std::uint32_t rows_per_step = is_indexed ? owner_index::rows_per_step : 10'000;
   auto& walk = *head_.cancellation;
+  const auto& owners = walk.refunds ? head_.owners.buyers : head_.owners.holders;
   const auto& book = room_.book();
   for (std::uint32_t rows = 0; walk.rows_left > 0 && room > 0 && rows < rows_per_step; ++rows, --walk.rows_left) {
     auto ticket = walk.next ? walk.next : book.last();
     walk.next = {ticket.value - 1};
-    auto state = book.state_of(ticket);
-    bool has_entered = state != ticket_state::waiting && state != ticket_state::admitted;
-    bool may_have_session =
-        state != ticket_state::drawn && (has_entered || head_.lists.was_used()); // offers need no visit
-    if (!may_have_session || (is_planted(planted::cancel_skips_buyer) && ticket.value % 2 == 0))
+    bool may_own = is_indexed ? owners.contains(ticket) : may_have_session(book.state_of(ticket), head_.lists);
+    if (!may_own || (is_planted(planted::cancel_skips_buyer) && ticket.value % 2 == 0))
       continue;
     tell_cancelled(std::string{book.user_of(ticket)}, walk.refunds, out);
     --room;

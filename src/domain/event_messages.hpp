@@ -288,6 +288,7 @@ struct stock_changed {
   block_number block;
   stock_counts counts;
   std::optional<std::vector<seat_change>> seats = std::nullopt; // only after `track_seats`
+  std::vector<std::string> holders = {};                        // the users of its new holds
 };
 
 /// Tell of a block or area, in answer to `ask_taken`: what of it has an owner.
@@ -374,8 +375,8 @@ using event_message =
                  note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
                  route_hold, types_changed, check_restore, owner_changed, check_assignment, served_changed,
                  person_served, check_ins_changed, set_off_sale, ask_return_deadline, cancel_area, list_user,
-                 leave_waiting_list, offer_settled, offer_ended, reconsider_user, erase_users, put_off_erasure,
-                 session_released, note_retention>;
+                 leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users,
+                 put_off_erasure, session_released, note_retention>;
 
 /// The user's own ticket.
 struct ask_ticket {

@@ -49,7 +49,8 @@ void seat_block::finish(const moment& at, effects& out) {
     out.push_back(fact{stock_defined{number_, counts_.capacity(), counts_.blocked}});
   recorded_ = counts_;
   if (stock_changed_)
-    out.push_back(tell{entity_ref::of_event(event_), stock_changed{number_, counts_, seat_changes()}});
+    out.push_back(tell{entity_ref::of_event(event_),
+                       stock_changed{number_, counts_, seat_changes(), std::exchange(new_holders_, {})}});
   block_update update{event_, number_, false, counts_, {}};
   for (auto s : touched_)
     update.seats.emplace_back(s, state_.seats[s].status);
@@ -198,6 +199,7 @@ void seat_block::on(const moment& at, const hold_seats& t, effects& out) {
     deadlines_.add(t.deadline, t.hold);
   bool fresh = state_.holds.emplace(t.hold, std::move(h)).second;
   SLUICE_ASSERT(fresh, "a hold id was used twice");
+  new_holders_.push_back(t.user);
   out.push_back(tell{holder, std::move(held)});
 }
 

@@ -110,9 +110,10 @@ private:
   hold_deadlines deadlines_;       // of unpinned holds
   std::optional<ask_taken> asked_; // until the event decided, within one entry
   stock_counts counts_;
-  stock_counts recorded_;        // as the last stock_defined fact says
-  std::set<seat_index> touched_; // since the last publication
-  bool reports_all_ = false;     // until `finish`
+  stock_counts recorded_;                // as the last stock_defined fact says
+  std::set<seat_index> touched_;         // since the last publication
+  std::vector<std::string> new_holders_; // until `finish`
+  bool reports_all_ = false;             // until `finish`
   bool stock_changed_ = false;
   bool changed_ = false; // since the last checkpoint
 };

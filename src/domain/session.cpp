@@ -4,6 +4,7 @@
 #include "core/assert.hpp"
 #include "core/overloaded.hpp"
 #include "core/planted.hpp"
+#include "domain/idempotency/request_keys.hpp"
 #include "domain/privacy/personal_fields.hpp"
 
 #include <algorithm>
@@ -27,7 +28,8 @@ void session::begin(const moment& at, effects& out) {
   // The blocks lapse their parts at this very log time, before any message: the same rule decides here, so that no
   // command finds a hold in the session that its blocks no longer have.
   if (!is_planted(planted::extends_lapsed))
-    lapse_due(at.now.log, out);
+    lapse_due(at, out);
+  state_.refusals.forget_expired(at.now.log);
   for (auto& [id, r] : state_.reservations) {
     auto& pay = r.pay;
     if (pay.checkout)
@@ -49,7 +51,7 @@ void session::begin(const moment& at, effects& out) {
 
 void session::finish(const moment& at, effects& out) {
   drop_cancelled_areas(at, out);
-  report_offers(out);
+  report_offers(at, out);
   forget_exchanges();
   tell_shares(out);
   if (!state_.types_counted.empty())
@@ -57,8 +59,45 @@ void session::finish(const moment& at, effects& out) {
   tell_demand(at, out);
 }
 
+template <class Command>
+void session::on_keyed(const moment& at, const Command& c, effects& out) {
+  if (auto key = state_.refusals.empty() ? std::nullopt : key_of(c))
+    if (const auto* known = state_.refusals.find(key->key)) {
+      out.emplace_back(answer{known->once == *key ? known->why : another_request()});
+      return;
+    }
+  // An empty session can grant only a booking at the box office. It must not store the name of a user who was erased.
+  bool is_new_user = state_.empty() && !std::is_same_v<Command, book_at_box_office>;
+  auto before = out.size();
+  on(at, c, out);
+  const auto* said = out.size() > before && !is_new_user ? std::get_if<answer>(&out.back()) : nullptr;
+  if (const auto* why = said != nullptr ? std::get_if<refusal>(&said->body) : nullptr)
+    remember_refusal(at, key_of(c), *why);
+}
+
+void session::remember_refusal(const moment& at, std::optional<idempotency> key, const refusal& why) {
+  if (!key || at.now.level < final_answers_level || is_planted(planted::forgets_refusal))
+    return;
+  bool was_empty = state_.empty();
+  state_.refusals.remember({std::move(*key), at.now.log, why});
+  if (was_empty)
+    state_.refusals.expire_on_time();
+}
+
+void session::refuse_for_good(const moment& at, std::optional<idempotency> key, refusal why, effects& out) {
+  remember_refusal(at, std::move(key), why);
+  out.emplace_back(answer{std::move(why)});
+}
+
 void session::apply(const moment& at, const session_message& m, effects& out) {
-  std::visit([&](const auto& body) { on(at, body, out); }, m);
+  std::visit(
+      [&](const auto& body) {
+        if constexpr (requires { key_of(body); })
+          on_keyed(at, body, out);
+        else
+          on(at, body, out);
+      },
+      m);
 }
 
 reply session::ask(const entry_time& now, const session_query& query) const {
@@ -95,7 +134,7 @@ reply session::ask(const entry_time& now, const session_query& query) const {
 }
 
 std::optional<log_time> session::next_deadline(const entry_time&) const {
-  std::optional<log_time> next;
+  auto next = state_.refusals.next_deadline();
   for (const auto& [id, r] : state_.reservations)
     if (auto due = r.next_deadline(); due && (!next || *due < *next))
       next = due;
@@ -162,14 +201,17 @@ std::optional<reply> session::answered_before(const moment& at, const idempotenc
 
 /// A remembered secret that the cluster no longer has is from before it was restored: then the key alone has to do.
 reply session::answer_repeat(const ask_repeat& q) const {
-  auto known = q.forms.empty() ? state_.keys.end() : state_.keys.find(q.forms.front().key);
-  if (known == state_.keys.end())
+  if (q.forms.empty())
     return another_request();
-  const auto& r = known->second;
-  auto form = std::find_if(q.forms.begin(), q.forms.end(), [&](const auto& f) { return f.secret == r.once.secret; });
-  if (form != q.forms.end() && form->request != r.once.request)
-    return another_request();
-  return answer_again(r);
+  auto is_same = [&q](const idempotency& once) {
+    auto form = std::ranges::find(q.forms, once.secret, &idempotency::secret);
+    return form == q.forms.end() || form->request == once.request;
+  };
+  const auto& key = q.forms.front().key;
+  if (const auto* refused = state_.refusals.find(key))
+    return is_same(refused->once) ? refused->why : another_request();
+  auto known = state_.keys.find(key);
+  return known != state_.keys.end() && is_same(known->second.once) ? answer_again(known->second) : another_request();
 }
 
 reply session::answer_again(const remembered& r) const {

@@ -4,6 +4,7 @@
 #include "domain/effects.hpp"
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/idempotency/refusal_memory.hpp"
 #include "domain/party_shares.hpp"
 #include "domain/reservation.hpp"
 
@@ -83,11 +84,14 @@ struct session_state {
   std::map<hold_id, exchange_log> exchanges = {};
   std::map<hold_id, pending_cancellation> cancelled = {};
   std::map<hold_id, standing_offer> offers = {};
-  std::optional<std::uint64_t> passed_over_with = std::nullopt; // `digest_of_items` when an offer was last refused
+  /// Below `screening_level`, `digest_of_items` when an offer was last refused. From then on, the digest of the standing that the
+  /// event has; 0: it needs a new one.
+  std::optional<std::uint64_t> passed_over_with = std::nullopt;
+  refusal_memory refusals = {}; // since feature level 6
 
   bool empty() const {
     return !admission && !passed_over_with && holds.empty() && reservations.empty() && keys.empty() && groups.empty() &&
-           shares.empty() && offer_contact.email.empty();
+           shares.empty() && offer_contact.email.empty() && refusals.empty();
   }
 
   static void fields(auto& m, auto& f) {
@@ -95,7 +99,7 @@ struct session_state {
     f.values(4, m.keys, [](const remembered& r) -> const std::string& { return r.once.key; });
     f(5, m.lapsed)(6, m.released).unless(party_shares{}, 7, m.shares)(100, m.groups)(101, m.types_counted);
     f(120, m.exchanges)(121, m.cancelled)(122, m.offers)(123, m.passed_over_with);
-    f.unless(buyer_contact{}, 160, m.offer_contact);
+    f.unless(buyer_contact{}, 160, m.offer_contact).unless(refusal_memory{}, 240, m.refusals);
   }
 
   friend bool operator==(const session_state&, const session_state&) = default;
@@ -113,7 +117,7 @@ public:
   static constexpr std::size_t keys_max = 500;
   static constexpr std::size_t lapsed_max = 16;
   static constexpr std::size_t released_max = 2 * holds_max;
-  static constexpr std::chrono::hours key_retention{24};
+  static constexpr std::chrono::hours key_retention = idempotency_key_retention;
   static constexpr std::uint32_t declines_max = 5;       // cards on one hold
   static constexpr std::size_t reservations_max = 1'000; // bounds the shop's calls, which have no idempotency key
   static constexpr std::uint32_t generations_max = 3;    // new keys that are tried at once after a stored error
@@ -230,7 +234,7 @@ private:
   void answer_hold(const moment& at, const asked_hold& a, std::variant<session_hold, refusal> outcome, effects& out);
   void keep_new_hold(const hold_id& id, session_hold h);
   void drop_hold(const hold_id& id, effects& out);
-  void lapse_due(log_time now, effects& out);
+  void lapse_due(const moment& at, effects& out);
   void remember_lapsed(const hold_id& id);
   void remember_released(const hold_id& id);
   hold_reply describe(const hold_id& id, const session_hold& h, const entry_time& now) const;
@@ -311,7 +315,7 @@ private:
   void release_parts(const reservation& r, effects& out);
   void move_to(const moment& at, const reservation_id& id, reservation& r, reservation_state state, effects& out);
   /// Unless the event lets people stay: the slot of who has booked is free as soon as nothing else is open.
-  void end_visit_if_done(effects& out);
+  void end_visit_if_done(const moment& at, effects& out);
   reservation_reply describe(const reservation_id& id, const reservation& r) const;
   void announce(const reservation_id& id, const reservation& r, effects& out) const;
   /// Null: the session does not have it, and the command is refused.
@@ -383,7 +387,7 @@ private:
   void change_booking(const moment& at, items_exchanged change, const hold_id& from, effects& out);
   void forget_exchanges();
   void drop_cancelled_areas(const moment& at, effects& out);
-  void drop_from_hold(const hold_id& hold, const cancelled_area& area, effects& out);
+  void drop_from_hold(const moment& at, const hold_id& hold, const cancelled_area& area, effects& out);
   void drop_from_booking(const moment& at, const reservation_id& id, const cancelled_area& area, effects& out);
 
   // the box office (box_office/session_box_office.cpp)
@@ -396,12 +400,15 @@ private:
   void on(const moment& at, const try_offer& t, effects& out);
   void on(const moment& at, const withdraw_offer& t, effects& out);
   void settle_offer(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome, effects& out);
-  void refuse_offer(entry_number entry, errc why, effects& out);
+  void refuse_offer(const moment& at, entry_number entry, errc why, effects& out);
   /// Of all that decides whether the rules allow the user more.
   std::uint64_t digest_of_items() const;
   void report_passed_over(effects& out);
+  void on(const moment& at, const watch_buyer& t, effects& out);
+  /// Tells the event the user's standing if that has changed.
+  void report_standing(effects& out);
   /// Tells the event of offers that have ended, in whichever way.
-  void report_offers(effects& out);
+  void report_offers(const moment& at, effects& out);
 
   // what changed at the provider (session_provider_change.cpp)
   /// False: the refund is none of the reservation's records.
@@ -437,6 +444,12 @@ private:
   reply answer_again(const remembered& r) const;
   reply answer_repeat(const ask_repeat& q) const;
   void forget_old_keys(log_time now);
+  /// Executes a command that has an idempotency key, unless that key was refused.
+  template <class Command>
+  void on_keyed(const moment& at, const Command& c, effects& out);
+  void remember_refusal(const moment& at, std::optional<idempotency> key, const refusal& why);
+  /// Answers a keyed command in a later superstep than its own.
+  void refuse_for_good(const moment& at, std::optional<idempotency> key, refusal why, effects& out);
 
   bool is_admitted(const moment& at, const admission_id& id) const;
   stock_at block_of(const priced_part& part) const;

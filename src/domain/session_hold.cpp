@@ -163,7 +163,9 @@ std::variant<session_hold, refusal> session::outcome_of(const moment& at, asked_
 void session::answer_hold(const moment& at, const asked_hold& a, std::variant<session_hold, refusal> outcome,
                           effects& out) {
   if (auto* why = std::get_if<refusal>(&outcome)) {
-    out.push_back(answer{std::move(*why)});
+    refuse_for_good(at, a.once, std::move(*why), out);
+    if (at.now.level >= final_answers_level) // the visit may have waited for this hold
+      end_visit_if_done(at, out);
     return;
   }
   auto& h = std::get<session_hold>(outcome);
@@ -185,16 +187,17 @@ void session::keep_new_hold(const hold_id& id, session_hold h) {
   state_.holds.emplace(id, std::move(h));
 }
 
-void session::on(const moment&, const part_lapsed& t, effects& out) {
+void session::on(const moment& at, const part_lapsed& t, effects& out) {
   if (!state_.holds.contains(t.hold))
     return;
   // One part lapsed a little early (another command reached its block first): the rest goes with it.
   drop_hold(t.hold, out);
   remember_lapsed(t.hold);
-  end_visit_if_done(out);
+  end_visit_if_done(at, out);
 }
 
-void session::lapse_due(log_time now, effects& out) {
+void session::lapse_due(const moment& at, effects& out) {
+  auto now = at.now.log;
   if (now < no_lapse_before_)
     return;
   std::vector<hold_id> due;
@@ -209,7 +212,7 @@ void session::lapse_due(log_time now, effects& out) {
     remember_lapsed(id);
   }
   if (!due.empty())
-    end_visit_if_done(out);
+    end_visit_if_done(at, out);
 }
 
 void session::remember_lapsed(const hold_id& id) {
@@ -278,7 +281,7 @@ void session::on(const moment& at, const release_hold& c, effects& out) {
   }
   drop_hold(c.hold, out);
   remember_released(c.hold);
-  end_visit_if_done(out);
+  end_visit_if_done(at, out);
   out.push_back(answer{done{}});
 }
 

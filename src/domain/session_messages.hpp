@@ -320,7 +320,7 @@ using session_message =
                  report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
                  check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact,
                  exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list, try_offer,
-                 withdraw_offer, prepare_erasure, release_session, adopt_session, rename_partners>;
+                 withdraw_offer, watch_buyer, prepare_erasure, release_session, adopt_session, rename_partners>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

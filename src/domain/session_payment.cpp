@@ -5,6 +5,7 @@
 #include "core/assert.hpp"
 #include "core/planted.hpp"
 #include "domain/charge_course.hpp"
+#include "domain/idempotency/request_keys.hpp"
 
 #include <algorithm>
 #include <array>
@@ -191,9 +192,9 @@ void session::settle_pin(const moment& at, std::map<hold_id, asked_pin>::iterato
         out.push_back(tell{block_of(part), release_hold_part{hold, 0}});
     if (!a.pinned.empty() || is_stopped) {
       state_.holds.erase(found);
-      end_visit_if_done(out);
+      end_visit_if_done(at, out);
     }
-    out.push_back(answer{refusal{a.why, why_not_pinned(a.why, a.request.method, at.now.level), {}}});
+    refuse_for_good(at, key_of(a.request), {a.why, why_not_pinned(a.why, a.request.method, at.now.level), {}}, out);
     return;
   }
   reservation r;
@@ -348,7 +349,7 @@ void session::on_captured(const moment& at, const reservation_id& id, reservatio
   r.reason = !is_declined ? "PAYMENT_UNAVAILABLE" : c.reason.empty() ? "CAPTURE_REFUSED" : c.reason;
   move_to(at, id, r, reservation_state::failed, out);
   give_up(at, id, r, out);
-  end_visit_if_done(out);
+  end_visit_if_done(at, out);
 }
 
 void session::on_voided(const moment& at, const reservation_id& id, reservation& r, const charge_settled& c,
@@ -490,7 +491,7 @@ void session::confirm(const moment& at, const reservation_id& id, reservation& r
   out.push_back(tell{entity_ref::of_event(event_), sale_settled{std::int64_t{r.count()}, r.amount, user_, people}});
   if (state_.admission && !state_.offers.contains(r.hold))
     state_.admission->booked = true;
-  end_visit_if_done(out);
+  end_visit_if_done(at, out);
 }
 
 void session::fail(const moment& at, const reservation_id& id, reservation& r, std::string reason, effects& out) {
@@ -499,7 +500,7 @@ void session::fail(const moment& at, const reservation_id& id, reservation& r, s
   r.pay.card.clear();
   r.reason = std::move(reason);
   move_to(at, id, r, reservation_state::failed, out);
-  end_visit_if_done(out);
+  end_visit_if_done(at, out);
 }
 
 milliseconds session::payment_window() const {
@@ -592,8 +593,12 @@ void session::move_to(const moment& at, const reservation_id& id, reservation& r
   announce(id, r, out);
 }
 
-void session::end_visit_if_done(effects& out) {
+void session::end_visit_if_done(const moment& at, effects& out) {
   if (!state_.admission || !state_.admission->booked || state_.admission->terms.keep_active)
+    return;
+  auto is_hold = [](const auto& asked) { return asked.second.wish.purpose == hold_purpose::hold; };
+  if (at.now.level >= final_answers_level && std::ranges::any_of(asking_, is_hold) &&
+      !is_planted(planted::ends_visit_early))
     return;
   for (const auto& [id, h] : state_.holds)
     if (!state_.offers.contains(id))

@@ -2,11 +2,10 @@
 // taken from what is left at once; the provider then gets one refund at a time, in order.
 #include "domain/session.hpp"
 
-#include "core/hash.hpp"
 #include "core/planted.hpp"
-#include "core/wire_format.hpp"
 #include "domain/cancel_policy.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
 
 #include <algorithm>
@@ -30,11 +29,6 @@ refund_record refund_by(refund_source source, std::string_view reason = {}, std:
   refund.reason = clipped(reason, reason_max);
   refund.by = clipped(by, reason_max);
   return refund;
-}
-
-std::uint64_t digest_of(refund_reservation c) {
-  c.by.clear(); // a repeat may come with another admin key
-  return hash_of(wire::write(c));
 }
 
 std::optional<refusal> why_malformed(const refund_reservation& c) {

@@ -1,6 +1,7 @@
 #include "check_answers.hpp"
 
 #include "core/text_id.hpp"
+#include "domain/idempotency/refusal_memory.hpp"
 
 #include <algorithm>
 
@@ -60,6 +61,17 @@ answer_checker::remembered* answer_checker::key(const domain::idempotency& once)
   return nullptr;
 }
 
+bool answer_checker::was_dropped_with_visit(const hold_id& hold) const {
+  auto event = to_->event;
+  const auto* t = lines_.find(event, hold.queue_entry());
+  if (t == nullptr || t->state != domain::ticket_state::completed || stock_.held_at(hold) != at_.log ||
+      stock_.stage_of(hold))
+    return false;
+  return !asked_.completed(event, hold.queue_entry(), to_->user) && !asked_.completed(event, t->former, to_->user) &&
+         !asked_.released(hold, to_->user) && !lines_.cancelled_at(event) && !lines_.removed(event) &&
+         !stock_.has_reason_to_end(hold);
+}
+
 void answer_checker::on(const domain::request_hold& m, const domain::hold_reply& r) {
   const auto* asked = asked_.hold(r.hold);
   if (asked == nullptr || asked->user != to_->user || asked->once.key != m.once.key)
@@ -68,6 +80,8 @@ void answer_checker::on(const domain::request_hold& m, const domain::hold_reply&
     return fail("hold " + to_text(r.hold) + " was granted, but nothing is held");
   if (!stock_.may_cost(r.hold, r.currency))
     return fail("hold " + to_text(r.hold) + " costs " + r.currency + ", which the event was not sold in then");
+  if (is_current_ && at_.level >= domain::final_answers_level && was_dropped_with_visit(r.hold))
+    return fail("hold " + to_text(r.hold) + " was granted, and ended with a visit that nobody asked to end");
   auto* k = key(m.once);
   if (k == nullptr)
     return;

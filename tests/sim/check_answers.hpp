@@ -60,6 +60,8 @@ private:
   void on(const domain::refund_reservation& m, const domain::reservation_reply& r);
   void on(const domain::refund_reservation& m, const domain::refusal& r);
 
+  /// The hold was made in this entry, and its visit ended by itself and took it along.
+  bool was_dropped_with_visit(const hold_id& hold) const;
   void check_refusal(const domain::idempotency& once, const domain::refusal& r);
   void fail(const std::string& what);
 

@@ -9,12 +9,10 @@
 namespace sluice::simulation {
 
 checkers::checkers(scene& run, const sim_provider& provider)
-    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster}, money{run, asked,
-                                                                                                            lines,
-                                                                                                            stock,
-                                                                                                            provider},
-      answers{run, asked, lines, stock, money}, replay{run}, tokens{run}, limits{run, asked, lines, chairs, stock},
-      standby{run, lines, stock, limits}, joins{run, lines}, sales{run, asked, lines, stock}, erased{run}, run_{run} {
+    : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
+      money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
+      limits{run, asked, lines, chairs, stock}, standby{run, lines, stock, limits}, joins{run, lines},
+      sales{run, asked, lines, stock}, erased{run}, refusals{run}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
   lines.may_be_sold_out = [this](event_number event) {
     return stock.sold_out(event, sales.lists.reserved_max(event), sales.lists.offered(event));
@@ -97,6 +95,8 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
   const auto* owner = std::get_if<domain::owner_reply>(&r);
   if (erased.concerns(question.to, *question.what) || (owner != nullptr && domain::is_alias(owner->user)))
     return; // the records show what came of it
+  if (refusals.was_refused(question.to, *question.what, at.index))
+    return;
   if (const auto* defined = lines.definition(question.to.event))
     tokens.answered(to.node, *defined, question.to, *question.what, r);
   if (const auto* join = question.what->get_if<domain::join>(); join != nullptr && is_current)

@@ -8,6 +8,7 @@
 #include "check_limits.hpp"
 #include "check_line.hpp"
 #include "check_money.hpp"
+#include "check_refusals.hpp"
 #include "check_replay.hpp"
 #include "check_standby.hpp"
 #include "check_stock.hpp"
@@ -46,6 +47,7 @@ public:
   join_checker joins;
   sales_checkers sales;
   erased_people erased;
+  refusal_checker refusals;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
   /// For the reconciler, as the models learn of them; may be null.

@@ -93,6 +93,9 @@ void history::restore_invoked(const entity_ref& to, const domain::restore_paymen
 
 void history::invoked(const entity_ref& to, const test::any_message& m) {
   auto event = to.event;
+  if (m.get_if<domain::request_hold>() != nullptr || m.get_if<domain::join_waiting_list>() != nullptr ||
+      m.get_if<domain::book_at_box_office>() != nullptr)
+    customers_.insert({event, to.user});
   m.visit(overloaded{
       [&](const domain::join& c) {
         joins_.insert({event, c.user});
@@ -148,6 +151,7 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
       [&](const domain::restore_payment& c) { restore_invoked(to, c); },
       [&](const domain::assign_reservation& c) {
         assignments_.insert({c.reservation, c.user});
+        customers_.insert({event, c.user});
       },
       [&](const domain::cancel_event&) {
         controls_.insert({event, "cancelled"});

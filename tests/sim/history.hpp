@@ -62,6 +62,9 @@ public:
 
   bool erased(event_number event, const std::string& user) const { return erasures_.contains({event, user}); }
 
+  /// Asked for a hold or joined a waiting list, or an operator booked for them.
+  bool wanted_stock(event_number event, const std::string& user) const { return customers_.contains({event, user}); }
+
   bool used(event_number event, ticket_number t) const { return uses_.contains({event, t}); }
 
   bool fell_silent(event_number event, ticket_number t) const { return silent_.contains({event, t}); }
@@ -139,7 +142,7 @@ private:
 
   std::map<hold_id, asked_hold> holds_;
   std::map<reservation_id, asked_payment> payments_;
-  std::set<std::pair<event_number, std::string>> joins_, erasures_;
+  std::set<std::pair<event_number, std::string>> joins_, erasures_, customers_;
   std::set<std::pair<event_number, ticket_number>> silent_, uses_;
   std::set<std::tuple<event_number, ticket_number, std::string>> leaves_, completes_, claims_;
   std::set<std::pair<hold_id, std::string>> releases_;

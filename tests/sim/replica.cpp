@@ -1,5 +1,6 @@
 #include "replica.hpp"
 
+#include "check_cancellation.hpp"
 #include "raft_bytes.hpp"
 #include "sim_cluster.hpp"
 #include "sim_node.hpp"
@@ -262,6 +263,10 @@ void replica::deliver(entity& e, const partition::delivery& d) {
   if (auto& sales = node_.all_checkers().sales; sales.is_active() && d.step == 1)
     sales.model.commands_for(e.ref, d.as_of, d.messages.size());
   auto done = e.shell->deliver(d);
+  if (!is_untrue()) {
+    check_cancellation_work(run_, node_.all_checkers().asked, d);
+    keyed_.executed(d, done, node_.all_checkers().refusals);
+  }
   touched_.insert(e.ref);
   handle(std::move(done));
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "check_line.hpp"
+#include "check_refusals.hpp"
 #include "check_supersteps.hpp"
 #include "digest.hpp"
 #include "entry_packer.hpp"
@@ -92,6 +93,7 @@ private:
   entry_stamps stamps_;                  // of its events
   log_index reached_ = 0;
   superstep_checker supersteps_;
+  keyed_commands keyed_;
   held_commands packed_;
   digest digest_;
   std::set<entity_ref> touched_; // since the digest was last taken

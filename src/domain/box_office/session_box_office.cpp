@@ -1,8 +1,7 @@
 // A box office booking is a routed hold that the blocks pin at once, and that the session confirms in the same log entry.
 // It leaves the guest's own visit alone, and calls no payment provider.
-#include "core/hash.hpp"
 #include "core/planted.hpp"
-#include "core/wire_format.hpp"
+#include "domain/idempotency/request_keys.hpp"
 #include "domain/session.hpp"
 
 #include <algorithm>
@@ -11,12 +10,6 @@
 namespace sluice::domain {
 
 namespace {
-
-std::uint64_t digest_of_booking(book_at_box_office c) {
-  c.hold = {};
-  c.sale.by.clear(); // a repeat may come with another admin key
-  return hash_of(wire::write(c));
-}
 
 std::optional<refusal> why_malformed_booking(const book_at_box_office& c) {
   auto refuse = [](std::string detail) { return refusal{errc::bad_value, std::move(detail), {}}; };
@@ -41,7 +34,7 @@ void session::on(const moment& at, const book_at_box_office& c, effects& out) {
   if (auto why = why_malformed_booking(c))
     return say(std::move(*why));
   if (auto known = state_.reservations.find(c.reservation); known != state_.reservations.end())
-    return known->second.booking_digest == digest_of_booking(c)
+    return known->second.booking_digest == digest_of(c)
                ? say(describe(known->first, known->second))
                : say(refusal{errc::idempotency_key_reused, "the key was used for another booking of this event", {}});
   if (std::ranges::any_of(booking_, [&](const auto& other) { return other.second.reservation == c.reservation; }))
@@ -62,7 +55,7 @@ void session::settle_booking(const moment& at, const hold_wish& wish, std::varia
                              effects& out) {
   auto c = std::move(booking_.extract(wish.hold).mapped());
   if (auto* why = std::get_if<refusal>(&outcome))
-    return out.push_back(answer{std::move(*why)});
+    return refuse_for_good(at, key_of(c), std::move(*why), out);
   auto& held = std::get<session_hold>(outcome);
   note_held(wish, held, out);
   auto& r = state_.reservations[c.reservation];
@@ -75,7 +68,7 @@ void session::settle_booking(const moment& at, const hold_wish& wish, std::varia
   r.pay.method = payment_method::box_office;
   r.order_id = c.order_id;
   r.contact = c.contact;
-  r.booking_digest = digest_of_booking(c);
+  r.booking_digest = digest_of(c);
   r.box_office = c.sale;
   r.box_office->by = clipped(c.sale.by, reason_max);
   auto event = entity_ref::of_event(event_);

@@ -122,7 +122,8 @@ void event::continue_area_cancellation(const moment& at, effects& out) {
 
 bool event::walk_area_owners(effects& out) {
   constexpr std::int64_t sessions_without_money = 1'000;
-  std::uint32_t rows = 10'000;
+  const auto& owners = head_.owners;
+  std::uint32_t rows = owners.is_complete ? owner_index::rows_per_step : 10'000;
   auto& walk = *head_.area_cancellation;
   const auto& book = room_.book();
   auto room = head_.revenue > 0 ? refunds_in_flight_max - head_.charges_open : sessions_without_money;
@@ -132,8 +133,9 @@ bool event::walk_area_owners(effects& out) {
   };
   for (; rows > 0 && room > 0 && walk.done < book.last(); --rows) {
     ++walk.done.value;
-    if (auto user = book.user_of(walk.done); book.find(user) == walk.done) // a person's last row stands for all
-      tell_user(std::string{user});
+    // Without the index, a person's last row stands for all.
+    if (owners.is_complete ? owners.holders.contains(walk.done) : book.find(book.user_of(walk.done)) == walk.done)
+      tell_user(std::string{book.user_of(walk.done)});
   }
   auto next = walk.after ? head_.restored.upper_bound(*walk.after) : head_.restored.begin();
   for (; rows > 0 && room > 0 && next != head_.restored.end(); --rows, ++next) {

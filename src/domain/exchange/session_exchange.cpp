@@ -1,9 +1,8 @@
 // Exchanges. The new items are held under a temporary id like any routed hold. Only when all of them are there do they
 // replace the old ones, in the same log entry, so a hold or booking keeps its id and its fence.
-#include "core/hash.hpp"
 #include "core/planted.hpp"
-#include "core/wire_format.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/idempotency/request_keys.hpp"
 #include "domain/session.hpp"
 
 #include <algorithm>
@@ -12,13 +11,6 @@
 namespace sluice::domain {
 
 namespace {
-
-std::uint64_t digest_of_exchange(exchange_items c) {
-  c.admission = {}; // a repeat may come with another token or admin key
-  c.hold = {};
-  c.by.clear();
-  return hash_of(wire::write(c));
-}
 
 std::optional<refusal> why_malformed_exchange(const exchange_items& c) {
   auto refuse = [](std::string detail) { return refusal{errc::bad_value, std::move(detail), {}}; };
@@ -105,8 +97,8 @@ std::optional<reply> session::exchanged_before(const moment& at, const exchange_
   if (log == state_.exchanges.end())
     return std::nullopt;
   for (const auto& made : log->second.made)
-    if (made.key == c.key || (made.key.empty() && made.hash == digest_of_exchange(c))) // an erasure deletes the keys
-      return made.hash == digest_of_exchange(c)
+    if (made.key == c.key || (made.key.empty() && made.hash == digest_of(c))) // an erasure deletes the keys
+      return made.hash == digest_of(c)
                  ? describe_exchanged(at, c)
                  : refusal{errc::idempotency_key_reused, "the key was used for another exchange", {}};
   return std::nullopt;
@@ -155,7 +147,10 @@ void session::settle_exchange(const moment& at, const hold_wish& wish, std::vari
   const auto* taken = std::get_if<session_hold>(&outcome);
   auto why = taken != nullptr ? complete_exchange(at, c, wish, taken->parts, out)
                               : std::optional{std::move(std::get<refusal>(outcome))};
-  out.push_back(answer{why ? reply{std::move(*why)} : describe_exchanged(at, c)});
+  if (why)
+    refuse_for_good(at, key_of(c), std::move(*why), out);
+  else
+    out.emplace_back(answer{describe_exchanged(at, c)});
 }
 
 std::optional<refusal> session::complete_exchange(const moment& at, const exchange_items& c, const hold_wish& wish,
@@ -176,7 +171,7 @@ std::optional<refusal> session::complete_exchange(const moment& at, const exchan
   change.reason = c.reason;
   change.by = clipped(c.by, reason_max);
   change.hold = c.of_hold ? *c.of_hold : state_.reservations.at(*c.reservation).hold;
-  state_.exchanges[change.hold].made.push_back({c.key, digest_of_exchange(c)});
+  state_.exchanges[change.hold].made.push_back({c.key, digest_of(c)});
   if (c.of_hold)
     change_hold(std::move(change), wish.hold, out);
   else
@@ -266,21 +261,21 @@ void session::drop_cancelled_areas(const moment& at, effects& out) {
     }
     for (const auto& area : pending.areas)
       if (state_.holds.contains(hold))
-        drop_from_hold(hold, area, out);
+        drop_from_hold(at, hold, area, out);
       else if (id != nullptr)
         drop_from_booking(at, *id, area, out);
     next = state_.cancelled.erase(next);
   }
 }
 
-void session::drop_from_hold(const hold_id& hold, const cancelled_area& area, effects& out) {
+void session::drop_from_hold(const moment& at, const hold_id& hold, const cancelled_area& area, effects& out) {
   auto parts = split_off(state_.holds.at(hold).parts, area.block);
   if (parts.returned.empty())
     return;
   if (parts.kept.empty()) {
     drop_hold(hold, out);
     remember_lapsed(hold);
-    return end_visit_if_done(out);
+    return end_visit_if_done(at, out);
   }
   items_exchanged change{std::nullopt, hold, user_, std::move(parts.returned), {}, std::move(parts.kept)};
   change.source = refund_source::event;

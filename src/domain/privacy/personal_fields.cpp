@@ -146,6 +146,7 @@ void replace_partners(session_state& state, const alias_table& aliases) {
 
 void anonymise(session_state& state) {
   state.keys.clear();
+  state.refusals = {};
   state.lapsed.clear();
   state.released.clear();
   state.offer_contact = {};

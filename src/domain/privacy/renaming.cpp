@@ -59,6 +59,7 @@ void waiting_lists::rename(const alias_table& aliases) {
     auto renamed = by_user.extract(user);
     if (!renamed)
       continue;
+    standings_.erase(user);
     auto& numbers = by_user[alias];
     for (auto number : renamed.mapped()) {
       entries_.at(number).user = alias;

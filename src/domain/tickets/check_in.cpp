@@ -1,6 +1,7 @@
 #include "domain/tickets/check_in.hpp"
 
 #include "core/planted.hpp"
+#include "domain/idempotency/refusal_memory.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -34,6 +35,12 @@ bool was_undone(const issued_ticket& ticket, const std::string& scan_id) {
   return std::ranges::find(ticket.undone, scan_id) != ticket.undone.end();
 }
 
+void keep_scan(std::vector<std::string>& latest, const std::string& scan_id) {
+  latest.push_back(scan_id);
+  if (latest.size() > issued_ticket::undone_max)
+    latest.erase(latest.begin());
+}
+
 } // namespace
 
 bool was_confirmed(const reservation& r) {
@@ -49,7 +56,7 @@ std::vector<issued_ticket> tickets_of(const reservation& r) {
   return tickets;
 }
 
-std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan) {
+std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan, std::uint32_t level) {
   auto* ticket = was_confirmed(r) ? r.tickets.find(r.parts, key) : nullptr;
   if (ticket == nullptr)
     return std::nullopt;
@@ -60,8 +67,14 @@ std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, ch
     return scan_reply{why_void(shown.status), false, shown};
   if (was_undone(*ticket, scan.scan_id) && !is_planted(planted::readmits_undone))
     return scan_reply{errc::scan_undone, false, shown};
-  if (ticket->used && !is_planted(planted::admits_twice))
+  bool was_refused = std::ranges::find(ticket->refused, scan.scan_id) != ticket->refused.end();
+  if (ticket->used && !is_planted(planted::admits_twice)) {
+    if (!was_refused && level >= final_answers_level)
+      keep_scan(ticket->refused, scan.scan_id);
     return scan_reply{errc::already_checked_in, false, shown};
+  }
+  if (was_refused) // the scan that it met was undone since
+    return scan_reply{errc::scan_undone, false, shown};
   ticket->used = std::move(scan);
   return scan_reply{errc::ok, false, *ticket};
 }
@@ -76,9 +89,7 @@ std::optional<scan_reply> undo_scan(reservation& r, const ticket_key& key, const
     return scan_reply{ticket->used ? errc::already_checked_in : errc::not_checked_in, false,
                       with_booking_state(*ticket, r)};
   ticket->used.reset();
-  ticket->undone.push_back(scan_id);
-  if (ticket->undone.size() > issued_ticket::undone_max)
-    ticket->undone.erase(ticket->undone.begin());
+  keep_scan(ticket->undone, scan_id);
   return scan_reply{errc::ok, false, with_booking_state(*ticket, r)};
 }
 

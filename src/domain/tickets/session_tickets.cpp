@@ -49,7 +49,7 @@ void session::on(const moment& at, const check_in_ticket& c, effects& out) {
     return out.push_back(bad_scan_id());
   auto by = clipped(c.by, reason_max);
   if (auto* r = find_or_refuse(c.reservation, out))
-    conclude_scan(event_, admit_ticket(*r, c.ticket, {c.scan_id, by, at.now.wall}),
+    conclude_scan(event_, admit_ticket(*r, c.ticket, {c.scan_id, by, at.now.wall}, at.now.level),
                   {c.reservation, user_, c.ticket, {}, c.scan_id, by, false}, out);
 }
 

@@ -48,9 +48,12 @@ struct issued_ticket {
   std::string ticket_type = {};
   ticket_status status = ticket_status::valid;
   std::optional<check_in> used = std::nullopt;
-  std::vector<std::string> undone = {}; // the latest scans that were undone: a late copy of one admits nobody
+  std::vector<std::string> undone = {};  // the latest scans that were undone: a late copy of one admits nobody
+  std::vector<std::string> refused = {}; // likewise, the latest that found it checked in; since feature level 6
 
-  static void fields(auto& m, auto& f) { f(1, m.key)(2, m.ticket_type)(3, m.status)(4, m.used)(5, m.undone); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.key)(2, m.ticket_type)(3, m.status)(4, m.used)(5, m.undone)(6, m.refused);
+  }
 
   friend bool operator==(const issued_ticket&, const issued_ticket&) = default;
 };

@@ -4,6 +4,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/event.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/waitlist/offer_rules.hpp"
 
 #include <algorithm>
 #include <set>
@@ -70,6 +71,12 @@ waiting_entry_moved moved_record(const waiting_entry& e) {
   if (e.expires != wall_time{})
     moved.hold = e.offer();
   return moved;
+}
+
+/// Such a refusal says nothing about the buyer.
+bool is_about_stock(errc why) {
+  return why == errc::event_closed || why == errc::sale_stopped || why == errc::not_enough_seats ||
+         why == errc::no_adjacent_seats || why == errc::seat_unknown;
 }
 
 refusal reserved_for_list() {
@@ -198,6 +205,8 @@ void event::on(const moment& at, const list_user& t, effects& out) {
   const auto& made = lists.add({{}, t.user, *list, c.wish, c.hold, at.now.wall});
   note_entry(moved_record(made), out);
   say(waiting_list_reply{{lists.listed(made.number)}, true});
+  if (at.now.level >= screening_level)
+    out.emplace_back(tell{entity_ref::of_session(number_, t.user), watch_buyer{}});
 }
 
 std::optional<refusal> event::why_not_list(const moment& at, const list_user& t,
@@ -299,7 +308,10 @@ void event::continue_lists(const moment& at, effects& out) {
   if (!offers)
     return;
   const auto& d = definition();
-  for (const auto& [number, pool] : lists.step(at.now.log)) {
+  auto taken = lists.step(at.now.log, screen_at(at));
+  for (auto number : taken.skipped)
+    note_entry(moved_record(*lists.find(number)), out);
+  for (const auto& [number, pool] : taken.attempts) {
     const auto& entry = *lists.find(number);
     out.push_back(
         tell{entity_ref::of_session(number_, entry.user),
@@ -325,8 +337,27 @@ void event::on(const moment&, const offer_ended& t, effects& out) {
   end_entry(t.entry, is_closed ? waiting_state::closed : t.state, t.by, out);
 }
 
-void event::on(const moment&, const reconsider_user& t, effects&) {
-  head_.lists.reconsider(t.user);
+void event::on(const moment& at, const reconsider_user& t, effects&) {
+  head_.lists.reconsider(t.user, screen_at(at));
+}
+
+void event::on(const moment& at, const buyer_standing& t, effects&) {
+  head_.lists.set_standing(t, screen_at(at));
+}
+
+waiting_lists::screen event::screen_at(const moment& at) {
+  return
+      [this, at](const waiting_entry& e, const list_id& pool, const buyer_standing& buyer) -> std::optional<refusal> {
+        auto request = request_for_turn(e.wish, pool.area, buyer);
+        if (const auto* code = std::get_if<errc>(&request))
+          return *code == errc::ok ? std::nullopt : std::optional{refusal{*code, {}, {}}};
+        router_.prepare(head_.placed, at.index);
+        std::vector<priced_part> priced;
+        auto why = price_hold(at, std::get<route_hold>(request), priced);
+        if (why && is_about_stock(why->why))
+          return std::nullopt;
+        return why ? why : why_reserved(at, std::get<route_hold>(request), priced);
+      };
 }
 
 } // namespace sluice::domain

@@ -2,6 +2,7 @@
 #include "core/hash.hpp"
 #include "core/wire_format.hpp"
 #include "domain/session.hpp"
+#include "domain/waitlist/offer_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -12,17 +13,6 @@ namespace {
 
 exchange_items exchange_for(const waiting_wish& wish, const hold_id& hold) {
   return {{}, {}, hold, std::nullopt, wish.reservation, wish.give};
-}
-
-hold_wish hold_wish_for(const try_offer& t) {
-  std::vector<std::string> types(t.wish.ticket_type.empty() ? 0 : t.wish.quantity, t.wish.ticket_type);
-  hold_wish wish{t.hold, hold_purpose::offer};
-  wish.deadline = t.deadline;
-  if (t.area)
-    wish.parts.push_back({t.area, true, {}, t.wish.quantity, std::move(types)});
-  else
-    wish.best = best_wish{t.wish.quantity, t.wish.category, std::nullopt, 0, true, std::move(types)};
-  return wish;
 }
 
 } // namespace
@@ -38,18 +28,18 @@ void session::on(const moment&, const join_waiting_list& c, effects& out) {
 }
 
 void session::on(const moment& at, const try_offer& t, effects& out) {
-  auto wish = hold_wish_for(t);
+  std::vector<priced_part> gives;
   if (t.wish.reservation) {
     auto divided = divide_for_exchange(exchange_for(t.wish, t.hold), t.wish.give);
-    if (auto* parts = std::get_if<divided_parts>(&divided)) { // otherwise they are gone or fixed: an ordinary offer
-      wish.gives = std::move(parts->returned);
-      wish.terms = {true, true, false, false};
-    }
+    if (auto* parts = std::get_if<divided_parts>(&divided)) // otherwise they are gone or fixed: an ordinary offer
+      gives = std::move(parts->returned);
   }
-  if (t.area && count_of(split_off(wish.gives, t.area).returned) >= t.wish.quantity)
-    return refuse_offer(t.entry, errc::not_exchangeable, out); // the area that the user wants to leave
-  if (wish.gives.empty() && state_.holds.size() + asking_.size() >= holds_max)
-    return refuse_offer(t.entry, errc::limit_per_user, out);
+  auto wanted = hold_for_turn(t.wish, t.area, std::move(gives), state_.holds.size() + asking_.size() >= holds_max);
+  if (const auto* why = std::get_if<errc>(&wanted))
+    return refuse_offer(at, t.entry, *why, out);
+  auto& wish = std::get<hold_wish>(wanted);
+  wish.hold = t.hold;
+  wish.deadline = t.deadline;
   offering_.emplace(t.hold, t);
   begin_hold(at, std::move(wish), out);
 }
@@ -58,7 +48,7 @@ void session::settle_offer(const moment& at, const hold_wish& wish, std::variant
                            effects& out) {
   auto t = std::move(offering_.extract(wish.hold).mapped());
   if (const auto* why = std::get_if<refusal>(&outcome))
-    return refuse_offer(t.entry, why->why, out);
+    return refuse_offer(at, t.entry, why->why, out);
   auto& h = std::get<session_hold>(outcome);
   offer_settled settled{t.entry, waiting_state::exchanged, errc::ok, h.parts};
   if (wish.gives.empty()) {
@@ -70,14 +60,18 @@ void session::settle_offer(const moment& at, const hold_wish& wish, std::variant
   } else if (auto why = complete_exchange(at, exchange_for(t.wish, t.hold), wish, h.parts, out)) {
     // Another command of this entry has changed the booking. The next attempt starts from what it has then.
     out.push_back(tell{entity_ref::of_event(event_), reconsider_user{user_}});
-    return refuse_offer(t.entry, why->why, out);
+    return refuse_offer(at, t.entry, why->why, out);
   }
   out.push_back(tell{entity_ref::of_event(event_), std::move(settled)});
 }
 
-void session::refuse_offer(entry_number entry, errc why, effects& out) {
-  report_passed_over(out); // for the user's other entries
-  state_.passed_over_with = digest_of_items();
+void session::refuse_offer(const moment& at, entry_number entry, errc why, effects& out) {
+  if (at.now.level < screening_level) {
+    report_passed_over(out); // for the user's other entries
+    state_.passed_over_with = digest_of_items();
+  } else if (!state_.passed_over_with || !asking_.empty()) {
+    state_.passed_over_with = 0; // a hold that caused the refusal may fail, and leave the standing as it was
+  }
   out.push_back(tell{entity_ref::of_event(event_), offer_settled{entry, waiting_state::waiting, why}});
 }
 
@@ -100,6 +94,30 @@ void session::report_passed_over(effects& out) {
   out.push_back(tell{entity_ref::of_event(event_), reconsider_user{user_}});
 }
 
+void session::on(const moment&, const watch_buyer&, effects&) {
+  state_.passed_over_with = 0;
+}
+
+void session::report_standing(effects& out) {
+  if (!state_.passed_over_with || !asking_.empty())
+    return;
+  settle_shares();
+  buyer_standing standing{
+      user_, {}, state_.groups, seats_charged(), !state_.shares.holds.empty(), state_.holds.size() >= holds_max};
+  for (const auto& [id, h] : state_.holds)
+    standing.items.push_back({h.parts});
+  for (const auto& [id, r] : state_.reservations) {
+    if (!counts_against_limit(r))
+      continue;
+    bool is_exchangeable =
+        std::holds_alternative<divided_parts>(divide_for_exchange({{}, {}, {}, std::nullopt, id}, {}));
+    standing.items.push_back(
+        {r.parts, is_exchangeable ? std::optional{id} : std::nullopt, r.tickets.would_void_used(r.parts, {})});
+  }
+  if (auto digest = hash_of(wire::write(standing)); std::exchange(state_.passed_over_with, digest) != digest)
+    out.emplace_back(tell{entity_ref::of_event(event_), std::move(standing)});
+}
+
 void session::on(const moment&, const withdraw_offer& t, effects& out) {
   if (state_.offers.contains(t.hold)) {
     const auto* id = reservation_of(t.hold);
@@ -117,7 +135,7 @@ void session::on(const moment&, const withdraw_offer& t, effects& out) {
   out.push_back(answer{done{}});
 }
 
-void session::report_offers(effects& out) {
+void session::report_offers(const moment& at, effects& out) {
   std::erase_if(state_.offers, [&](const auto& offer) {
     const auto& hold = offer.first;
     const auto* id = reservation_of(hold);
@@ -130,7 +148,10 @@ void session::report_offers(effects& out) {
     out.push_back(tell{entity_ref::of_event(event_), offer_ended{offer.second.entry, state}});
     return true;
   });
-  report_passed_over(out);
+  if (at.now.level < screening_level)
+    report_passed_over(out);
+  else
+    report_standing(out);
 }
 
 } // namespace sluice::domain

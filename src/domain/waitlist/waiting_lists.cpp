@@ -31,6 +31,7 @@ hold_id waiting_entry::offer() const {
 void waiting_lists::lookup::insert(const waiting_entry& e) {
   if (e.state == waiting_state::waiting) {
     waiting[e.list].push_back(e.number); // no entry returns to waiting
+    by_quantity[{e.list, e.wish.quantity}].insert(e.number);
     ++waiting_count;
     if (e.skipped_for != errc::ok)
       skipped[e.skipped_for].insert(e.number);
@@ -48,6 +49,10 @@ void waiting_lists::lookup::erase(const waiting_entry& e) {
   if (e.state == waiting_state::waiting) {
     auto& numbers = waiting.at(e.list);
     numbers.erase(std::lower_bound(numbers.begin(), numbers.end(), e.number));
+    auto alike = by_quantity.find({e.list, e.wish.quantity});
+    alike->second.erase(e.number);
+    if (alike->second.empty())
+      by_quantity.erase(alike);
     --waiting_count;
     skipped[e.skipped_for].erase(e.number);
     if (numbers.empty()) {
@@ -70,6 +75,8 @@ waiting_lists::lookup& waiting_lists::indexed() const {
     lookup_->lists.insert(p.lists.begin(), p.lists.end());
     if (p.next)
       lookup_->passing.insert(p.id);
+    for (auto why : p.turns.transient_reasons)
+      lookup_->transient[why].insert(p.id);
   }
   for (const auto& [number, e] : entries_) {
     lookup_->insert(e);
@@ -89,8 +96,15 @@ void waiting_lists::define(std::vector<stock_pool> pools) {
   }
   lookup_.reset();
   for (auto& p : pools_)
-    if (p.available > 0 && is_awaited(p))
-      rewind(p, first_entry);
+    if (p.available > 0)
+      begin_pass(p);
+}
+
+void waiting_lists::begin_pass(stock_pool& p) {
+  if (!p.turns.transient_reasons.empty())
+    p.turns = {};
+  if (screens_ ? bool{next_turn(p)} : is_awaited(p))
+    rewind(p, first_entry);
 }
 
 void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
@@ -103,19 +117,51 @@ void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
   // A failed attempt can take stock and put it back. During a pass only `step` compares, or that would restart it for ever.
   if (p->next)
     return;
-  if (available > std::exchange(p->considered, available) && is_awaited(*p))
-    rewind(*p, first_entry);
+  if (available > std::exchange(p->considered, available))
+    begin_pass(*p);
 }
 
-void waiting_lists::reconsider(const std::string& user) {
-  for (auto number : entries_of(user))
-    if (const auto& e = entries_.at(number); e.state == waiting_state::waiting)
+void waiting_lists::reconsider(const std::string& user, const screen& why_refused) {
+  for (auto number : entries_of(user)) {
+    const auto& e = entries_.at(number);
+    if (e.state != waiting_state::waiting)
+      continue;
+    if (!screens_) {
       rewind_for(e);
+      continue;
+    }
+    auto reconsider_in = [&](stock_pool& p) {
+      // Below this level the pool may have refused the entry, and left it ahead of the cursor.
+      bool is_due = e.number >= p.turns.cursor(e.wish.quantity) && (p.next || e.wish.quantity > p.available);
+      if (!is_due && why_skipped(p, e, why_refused) == errc::ok && !is_planted(planted::forgets_recall))
+        recall(p, e);
+    };
+    if (auto* own = e.list.area ? change_pool(e.list) : nullptr; own != nullptr && serves(*own, e.list))
+      reconsider_in(*own);
+    if (!e.list.area)
+      for (auto& p : pools_)
+        if (serves(p, e.list))
+          reconsider_in(p);
+  }
+}
+
+void waiting_lists::set_standing(const buyer_standing& buyer, const screen& why_refused) {
+  if (!is_waiting(buyer.user))
+    return;
+  standings_.insert_or_assign(buyer.user, buyer);
+  reconsider(buyer.user, why_refused);
+}
+
+bool waiting_lists::is_waiting(const std::string& user) const {
+  return std::ranges::any_of(entries_of(user),
+                             [this](entry_number n) { return entries_.at(n).state == waiting_state::waiting; });
 }
 
 void waiting_lists::reconsider_skipped(errc why) {
   if (!was_used())
     return;
+  if (screens_)
+    return start_over_for(why);
   constexpr std::size_t looked_at_max = 100;
   const auto& skipped = indexed().skipped[why];
   if (skipped.size() <= looked_at_max) {
@@ -218,6 +264,8 @@ void waiting_lists::move(waiting_entry& e, waiting_state state) {
   e.state = state;
   e.skipped_for = errc::ok;
   index.insert(e);
+  if (!is_waiting(e.user))
+    standings_.erase(e.user);
 }
 
 entry_number waiting_lists::next_waiting(const stock_pool& p, entry_number from) const {
@@ -253,16 +301,25 @@ std::vector<entry_number> waiting_lists::close_orphans(log_time now) {
   return closed;
 }
 
-std::vector<waiting_lists::attempt> waiting_lists::step(log_time now) {
+waiting_lists::turns_taken waiting_lists::step(log_time now, const screen& why_refused) {
   SLUICE_ASSERT(attempts_.empty(), "a step began before the last one was settled");
   next_step_ = now + step_interval;
-  std::vector<attempt> made;
+  turns_taken taken;
   std::set<std::string> users;
   auto rows = rows_per_step;
   const std::vector<list_id> passing(indexed().passing.begin(), indexed().passing.end());
-  for (const auto& id : passing)
-    continue_pass(*change_pool(id), rows, users, made);
-  return made;
+  auto pools_left = passing.size();
+  for (const auto& id : passing) {
+    if (!screens_) {
+      continue_pass(*change_pool(id), rows, users, taken.attempts);
+      continue;
+    }
+    auto share = std::max<std::size_t>(rows / pools_left--, 1); // so that a long list does not hold up the others
+    rows -= std::min(rows, share);
+    continue_screened_pass(*change_pool(id), share, users, why_refused, taken);
+    rows += share;
+  }
+  return taken;
 }
 
 void waiting_lists::continue_pass(stock_pool& p, std::size_t& rows, std::set<std::string>& users,
@@ -301,8 +358,12 @@ const waiting_entry& waiting_lists::settle(const offer_settled& outcome) {
     auto& skipped = indexed().skipped;
     skipped[std::exchange(e.skipped_for, outcome.why)].erase(e.number);
     skipped[outcome.why].insert(e.number);
-    if (p != nullptr && (outcome.why == errc::event_closed || outcome.why == errc::sale_stopped))
-      rewind(*p, e.number); // that refuses everybody, so the entry has not had its turn
+    // These refuse everybody, so the entry has not had its turn.
+    bool refuses_all = outcome.why == errc::event_closed || outcome.why == errc::sale_stopped;
+    if (p != nullptr && refuses_all)
+      screens_ ? recall(*p, e) : rewind(*p, e.number);
+    else if (p != nullptr && screens_)
+      note_transient(*p, outcome.why);
     return e;
   }
   if (p != nullptr && p->next && outcome.state == waiting_state::offered) // it counts as offered from here on

@@ -2,9 +2,12 @@
 #pragma once
 
 #include "domain/privacy/alias.hpp"
+#include "domain/replies.hpp"
+#include "domain/waitlist/pool_turns.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -20,8 +23,11 @@ struct stock_pool {
   std::uint32_t available = 0;
   std::uint32_t considered = 0; // the entries before `next` could not use this much
   entry_number next = {};       // where the pass goes on; 0: there is none, and the stock is public
+  pool_turns turns = {};        // from `screening_level` on, this has the pass's position
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next).unless(pool_turns{}, 6, m.turns);
+  }
 
   friend bool operator==(const stock_pool&, const stock_pool&) = default;
 };
@@ -44,11 +50,25 @@ public:
     friend bool operator==(const attempt&, const attempt&) = default;
   };
 
+  struct turns_taken {
+    std::vector<attempt> attempts;
+    std::vector<entry_number> skipped; // without an attempt, and for another reason than before
+  };
+
+  /// Why the buyer would be refused an offer from the pool; empty: it may succeed.
+  using screen =
+      std::function<std::optional<refusal>(const waiting_entry&, const list_id& pool, const buyer_standing&)>;
+
+  /// The feature level of the entry that is being executed. It is not part of the state.
+  void set_level(std::uint32_t level) { screens_ = level >= screening_level; }
+
   /// Replaces the pools; only `id`, `lists` and `available` are read. Everybody is considered again.
   void define(std::vector<stock_pool> pools);
   void set_available(const list_id& pool, std::uint32_t available);
   /// Considers the user's entries again for the stock that is public.
-  void reconsider(const std::string& user);
+  void reconsider(const std::string& user, const screen& why_refused);
+  /// Keeps it while the user waits, and reconsiders the user.
+  void set_standing(const buyer_standing& buyer, const screen& why_refused);
   /// The same for the entries whose last turn was refused for this reason.
   void reconsider_skipped(errc why);
 
@@ -65,7 +85,7 @@ public:
   /// Ends waiting entries whose list no longer exists, a bounded number at a time.
   std::vector<entry_number> close_orphans(log_time now);
   /// Continues the passes. Each of the attempts must be settled before the next step.
-  std::vector<attempt> step(log_time now);
+  turns_taken step(log_time now, const screen& why_refused);
   const waiting_entry& settle(const offer_settled& outcome);
 
   bool is_attempted(entry_number number) const { return attempts_.contains(number); }
@@ -102,16 +122,20 @@ public:
   static void fields(auto& m, auto& f) {
     f.values(1, m.entries_, [](const waiting_entry& e) -> const entry_number& { return e.number; });
     f(2, m.pools_)(3, m.last_)(4, m.next_step_);
+    f.values(5, m.standings_, [](const buyer_standing& b) -> const std::string& { return b.user; });
   }
 
   friend bool operator==(const waiting_lists& a, const waiting_lists& b) {
-    return a.last_ == b.last_ && a.next_step_ == b.next_step_ && a.pools_ == b.pools_ && a.entries_ == b.entries_;
+    return a.last_ == b.last_ && a.next_step_ == b.next_step_ && a.pools_ == b.pools_ && a.entries_ == b.entries_ &&
+           a.standings_ == b.standings_;
   }
 
 private:
   /// Derived from the entries and pools on first use.
   struct lookup {
-    std::map<list_id, std::vector<entry_number>> waiting; // ascending, and never empty
+    std::map<list_id, std::vector<entry_number>> waiting;                            // ascending, and never empty
+    std::map<std::pair<list_id, std::uint32_t>, std::set<entry_number>> by_quantity; // that wait; never empty
+    std::map<errc, std::set<list_id>> transient; // at least the pools that have this reason in their turns
     std::map<std::string, std::vector<entry_number>> by_user;
     std::set<entry_number> ended;
     std::map<errc, std::set<entry_number>> skipped; // that wait, by why their last turn was refused
@@ -130,6 +154,7 @@ private:
   stock_pool* change_pool(const list_id& id);
   void move(waiting_entry& e, waiting_state state);
   void forget(entry_number number);
+  bool is_waiting(const std::string& user) const;
   /// The first entry from `from` on that waits for the pool; 0: none.
   entry_number next_waiting(const stock_pool& pool, entry_number from) const;
   void rewind(stock_pool& pool, entry_number to);
@@ -138,11 +163,30 @@ private:
   /// `rows`: how many more entries this step may look at. `users`: those whom it has attempted.
   void continue_pass(stock_pool& pool, std::size_t& rows, std::set<std::string>& users, std::vector<attempt>& made);
 
+  /// Reserves stock that has grown, unless nobody is left to try.
+  void begin_pass(stock_pool& pool);
+
+  // passes from `screening_level` on (screened_pass.cpp)
+  /// The first entry whose turn is still to come, and for which there is enough stock; 0: none.
+  entry_number next_turn(const stock_pool& pool) const;
+  void continue_screened_pass(stock_pool& pool, std::size_t& rows, std::set<std::string>& users,
+                              const screen& why_refused, turns_taken& taken);
+  /// Screens the entry, and notes a reason that can end by itself. `errc::ok`: it is worth an attempt.
+  errc why_skipped(stock_pool& pool, const waiting_entry& e, const screen& why_refused);
+  void note_transient(stock_pool& pool, errc why);
+  /// Gives the entry another turn.
+  void recall(stock_pool& pool, const waiting_entry& e);
+  /// Gives every entry another turn.
+  void start_over(stock_pool& pool);
+  void start_over_for(errc why);
+
   std::map<entry_number, waiting_entry> entries_;
-  std::vector<stock_pool> pools_; // ascending by id
+  std::map<std::string, buyer_standing> standings_; // of users with a waiting entry
+  std::vector<stock_pool> pools_;                   // ascending by id
   entry_number last_;
   log_time next_step_{};
   std::map<entry_number, list_id> attempts_; // to their pools; empty between log entries
+  bool screens_ = false;
   mutable std::optional<lookup> lookup_;
 };
 

@@ -18,6 +18,9 @@ namespace sluice::domain {
 
 constexpr std::uint32_t waiting_list_level = 5;
 
+/// From this feature level the event knows the standing of everybody who waits, and skips entries without asking their sessions.
+constexpr std::uint32_t screening_level = 6;
+
 /// An entry of any of an event's waiting lists, counted from 1 in the order of joining.
 using entry_number = id<struct entry_number_tag, std::uint32_t>;
 
@@ -205,6 +208,36 @@ struct withdraw_offer {
 struct reconsider_user {
   std::string user;
 };
+
+/// The items of one hold or booking.
+struct owned_items {
+  std::vector<priced_part> parts;
+  std::optional<reservation_id> exchangeable = std::nullopt; // the booking, if an entry can give its items
+  bool has_check_ins = false;                                // which of them it can give, only the session knows
+
+  static void fields(auto& m, auto& f) { f(1, m.parts)(2, m.exchangeable)(3, m.has_check_ins); }
+
+  friend bool operator==(const owned_items&, const owned_items&) = default;
+};
+
+/// All that a session contributes to the decision about an offer. It tells the event after `watch_buyer`, and after every change.
+struct buyer_standing {
+  std::string user;
+  std::vector<owned_items> items = {};
+  std::vector<std::string> groups = {};
+  std::uint64_t seats = 0;     // that count against the user's limit
+  bool is_shared = false;      // see route_hold
+  bool has_most_holds = false; // no further hold is allowed
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.user)(2, m.items)(3, m.groups)(4, m.seats)(5, m.is_shared)(6, m.has_most_holds);
+  }
+
+  friend bool operator==(const buyer_standing&, const buyer_standing&) = default;
+};
+
+/// Tell of the event: the user has joined a list.
+struct watch_buyer {};
 
 /// What a session knows of an offer beside its hold.
 struct standing_offer {

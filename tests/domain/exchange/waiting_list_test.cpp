@@ -10,7 +10,11 @@ using namespace std::chrono_literals;
 using parts = std::vector<wanted_part>;
 using enum waiting_state;
 
-TEST_CASE_METHOD(listed_sale, "waiting list: stock that returns in any way is offered first", "[domain][waitlist]") {
+struct at_each_level : listed_sale {
+  at_each_level() { now.level = GENERATE(waiting_list_level, screening_level); }
+};
+
+TEST_CASE_METHOD(at_each_level, "waiting list: stock that returns in any way is offered first", "[domain][waitlist]") {
   apply();
   enter("ann");
   auto h = holds("ann", {one(lab)});
@@ -59,7 +63,7 @@ TEST_CASE("waiting list: stock that goes away during a pass is no longer reserve
   CHECK(lists.reserved() == 1); // more would hide other areas' places, and the event would seem sold out
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: an offer goes on when it expires or is declined", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: an offer goes on when it expires or is declined", "[domain][waitlist]") {
   apply();
   auto id = buys("ann", {one(lab)});
   std::vector<entry_number> e;
@@ -86,7 +90,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: an offer goes on when it expires or
   CHECK(head().sold == 1);
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: an offer outlasts the visit and a declined card", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: an offer outlasts the visit and a declined card", "[domain][waitlist]") {
   area_at(lab).category = 0;
   apply();
   auto id = buys("ann", {one(lab)});
@@ -109,7 +113,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: an offer outlasts the visit and a d
   CHECK(state(bob) == accepted);
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: who cannot use the stock keeps the position", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: who cannot use the stock keeps the position", "[domain][waitlist]") {
   area_at(lab).slots = area_at(art).slots = {hours(9, 10)};
   apply();
   auto id = buys("ann", {one(lab)});
@@ -135,7 +139,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: who cannot use the stock keeps the 
   }
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: a quota that somebody else frees counts too", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: a quota that somebody else frees counts too", "[domain][waitlist]") {
   file.ticket_types = {{.id = "adult"}, {.id = "child"}};
   file.ticket_types[1].quota = 1;
   apply();
@@ -150,7 +154,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: a quota that somebody else frees co
   CHECK(wanted_of(offer(cho).parts) == parts{typed(one(lab), {"child"})});
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: entries that give a course are exchanged in a chain",
+TEST_CASE_METHOD(at_each_level, "waiting list: entries that give a course are exchanged in a chain",
                  "[domain][waitlist]") {
   file.limit_per_user = 1;
   apply();
@@ -176,7 +180,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: entries that give a course are exch
   CHECK(booked("bob", second) == parts{one(lab)});
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: a category's list gets seats, and places of its areas",
+TEST_CASE_METHOD(at_each_level, "waiting list: a category's list gets seats, and places of its areas",
                  "[domain][waitlist]") {
   file.categories[0].waiting_list = true;
   area_at(lab).category = 0;
@@ -204,7 +208,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: a category's list gets seats, and p
   CHECK(wanted_of(offer(eve).parts) == parts{seats(1, {9})});
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: a sold-out event stays so, and takes newcomers", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: a sold-out event stays so, and takes newcomers", "[domain][waitlist]") {
   file.sections.clear();
   file.areas = {area_at(lab)};
   file.admission.admit_by_stock = GENERATE(false, true);
@@ -246,7 +250,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: a sold-out event stays so, and take
   }
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: a party's member gets no offer during its visit", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: a party's member gets no offer during its visit", "[domain][waitlist]") {
   file.party_size = 2;
   file.limit_per_user = 1;
   apply();
@@ -261,7 +265,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: a party's member gets no offer duri
   CHECK(state(bob) == offered);
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: who can join", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: who can join", "[domain][waitlist]") {
   file.admission.max_active_users = 1;
   apply();
   buys("ann", {one(lab)});
@@ -281,7 +285,7 @@ TEST_CASE_METHOD(listed_sale, "waiting list: who can join", "[domain][waitlist]"
   CHECK(refused(session_of("cho"), listing({"lab"})) == errc::event_closed);
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: offers wait while nothing can be sold", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: offers wait while nothing can be sold", "[domain][waitlist]") {
   apply();
   auto id = buys("ann", {one(lab)});
   auto bob = lists("bob", {"lab"});
@@ -310,7 +314,8 @@ TEST_CASE_METHOD(listed_sale, "waiting list: offers wait while nothing can be so
   CHECK(state(bob) == offered);
 }
 
-TEST_CASE_METHOD(listed_sale, "waiting list: survives a checkpoint, and ends with its setting", "[domain][waitlist]") {
+TEST_CASE_METHOD(at_each_level, "waiting list: survives a checkpoint, and ends with its setting",
+                 "[domain][waitlist]") {
   apply();
   auto id = buys("ann", {one(lab)});
   auto bob = lists("bob", {"lab"});

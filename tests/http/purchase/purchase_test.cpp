@@ -65,6 +65,19 @@ TEST_CASE("purchase: free seats are confirmed at once, and a retry gets the same
   CHECK(bob.try_hold({"A-1-1"}).problem() == "409 SEAT_NOT_AVAILABLE");
 }
 
+TEST_CASE("purchase: a refused purchase stays refused when its seat is free again", "[http][purchase]") {
+  sale s;
+  customer bob{s.node, "show", "bob"};
+  bob.enter();
+  REQUIRE(bob.try_hold({"B-1-1"}).status == 201);
+  CHECK(s.buy(paid_seat).problem() == "409 SEAT_NOT_AVAILABLE");
+  s.node.pass(6s);
+  CHECK(s.buy(paid_seat).problem() == "409 SEAT_NOT_AVAILABLE");
+  CHECK(s.buy(free_seat).problem() == "422 IDEMPOTENCY_KEY_REUSED");
+  CHECK(s.holds_nothing());
+  CHECK(s.buy(paid_seat, "another").status == 202);
+}
+
 TEST_CASE("purchase: a card is charged once", "[http][purchase]") {
   sale s;
   auto begun = s.buy(paid_seat);

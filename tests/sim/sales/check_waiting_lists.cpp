@@ -16,6 +16,11 @@ bool is_standard_seat(const naive_rules& rules, const item& i) {
   return false;
 }
 
+bool makes_offers_in(domain::event_phase phase) {
+  using enum domain::event_phase;
+  return phase == open || phase == queueing || phase == draining || phase == sold_out;
+}
+
 } // namespace
 
 void waiting_list_checker::fail(const entry_stamp& at, event_number event, domain::entry_number number,
@@ -81,6 +86,7 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   e.state = f.state;
   if (f.state == waiting) {
     ++run_.counts[deed::offer_skipped];
+    e.was_skipped = true;
     events_[event].skipped.emplace_back(f.entry, f.skipped_for);
   } else if (f.state == offered) {
     ++run_.counts[deed::offered];
@@ -116,18 +122,43 @@ void waiting_list_checker::check_offer(const entry_stamp& at, event_number event
 void waiting_list_checker::check_order(const entry_stamp& at, event_number event, const pool& p, const acquisition& a) {
   auto& l = events_[event];
   auto rules = model_.rules(at, event).front();
-  auto taken = static_cast<std::size_t>(std::ranges::count_if(beyond(a.took, a.gave), [&](const item& i) {
+  auto before = p; // with what it had before this acquisition
+  std::ranges::copy_if(beyond(a.took, a.gave), std::back_inserter(before.free), [&](const item& i) {
     const auto* category = rules.category_for_sale(i);
     return p.area.empty() ? !i.area && is_standard_seat(rules, i) && category->id == p.category
                           : i.area && rules.id_of(i) == p.area;
-  }));
+  });
+  auto taken = before.free.size() - p.free.size();
   if (taken == 0)
     return;
   auto was_free = std::max(taken, std::min(l.free_before[p.name()], p.free.size() + taken));
-  for (const auto& [number, e] : l.entries)
-    if (e.waits_for(p) && (!a.entry || number < *a.entry) && e.joined_at < at.index && e.wish.quantity <= was_free &&
-        !e.refused.contains(p.name()))
+  for (const auto& [number, e] : l.entries) {
+    if (!e.waits_for(p) || (a.entry && number >= *a.entry) || e.joined_at >= at.index || e.wish.quantity > was_free ||
+        e.refused.contains(p.name()))
+      continue;
+    if (!had_turn(at.level, e, p) || (model_.is_idle(at, event, e.user) && before.free.size() >= e.wish.quantity &&
+                                      !may_be_refused(event, e, before)))
       return fail(at, event, number, "has not had its turn, but " + a.user + " got stock of " + p.name());
+  }
+}
+
+bool waiting_list_checker::had_turn(std::uint32_t level, const entry& e, const pool& p) {
+  return e.refused.contains(p.name()) || (level >= domain::screening_level && e.was_skipped);
+}
+
+/// Counts only the time in which the event executes entries, so that an outage is not held against it.
+void waiting_list_checker::check_delays(const entry_stamp& at, event_number event, const std::vector<pool>& all) {
+  constexpr milliseconds gap_max{100};
+  constexpr milliseconds delay_max{2'000};
+  auto& l = events_[event];
+  auto gap = std::min(at.log - std::exchange(l.last_entry, at.log), gap_max);
+  for (auto& [number, e] : l.entries) {
+    auto before = std::exchange(e.overdue, {});
+    for (const auto& p : all)
+      if (l.makes_offers && e.waits_for(p) && p.free.size() >= e.wish.quantity && !may_be_refused(event, e, p))
+        if ((e.overdue[p.name()] = before[p.name()] + gap) > delay_max)
+          return fail(at, event, number, "has waited for two seconds for " + p.name() + ", which it could have");
+  }
 }
 
 bool waiting_list_checker::may_be_refused(event_number event, const entry& e, const pool& p) const {
@@ -178,6 +209,8 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
       if (is_settled && !is_exempt && !(a.may_be_off_sale && p.area.empty()))
         check_order(at, event, p, a);
   }
+  if (at.level >= domain::screening_level && run_.settings.level_6_from == 0)
+    check_delays(at, event, all);
   l.free_before.clear();
   for (const auto& p : all) {
     l.free_before[p.name()] = p.free.size();
@@ -196,9 +229,11 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
 
 void waiting_list_checker::compare(const entry_stamp& at, const domain::board_update& board) {
   std::map<waiting_state, std::uint32_t> counted;
-  if (auto known = events_.find(board.event); known != events_.end())
+  if (auto known = events_.find(board.event); known != events_.end()) {
+    known->second.makes_offers = makes_offers_in(board.phase);
     for (const auto& [number, e] : known->second.entries)
       ++counted[e.state];
+  }
   if (board.list_waiting != counted[waiting_state::waiting] || board.list_offered != counted[waiting_state::offered])
     fail_at(run_, "waiting_lists", at, board.event, "the board counts other entries than the feed");
 }
@@ -253,14 +288,13 @@ bool waiting_list_checker::has_offers() const {
 }
 
 void waiting_list_checker::at_the_end(event_number event, domain::event_phase phase) {
-  using enum domain::event_phase;
   auto known = events_.find(event);
   if (known == events_.end())
     return;
   auto complain = [&](const std::string& what) {
     run_.fail("waiting_lists", "event " + std::to_string(event.value) + ": at the end, " + what);
   };
-  bool makes_offers = phase == open || phase == queueing || phase == draining || phase == sold_out;
+  bool makes_offers = makes_offers_in(phase);
   if (makes_offers && known->second.reserved > 0)
     return complain("stock is still reserved for a list");
   auto all = pools(event);
@@ -271,7 +305,7 @@ void waiting_list_checker::at_the_end(event_number event, domain::event_phase ph
       return complain(name + " waits on a list that does not exist");
     for (const auto& p : all)
       if (makes_offers && e.waits_for(p) && p.free.size() >= e.wish.quantity &&
-          (!e.refused.contains(p.name()) || !may_be_refused(event, e, p)))
+          (!had_turn(run_.level(), e, p) || !may_be_refused(event, e, p)))
         return complain(name + " waits for " + p.name() + ", which it could have");
   }
 }

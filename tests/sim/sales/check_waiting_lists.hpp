@@ -1,5 +1,5 @@
 // Returned stock goes to the first person on the list whose rules allow it. Nobody passes an entry that has not had its turn,
-// and in the end no entry waits for stock that it could have.
+// and no entry waits for stock that it could have: in the end, and from feature level 6 for more than two seconds.
 #pragma once
 
 #include "check_seating.hpp"
@@ -49,6 +49,8 @@ private:
     log_index joined_at = 0;
     std::optional<hold_id> offer = {};
     std::set<std::string> refused = {}; // pools for whose present stock it has had its turn
+    bool was_skipped = false;
+    std::map<std::string, milliseconds> overdue = {}; // by pool: for how long it could have had its stock
 
     bool waits_for(const pool& p) const {
       return state == domain::waiting_state::waiting &&
@@ -61,6 +63,8 @@ private:
     std::map<std::string, std::size_t> free_before;             // by pool, after the last log entry
     std::vector<std::pair<domain::entry_number, errc>> skipped; // in the present log entry
     std::uint64_t reserved = 0;                                 // by the event's own account, after the faults
+    bool makes_offers = false;                                  // by the last board
+    log_time last_entry{};
   };
 
   /// Those that a list of the definition waits for. `category` is empty where only the area has a list.
@@ -68,6 +72,9 @@ private:
   void move(const entry_stamp& at, event_number event, entry& e, const domain::waiting_entry_moved& f);
   void check_offer(const entry_stamp& at, event_number event, const entry& e, const acquisition& a);
   void check_order(const entry_stamp& at, event_number event, const pool& p, const acquisition& a);
+  void check_delays(const entry_stamp& at, event_number event, const std::vector<pool>& all);
+  /// Whether the entry was refused for the pool's stock. From feature level 6 a skip is recorded only if its reason is new.
+  static bool had_turn(std::uint32_t level, const entry& e, const pool& p);
   /// Whether anything at all may keep the entry from this stock.
   bool may_be_refused(event_number event, const entry& e, const pool& p) const;
   void fail(const entry_stamp& at, event_number event, domain::entry_number number, const std::string& what);

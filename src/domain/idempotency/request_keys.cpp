@@ -1,0 +1,78 @@
+#include "domain/idempotency/request_keys.hpp"
+
+#include "core/hash.hpp"
+#include "core/text_id.hpp"
+#include "core/wire_format.hpp"
+
+namespace sluice::domain {
+
+namespace {
+
+template <class Id>
+idempotency key_within(const char* action, const Id& id, const std::string& key, std::uint64_t digest = 0) {
+  return {action + (' ' + to_text(id)) + ' ' + key, {digest, 0}};
+}
+
+} // namespace
+
+std::uint64_t digest_of(exchange_items c) {
+  c.admission = {};
+  c.hold = {};
+  c.by.clear();
+  return hash_of(wire::write(c));
+}
+
+std::uint64_t digest_of(refund_reservation c) {
+  c.by.clear();
+  return hash_of(wire::write(c));
+}
+
+std::uint64_t digest_of(book_at_box_office c) {
+  c.hold = {};
+  c.sale.by.clear();
+  return hash_of(wire::write(c));
+}
+
+std::optional<idempotency> key_of(const request_hold& c) {
+  return c.once;
+}
+
+std::optional<idempotency> key_of(const pay_hold& c) {
+  return c.method == payment_method::external ? std::nullopt : std::optional{c.once}; // a shop's has no key
+}
+
+std::optional<idempotency> key_of(const extend_hold& c) {
+  return key_within("extend", c.hold, c.request_id);
+}
+
+std::optional<idempotency> key_of(const exchange_items& c) {
+  return c.of_hold ? key_within("exchange", *c.of_hold, c.key, digest_of(c))
+                   : key_within("exchange", c.reservation.value_or(reservation_id{}), c.key, digest_of(c));
+}
+
+std::optional<idempotency> key_of(const refund_reservation& c) {
+  return key_within("refund", c.reservation, c.key, digest_of(c));
+}
+
+/// The tickets follow from the client's key, which is often a receipt's number. A corrected booking may therefore use the key
+/// again, and so may one that is entered again after a restore.
+std::optional<idempotency> key_of(const book_at_box_office& c) {
+  if (c.is_after_restore)
+    return std::nullopt;
+  return key_within("book", c.reservation, std::to_string(digest_of(c)));
+}
+
+std::optional<idempotency> key_of(const send_tickets& c) {
+  return key_within("mail", c.reservation, c.request_id);
+}
+
+std::optional<idempotency> key_of(const put_off_payment& t) {
+  const auto* payment = std::get_if<pay_hold>(&t.wish);
+  return payment != nullptr ? key_of(*payment) : std::nullopt;
+}
+
+std::optional<idempotency> key_of(const return_deadline_is& t) {
+  return key_of(t.wish);
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,29 @@
+// The idempotency keys of a session's commands, and the fingerprints that tell a repeat from another request.
+#pragma once
+
+#include "domain/session_messages.hpp"
+
+#include <cstdint>
+#include <optional>
+
+namespace sluice::domain {
+
+// These leave out what a repeat may change: the token, the admin key, and the bridge's random ids.
+std::uint64_t digest_of(exchange_items c);
+std::uint64_t digest_of(refund_reservation c);
+std::uint64_t digest_of(book_at_box_office c);
+
+/// What a refusal of the command is remembered under; empty: it is not remembered. Holds and payments share the session's keys.
+/// The other keys are valid within one hold or reservation, and get a prefix with a space, which no client's key has.
+std::optional<idempotency> key_of(const request_hold& c);
+std::optional<idempotency> key_of(const pay_hold& c);
+std::optional<idempotency> key_of(const extend_hold& c);
+std::optional<idempotency> key_of(const exchange_items& c);
+std::optional<idempotency> key_of(const refund_reservation& c);
+std::optional<idempotency> key_of(const book_at_box_office& c);
+std::optional<idempotency> key_of(const send_tickets& c);
+// Tells that continue a command.
+std::optional<idempotency> key_of(const put_off_payment& t);
+std::optional<idempotency> key_of(const return_deadline_is& t);
+
+} // namespace sluice::domain
