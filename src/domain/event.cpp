@@ -19,6 +19,10 @@ std::string request_id_of(const put_off_definition& t) {
   return t.wish ? t.wish->request_id : std::string{};
 }
 
+bool defers(const moment& at) {
+  return at.now.level >= deferral_level && !is_planted(planted::counts_supersteps);
+}
+
 } // namespace
 
 event::event(event_number number, event_head head, waiting_room room)
@@ -236,7 +240,7 @@ void event::on(const moment& at, const control_event& c, effects& out) {
     what = "draw";
     break;
   case event_action::remove:
-    return is_planted(planted::removes_at_once) ? remove(c, out) : put_off(at, put_off_removal{c, removal_steps}, out);
+    return on(at, put_off_removal{c, steps_to_wait(at, removal_steps)}, out);
   }
   const auto& a = definition().admission;
   out.push_back(fact{event_changed{what, a.users_per_minute, a.max_active_users, c.by}});
@@ -247,12 +251,19 @@ void event::on(const moment& at, const control_event& c, effects& out) {
 /// The group ends with the entry. Were it removed at once, a command behind it would found the event anew beside blocks
 /// that still know the old one, and a refund that begins in this very entry would be forgotten.
 void event::on(const moment& at, const put_off_removal& t, effects& out) {
-  if (t.steps > 0)
-    out.emplace_back(tell{entity_ref::of_event(number_), put_off_removal{t.wish, t.steps - 1}});
-  else if (erasing_.attempt && at.now.level >= deferral_level && !is_planted(planted::counts_supersteps))
-    put_off(at, t, out); // until the sessions have moved
-  else
-    remove(t.wish, out);
+  bool awaits_erasure = erasing_.attempt && defers(at);
+  if ((t.steps == 0 && !awaits_erasure) || is_planted(planted::removes_at_once))
+    return remove(t.wish, out);
+  put_off(at, tell{entity_ref::of_event(number_), put_off_removal{t.wish, std::max(t.steps, 1U) - 1}}, out);
+}
+
+std::uint32_t event::steps_to_wait(const moment& at, std::uint32_t below_deferral_level) {
+  return defers(at) ? 2 : below_deferral_level; // the first delivery can find a timeout due, which begins another chain
+}
+
+void event::put_off(const moment& at, tell to_self, effects& out) {
+  to_self.is_deferred = defers(at);
+  out.emplace_back(std::move(to_self));
 }
 
 void event::remove(const control_event& c, effects& out) {

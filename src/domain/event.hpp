@@ -1,7 +1,6 @@
 // One performance on sale: its definition, its phases, its line, and the sums of its stock.
 #pragma once
 
-#include "core/planted.hpp"
 #include "domain/effects.hpp"
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
@@ -399,9 +398,10 @@ private:
   void configure_room(const moment& at, effects& out);
   /// The ticket's owner was heard of.
   void welcome_back(ticket_number t, effects& out);
-  /// Sends a `put_off_removal` or `put_off_erasure` to this event, to arrive after everything else in the entry.
-  template <class Message>
-  void put_off(const moment& at, Message m, effects& out);
+  /// How often a removal or an erasure is put off, so that it comes after everything else in the entry.
+  static std::uint32_t steps_to_wait(const moment& at, std::uint32_t below_deferral_level);
+  /// Sends it to this event: for the next superstep, or from `deferral_level` on as a deferred tell.
+  static void put_off(const moment& at, tell to_self, effects& out);
   void remove(const control_event& c, effects& out);
   void conclude(ticket_number t, ticket_state state, effects& out);
   void note_end(const ended_ticket& ended, effects& out);
@@ -440,15 +440,5 @@ private:
   bool board_changed_ = false;
   bool placed_changed_ = false;
 };
-
-template <class Message>
-void event::put_off(const moment& at, Message m, effects& out) {
-  if (at.now.level < deferral_level || is_planted(planted::counts_supersteps))
-    return on(at, m, out);
-  m.steps = 0;
-  tell last{entity_ref::of_event(number_), std::move(m)};
-  last.is_deferred = true;
-  out.emplace_back(std::move(last));
-}
 
 } // namespace sluice::domain

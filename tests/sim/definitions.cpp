@@ -201,6 +201,13 @@ event_definition definition_book::renamed() {
   return now_;
 }
 
+event_definition definition_book::tightened() {
+  for (auto& area : now_.areas)
+    area.capacity -= area.capacity > 1 ? 1 : 0;
+  sales_.change(now_);
+  return renamed();
+}
+
 void definition_book::change_seats() {
   auto& dice = run_.dice;
   auto& blocks = now_.sections.front().blocks;

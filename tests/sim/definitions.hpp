@@ -33,6 +33,8 @@ public:
   domain::event_definition postponed();
   domain::event_definition without_raffle();
   domain::event_definition renamed();
+  /// With one place less in each area, for which the event must ask all its blocks.
+  domain::event_definition tightened();
   /// Sets the mode, and a new rate.
   domain::admission_patch patch(domain::admission_mode mode);
 

@@ -199,11 +199,12 @@ void operator_client::burst() {
   auto which = static_cast<std::size_t>(run_.dice.below(shows_.size()));
   if (!shows_[which].defined)
     return;
+  auto& book = *shows_[which].book;
   for (auto edits = run_.dice.below(5); edits > 0; --edits)
-    define(which, shows_[which].book->next(), run_.dice.coin());
+    define(which, run_.dice.below(4) == 0 ? book.next() : book.tightened(), run_.dice.coin());
   for (auto others = run_.dice.below(3); others > 0; --others)
     act(which);
-  if (run_.dice.below(4) == 0) // mostly refused, without force
+  if (run_.dice.coin()) // mostly refused, without force
     control(which, event_action::remove);
 }
 
