@@ -59,6 +59,11 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
         once(head_.requests, request_id_of(body), out, [&] {
           if (founded() || may_found)
             on(at, body, out);
+          else if constexpr (std::is_same_v<body_type, route_hold>) // its session waits for this, and then answers
+            out.push_back(
+                tell{entity_ref::of_session(number_, body.user),
+                     hold_routed{.hold = body.wish.hold,
+                                 .refused = std::make_shared<const refusal>(refusal{errc::event_unknown, {}, {}})}});
           else if (has_asker)
             out.push_back(answer{refusal{errc::event_unknown, {}, {}}});
         });

@@ -7,6 +7,13 @@
 
 namespace sluice::domain {
 
+namespace {
+
+/// From this feature level, a payment is not restored under the id of a buyer's hold.
+constexpr std::uint32_t hold_check_level = 6;
+
+} // namespace
+
 reply event::owner_of(const reservation_id& id) const {
   if (auto known = head_.restored.find(id); known != head_.restored.end())
     return owner_reply{known->second.owner()};
@@ -55,7 +62,11 @@ void event::on(const moment& at, const check_restore& t, effects& out) {
     router_.prepare(head_.placed, at.index);
     checked.priced = router_.price_sold(t.wish.parts);
   }
-  out.push_back(tell{entity_ref::of_session(number_, restored_owner(id)), std::move(checked)});
+  // A shop can send any id, also that of a buyer's hold. Only that buyer's session knows, and passes the message on if not.
+  auto entry = t.wish.hold.queue_entry();
+  bool asks_buyer = at.now.level >= hold_check_level && !t.wish.parts.empty() && room_.book().contains(entry);
+  auto user = asks_buyer ? std::string{room_.book().user_of(entry)} : restored_owner(id);
+  out.push_back(tell{entity_ref::of_session(number_, std::move(user)), std::move(checked)});
 }
 
 void event::on(const moment&, const owner_changed& t, effects& out) {

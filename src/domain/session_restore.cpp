@@ -57,6 +57,13 @@ void session::on(const moment&, const restore_payment& c, effects& out) {
 
 void session::on(const moment& at, const restore_checked& t, effects& out) {
   const auto& c = t.wish;
+  if (auto owner = restored_owner(c.reservation); user_ != owner) {
+    // An exchange could bring both into one block, which tells its holds apart by their ids.
+    if (state_.holds.contains(c.hold) || reservation_of(c.hold) != nullptr)
+      return out.push_back(answer{
+          refusal{errc::order_conflict, "this is the id of a hold; send the reservationId that `book` returned", {}}});
+    return out.push_back(tell{entity_ref::of_session(event_, std::move(owner)), t});
+  }
   if (restoring_)
     return; // the first copy of the command answers the same asker
   if (state_.reservations.contains(c.reservation))

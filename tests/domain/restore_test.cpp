@@ -69,6 +69,29 @@ TEST_CASE("restore: a restored booking can be found and refunded like any other"
   CHECK(g.head().revenue == 5'700);
 }
 
+TEST_CASE("restore: a payment cannot take the id of a buyer's hold", "[domain][restore]") {
+  paid_sale g{std::string{external_payment}, 6};
+  auto held = make_routed_id<hold_id>({}, group::number, {7}, {1}); // names Alice's queue entry
+  g.get<hold_reply>(g.alice, request_hold{{"seat"}, g.alice_visit, held, {group::seats(1, {7})}});
+  SECTION("that is open") {}
+  SECTION("that is booked") {
+    g.get<reservation_reply>(g.alice, book_external{held, g.first, "order-1", 5'000});
+  }
+  g.get<done>(g.event_ref, note_mismatches{{1, "restored", {{2}}, true}});
+
+  restore_payment order{.reservation = {held.bytes},
+                        .parts = {group::seats(2, {0})},
+                        .method = payment_method::external,
+                        .order_id = "order-2"};
+  auto keeper = [&order] { return entity_ref::of_session(group::number, restored_owner(order.reservation)); };
+  CHECK(g.refused(keeper(), order) == errc::order_conflict);
+  CHECK(g.block(2).counts().confirmed == 0);
+
+  order.reservation.bytes[7] = 1; // another id with her queue entry
+  CHECK(g.get<reservation_reply>(keeper(), order).state == reservation_state::confirmed);
+  CHECK(g.block(2).counts().confirmed == 1);
+}
+
 TEST_CASE("restore: all of a payment's seats are booked, or none", "[domain][restore]") {
   restored_sale g;
   auto why = [&](std::vector<wanted_part> parts) {

@@ -109,6 +109,9 @@ std::optional<refusal> event::price_hold(const moment& at, const route_hold& t, 
     return refusal{errc::seat_unknown, "the event does not have all of these seats and areas", {}};
   if (auto why = router_.check_limit(t, head_.terms_told))
     return why;
+  // An operator can ignore the limit, but memory and the total price must stay bounded. Bridges accept far fewer.
+  if (constexpr std::uint64_t items_max = 1'000'000; t.wish.count() > items_max)
+    return refusal{errc::too_many_seats, "at most " + std::to_string(items_max) + " seats and places at once", {}};
   auto buyer = router_.position_of(t);
   if (t.wish.best)
     if (auto why = add_best_seats(at, t, buyer, *items))
