@@ -108,6 +108,7 @@ enum class planted : std::uint8_t {
   partial_return_ignored,   // a block forgets the fence at the first partial return
   cancel_skips_buyer,       // the cancellation of an event leaves out a booking
   forgets_failed_refund,    // a refused refund is recorded as succeeded
+  keeps_withheld_refund,    // a refund that a lost dispute withheld is not owed after a won appeal
   repeats_spent_key,        // a stored error is not reported, so its key is used again
   resends_uncertain_refund, // a partial refund whose outcome cannot be told is sent under a new key
   new_key_after_silence,    // a call that got no answer is repeated under a new key
@@ -221,7 +222,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(cancel_skips_buyer), SLUICE_PLANTED(forgets_failed_refund), SLUICE_PLANTED(repeats_spent_key),
     SLUICE_PLANTED(resends_uncertain_refund), SLUICE_PLANTED(new_key_after_silence), SLUICE_PLANTED(ignores_provider_cap),
     SLUICE_PLANTED(restarts_list_after_429), SLUICE_PLANTED(accepts_for_good), SLUICE_PLANTED(sells_before_lag),
-    SLUICE_PLANTED(stops_at_unknown_state),
+    SLUICE_PLANTED(stops_at_unknown_state), SLUICE_PLANTED(keeps_withheld_refund),
     SLUICE_PLANTED(keeps_late_payment), SLUICE_PLANTED(refunds_twice), SLUICE_PLANTED(repeats_stored_error),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),

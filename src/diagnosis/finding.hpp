@@ -65,6 +65,7 @@ enum class code : std::uint8_t {
   setting_differs,
   payment_account_missing,
   public_url_missing,
+  payment_calls_refused,
   payment_secret_not_loaded,
   payment_keys_differ,
   payment_webhook_rejected,

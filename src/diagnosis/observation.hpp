@@ -117,6 +117,12 @@ using node_number = std::uint32_t;
 /// The setting whose difference is PROVIDER_DIFFERS rather than SETTING_DIFFERS.
 constexpr std::string_view provider_setting = "payment-provider";
 
+struct refused_call_observation {
+  std::string calls{}; // such as "refunds"
+  std::string reason{};
+  std::string since{};
+};
+
 /// One payment account on one node. An empty text: there is no such problem.
 struct account_observation {
   std::string name{};   // empty: the default account
@@ -130,6 +136,7 @@ struct account_observation {
   std::string key_fingerprint{};
   std::string secret_error{};
   std::string webhook_problem{};
+  std::vector<refused_call_observation> refused_calls{};
 };
 
 /// A node that has not been removed. The fields from `feature_level` on are empty unless its status is fresh.

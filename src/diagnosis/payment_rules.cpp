@@ -33,6 +33,18 @@ void check_account(const peer_observation& n, const account_observation& a, find
            account + ": key refused on node " + n.name + " since " + a.key_refused_since +
                ", so that node cannot take payments or make refunds",
            "put a valid key into the account's secret file, which needs no restart; see: " + check, a.refusal);
+  if (!a.refused_calls.empty() && a.key_refused_since.empty()) {
+    std::vector<std::string> calls;
+    std::string reasons;
+    for (const auto& refused : a.refused_calls) {
+      if (std::ranges::find(calls, refused.calls) == calls.end())
+        calls.push_back(refused.calls);
+      reasons.append(reasons.empty() ? "" : "; ")
+          .append(refused.calls + " since " + refused.since + ": " + refused.reason);
+    }
+    report(code::payment_calls_refused, account + ": " + listed(calls) + " are refused on node " + n.name,
+           "correct the account or the key's permissions at the provider, then run: " + check, reasons);
+  }
   if (a.is_missing)
     report(code::payment_account_missing,
            "node " + n.name + " has no " + account + ", so it cannot take payments for " + a.events,

@@ -16,6 +16,8 @@ constexpr std::array<std::string_view, 8> payment_words{"NONE",   "AUTHORISED", 
 
 constexpr std::uint32_t step_refusals_max = 3;
 constexpr std::uint32_t step_acts_max = 4;
+constexpr std::uint32_t deferrals_per_key = 3;
+constexpr std::uint32_t refund_keys_max = 30; // about five minutes
 
 bool did_nothing(call_fault fault) {
   return fault == call_fault::busy || fault == call_fault::key_refused || fault == call_fault::invalid;
@@ -120,6 +122,8 @@ charge_move charge_course::on(milliseconds now, const provider_answer& a) {
   if (is_planted(planted::status_decides) && !asking_ && said.status == 409)
     return settle(charge_outcome::refused, said);
   learn(said);
+  if (!asking_ && said.fault == call_fault::busy && said.may_be_replayed && is_recorded_refund())
+    return on_refund_deferred(said);
   if (!said.payment && (said.come_back.count() > 0 || said.fault == call_fault::busy))
     return on_sent_away(said);
   if (!said.payment)
@@ -196,6 +200,20 @@ charge_move charge_course::on_sent_away(const provider_answer& a) {
   silent_since_.reset();
   acts_ -= asking_ ? 0 : 1;               // it does not count
   return call(asking_ || !is_busy, wait); // a busy provider did nothing: the same call again
+}
+
+/// The provider asks to try again later, and may replay that answer for this key forever. A key that keeps getting it has
+/// paid nothing, so the next one is used. Every leader tries the same keys in the same order, and so reaches the one that
+/// paid; it reads the payment before each call.
+charge_move charge_course::on_refund_deferred(const provider_answer& a) {
+  silent_since_.reset();
+  --acts_;
+  if (++deferrals_ == deferrals_per_key) {
+    deferrals_ = 0;
+    if (++details_.generation >= refund_keys_max)
+      return settle(charge_outcome::refused, a, call_fault::invalid);
+  }
+  return call(true, next_busy_wait());
 }
 
 charge_move charge_course::on_no_state(milliseconds now, const provider_answer& a) {

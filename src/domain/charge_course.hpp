@@ -48,6 +48,7 @@ struct provider_answer {
   std::optional<reservation_id> reservation{}; // of a read by the provider's ids alone
   bool is_final = false;                       // the provider refuses the step for good
   bool whole_refunds_only = false;             // of a read: the provider cannot refund a part of the payment
+  bool may_be_replayed = false;                // of `busy`: the provider may have stored it under the idempotency key
   milliseconds queued{};                       // how long the call waited for the account's call budget
 
   bool is_told() const { return payment.has_value(); }
@@ -140,6 +141,7 @@ private:
 
   void learn(const provider_answer& a);
   charge_move on_sent_away(const provider_answer& a);
+  charge_move on_refund_deferred(const provider_answer& a);
   charge_move on_no_state(milliseconds now, const provider_answer& a);
   std::optional<charge_move> decided_by(const provider_answer& a) const;
   charge_move go_on(const provider_answer& a);
@@ -180,6 +182,7 @@ private:
   std::uint32_t acts_ = 0;          // of `acting_`
   std::uint32_t refusals_ = 0;      // that left the payment as it was
   std::uint32_t stored_errors_ = 0; // in a row
+  std::uint32_t deferrals_ = 0;     // of the refund, under its present key
   std::uint32_t waits_ = 0;
   std::uint32_t busy_waits_ = 0;
   std::optional<milliseconds> silent_since_; // nothing but silence and nonsense since then

@@ -7,15 +7,17 @@ namespace sluice::domain {
 
 struct list_query {
   enum class kind : std::uint8_t {
-    all,     // every payment created in the period
-    changes, // those that changed in the period; a provider without a change feed lists all
+    all,      // every payment created in the period
+    changes,  // those that changed in the period; a provider without a change feed lists all
+    disputes, // Stripe only: one page with the present state of the disputes of `payment`, or of those of the period
   };
 
   kind what{};
   std::string sale; // Sluice's own protocol lists one sale; Stripe and Toss list the whole account and ignore this
   wall_time from{};
   wall_time until{};
-  std::string cursor = {}; // `next` of the page before; empty: the first page
+  std::string cursor = {};  // `next` of the page before; empty: the first page
+  std::string payment = {}; // of `disputes`: the provider's id
 
   friend bool operator==(const list_query&, const list_query&) = default;
 };
@@ -43,9 +45,9 @@ struct list_page {
   outcome is = outcome::failed;
   std::vector<listed_payment> payments = {}; // without those that are plainly not Sluice's
   std::string next = {};                     // empty: this is the last page
-  call_fault fault = call_fault::none;
-  milliseconds come_back{}; // the provider's Retry-After
-  std::string failure = {}; // for operators
+  call_fault fault = call_fault::none; // of a page that is listed: why it lacks something that the list can do without
+  milliseconds come_back{};            // the provider's Retry-After
+  std::string failure = {};            // for operators
 
   friend bool operator==(const list_page&, const list_page&) = default;
 };

@@ -37,7 +37,7 @@ std::string_view word_of(refund_source s) {
 }
 
 std::string_view word_of(dispute_state s) {
-  return word_at(s, {"NONE", "OPEN", "WON", "LOST"});
+  return word_at(s, {"NONE", "OPEN", "WON", "LOST", "INQUIRY"});
 }
 
 std::string refund_id(const reservation_id& reservation, std::uint32_t number) {

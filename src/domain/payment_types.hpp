@@ -155,10 +155,29 @@ constexpr bool is_known(refund_source s) {
   return s >= refund_source::buyer && s <= refund_source::shop;
 }
 
-enum class dispute_state : std::uint8_t { none = 0, open = 1, won = 2, lost = 3 };
+/// The feature level from which a dispute can be an inquiry, and can change again after it was decided.
+constexpr std::uint32_t appeals_level = 6;
+
+/// Of all disputes of one payment together.
+enum class dispute_state : std::uint8_t {
+  none = 0,
+  open = 1, // also an appeal
+  won = 2,
+  lost = 3,
+  inquiry = 4, // the bank asks questions and has taken no money, so the payment can be refunded
+};
 
 constexpr bool is_known(dispute_state s) {
-  return s <= dispute_state::lost;
+  return s <= dispute_state::inquiry;
+}
+
+constexpr bool is_decided(dispute_state s) {
+  return s == dispute_state::won || s == dispute_state::lost;
+}
+
+/// The bank has taken the money back, or may do so: a refund would pay the buyer twice.
+constexpr bool forbids_refunds(dispute_state s) {
+  return s == dispute_state::open || s == dispute_state::lost;
 }
 
 struct refund_record {
@@ -247,7 +266,7 @@ std::string_view word_of(account_mode m);   // "unknown", "test", "live"
 std::string_view word_of(call_fault f);     // "none", "busy", "key_refused", "invalid", "stored_error"
 std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"
 std::string_view word_of(refund_source s);  // "buyer", "operator", "event", "provider", "shop"
-std::string_view word_of(dispute_state s);  // "NONE", "OPEN", "WON", "LOST"
+std::string_view word_of(dispute_state s);  // "NONE", "OPEN", "WON", "LOST", "INQUIRY"
 
 /// "RESERVATION-NUMBER"
 std::string refund_id(const reservation_id& reservation, std::uint32_t number);

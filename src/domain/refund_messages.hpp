@@ -55,12 +55,17 @@ struct note_provider_change {
   /// How many refunds the reservation had before the provider was read. If it has more by now, or one is being sent,
   /// `report.refunded` may be outdated and is ignored.
   std::uint32_t refunds_known = 0;
+  /// The reservation's dispute before the provider was read. `report.dispute` replaces it, unless it has changed since.
+  /// Empty: a dispute only moves forward, from open to won to lost.
+  std::optional<dispute_state> dispute_known = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 80;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.report)(3, m.refunds_known); }
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.report)(3, m.refunds_known)(4, m.dispute_known); }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const {
+    return dispute_known || report.dispute == dispute_state::inquiry ? appeals_level : accounts_level;
+  }
 };
 
 /// The user whose session keeps a payment that was found after a restore, until an operator assigns it. No buyer can have

@@ -146,15 +146,15 @@ struct reservation {
   buyer_contact contact = {};
   std::vector<std::string> resends = {}; // the request ids of the latest `send_tickets`
   std::optional<box_office_sale> box_office = std::nullopt;
-  std::uint64_t booking_digest = 0; // of its `book_at_box_office`, to recognise a repeat
+  std::uint64_t booking_digest = 0;   // of its `book_at_box_office`, to recognise a repeat
+  std::uint32_t refunds_reviewed = 0; // what a lost dispute withheld from this many refunds has been recorded as owed
 
   std::uint32_t count() const;
 
   /// What can still be refunded.
   std::int64_t left() const { return amount - refunded_amount(refunds); }
 
-  /// The bank has taken the money back, or may do so: a refund would pay the buyer twice.
-  bool is_disputed() const { return dispute == dispute_state::open || dispute == dispute_state::lost; }
+  bool is_disputed() const { return forbids_refunds(dispute); }
 
   /// Its payment has neither succeeded nor failed.
   bool is_being_paid() const {
@@ -184,6 +184,7 @@ struct reservation {
     f(10, m.changed);
     payment::fields(m.pay, f);
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
+    f(47, m.refunds_reviewed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
     f(215, m.box_office).fixed(216, m.booking_digest);
   }

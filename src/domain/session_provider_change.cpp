@@ -1,6 +1,9 @@
 // What happened to a payment at the provider: refunds that completed or failed later, refunds made in its dashboard, and
-// disputes. Reports can be old, repeated or incomplete, so every state only moves forward.
+// disputes. Reports can be old, repeated or incomplete, so a refund's state only moves forward, and a dispute's changes
+// only from the state that the reader knew.
 #include "domain/session.hpp"
+
+#include "core/planted.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -41,6 +44,42 @@ refund_record made_at_provider(std::int64_t amount, refund_state state, std::str
   return refund;
 }
 
+// The `failure` of a refund that is owed because of a dispute, and of one that a lost dispute has settled.
+constexpr std::string_view disputed_failure = "DISPUTED";
+constexpr std::string_view dispute_lost_failure = "DISPUTE_LOST";
+
+bool changes_dispute(const reservation& r, const note_provider_change& c) {
+  auto reported = c.report.dispute;
+  if (!c.dispute_known)
+    return reported > r.dispute && reported != dispute_state::inquiry;
+  return *c.dispute_known == r.dispute && reported != r.dispute && reported != dispute_state::none;
+}
+
+const char* dispute_note(dispute_state s) {
+  return s == dispute_state::open      ? "disputed"
+         : s == dispute_state::inquiry ? "dispute_inquiry"
+         : s == dispute_state::won     ? "dispute_won"
+                                       : "dispute_lost";
+}
+
+/// What `withhold_if_disputed` kept back from a refund because the dispute was lost. A refund that was requested with an
+/// amount of 0 has a digest.
+std::int64_t withheld_from(const reservation& r, const refund_record& refund) {
+  if (refund.amount != 0 || std::ranges::find(r.digests, refund.number, &refund_digest::number) != r.digests.end())
+    return 0;
+  return refund.number == r.cancelled_by ? r.left() : std::min(price_of(refund.parts), r.left());
+}
+
+refund_record owed_after_dispute(refund_source source, std::int64_t amount) {
+  refund_record refund;
+  refund.amount = amount;
+  refund.state = refund_state::failed;
+  refund.source = source;
+  refund.reason = "withheld while the dispute was lost";
+  refund.failure = disputed_failure;
+  return refund;
+}
+
 } // namespace
 
 void session::on(const moment& at, const note_provider_change& c, effects& out) {
@@ -68,15 +107,26 @@ void session::on(const moment& at, const note_provider_change& c, effects& out) 
     if (is_total_current && unexplained > 0 && r.refunds.size() < 2 * refunds_max)
       add_refund(at, c.reservation, r, made_at_provider(unexplained, refund_state::succeeded, {}), true, out);
   }
-  if ((has_records || (has_provider && r.is_cancelled_without_record())) && c.report.dispute > r.dispute) {
+  if ((has_records || (has_provider && r.is_cancelled_without_record())) && changes_dispute(r, c)) {
+    bool was_disputed = r.is_disputed();
     r.dispute = c.report.dispute;
-    const char* what = r.dispute == dispute_state::open  ? "disputed"
-                       : r.dispute == dispute_state::won ? "dispute_won"
-                                                         : "dispute_lost";
-    out.push_back(fact{payment_noted{c.reservation, user_, what, {}, {}, r.pay.ref}});
-    for (const auto& refund : r.refunds) // the bank has returned what the cancellation could not
-      if (r.dispute == dispute_state::lost && refund.is_owed() && refund.failure == "DISPUTED")
+    out.push_back(fact{payment_noted{c.reservation, user_, dispute_note(r.dispute), {}, {}, r.pay.ref}});
+    bool is_money_back = was_disputed && !r.is_disputed() && at.now.level >= appeals_level;
+    for (auto& refund : r.refunds) {
+      if (r.dispute == dispute_state::lost && refund.is_owed() && refund.failure == disputed_failure) {
+        if (at.now.level >= appeals_level)
+          refund.failure = dispute_lost_failure; // the bank has returned what the cancellation could not
         move_refund(c.reservation, r, refund.number, refund_state::resolved, out);
+      } else if (is_money_back && refund.state == refund_state::resolved && refund.failure == dispute_lost_failure) {
+        refund.failure = disputed_failure;
+        move_refund(c.reservation, r, refund.number, refund_state::failed, out);
+      }
+    }
+    while (is_money_back && r.refunds_reviewed < r.refunds.size() && !is_planted(planted::keeps_withheld_refund)) {
+      const auto& refund = r.refunds[r.refunds_reviewed++];
+      if (auto amount = withheld_from(r, refund); amount > 0)
+        add_refund(at, c.reservation, r, owed_after_dispute(refund.source, amount), true, out);
+    }
   }
   if (out.size() > effects_before)
     advance_refunds(at, c.reservation, r, out);

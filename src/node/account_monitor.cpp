@@ -25,6 +25,12 @@ void report_account(const payments::account_state& state, proto::NodeStatus::Acc
     out.set_failure(state.failure);
   out.set_key_refused_since_ms(unix_ms(state.key_refused_since));
   out.set_refusal(state.refusal);
+  for (const auto& refused : state.refused_calls) {
+    auto& call = *out.add_refused_calls();
+    call.set_calls(refused.calls);
+    call.set_reason(refused.reason);
+    call.set_since_ms(to_ms(refused.since));
+  }
   out.set_answers(state.answers);
   out.set_suspended(state.is_suspended);
   out.set_key_fingerprint(state.key_fingerprint);

@@ -27,6 +27,9 @@ diagnosis::findings reported_findings(const std::string& name, const proto::Node
 
 diagnosis::account_observation observe_account(const proto::NodeStatus::Account& a) {
   auto time_text = [](std::int64_t ms) { return ms > 0 ? codec::to_text(wall_time_from_ms(ms)) : std::string{}; };
+  std::vector<diagnosis::refused_call_observation> refused;
+  for (const auto& call : a.refused_calls())
+    refused.push_back({call.calls(), call.reason(), time_text(call.since_ms())});
   return {.name = a.name(),
           .events = a.events(),
           .is_missing = a.missing(),
@@ -37,7 +40,8 @@ diagnosis::account_observation observe_account(const proto::NodeStatus::Account&
           .refusal = a.refusal(),
           .key_fingerprint = a.key_fingerprint(),
           .secret_error = a.secret_error(),
-          .webhook_problem = a.webhook_problem()};
+          .webhook_problem = a.webhook_problem(),
+          .refused_calls = std::move(refused)};
 }
 
 void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observation& out) {

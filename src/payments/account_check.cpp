@@ -3,6 +3,7 @@
 #include "codec/document.hpp"
 #include "codec/times.hpp"
 #include "core/near_word.hpp"
+#include "core/text_id.hpp"
 #include "domain/restores.hpp"
 #include "payments/call_budget.hpp"
 
@@ -103,6 +104,9 @@ check_item judge_mode(const account_settings& account, const check_evidence& e) 
 
 check_item judge_list(const domain::list_page& page) {
   using outcome = domain::list_page::outcome;
+  if (page.is == outcome::listed && page.fault == domain::call_fault::key_refused)
+    return {"list", check_verdict::warning, "the key lacks the permission to list disputes",
+            "grant the key the permissions that docs/going-live.md lists"};
   if (page.is == outcome::listed)
     return {"list", check_verdict::ok, "the provider lists its payments"};
   if (page.is == outcome::not_offered)
@@ -114,6 +118,31 @@ check_item judge_list(const domain::list_page& page) {
             "grant the key the permissions that docs/going-live.md lists"};
   return {"list", check_verdict::warning, with_detail("the list of payments could not be read", page.failure),
           "try again; reconciliation needs the list"};
+}
+
+check_item judge_page(const domain::provider_answer& opened, const std::optional<domain::provider_answer>& expired) {
+  auto failed = [](const char* what, const domain::provider_answer& a) {
+    const char* fix = a.fault == domain::call_fault::key_refused
+                          ? "grant the key the permissions that docs/going-live.md lists"
+                      : a.fault == domain::call_fault::invalid
+                          ? "correct what the provider names, in its dashboard or with its support"
+                          : "try again, and check the provider's status";
+    return check_item{"page", check_verdict::failed, with_detail(what, a.detail), fix};
+  };
+  if (opened.payment != domain::payment_state::open)
+    return failed("the provider opened no payment page", opened);
+  if (expired && expired->payment != domain::payment_state::expired)
+    return failed("the provider opened a payment page, but did not expire it", *expired);
+  return {"page", check_verdict::ok,
+          expired ? "opened and expired a payment page" : "opened a payment page, which expires by itself"};
+}
+
+check_item judge_refusal(const refused_call& refused) {
+  return {"calls", check_verdict::warning,
+          with_detail(refused.calls + " were refused since " + codec::to_text(refused.since) + " (" +
+                          std::to_string(refused.count) + " in a row)",
+                      refused.reason),
+          "see PAYMENT_CALLS_REFUSED in docs/runbook.md"};
 }
 
 check_item judge_public_url(const account_settings& account, const std::string& url) {
@@ -149,6 +178,8 @@ std::string_view account_state_word(const account_state& s) {
     return "UNREACHABLE";
   if (s.key_refused_since)
     return "KEY_REFUSED";
+  if (!s.refused_calls.empty())
+    return "CALLS_REFUSED";
   return s.answers ? "OK" : "IDLE";
 }
 
@@ -170,6 +201,24 @@ void write_account(codec::json_writer& w, const account_settings& a, const accou
 
 } // namespace
 
+actors::provider_request trial_page_request(const account_settings& account, const std::string& public_url,
+                                            wall_time now, const std::array<std::uint8_t, 14>& random) {
+  actors::provider_request r;
+  r.reservation = make_routed_id<reservation_id>({}, {}, random);
+  r.step = domain::charge_step::open;
+  r.amount = 1'000;
+  r.currency = account.provider == provider_kind::toss ? "KRW" : "USD";
+  r.metadata = "check=account";
+  r.details.account = {account.name, account.mode};
+  r.details.method = domain::payment_method::redirect;
+  r.details.created = now;
+  auto& terms = r.details.checkout.emplace();
+  terms.return_url =
+      public_url + "/api/v1/payments/" + label_of_account(account.name) + "/return/" + to_text(r.reservation);
+  terms.title = "Sluice account check";
+  return r;
+}
+
 std::vector<check_item> judge_account(const account_settings& account, const check_evidence& evidence) {
   check_items items{judge_connection(account, evidence.probe)};
   if (evidence.probe.failure == call_failure::none)
@@ -178,6 +227,10 @@ std::vector<check_item> judge_account(const account_settings& account, const che
     items.push_back(judge_mode(account, evidence));
   if (evidence.list)
     items.push_back(judge_list(*evidence.list));
+  if (evidence.page_opened)
+    items.push_back(judge_page(*evidence.page_opened, evidence.page_expired));
+  for (const auto& refused : evidence.refused_before)
+    items.push_back(judge_refusal(refused));
   if (account.redirects()) {
     items.push_back(judge_public_url(account, evidence.public_url));
     items.push_back(judge_webhooks(account, evidence.state));

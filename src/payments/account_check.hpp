@@ -5,6 +5,7 @@
 #include "payments/account_directory.hpp"
 #include "payments/transport.hpp"
 
+#include <array>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,7 +19,14 @@ struct check_evidence {
   domain::provider_answer answer = {};                  // to the probe
   std::optional<domain::list_page> list = std::nullopt; // empty: the probe failed
   account_state state = {};
+  std::optional<domain::provider_answer> page_opened = std::nullopt; // empty: the call was not made
+  std::optional<domain::provider_answer> page_expired = std::nullopt;
+  std::vector<refused_call> refused_before = {}; // the check's own calls may end these refusals
 };
+
+/// Opens a payment page for a small amount, as a purchase would. It belongs to no event and no sale.
+actors::provider_request trial_page_request(const account_settings& account, const std::string& public_url,
+                                            wall_time now, const std::array<std::uint8_t, 14>& random);
 
 struct check_item {
   enum class verdict : std::uint8_t { ok, warning, failed };

@@ -69,6 +69,14 @@ bool modes_conflict(domain::account_mode a, domain::account_mode b) {
   return a != b && a != domain::account_mode::unknown && b != domain::account_mode::unknown;
 }
 
+result<http_call> call_for(const account& used, const actors::provider_request& r) {
+  if (auto logged = r.details.account.mode; modes_conflict(logged, used.settings.mode))
+    return error{errc::bad_value, "the payment was made in " + std::string{domain::word_of(logged)} +
+                                      " mode, but account " + label_of_account(used.settings.name) + " is in " +
+                                      std::string{domain::word_of(used.settings.mode)} + " mode on this node"};
+  return used.dialect->request(r);
+}
+
 } // namespace
 
 call_priority priority_of(const actors::provider_request& r) {
@@ -104,20 +112,25 @@ void account_client::stop() {
 
 void account_client::charge(actors::provider_request request, std::function<void(provider_answer)> done) {
   auto used = current();
-  if (auto logged = request.details.account.mode; modes_conflict(logged, used->settings.mode))
-    return done(not_sent("the payment was made in " + std::string{domain::word_of(logged)} + " mode, but account " +
-                         label_of_account(used->settings.name) + " is in " +
-                         std::string{domain::word_of(used->settings.mode)} + " mode on this node"));
-  auto call = used->dialect->request(request);
-  if (!call)
-    return done(not_sent(call.why().detail));
+  // Reading a payment shows nothing about whether one can be begun.
+  auto purpose = purpose_of(request.step);
+  if (request.inquire && purpose == call_purpose::begin)
+    purpose = call_purpose::capture;
+  auto call = call_for(*used, request);
+  if (!call) {
+    auto answer = not_sent(call.why().detail);
+    if (purpose == call_purpose::begin && !request.makes_token)
+      note_other_answer({{}, purpose}, answer);
+    return done(std::move(answer));
+  }
   bool is_slow = request.step == domain::charge_step::authorise && !request.inquire;
   exchange next{std::move(used), std::move(*call), priority_of(request), {request.deadline, is_slow}};
-  next.finish = [this, request = std::move(request), done = std::move(done)](const exchange& e, const call_result& r) {
+  next.finish = [this, purpose, request = std::move(request), done = std::move(done)](const exchange& e,
+                                                                                      const call_result& r) {
     auto answer = answer_from(*e.used, request, r, parts_.clock().wall);
     answer.queued = e.queued;
     if (!request.makes_token) // not every provider has that call, so its failure says nothing
-      note_answer(e, r, answer);
+      note_answer(e, purpose, r, answer);
     done(std::move(answer));
   };
   start(std::move(next));
@@ -139,10 +152,32 @@ void account_client::read(const reservation_id& reservation, const domain::provi
   exchange next{std::move(used), std::move(*call), call_priority::reconciliation, {request.deadline}, true};
   next.finish = [this, request = std::move(request), done = std::move(done)](const exchange& e, const call_result& r) {
     auto answer = answer_from(*e.used, request, r, parts_.clock().wall);
-    note_background_fault(answer.fault);
+    note_other_answer({e.call.endpoint, call_purpose::reconcile}, answer);
+    if (e.used->settings.provider == provider_kind::stripe && answer.report.dispute != domain::dispute_state::none)
+      return read_disputes(std::move(answer), done);
     done(std::move(answer));
   };
   start(std::move(next));
+}
+
+/// A payment at Stripe shows only that it has been disputed. If its disputes cannot be listed for lack of the permission,
+/// or are not listed yet, the answer says nothing about them.
+void account_client::read_disputes(provider_answer payment, std::function<void(provider_answer)> done) {
+  domain::list_query query{
+      .what = domain::list_query::kind::disputes, .sale = {}, .payment = payment.report.ref.payment};
+  list(std::move(query), [payment = std::move(payment), done = std::move(done)](const domain::list_page& page) mutable {
+    if (page.is != domain::list_page::outcome::listed) {
+      provider_answer failed;
+      failed.fault = page.fault;
+      failed.come_back = page.come_back;
+      failed.detail = page.failure;
+      return done(std::move(failed));
+    }
+    auto found = std::ranges::find_if(
+        page.payments, [&](const auto& p) { return p.report.ref.payment == payment.report.ref.payment; });
+    payment.report.dispute = found == page.payments.end() ? domain::dispute_state::none : found->report.dispute;
+    done(std::move(payment));
+  });
 }
 
 void account_client::list(domain::list_query query, std::function<void(domain::list_page)> done) {
@@ -154,7 +189,7 @@ void account_client::list(domain::list_query query, std::function<void(domain::l
                 true};
   next.finish = [this, query = std::move(query), done = std::move(done)](const exchange& e, const call_result& r) {
     auto page = page_from(*e.used, query, r, parts_.clock().wall);
-    note_background_fault(page.fault);
+    note_page(e, r, page);
     done(std::move(page));
   };
   start(std::move(next));
@@ -228,20 +263,29 @@ void account_client::release_held(host_time now, bool is_suspended) {
   }
 }
 
-void account_client::note_answer(const exchange& e, const call_result& result, const provider_answer& answer) {
+void account_client::note_answer(const exchange& e, call_purpose purpose, const call_result& result,
+                                 const provider_answer& answer) {
   if (!was_attempted(result.failure))
     return;
   auto now = parts_.clock();
   std::lock_guard lock{lock_};
   bool is_current_key = e.used == current_ || e.used->settings.secret == current_->settings.secret;
-  watch_.on_answer(now, e.call.endpoint, result, answer, is_current_key);
+  watch_.on_answer(now, {e.call.endpoint, purpose}, result, answer, is_current_key);
 }
 
-void account_client::note_background_fault(call_fault fault) {
-  if (fault != call_fault::key_refused)
-    return;
+void account_client::note_other_answer(const call_label& call, const provider_answer& answer) {
+  auto now = parts_.clock();
   std::lock_guard lock{lock_};
-  watch_.doubt_key();
+  watch_.on_other_answer(now, call, answer);
+}
+
+void account_client::note_page(const exchange& e, const call_result& result, const domain::list_page& page) {
+  provider_answer answer;
+  answer.status = result.reply.status;
+  answer.fault = page.fault;
+  if (page.is == domain::list_page::outcome::listed && page.fault == call_fault::none)
+    answer.payment = domain::payment_state::none;
+  note_other_answer({e.call.endpoint, call_purpose::reconcile}, answer);
 }
 
 // ---- probes ----------------------------------------------------------------------------------------------------------
@@ -274,7 +318,7 @@ void account_client::probe(bool is_counted) {
   exchange next{used, used->dialect->probe(), call_priority::read, {http::provider_watch::probe_timeout}};
   next.finish = [this, is_counted](const exchange& e, const call_result& r) {
     if (is_counted)
-      note_answer(e, r, probe_answer_from(*e.used, r, parts_.clock().wall));
+      note_answer(e, call_purpose::capture, r, probe_answer_from(*e.used, r, parts_.clock().wall));
   };
   start(std::move(next));
 }
@@ -311,6 +355,7 @@ void account_client::check(std::string public_url, std::function<void(std::strin
   auto run = std::make_shared<check_run>();
   run->used = current();
   run->evidence.public_url = std::move(public_url);
+  run->evidence.refused_before = state().refused_calls;
   run->finish = [this, self = run.get(), done = std::move(done)] {
     self->evidence.state = state();
     done(check_json(self->used->settings, self->evidence));
@@ -321,7 +366,7 @@ void account_client::check(std::string public_url, std::function<void(std::strin
     run->evidence.answer = probe_answer_from(*e.used, r, parts_.clock().wall);
     if (!run->evidence.answer.is_told())
       return run->finish();
-    note_answer(e, r, run->evidence.answer);
+    note_answer(e, call_purpose::capture, r, run->evidence.answer);
     check_list(run, domain::list_query::kind::all);
   };
   start(std::move(next));
@@ -333,11 +378,40 @@ void account_client::check_list(const std::shared_ptr<check_run>& run, domain::l
   exchange next{run->used, run->used->dialect->request(query), call_priority::read, {check_timeout}, true, true};
   next.finish = [this, run, query](const exchange& e, const call_result& r) {
     const auto& page = run->evidence.list.emplace(page_from(*e.used, query, r, parts_.clock().wall));
-    // Stripe's change feed needs a permission of its own.
-    if (page.is == domain::list_page::outcome::listed && query.what == domain::list_query::kind::all &&
-        e.used->settings.provider == provider_kind::stripe)
-      return check_list(run, domain::list_query::kind::changes);
-    run->finish();
+    using kind = domain::list_query::kind;
+    bool is_listed = page.is == domain::list_page::outcome::listed && page.fault == call_fault::none;
+    if (is_listed)
+      note_page(e, r, page);
+    // Stripe's change feed and its disputes each need a permission of their own.
+    if (is_listed && query.what != kind::disputes && e.used->settings.provider == provider_kind::stripe)
+      return check_list(run, query.what == kind::all ? kind::changes : kind::disputes);
+    if (!e.used->settings.redirects() || run->evidence.public_url.empty())
+      return run->finish();
+    check_page(run, trial_page_request(e.used->settings, run->evidence.public_url, parts_.clock().wall,
+                                       http::random_bytes<14>()));
+  };
+  start(std::move(next));
+}
+
+/// Opens a payment page, and then expires it. Toss has no call for that; its window expires by itself.
+void account_client::check_page(const std::shared_ptr<check_run>& run, const actors::provider_request& request) {
+  auto call = run->used->dialect->request(request);
+  if (!call)
+    return run->finish();
+  exchange next{run->used, std::move(*call), call_priority::read, {check_timeout}, true, true};
+  next.finish = [this, run, request](const exchange& e, const call_result& r) {
+    bool opens = request.step == domain::charge_step::open;
+    auto& evidence = opens ? run->evidence.page_opened : run->evidence.page_expired;
+    const auto& answer = evidence.emplace(answer_from(*e.used, request, r, parts_.clock().wall));
+    if (answer.is_told())
+      note_answer(e, purpose_of(request.step), r, answer);
+    if (!opens || answer.payment != domain::payment_state::open)
+      return run->finish();
+    auto expire = request;
+    expire.step = domain::charge_step::cancel;
+    expire.found = answer.payment;
+    expire.details.ref = answer.report.ref;
+    check_page(run, expire);
   };
   start(std::move(next));
 }

@@ -44,7 +44,7 @@ public:
   void read(const reservation_id& reservation, const domain::provider_ref& ref,
             std::function<void(domain::provider_answer)> done);
   void list(domain::list_query query, std::function<void(domain::list_page)> done);
-  /// Only reads, and therefore also runs while the account is suspended. The text is a JSON object.
+  /// Moves no money, and therefore also runs while the account is suspended. The text is a JSON object.
   void check(std::string public_url, std::function<void(std::string)> done);
 
   /// Releases held calls and starts probes. Call it about ten times a second, from one thread.
@@ -81,11 +81,15 @@ private:
   void enter_gate(const exchange_ptr& e);
   void end(const exchange& e, const call_result& result);
   void release_held(host_time now, bool is_suspended);
-  void note_answer(const exchange& e, const call_result& result, const domain::provider_answer& answer);
-  void note_background_fault(domain::call_fault fault);
+  void note_answer(const exchange& e, call_purpose purpose, const call_result& result,
+                   const domain::provider_answer& answer);
+  void note_other_answer(const call_label& call, const domain::provider_answer& answer);
+  void note_page(const exchange& e, const call_result& result, const domain::list_page& page);
+  void read_disputes(domain::provider_answer payment, std::function<void(domain::provider_answer)> done);
   void probe(bool is_counted);
   void ask_identity();
   void check_list(const std::shared_ptr<check_run>& run, domain::list_query::kind what);
+  void check_page(const std::shared_ptr<check_run>& run, const actors::provider_request& request);
   std::string fingerprint_of(const std::string& secret) const;
 
   parts parts_;

@@ -6,15 +6,25 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace sluice::payments {
+
+/// One kind of call that fails although the provider answers and accepts the key.
+struct refused_call {
+  std::string calls = {};  // such as "refunds"
+  std::string reason = {}; // of the last refusal
+  wall_time since{};
+  std::uint64_t count = 0; // without a success between them
+};
 
 /// No field contains a secret.
 struct account_state {
   std::optional<wall_time> unreachable_since = std::nullopt; // the provider has given no valid answer since then
   std::string failure = {};                                  // the cause of the last failed call
   std::optional<wall_time> key_refused_since = std::nullopt;
-  std::string refusal = {};         // the provider's reason
+  std::string refusal = {}; // the provider's reason
+  std::vector<refused_call> refused_calls = {};
   bool answers = false;             // the provider answered within the last few seconds
   bool is_suspended = false;        // the other nodes have not confirmed this node's settings of the account
   bool is_sandbox = false;          // the provider declares that it moves no money

@@ -40,13 +40,15 @@ void account_watch::note_contact(host_time now) {
   contact_at_ = state_.is_sandbox && may_be_sandbox_ ? std::optional{now + sandbox_check_interval} : std::nullopt;
 }
 
-void account_watch::on_answer(watch_time now, const std::string& endpoint, const call_result& result,
+void account_watch::on_answer(watch_time now, const call_label& call, const call_result& result,
                               const domain::provider_answer& answer, bool is_current_key) {
+  if (is_current_key)
+    refusals_.on_answer(now, call, answer);
   if (is_from_provider(answer, redirects_)) {
     reachability_.on_answer(now.steady);
     failing_since_.reset();
     if (is_current_key)
-      note_key(now, endpoint, answer);
+      note_key(now, call, answer);
     return;
   }
   reachability_.on_failure(now.steady);
@@ -57,17 +59,26 @@ void account_watch::on_answer(watch_time now, const std::string& endpoint, const
                        : "HTTP status " + std::to_string(result.reply.status) + " without a valid answer";
 }
 
-void account_watch::note_key(watch_time now, const std::string& endpoint, const domain::provider_answer& answer) {
+void account_watch::on_other_answer(watch_time now, const call_label& call, const domain::provider_answer& answer) {
+  refusals_.on_answer(now, call, answer);
+  if (answer.fault == domain::call_fault::key_refused)
+    is_key_doubted_ = true; // a probe decides whether purchases are refused too
+}
+
+void account_watch::note_key(watch_time now, const call_label& call, const domain::provider_answer& answer) {
   if (answer.fault == domain::call_fault::busy || answer.come_back.count() > 0)
     return; // a provider may apply its rate limit before it looks at the key
-  is_key_doubted_ = false;
+  is_key_doubted_ = lacks_permission(answer) && !call.is_for_purchases();
+  if (is_key_doubted_)
+    return; // a probe decides whether purchases are refused too
   note_contact(now.steady);
   if (answer.fault == domain::call_fault::key_refused) {
     state_.key_refused_since = state_.key_refused_since.value_or(now.wall);
-    state_.refusal = answer.detail;
+    state_.refusal = answer.detail + (lacks_permission(answer) ? " for the call " + call.endpoint : "");
     refused_at_ = now.steady;
-    forbidden_endpoint_ = answer.status == 403 ? std::optional{endpoint} : std::nullopt;
-  } else if (!forbidden_endpoint_ || forbidden_endpoint_ == endpoint || now.steady - refused_at_ >= permission_retry) {
+    forbidden_endpoint_ = lacks_permission(answer) ? std::optional{call.endpoint} : std::nullopt;
+  } else if (!forbidden_endpoint_ || forbidden_endpoint_ == call.endpoint ||
+             now.steady - refused_at_ >= permission_retry) {
     state_.key_refused_since.reset();
     state_.refusal.clear();
     forbidden_endpoint_.reset();
@@ -77,6 +88,7 @@ void account_watch::note_key(watch_time now, const std::string& endpoint, const 
 void account_watch::on_new_key(std::string fingerprint) {
   state_.key_fingerprint = std::move(fingerprint);
   forbidden_endpoint_.reset(); // a refusal lasts until the provider accepts the new key for any call
+  refusals_.clear();
   contact_at_ = host_time{};
 }
 
@@ -107,6 +119,7 @@ void account_watch::forget_calls() {
 
 account_state account_watch::state(host_time now) const {
   auto s = state_;
+  s.refused_calls = refusals_.refused_calls(now);
   s.answers = reachability_.answers(now);
   if (reachability_.away_since(now))
     s.unreachable_since = failing_since_;

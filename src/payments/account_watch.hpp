@@ -4,18 +4,13 @@
 #include "payments/account.hpp"
 #include "payments/account_state.hpp"
 #include "payments/provider_watch.hpp"
+#include "payments/refusal_watch.hpp"
 #include "payments/transport.hpp"
 
 #include <optional>
 #include <string>
 
 namespace sluice::payments {
-
-/// One moment on both clocks: durations use the monotonic one, and operators are shown the other.
-struct watch_time {
-  host_time steady{};
-  wall_time wall{};
-};
 
 class account_watch {
 public:
@@ -36,11 +31,12 @@ public:
   /// Any call, for the counters and the sandbox's header.
   void on_result(host_time now, const call_result& result);
   /// A charge or a counted probe that was attempted. `is_current_key`: the key has not changed since it was sent.
-  void on_answer(watch_time now, const std::string& endpoint, const call_result& result,
+  void on_answer(watch_time now, const call_label& call, const call_result& result,
                  const domain::provider_answer& answer, bool is_current_key);
 
-  /// A list or a read was refused. That may be for lack of a permission that payments do not need, so a probe decides.
-  void doubt_key() { is_key_doubted_ = true; }
+  /// A call that says nothing about whether the provider is reachable: a list, a read for reconciliation, or one that
+  /// was not sent.
+  void on_other_answer(watch_time now, const call_label& call, const domain::provider_answer& answer);
 
   void on_new_key(std::string fingerprint);
   void on_webhook(watch_time now, const std::string& problem);
@@ -60,15 +56,16 @@ public:
 
 private:
   void note_contact(host_time now);
-  void note_key(watch_time now, const std::string& endpoint, const domain::provider_answer& answer);
+  void note_key(watch_time now, const call_label& call, const domain::provider_answer& answer);
 
   bool redirects_;
   bool checks_key_first_; // before the first payment
   bool may_be_sandbox_;
   http::provider_watch reachability_;
+  refusal_watch refusals_;
   account_state state_;
   std::optional<wall_time> failing_since_;
-  std::optional<std::string> forbidden_endpoint_; // the key is valid, but lacks the permission for it
+  std::optional<std::string> forbidden_endpoint_; // the key is valid, but lacks a permission that purchases need
   host_time refused_at_{};
   host_time webhook_rejected_at_{};
   bool is_key_doubted_ = false;

@@ -225,7 +225,8 @@ provider_payment* account_follower::store(const domain::listed_payment& entry, b
   } else {
     if (!provider_id.empty() && !foreign_.contains(provider_id) && unnamed_.size() < provider_ids_max) {
       auto& dispute = unnamed_.try_emplace(provider_id, entry).first->second.report.dispute;
-      dispute = std::max(dispute, entry.report.dispute);
+      if (dispute == domain::dispute_state::none)
+        dispute = entry.report.dispute;
     }
     return nullptr;
   }

@@ -81,7 +81,8 @@ public:
   }
 
   std::optional<domain::note_provider_change> unsent_change(const booking& b, const provider_payment& p) const {
-    auto change = in_.feature_level >= domain::accounts_level ? unrecorded_change(b, p) : std::nullopt;
+    auto change =
+        in_.feature_level >= domain::accounts_level ? unrecorded_change(b, p, in_.feature_level) : std::nullopt;
     auto sent = change ? in_.sent.find(b.last.reservation) : in_.sent.end();
     if (sent != in_.sent.end() && sent->second == sent_change_of(b, *change))
       return std::nullopt;

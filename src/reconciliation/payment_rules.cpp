@@ -65,9 +65,13 @@ public:
       compare_refunds(refunds_of(b_, true));
     if (is_disputed())
       add("DISPUTED",
-          subject() + (dispute() == domain::dispute_state::open ? " is disputed" : " was lost in a dispute"),
+          subject() + (dispute() == domain::dispute_state::open ? " is disputed" : " was lost in a dispute") + round(),
           "answer the dispute at the provider if it is open. If the reservation still has seats, free them with `sluicectl refund "
           "create ID --all-seats --amount 0 --reason TEXT`. Then accept the mismatch");
+    else if (dispute() == domain::dispute_state::inquiry)
+      add("DISPUTED", subject() + " has an inquiry from the buyer's bank" + round(),
+          "answer the inquiry at the provider, or refund the reservation before it becomes a dispute. Then accept the "
+          "mismatch");
     return std::move(found_);
   }
 
@@ -122,10 +126,16 @@ private:
           "refund that amount at the provider");
   }
 
-  domain::dispute_state dispute() const { return std::max(b_.dispute, p_.report.dispute); }
+  domain::dispute_state dispute() const {
+    return p_.report.dispute == domain::dispute_state::none ? b_.dispute : p_.report.dispute;
+  }
 
-  bool is_disputed() const {
-    return dispute() == domain::dispute_state::open || dispute() == domain::dispute_state::lost;
+  bool is_disputed() const { return forbids_refunds(dispute()); }
+
+  /// Keeps an accepted dispute from hiding the next one.
+  std::string round() const {
+    auto reopened = b_.disputes_reopened + (is_decided(b_.dispute) && !is_decided(dispute()) ? 1 : 0);
+    return reopened == 0 ? "" : " (round " + std::to_string(reopened + 1) + ")";
   }
 
   std::string money(std::int64_t amount) const { return money_text(amount, b_.last.currency); }
@@ -188,19 +198,28 @@ std::vector<mismatch> differences(const booking& b, const provider_payment& p) {
   return payment_comparer{b, p}.run();
 }
 
-std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p) {
+std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
+                                                              std::uint32_t feature_level) {
   bool has_session = !b.last.user.empty();
   bool was_paid = p.state == payment_state::captured || p.state == payment_state::refunded;
   if (!has_session || !was_paid || b.last.state == reservation_state::failed)
     return std::nullopt;
   auto refunded = p.state == payment_state::refunded ? b.last.amount : p.report.refunded.value_or(0);
   bool has_records = !b.refunds.empty() || b.last.state == reservation_state::confirmed;
+  bool follows_appeals = feature_level >= domain::appeals_level;
+  auto dispute = p.report.dispute == domain::dispute_state::inquiry && !follows_appeals ? domain::dispute_state::open
+                                                                                        : p.report.dispute;
+  bool has_new_dispute =
+      follows_appeals ? dispute != b.dispute && dispute != domain::dispute_state::none : dispute > b.dispute;
   bool has_news =
-      p.report.dispute > b.dispute || refunded > refunds_of(b, true).most ||
+      has_new_dispute || refunded > refunds_of(b, true).most ||
       (has_records && !std::ranges::all_of(p.report.refunds, [&](const auto& r) { return is_recorded(b, r); }));
   if (!has_news)
     return std::nullopt;
   auto change = change_of(b, p.report);
+  change.report.dispute = dispute;
+  if (follows_appeals)
+    change.dispute_known = b.dispute;
   if (p.state == payment_state::refunded)
     change.report.refunded = refunded;
   return change;

@@ -23,6 +23,7 @@ bool is_comparable(const booking& b);
 std::vector<mismatch> differences(const booking& b, const provider_payment& p);
 
 /// The refunds and the dispute that the provider reports and the session has not recorded; empty: there are none.
-std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p);
+std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
+                                                              std::uint32_t feature_level);
 
 } // namespace sluice::reconciliation

@@ -1,18 +1,17 @@
 #include "reconciliation/provider_payment.hpp"
 
-#include <algorithm>
-
 namespace sluice::reconciliation {
 
 namespace {
 
-/// Ids stay, and a dispute only moves forward: not every answer says how it ended.
+/// Ids and the dispute stay, since not every answer has them.
 void merge_report(domain::payment_report& to, const domain::payment_report& from, bool takes_amounts) {
   if (!from.ref.checkout.empty())
     to.ref.checkout = from.ref.checkout;
   if (!from.ref.payment.empty())
     to.ref.payment = from.ref.payment;
-  to.dispute = std::max(to.dispute, from.dispute);
+  if (from.dispute != domain::dispute_state::none)
+    to.dispute = from.dispute;
   if (!takes_amounts)
     return;
   to.amount = from.amount;
@@ -29,7 +28,9 @@ void provider_payment::take(const domain::listed_payment& entry, bool may_have_c
   if (!entry.metadata.empty())
     metadata = entry.metadata;
   if (!entry.is_complete) {
-    is_stale = is_stale || may_have_changed || !is_described();
+    // The entry may be old, or about one of several disputes. Only a read tells their present state.
+    bool names_dispute = entry.report.dispute != domain::dispute_state::none;
+    is_stale = is_stale || may_have_changed || names_dispute || !is_described();
     return;
   }
   state = entry.state;

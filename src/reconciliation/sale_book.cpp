@@ -60,12 +60,16 @@ void update(booking& b, wall_time at, const domain::payment_noted& m) {
   b.last.user = m.user;
   if (m.ref != domain::provider_ref{})
     b.last.ref = m.ref;
+  auto before = b.dispute;
   if (m.what == "disputed")
     b.dispute = domain::dispute_state::open;
+  else if (m.what == "dispute_inquiry")
+    b.dispute = domain::dispute_state::inquiry;
   else if (m.what == "dispute_won")
     b.dispute = domain::dispute_state::won;
   else if (m.what == "dispute_lost")
     b.dispute = domain::dispute_state::lost;
+  b.disputes_reopened += is_decided(before) && !is_decided(b.dispute) ? 1 : 0;
   b.changed = at;
 }
 

@@ -18,6 +18,7 @@ struct booking {
   std::optional<domain::payment_stepped> step = {}; // the provider's last answer
   std::vector<domain::refund_record> refunds = {};  // oldest first; none before feature level 5
   domain::dispute_state dispute{};
+  std::uint32_t disputes_reopened = 0; // by an appeal or a further dispute
 
   /// What has not been refunded, or promised as a refund. The revenue of a CONFIRMED reservation.
   std::int64_t left() const;
@@ -25,7 +26,7 @@ struct booking {
   std::int64_t refunds_in(domain::refund_state state) const;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.last)(2, m.created)(3, m.changed)(4, m.step)(5, m.refunds)(6, m.dispute);
+    f(1, m.last)(2, m.created)(3, m.changed)(4, m.step)(5, m.refunds)(6, m.dispute)(7, m.disputes_reopened);
   }
 };
 

@@ -205,7 +205,7 @@ void booking_history::on(wall_time, const domain::payment_noted& m) {
   if (m.what == "assigned")
     booking_.user = m.user;
   else if (m.what.starts_with("dispute"))
-    is_disputed_ = m.what != "dispute_won";
+    is_disputed_ = m.what == "disputed" || m.what == "dispute_lost";
 }
 
 void booking_history::on(wall_time, const domain::contact_noted& m) {

@@ -235,7 +235,7 @@ notice_content content_of(const domain::refund_moved& f) {
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
   told.is_from_box_office = f.is_by_hand;
-  if (f.is_new && r.source == domain::refund_source::event) {
+  if (f.is_new && r.source == domain::refund_source::event && !r.parts.empty()) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
   } else if (r.state == domain::refund_state::failed && f.before != r.state) {

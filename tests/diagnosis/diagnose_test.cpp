@@ -242,6 +242,11 @@ TEST_CASE("findings: each problem of a payment account has its own code", "[diag
     account.refusal = "private";
     expect("PAYMENT_KEY_REFUSED", "key refused on node b", true);
   }
+  SECTION("refused calls") {
+    account.refused_calls = {{"new payments", "private", "noon"}};
+    expect("PAYMENT_CALLS_REFUSED", "new payments are refused on node b", false);
+    CHECK_THAT(only_finding(o).detail, Contains("private"));
+  }
   SECTION("an unreachable provider") {
     account.unreachable_since = "noon";
     account.failure = "private";

@@ -533,6 +533,29 @@ TEST_CASE("charge_course: a refund listed from the dashboard is not taken for a 
   CHECK(amount_with({first, {"re_9", 0, 3'000, refund_state::succeeded}}) == 0);
 }
 
+TEST_CASE("charge_course: a deferred refund is retried, under a new key if the answer is replayed",
+          "[domain][charge]") {
+  auto deferred = fault_is(call_fault::busy, "TRY_LATER");
+  deferred.may_be_replayed = true;
+  journey j{refund_of(2'000)};
+  SECTION("until it is paid") {
+    for (std::uint32_t generation : {0, 0, 0, 1}) {
+      REQUIRE(j.asks());
+      REQUIRE(j.gets(captured_with(0)).acts());
+      CHECK(j.request().details.generation == generation);
+      j.gets(deferred);
+    }
+    j.gets(captured_with(2'000, {{"re_1", 2, 2'000, refund_state::succeeded}}));
+    CHECK(j.outcome() == charge_outcome::done);
+  }
+  SECTION("but not forever") {
+    CHECK(j.until_settled(deferred, captured_with(0)).size() == 90);
+    CHECK(j.outcome() == charge_outcome::refused);
+    CHECK(j.settled().fault == call_fault::invalid);
+    CHECK(j.settled().reason == "TRY_LATER");
+  }
+}
+
 TEST_CASE("charge_course: only a certain refusal ends a refund", "[domain][charge]") {
   journey rejected{refund_of(2'000)};
   CHECK(rejected.until_settled(fault_is(call_fault::invalid, "CHARGE_DISPUTED"), captured_with(0)).size() == 1);

@@ -25,6 +25,14 @@ struct booking : paid_sale {
   }
 };
 
+struct disputed_booking : booking {
+  disputed_booking() { now.level = appeals_level; }
+
+  reservation_reply decide(dispute_state state) {
+    return get<reservation_reply>(alice, note_provider_change{first, {.dispute = state}, 0, look().dispute});
+  }
+};
+
 } // namespace
 
 TEST_CASE("scenario 18: two of four seats are refunded one after the other", "[domain][refund]") {
@@ -162,6 +170,51 @@ TEST_CASE("refund: a lost dispute settles what was owed", "[domain][refund]") {
   CHECK(g.head().money_owed == paid_sale::price);
   CHECK(g.note_change({.dispute = dispute_state::lost}).refunds.at(0).state == refund_state::resolved);
   CHECK(g.head().money_owed == 0);
+}
+
+TEST_CASE("refund: what a lost dispute withheld is owed once the appeal is won", "[domain][refund]") {
+  disputed_booking g;
+  g.decide(GENERATE(dispute_state::open, dispute_state::lost));
+  g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
+  for (int round = 0; round < 2; ++round) {
+    g.decide(dispute_state::lost);
+    CHECK(g.head().money_owed == 0);
+    g.decide(dispute_state::open);
+    CHECK(g.decide(dispute_state::won).state == reservation_state::refund_failed);
+    CHECK(g.head().money_owed == paid_sale::price);
+    CHECK(g.head().revenue == 0);
+  }
+  g.get<reservation_reply>(g.alice, resolve_refund{g.first, g.look().refunds.back().number, true});
+  CHECK(g.open_charge(charge_step::refund).amount == paid_sale::price);
+}
+
+TEST_CASE("refund: a won appeal owes nothing that an operator has settled or chosen to keep", "[domain][refund]") {
+  disputed_booking g;
+  g.decide(dispute_state::open);
+  SECTION("paid in another way") {
+    g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
+    g.get<reservation_reply>(g.alice, resolve_refund{g.first, 1, false});
+    g.decide(dispute_state::lost);
+  }
+  SECTION("seats freed without money") {
+    g.decide(dispute_state::lost);
+    g.get<reservation_reply>(g.alice, refund_reservation{g.first, "seats", {}, 0, true});
+  }
+  CHECK(g.decide(dispute_state::won).refunds.size() == 1);
+  CHECK(g.head().money_owed == 0);
+}
+
+TEST_CASE("refund: an inquiry allows refunds, and a second dispute forbids them again", "[domain][refund]") {
+  disputed_booking g;
+  CHECK(g.decide(dispute_state::inquiry).dispute == dispute_state::inquiry);
+  g.refund("part", {}, 3'000);
+  g.accept_refund();
+  g.decide(dispute_state::won);
+  g.decide(dispute_state::open);
+  note_provider_change late{g.first, {.dispute = dispute_state::won}, 0, dispute_state::inquiry};
+  CHECK(g.get<reservation_reply>(g.alice, late).dispute == dispute_state::open);
+  CHECK(g.refused(g.alice, refund_reservation{g.first, "all"}) == errc::not_refundable);
+  CHECK(level_of(late) == appeals_level);
 }
 
 TEST_CASE("refund: one that a restore has lost is not taken for a new one with its number", "[domain][refund]") {

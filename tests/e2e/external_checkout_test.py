@@ -117,7 +117,8 @@ class Example(ShopCase):
         self.assertEqual(shop.press(during_backup, "pay").status, 303)
         self.ok(shop.staff().post(f"/orders/{during_backup}/refunds", {"amount": 500}, key="goodwill"))
         self.ok(shop.staff().post(f"/orders/{first}/refunds", {"allSeats": True, "amount": 4000}, key="keeps-a-fee"))
-        after_backup = self.buy(shop, "A-1-1", "A-1-3")
+        after_backup = self.buy(shop, "A-1-1", "A-1-3", "A-1-5")
+        self.ok(shop.staff().post(f"/orders/{after_backup}/refunds", {"seats": ["A-1-5"], "amount": 4000}, key="return-with-a-fee"))
         buyer = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])["userId"]
 
         self.node.kill()
@@ -127,7 +128,9 @@ class Example(ShopCase):
         late = Customer(self.node, "show").enter()
         self.assertEqual(late.try_hold({"seats": ["A-1-3"]}).json["code"], "SALE_STOPPED")
         new_key = self.node.admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
-        for _ in range(2):
+        incomplete = {"orderId": after_backup, "reservationId": shop.order(after_backup)["reservation"], "amount": 11000, "seats": ["A-1-3"]}
+        for _ in range(2):  # before and after the cluster knows the order
+            self.assert_problem(self.node.client().post("/api/v1/events/show/orders", incomplete, new_key), 409, "AMOUNT_MISMATCH")
             self.assertEqual(self.ok(shop.staff().post("/resend", {"key": new_key})), {"sent": 3})
         restored = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])
         self.assertEqual((restored["state"], restored["orderId"], restored["restored"], restored["userId"]), ("CONFIRMED", after_backup, True, buyer))

@@ -157,7 +157,7 @@ class HostedProvider(Provider):
         return self._call("POST", f"/payments/{reservation}/settle-refund", {"status": status, **({"number": number} if number else {})})
 
     def dispute(self, reservation, status="needs_response"):
-        """Stripe only: opens a dispute, or closes it as "won" or "lost"."""
+        """Stripe only: opens a dispute, or gives it another of Stripe's statuses."""
         return self._call("POST", f"/payments/{reservation}/dispute", {"status": status})
 
     def expire(self, reservation):

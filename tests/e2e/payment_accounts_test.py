@@ -144,6 +144,78 @@ class OverTls(Case):
         wait_for(lambda: self.node.client().get("/api/v1/events/typo").json["payment"]["test"], 20, "the sandbox is recognised")
 
 
+class RefusedCalls(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.provider = HostedProvider.start_for(cls)
+        cls.node = cls.make_node(provider=cls.provider)
+        cls.provider.attach(cls.node)
+        cls.node.start()
+
+    def tearDown(self):
+        self.provider.behave()
+        super().tearDown()
+
+    def buy(self, event, *seats):
+        buyer = Customer(self.node, event).enter()
+        return buy_by_redirect(self.provider, buyer, buyer.hold(*seats))
+
+    def refund(self, reservation, *options):
+        return self.node.ctl("refund", "create", reservation, *options, "--reason", "returned", "--yes")
+
+    def await_refunded(self, reservation, amount):
+        wait_for(lambda: self.provider.money(reservation)["refunded"] == amount, 60, "the refund is paid", 0.1)
+
+    def test_an_account_with_managed_payments_takes_payments(self):
+        self.provider.habits(managedPayments=True)
+        self.node.put_event(definition("managed", payment="stripe"))
+        self.buy("managed", "A-1-1")
+
+    def test_a_refused_page_is_explained_until_a_check_passes(self):
+        self.node.put_event(definition("inactive", payment="stripe"))
+        self.provider.fault("open", "rejected", 100)
+        buyer = Customer(self.node, "inactive").enter()
+        self.assertEqual(begin_payment(buyer, buyer.hold("A-1-1"))["reason"], "PAYMENT_UNAVAILABLE")
+        self.assertIn("new payments", await_finding(self.node, "PAYMENT_CALLS_REFUSED")["message"])
+        self.assertEqual(account_of(self.node, "stripe")["state"], "CALLS_REFUSED")
+        self.assertIn("until it is activated", self.node.ctl("status").stdout)
+        for account, reason in (("stripe", "until it is activated"), ("toss", "is not registered")):
+            checked = self.node.ctl("payment", "check", account)
+            self.assertEqual(checked.returncode, 1, checked)
+            self.assertRegex(checked.stdout, f"failed +page: .*{reason}")
+
+        self.provider.behave()
+        for account, state in (("stripe", "EXPIRED"), ("toss", "OPEN")):
+            checked = self.node.ctl("payment", "check", account)
+            self.assertEqual(checked.returncode, 0, checked)
+            self.assertEqual(self.provider.checkouts()[-1]["state"], state)
+        wait_for(lambda: not findings(self.node), 30, lambda: f"nothing is wrong any more: {findings(self.node)}")
+        self.assertEqual(self.node.act("inactive", "reconcile")["mismatches"], [])
+
+    def test_a_key_that_may_not_refund_still_sells(self):
+        self.node.put_event(definition("restricted", payment="stripe"))
+        reservation = self.buy("restricted", "A-1-1")
+        self.provider.fault("refund", "forbidden", 1000)
+        self.refund(reservation, "--all-seats")
+        self.assertIn("refunds", await_finding(self.node, "PAYMENT_CALLS_REFUSED")["message"])
+        self.assertNotIn("PAYMENT_KEY_REFUSED", findings(self.node))
+        self.assertGreater(self.node.stats("restricted")["usersPerMinute"], 1)
+        self.buy("restricted", "A-1-2")
+        self.provider.behave()
+        self.await_refunded(reservation, 5000)
+        wait_for(lambda: not findings(self.node), 30, lambda: f"nothing is wrong any more: {findings(self.node)}")
+
+    def test_a_refund_that_toss_defers_is_paid_once(self):
+        self.node.put_event(definition("deferred", payment="toss", currency="KRW"))
+        reservation = self.buy("deferred", "A-1-1", "A-1-2")
+        self.provider.fault("refund", "try-later")
+        self.refund(reservation, "--seat", "A-1-1")
+        wait_for(lambda: self.node.admin("GET", f"/reservations/{reservation}")["refunds"][0]["state"] == "SUCCEEDED", 60,
+                 "the refund succeeds", 0.1)
+        self.assertEqual(self.provider.money(reservation)["refunded"], 5000)
+
+
 class Rotation(Case):
     def test_scenario_16_the_key_is_revoked_in_mid_sale(self):
         provider = HostedProvider.start_for(type(self))

@@ -96,9 +96,13 @@ class Running(HostedCase):
     def test_scenario_20_a_dispute(self):
         self.node.put_event(event_on("stripe", "disputed"))
         buyer = self.buy(self.node, "disputed", "A-1-1")
+        self.provider.dispute(buyer.id, "warning_needs_response")
+        self.assertEqual((self.listed(self.node, "disputed"), buyer.booking()["dispute"]), ([f"DISPUTED-{buyer.id}"], "INQUIRY"))
         self.provider.dispute(buyer.id)
         wait_for(lambda: buyer.booking().get("dispute") == "OPEN", 40, "the dispute is recorded", 0.1)
         self.assertEqual(self.listed(self.node, "disputed"), [f"DISPUTED-{buyer.id}"])
+        self.provider.dispute(buyer.id, "lost")
+        self.assertEqual((self.listed(self.node, "disputed"), buyer.booking()["dispute"]), ([f"DISPUTED-{buyer.id}"], "LOST"))
         self.provider.dispute(buyer.id, "won")
         self.assertEqual((self.listed(self.node, "disputed"), buyer.booking()["dispute"]), ([], "WON"))
 

@@ -104,6 +104,23 @@ TEST_CASE("account check: each fault is named once, with its fix", "[payments]")
     c.evidence.list = domain::list_page{.fault = domain::call_fault::key_refused};
     expected = "failed list: the key lacks the permission";
   }
+  SECTION("a key that cannot list disputes") {
+    c.evidence.list->fault = domain::call_fault::key_refused;
+    expected = "warning list: the key lacks the permission to list disputes";
+  }
+  SECTION("a refused payment page") {
+    c.evidence.page_opened.emplace().detail = "not activated";
+    expected = "failed page: the provider opened no payment page: not activated";
+  }
+  SECTION("a page that stays open") {
+    c.evidence.page_opened.emplace().payment = domain::payment_state::open;
+    c.evidence.page_expired.emplace();
+    expected = "failed page: the provider opened a payment page, but did not expire it";
+  }
+  SECTION("refused refunds") {
+    c.evidence.refused_before = {{"refunds", "no permission"}};
+    expected = "warning calls: refunds were refused since";
+  }
   SECTION("no list") {
     c.evidence.list->is = domain::list_page::outcome::not_offered;
     expected = "warning list: the provider offers no list";

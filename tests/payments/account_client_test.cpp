@@ -61,6 +61,13 @@ account_settings card_account(std::string secret = {}, account_mode mode = accou
   return a;
 }
 
+account_settings stripe_account() {
+  auto a = card_account("sk_test_1", account_mode::test);
+  a.name = "shop";
+  a.provider = provider_kind::stripe;
+  return a;
+}
+
 const call_result captured{{200, {}, R"({"state":"CAPTURED"})"}};
 const call_result no_payment{{404, {}, R"({"state":"NONE"})"}};
 const call_result unauthorised{{401, {}, "{}"}};
@@ -234,6 +241,84 @@ TEST_CASE("account_client: a key that may not list can still take payments", "[p
   CHECK_FALSE(r.client.is_key_refused());
 }
 
+TEST_CASE("account_client: a missing permission restricts only the calls that need it", "[payments]") {
+  rig r{card_account("key")};
+  const call_result forbidden{{403, {}, "{}"}};
+  SECTION("purchases need captures") {
+    r.charge(charge_step::capture);
+    r.respond(forbidden);
+    CHECK(r.client.is_key_refused());
+  }
+  SECTION("they need no refund") {
+    r.charge(charge_step::refund);
+    r.respond(forbidden);
+    r.pass(100ms);
+    r.respond(no_payment); // the probe
+    r.charge(charge_step::capture);
+    r.respond(captured);
+    CHECK_FALSE(r.client.is_key_refused());
+    REQUIRE(r.client.state().refused_calls.size() == 1);
+    CHECK(r.client.state().refused_calls[0].calls == "refunds");
+    SECTION("a refund succeeds") {
+      r.charge(charge_step::refund);
+      r.respond({{200, {}, R"({"state":"REFUNDED"})"}});
+    }
+    SECTION("the key changes") {
+      r.client.set_secrets("new", {});
+    }
+    SECTION("this node sends no more refunds") {
+      r.pass(refusal_watch::lifetime);
+    }
+    CHECK(r.client.state().refused_calls.empty());
+  }
+}
+
+TEST_CASE("account_client: a payment that the node cannot begin is reported", "[payments]") {
+  rig r{card_account("key", account_mode::live)};
+  r.charge(charge_step::authorise, account_mode::test);
+  REQUIRE(r.client.state().refused_calls.size() == 1);
+  CHECK_THAT(r.client.state().refused_calls[0].reason, Contains("made in test mode"));
+  r.charge(charge_step::authorise);
+  r.respond({{200, {}, R"({"state":"AUTHORISED"})"}});
+  CHECK(r.client.state().refused_calls.empty());
+}
+
+TEST_CASE("refusal_watch: captures are reported after several refusals, without the provider's text", "[payments]") {
+  refusal_watch watch;
+  domain::provider_answer refused{400, std::nullopt, "ACCOUNT_INVALID", {}};
+  refused.fault = call_fault::invalid;
+  refused.detail = "about ann@example.org";
+  for (std::uint64_t i = 0; i <= refusal_watch::captures_tolerated; ++i) {
+    CHECK(watch.refused_calls({}).empty());
+    watch.on_answer({}, {"capture", call_purpose::capture}, refused);
+  }
+  CHECK(watch.refused_calls({}).at(0).reason == "status 400: ACCOUNT_INVALID");
+}
+
+TEST_CASE("account_client: a read of a disputed Stripe payment lists its disputes", "[payments]") {
+  rig r{stripe_account()};
+  r.client.read({}, {{}, "pi_1"}, [&r](domain::provider_answer a) { r.answers.push_back(std::move(a)); });
+  r.respond({{200,
+              {},
+              R"({"object":"payment_intent","id":"pi_1","status":"succeeded","amount":500,"currency":"eur",)"
+              R"("latest_charge":{"disputed":true}})"}});
+  CHECK(r.sent.at(0).call.target == "/v1/disputes?limit=100&payment_intent=pi_1");
+  SECTION("they decide") {
+    r.respond({{200, {}, R"({"data":[{"id":"du_1","payment_intent":"pi_1","status":"won"}],"has_more":false})"}});
+    CHECK(r.answers.at(0).report.dispute == domain::dispute_state::won);
+  }
+  SECTION("the read fails with the list") {
+    r.respond(unreachable);
+    CHECK_FALSE(r.answers.at(0).is_told());
+  }
+  SECTION("without the permission, the rest of the payment is read") {
+    r.respond({{403, {}, R"({"error":{}})"}});
+    CHECK(r.answers.at(0).payment == domain::payment_state::captured);
+    CHECK(r.answers.at(0).report.dispute == domain::dispute_state::none);
+    CHECK_THAT(r.client.state().refused_calls.at(0).reason, Contains("disputes.list"));
+  }
+}
+
 TEST_CASE("account_watch: a probe does not show that a missing permission was granted", "[payments]") {
   account_watch watch{card_account("key")};
   domain::provider_answer forbidden;
@@ -241,14 +326,15 @@ TEST_CASE("account_watch: a probe does not show that a missing permission was gr
   forbidden.fault = call_fault::key_refused;
   domain::provider_answer accepted;
   accepted.payment = domain::payment_state::none;
-  watch.on_answer({}, "create", {}, forbidden, true);
-  watch.on_answer({}, "list", {}, accepted, true);
+  watch.on_answer({}, {"create", call_purpose::begin}, {}, forbidden, true);
+  watch.on_answer({}, {"list", call_purpose::capture}, {}, accepted, true);
   CHECK(watch.is_key_refused());
   SECTION("the same call succeeds") {
-    watch.on_answer({}, "create", {}, accepted, true);
+    watch.on_answer({}, {"create", call_purpose::begin}, {}, accepted, true);
   }
   SECTION("payments are tried again after a while") {
-    watch.on_answer({host_time{account_watch::permission_retry}, {}}, "list", {}, accepted, true);
+    watch.on_answer({host_time{account_watch::permission_retry}, {}}, {"list", call_purpose::capture}, {}, accepted,
+                    true);
   }
   CHECK_FALSE(watch.is_key_refused());
 }
@@ -288,10 +374,7 @@ TEST_CASE("account_client: only a provider that says so is a sandbox, and only a
 }
 
 TEST_CASE("account_client: a suspended Stripe account still learns whose key it has", "[payments]") {
-  auto settings = card_account("sk_test_1", account_mode::test);
-  settings.name = "shop";
-  settings.provider = provider_kind::stripe;
-  rig r{settings};
+  rig r{stripe_account()};
   r.is_suspended = true;
   r.pass(0ms, true);
   CHECK(r.sent.at(0).call.target == "/v1/account");

@@ -103,6 +103,7 @@ TEST_CASE("stripe adapter: stripe_requests.jsonl has every request", "[payments]
       {"list, next page", dialect()->request(query(kind::all, "cs_test_1"))},
       {"list disputes", dialect()->request(query(kind::all, "disputes:"))},
       {"list disputes, next page", dialect()->request(query(kind::all, "disputes:du_1"))},
+      {"disputes of a payment", dialect()->request(domain::list_query{kind::disputes, {}, {}, {}, {}, "pi_1"})},
       {"changes", dialect()->request(query(kind::changes))},
       {"changes, next page", dialect()->request(query(kind::changes, "evt_1"))},
       {"probe", dialect()->probe()}};
@@ -282,6 +283,34 @@ TEST_CASE("stripe adapter: errors become faults, and never a state", "[payments]
   CHECK(dialect()->answer(as_read(step_of(charge_step::check)), missing, now).payment == payment_state::none);
   CHECK(dialect()->probe_answer(reply(200, "{'object':'list','data':[]}"), now).payment);
   CHECK_FALSE(dialect()->probe_answer(reply(200, "{}"), now).payment);
+}
+
+TEST_CASE("stripe adapter: the gravest of a payment's disputes is its state", "[payments][adapter]") {
+  using enum domain::dispute_state;
+  auto state_of = [](std::initializer_list<std::string> statuses, const std::string& more = {}) {
+    std::string data;
+    for (const auto& status : statuses)
+      data.append(data.empty() ? "" : ",")
+          .append("{'id':'du_1','payment_intent':'pi_1','status':'" + status + "'" + more + "}");
+    auto page = dialect()->answer(query(kind::disputes), reply(200, "{'data':[" + data + "],'has_more':false}"), now);
+    REQUIRE(page.payments.size() == 1);
+    return page.payments[0].report.dispute;
+  };
+  CHECK(state_of({"warning_needs_response"}) == inquiry);
+  CHECK(state_of({"warning_under_review"}, ",'is_charge_refundable':false") == open);
+  CHECK(state_of({"appeal_under_review"}) == open);
+  CHECK(state_of({"warning_closed", "won"}) == won);
+  CHECK(state_of({"won", "needs_response"}) == open);
+  CHECK(state_of({"won", "lost", "warning_needs_response"}) == lost);
+}
+
+TEST_CASE("stripe adapter: the list ends early if the key may not read disputes", "[payments][adapter]") {
+  auto forbidden = reply(403, "{'error':{'type':'invalid_request_error'}}");
+  auto page = dialect()->answer(query(kind::all, "disputes:"), forbidden, now);
+  CHECK(page.is == domain::list_page::outcome::listed);
+  CHECK(page.next.empty());
+  CHECK(page.fault == call_fault::key_refused);
+  CHECK(dialect()->answer(query(kind::all), forbidden, now).is == domain::list_page::outcome::failed);
 }
 
 TEST_CASE("stripe adapter: the list has Sluice's sessions, and then the disputes", "[payments][adapter]") {

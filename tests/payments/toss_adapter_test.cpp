@@ -168,6 +168,24 @@ TEST_CASE("scenario 14: Toss declines at confirm, and only a certain refusal is 
   CHECK(dialect()->probe_answer(reply(404, "{'code':'NOT_FOUND_PAYMENT'}"), now).payment == payment_state::none);
 }
 
+TEST_CASE("toss adapter: 'try again shortly' defers a refund or a read", "[payments][adapter]") {
+  const std::string body = "{'code':'FORBIDDEN_CONSECUTIVE_REQUEST'}";
+  auto refund = as_partial(step_of(charge_step::refund), 2, 2'000);
+  auto a = dialect()->answer(refund, reply(403, body), now);
+  CHECK(a.fault == call_fault::busy);
+  CHECK(a.may_be_replayed);
+  CHECK(read_for(charge_step::refund, body, 403).fault == call_fault::busy);
+  CHECK(dialect()->answer(domain::list_query{}, reply(403, body), now).fault == call_fault::busy);
+  CHECK(dialect()->answer(step_of(charge_step::capture), reply(403, body), now).fault == call_fault::stored_error);
+  auto first_key = header(call_for(refund), "Idempotency-Key");
+  refund.details.generation = 1;
+  CHECK(header(call_for(refund), "Idempotency-Key") == first_key + "-g1");
+}
+
+TEST_CASE("toss adapter: a refused window keeps Toss's message", "[payments][adapter]") {
+  CHECK(failed(charge_step::open, 400, "INVALID_REQUEST").detail == "status 400: INVALID_REQUEST: 안 됩니다");
+}
+
 TEST_CASE("toss adapter: transactions name the payments to read", "[payments][adapter]") {
   auto listed = [](const std::string& body) { return dialect()->answer(domain::list_query{}, reply(200, body), now); };
   std::string approval = "{'transactionKey':'tx1','paymentKey':'key1','orderId':'$R','status':'DONE'}";

@@ -216,6 +216,30 @@ TEST_CASE("scenario 20: a dashboard refund and a dispute are recorded and named"
   CHECK(w.listed() == ids{both[1]});
 }
 
+TEST_CASE("reconciler: a dispute follows the provider, and an accepted one does not hide the next",
+          "[reconciliation]") {
+  using enum dispute_state;
+  sale_world w{"stripe", appeals_level};
+  auto id = w.buy("ann", 0);
+  w.pass(5min, 1s);
+  for (auto state : {inquiry, open, lost, open, won, open, lost, won}) {
+    w.change(id).report.dispute = state;
+    w.pass(5min, 1s);
+    CHECK(w.booking_of(id).dispute == state);
+    auto listed = w.listed();
+    CHECK(listed == (state == won ? ids{} : ids{id_of("DISPUTED", id)}));
+    CHECK(w.listed(false, listed).empty());
+  }
+}
+
+TEST_CASE("reconciler: below feature level 6 an inquiry is recorded as an open dispute", "[reconciliation]") {
+  sale_world w{"stripe"};
+  auto id = w.buy("ann", 0);
+  w.change(id).report.dispute = dispute_state::inquiry;
+  w.pass(5min, 1s);
+  CHECK(w.booking_of(id).dispute == dispute_state::open);
+}
+
 TEST_CASE("reconciler: an event has payments on two accounts", "[reconciliation]") {
   sale_world w;
   auto by_card = w.buy("ann", 0);

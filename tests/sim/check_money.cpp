@@ -217,10 +217,14 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
     b.user = f.user;
     stock_.assigned(event, b.hold, f.user);
   } else {
-    auto before = std::exchange(b.dispute, f.what == "disputed"      ? domain::dispute_state::open
-                                           : f.what == "dispute_won" ? domain::dispute_state::won
-                                                                     : domain::dispute_state::lost);
-    if (p == nullptr || b.dispute <= before || (p->dispute < b.dispute && !p->is_tampered))
+    using enum domain::dispute_state;
+    auto before = std::exchange(b.dispute, f.what == "disputed"          ? open
+                                           : f.what == "dispute_inquiry" ? inquiry
+                                           : f.what == "dispute_won"     ? won
+                                                                         : lost);
+    b.has_lost_dispute = b.has_lost_dispute || b.dispute == lost;
+    if (p == nullptr || b.dispute == before ||
+        (std::ranges::count(p->dispute_history, b.dispute) == 0 && !p->is_tampered))
       return fail(at, f.reservation, "'" + f.what + "' is not what the provider says");
   }
   changed(at, f.reservation, b);

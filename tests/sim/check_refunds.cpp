@@ -40,6 +40,11 @@ bool may_have_paid(const payment& p, std::uint32_t number) {
          });
 }
 
+bool is_owed_after_appeal(const domain::refund_moved& f, const booking& b) {
+  return f.is_new && f.refund.parts.empty() && f.refund.failure == "DISPUTED" && b.has_lost_dispute &&
+         !forbids_refunds(b.dispute);
+}
+
 } // namespace
 
 void money_checker::on(const entry_stamp& at, event_number, const domain::refund_moved& f) {
@@ -65,6 +70,11 @@ void money_checker::on(const entry_stamp& at, event_number, const domain::refund
 void money_checker::add_refund(const entry_stamp& at, const domain::refund_moved& f, booking& b) {
   if (f.is_new && !has_cause(at, f, b))
     return fail(at, f.reservation, "refund " + std::to_string(f.refund.number) + " is not what anybody asked for");
+  if (f.is_new && f.refund.source == refund_source::event && f.refund.amount == 0 &&
+      b.dispute == domain::dispute_state::lost)
+    b.withheld += f.cancels ? b.left() : total_price(items_in(f.refund.parts));
+  else if (is_owed_after_appeal(f, b))
+    b.withheld -= std::min(b.withheld, f.refund.amount);
   b.refunds.push_back(f.refund);
   if (!f.is_new || b.is_cancelled) {
     b.is_cancelled = f.cancels;
@@ -90,6 +100,8 @@ void money_checker::add_refund(const entry_stamp& at, const domain::refund_moved
 
 bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved& f, const booking& b) {
   const auto& refund = f.refund;
+  if (is_owed_after_appeal(f, b))
+    return std::ranges::any_of(b.refunds, [&](const auto& r) { return r.amount == 0 && r.source == refund.source; });
   bool returns_all = f.cancels && (refund.amount == b.left() || b.dispute == domain::dispute_state::lost);
   if (auto exchange = entry_[b.event].exchanged.extract(f.reservation))
     return refund.parts.empty() && refund.amount == exchange.mapped();

@@ -31,10 +31,13 @@ void provider_follower::follow(const reservation_id& id) {
 void provider_follower::tell(const reservation_id& id) {
   const auto& p = *provider_.find(id);
   auto known = static_cast<std::uint32_t>(checkers_.money.find(id)->refunds.size());
-  provider_.read(p.account, id, p.ref, [this, id, known](const provider_answer& a) {
+  std::optional<domain::dispute_state> dispute;
+  if (run_.level() >= domain::appeals_level)
+    dispute = checkers_.money.find(id)->dispute;
+  provider_.read(p.account, id, p.ref, [this, id, known, dispute](const provider_answer& a) {
     if (!a.payment)
       return;
-    domain::note_provider_change change{id, a.report, known};
+    domain::note_provider_change change{id, a.report, known, dispute};
     net_.call(
         entity_ref::of_session(id.event(), checkers_.money.find(id)->user), [change] { return change; },
         [](const outcome&) {});

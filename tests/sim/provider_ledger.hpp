@@ -49,6 +49,7 @@ struct payment {
   micros authorised_at = 0;
   std::vector<provider_refund> refunds;
   domain::dispute_state dispute{};
+  std::vector<domain::dispute_state> dispute_history; // ends with `dispute`
 
   std::uint32_t errors_to_come = 0;  // further calls that meet a stored error
   std::uint32_t effects_to_come = 0; // of calls that met one

@@ -28,7 +28,7 @@ provider_answer sim_provider::refund(const provider_request& r, payment& p) {
       if (known.report.number == number)
         return say(ok, p);
   }
-  if (p.dispute == dispute_state::open || p.dispute == dispute_state::lost)
+  if (forbids_refunds(p.dispute))
     return refuse("charge_disputed");
   auto amount = is_itemised ? r.amount : p.left();
   if (amount <= 0 || amount > p.left())
@@ -99,16 +99,28 @@ void sim_provider::refund_in_dashboard(const reservation_id& id) {
 }
 
 void sim_provider::open_dispute(const reservation_id& id) {
-  auto& p = ledger_.at(id);
+  const auto& p = ledger_.at(id);
   if (p.left() == 0 || p.account == toss_account)
     return;
-  p.dispute = dispute_state::open;
+  bool is_inquiry = run_.level() >= domain::appeals_level && p.account == stripe_account && accounts_dice_.coin();
+  move_dispute(id, is_inquiry ? dispute_state::inquiry : dispute_state::open);
+}
+
+/// An inquiry is closed or escalates. A decided dispute may be appealed, or be followed by a second one.
+void sim_provider::move_dispute(const reservation_id& id, dispute_state to) {
+  constexpr std::size_t reopened_before = 4; // changes
+  auto& p = ledger_.at(id);
+  p.dispute = to;
+  p.dispute_history.push_back(to);
   if (run_.telling())
-    run_.say("provider " + to_text(id) + " is disputed");
+    run_.say("provider " + to_text(id) + " has a dispute that is " + std::string{word_of(to)});
   changed_unasked(id);
-  run_.time.after(accounts_dice_.between(second, 8 * second), [this, id] {
-    ledger_.at(id).dispute = accounts_dice_.coin() ? dispute_state::won : dispute_state::lost;
-    changed_unasked(id);
+  bool may_reopen = run_.level() >= domain::appeals_level && p.dispute_history.size() < reopened_before;
+  if (is_decided(to) && !(may_reopen && (to == dispute_state::lost || accounts_dice_.coin())))
+    return;
+  run_.time.after(accounts_dice_.between(second, 8 * second), [this, id, to] {
+    auto other = to == dispute_state::open ? dispute_state::lost : dispute_state::open;
+    move_dispute(id, to != dispute_state::won && accounts_dice_.coin() ? dispute_state::won : other);
   });
 }
 

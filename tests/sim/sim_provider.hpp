@@ -138,6 +138,7 @@ private:
   void plan_later_changes(const reservation_id& id);
   void refund_in_dashboard(const reservation_id& id);
   void open_dispute(const reservation_id& id);
+  void move_dispute(const reservation_id& id, domain::dispute_state to);
   void changed_unasked(const reservation_id& id);
 
   void note_change(const reservation_id& id);

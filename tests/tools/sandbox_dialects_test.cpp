@@ -129,6 +129,14 @@ private:
 
 } // namespace
 
+TEST_CASE("sandbox dialects: Managed Payments refuses a session that does not turn it off", "[sandbox]") {
+  account a;
+  CHECK(a.post("/v1/checkout/sessions", session_form("managed_payments[enabled]=true")).status == 400);
+  a.set(R"({"managedPayments":true})");
+  CHECK(a.post("/v1/checkout/sessions", session_form()).says("Managed Payments"));
+  CHECK(a.post("/v1/checkout/sessions", session_form("managed_payments[enabled]=false")).status == 200);
+}
+
 TEST_CASE("sandbox dialects: forms have nested keys, and malformed ones are refused", "[tools][sandbox]") {
   auto form = parse_form("a%5Bb%5D[0]=x+y%2B&c[]=1&c[]=2&d&e=1&e=2");
   REQUIRE(form);
@@ -270,7 +278,10 @@ TEST_CASE("sandbox dialects: Stripe's refunds never exceed the capture", "[tools
   a.set(R"({"refunds":"refuse"})");
   CHECK(a.post("/v1/refunds", intent)["error.code"] == "charge_not_refundable");
   a.set(R"({"refunds":"succeed"})");
+  a.post("/sandbox/payments/order-1/dispute", R"({"status":"warning_needs_response"})");
+  CHECK(a.get("/v1/disputes")["data.0.is_charge_refundable"] == "true");
   CHECK(a.post("/sandbox/payments/order-1/dispute")["dispute"] == "needs_response");
+  a.post("/sandbox/payments/order-1/dispute", R"({"status":"lost"})");
   CHECK(a.post("/v1/refunds", intent)["error.code"] == "charge_disputed");
   a.post("/sandbox/payments/order-1/dispute", R"({"status":"won"})");
   CHECK(a.post("/sandbox/payments/order-1/refund", R"({"amount":1000})")["refunded"] == "1000");

@@ -1,7 +1,7 @@
 // The calls that a shop with external checkout makes to Sluice. Each is idempotent, so it is repeated until a node decides it.
 
 /** @typedef {{id: string, row: string, number: string, price: number}} Seat */
-/** @typedef {{seat?: string, area?: string, name?: string, quantity?: number, ticketType?: string}} Item */
+/** @typedef {{seat?: string, area?: string, name?: string, quantity?: number, ticketType?: string, price?: number}} Item */
 /**
  * @typedef {object} Reservation
  * @property {Item[]} [items] where `seats` and `area` cannot describe the order
@@ -15,7 +15,19 @@
  * @property {string} currency
  * @property {string} [payBefore]
  * @property {number} [refundedAmount]
+ * @property {{quantity?: number}[]} [refunds]
  */
+
+/**
+ * The price of the items that a reservation still has.
+ * @param {Reservation} booked
+ */
+function priceOf({ items, seats, quantity = 0, amount, refunds = [] }) {
+  if (items) return items.reduce((sum, item) => sum + (item.price ?? 0) * (item.quantity ?? 1), 0);
+  if (quantity === 0) return seats.reduce((sum, seat) => sum + seat.price, 0);
+  const bought = refunds.reduce((sum, refund) => sum + (refund.quantity ?? 0), quantity);
+  return Math.floor((amount * quantity) / bought);
+}
 
 /** Sluice refused the call, and changed nothing. Any other error leaves the outcome unknown. */
 export class Refusal extends Error {
@@ -69,7 +81,8 @@ export class Sluice {
     const { reservationId, userId, state, seats, area, quantity, amount, refundedAmount = 0 } = booked;
     const listed = booked.items?.map((item) => ({ seat: item.seat, area: item.area, quantity: item.area && item.quantity, ticketType: item.ticketType }));
     const kept = listed ? { items: listed } : area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
-    const items = state === 'CONFIRMED' ? kept : { cancelled: true };
+    const fees = amount - refundedAmount - priceOf(booked); // that were kept when items were returned
+    const items = state === 'CONFIRMED' ? { ...kept, ...(fees > 0 && { extraAmount: fees }) } : { cancelled: true };
     return this.send('POST', [event, 'orders'], { orderId, reservationId, userId, amount: amount - refundedAmount, ...items });
   }
 

@@ -38,14 +38,15 @@ constexpr std::string_view dialects_help = R"(
 Stripe (URL http://HOST:PORT, any key sk_test_...) and Toss Payments (URL http://HOST:PORT/toss, any key test_sk_...):
   POST /sandbox/habits {"callsPerSecond":n,"endpointCallsPerSecond":n,"keyRevoked":true,"listLagMs":n,
                         "webhooks":"normal|none|double|held|reversed","webhookDelayMs":n,"refunds":"succeed|pending|refuse",
-                        "amountOffBy":n,"currency":"usd","livemode":true,"readsUnapproved":false,"revokedKey":"sk_test_..."}
+                        "amountOffBy":n,"currency":"usd","livemode":true,"readsUnapproved":false,"revokedKey":"sk_test_...",
+                        "managedPayments":true}
   POST /sandbox/faults {"step":"open|read|capture|expire|cancel|refund|list|other|any","times":n,
                         "fault":"lost-request|lost-answer|silence|garbage|stored-500|stored-500-after-effect|503|429|
-                                 not-found|in-progress|pay-first"}
+                                 not-found|in-progress|pay-first|forbidden|rejected|try-later"}
   GET /sandbox/habits, DELETE /sandbox/habits (clears habits and faults)
   POST /sandbox/webhook-endpoints {"dialect":"stripe|toss","url":"http://127.0.0.1:...","secret":"whsec_..."}; DELETE removes all
   POST /sandbox/payments/REFERENCE/refund {"amount":n}, .../settle-refund {"status":"succeeded|failed"},
-       .../dispute {"status":"needs_response|under_review|won|lost"}, .../expire
+       .../dispute {"status":"warning_needs_response|needs_response|appeal_under_review|won|lost|..."}, .../expire
   GET /sandbox/payments, /sandbox/webhooks, /sandbox/calls, /sandbox/requests
 )";
 

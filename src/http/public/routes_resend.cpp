@@ -2,7 +2,9 @@
 // books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
 // so the shop repeats a call that ended half way.
 #include "core/text_id.hpp"
+#include "domain/money.hpp"
 #include "domain/reservation.hpp"
+#include "domain/rules/hold_router.hpp"
 #include "http/public/shop_calls.hpp"
 #include "http/public/ticket_access.hpp"
 #include "http/session_lookup.hpp"
@@ -16,11 +18,36 @@ namespace {
 struct resent_order {
   domain::restore_payment payment; // without parts: the order is cancelled
   std::string user;                // empty: the shop does not say
+  std::int64_t extra_amount = 0; // the part of the amount that pays for none of the items, such as a fee that was kept
 };
+
+/// An amount above the price of the order's items suggests that the shop has left one out, which would be sold again.
+std::optional<error> unexplained_amount(const resent_order& order, const std::vector<domain::priced_part>& items) {
+  const auto& payment = order.payment;
+  auto price = domain::price_of(items);
+  auto excess = payment.amount - order.extra_amount - price;
+  if (items.empty() || excess <= 0)
+    return std::nullopt;
+  auto money = [&](std::int64_t amount) {
+    return domain::amount_text(amount, payment.currency) + " " + payment.currency;
+  };
+  return error{errc::amount_mismatch,
+               "the amount is " + money(payment.amount) + ", but the order's items cost " + money(price) +
+                   "; send all of them in `items`, with their ticket types. If none is missing, because a fee was "
+                   "kept or a price has changed, send the difference as `extraAmount`"};
+}
+
+/// At the event's present prices.
+std::vector<domain::priced_part> priced_items(const call_ptr& c, const std::vector<domain::wanted_part>& parts) {
+  domain::hold_router router;
+  router.prepare({c->plan, &c->plan->placed()}, 0);
+  return router.price_sold(parts);
+}
 
 /// The refund that turns the reservation into the order; empty if they agree.
 result<std::optional<domain::refund_reservation>> missing_refund(const domain::reservation_reply& known,
-                                                                 const domain::restore_payment& order) {
+                                                                 const resent_order& resent) {
+  const auto& order = resent.payment;
   bool has_seats =
       known.state == domain::reservation_state::paying || known.state == domain::reservation_state::confirmed;
   auto parts = domain::divide(has_seats ? known.parts : std::vector<domain::priced_part>{}, order.parts);
@@ -29,6 +56,8 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
     return error{errc::order_conflict,
                  "the order has seats or money that its reservation does not have; send only the "
                  "seats that it still has, and its amount after refunds, and repeat its exchanges first"};
+  if (auto why = parts->kept.empty() ? std::nullopt : unexplained_amount(resent, parts->returned))
+    return std::move(*why);
   std::optional<domain::refund_reservation> refund;
   if (parts->kept.empty() && amount == 0)
     return refund;
@@ -56,6 +85,8 @@ void assign_resent(bridge& b, const call_ptr& c, const shop_session& session, co
 void restore_resent(bridge& b, const call_ptr& c, const resent_order& order) {
   if (order.payment.parts.empty())
     return answer_done(b, c, domain::done{});
+  if (auto why = unexplained_amount(order, priced_items(c, order.payment.parts)))
+    return b.fail(c, *why);
   auto session = entity_ref::of_session(c->event->number(), domain::restored_owner(order.payment.reservation));
   b.partitions().propose(session, order.payment, [&b, c, session, order](const domain::reply& reply, log_index) {
     assign_resent(b, c, session, order, reply);
@@ -64,7 +95,7 @@ void restore_resent(bridge& b, const call_ptr& c, const resent_order& order) {
 
 void update_resent(bridge& b, const call_ptr& c, const shop_session& session, const resent_order& order,
                    const domain::reservation_reply& known) {
-  auto refund = missing_refund(known, order.payment);
+  auto refund = missing_refund(known, order);
   if (!refund)
     return b.fail(c, refund.why());
   if (*refund && !c->event->with_board([](const serving_board& board) { return board.figures().found.awaits_orders; }))
@@ -112,12 +143,13 @@ void resend_order(bridge& b, const call_ptr& c) {
   read_order_id(r, order.payment.order_id);
   r.read("reservationId", reservation, true).read("amount", order.payment.amount, 0, order_amount_max, true);
   r.read("cancelled", is_cancelled).read("userId", order.user);
+  r.read("extraAmount", order.extra_amount, 0, order_amount_max);
   auto id = reservation_id_from(reservation);
   auto event = c->event->number();
   if (mistakes.empty() && (!id || (id->event() != event && b.services().models.exists(id->event()))))
     r.fail("reservationId", "must be the id that `book` returned for this event");
   if (parts && parts->empty() != is_cancelled)
-    r.fail("seats", "name either seats, or an area and a quantity, or \"cancelled\": true");
+    r.fail("seats", "name either items, or seats, or an area and a quantity, or \"cancelled\": true");
   if (!order.user.empty() && !is_valid_user(order.user))
     r.fail("userId", "must be the id that `book` returned");
   r.finish();

@@ -27,6 +27,10 @@ constexpr std::chrono::hours expiry_margin{1};
 /// The list of all payments goes on with the disputes, whose outcome a payment does not show.
 constexpr std::string_view disputes_cursor = "disputes:";
 
+bool asks_for_disputes(const domain::list_query& q) {
+  return q.what == domain::list_query::kind::disputes || q.cursor.starts_with(disputes_cursor);
+}
+
 std::int64_t seconds_of(wall_time t) {
   return to_ms(t) / 1'000;
 }
@@ -47,6 +51,7 @@ form session_form(const actors::provider_request& r, const domain::checkout_term
       .add("expires_at", seconds_of(r.details.created + terms.window + expiry_margin))
       .add("allowed_payment_method_types[0]", "card")
       .add("adaptive_pricing[enabled]", "false")
+      .add("managed_payments[enabled]", "false") // on by default in many accounts; Stripe would be the seller
       .add("line_items[0][quantity]", 1)
       .add("line_items[0][price_data][currency]", ascii_lower_case(r.currency))
       .add("line_items[0][price_data][unit_amount]", amount)
@@ -59,8 +64,8 @@ form session_form(const actors::provider_request& r, const domain::checkout_term
   return body;
 }
 
-/// Adds an entry of the change feed to the one that the page has for the same payment, from a newer event.
-void merge_change(std::vector<domain::listed_payment>& payments, domain::listed_payment older) {
+/// Adds an incomplete entry to the one that the page has for the same payment, from a newer event or dispute.
+void merge_change(std::vector<domain::listed_payment>& payments, domain::listed_payment older, bool is_event) {
   auto newer = std::find_if(payments.begin(), payments.end(), [&](const domain::listed_payment& p) {
     return p.report.ref.payment == older.report.ref.payment;
   });
@@ -68,7 +73,9 @@ void merge_change(std::vector<domain::listed_payment>& payments, domain::listed_
     return payments.push_back(std::move(older));
   if (!newer->reservation)
     newer->reservation = older.reservation;
-  newer->report.dispute = std::max(newer->report.dispute, older.report.dispute);
+  auto& dispute = newer->report.dispute;
+  if (!is_event || dispute == domain::dispute_state::none)
+    dispute = gravest(dispute, older.report.dispute);
 }
 
 class translator final : public adapter {
@@ -120,18 +127,20 @@ public:
   }
 
   http_call request(const domain::list_query& q) const override {
-    bool lists_disputes = q.cursor.starts_with(disputes_cursor);
+    if (!q.payment.empty())
+      return get("/v1/disputes", "disputes.list", form{}.add("limit", page_size).add("payment_intent", q.payment));
     form query;
     query.add("limit", page_size).add("created[gte]", std::max<std::int64_t>(seconds_of(q.from), 0));
     query.add("created[lte]", seconds_of(q.until));
-    if (auto after = q.cursor.substr(lists_disputes ? disputes_cursor.size() : 0); !after.empty())
+    if (auto after = q.cursor.substr(q.cursor.starts_with(disputes_cursor) ? disputes_cursor.size() : 0);
+        !after.empty())
       query.add("starting_after", after);
     if (q.what == domain::list_query::kind::changes) {
       for (std::size_t i = 0; i < change_types.size(); ++i)
         query.add("types[" + std::to_string(i) + "]", change_types[i]);
       return get("/v1/events", "events.list", query);
     }
-    if (lists_disputes)
+    if (asks_for_disputes(q))
       return get("/v1/disputes", "disputes.list", query);
     return get("/v1/checkout/sessions", "sessions.list",
                query.add("expand[0]", "data.payment_intent.latest_charge.refunds"));
@@ -140,15 +149,20 @@ public:
   domain::list_page answer(const domain::list_query& q, const http_reply& reply, wall_time now) const override {
     auto document = parsed(reply.body);
     json_view body{document};
-    if (!is_success(reply))
-      return failed_page(error_in(reply, body, account_.secret, now));
+    bool lists_disputes = asks_for_disputes(q);
+    if (!is_success(reply)) {
+      auto page = failed_page(error_in(reply, body, account_.secret, now));
+      // Payments can be compared without the permission to read disputes.
+      if (lists_disputes && reply.status == 403 && page.fault == domain::call_fault::key_refused)
+        page.is = domain::list_page::outcome::listed;
+      return page;
+    }
     auto items = body["data"].items();
     auto has_more = body["has_more"].boolean();
     auto last = items.empty() ? std::string{} : json_view{items.back()}["id"].id();
     if (!body["data"].is_array() || !has_more || (*has_more && (last.empty() || q.cursor.ends_with(last))))
       return failed_page(unusable(reply, "the answer is no list, or one that does not end"));
     bool lists_changes = q.what == domain::list_query::kind::changes;
-    bool lists_disputes = q.cursor.starts_with(disputes_cursor);
     domain::list_page page;
     page.is = domain::list_page::outcome::listed;
     for (const auto& item : items) {
@@ -157,7 +171,7 @@ public:
                : lists_disputes ? disputed_payment_in(object)
                                 : payment_in(object);
       if (p && !p->is_complete)
-        merge_change(page.payments, std::move(*p));
+        merge_change(page.payments, std::move(*p), lists_changes);
       else if (p && p->reservation)
         page.payments.push_back(std::move(*p));
     }

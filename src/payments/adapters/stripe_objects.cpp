@@ -81,11 +81,13 @@ domain::dispute_state dispute_state_in(json_view dispute) {
   auto status = dispute["status"].text();
   if (status == "won" || status == "warning_closed" || status == "prevented")
     return domain::dispute_state::won;
+  if (status.starts_with("warning_") && dispute["is_charge_refundable"].boolean() != false)
+    return domain::dispute_state::inquiry;
   return status == "lost" ? domain::dispute_state::lost : domain::dispute_state::open;
 }
 
 std::string error_text(json_view problem, std::string_view secret) {
-  constexpr std::size_t message_max = 200;
+  constexpr std::size_t message_max = 500;
   auto text = problem["code"].code().empty() ? problem["type"].code() : problem["code"].code();
   auto message = problem["message"].text();
   if (!message.empty() && (secret.empty() || message.find(secret) == std::string_view::npos))
@@ -135,6 +137,14 @@ std::optional<domain::refund_report> refund_in(json_view refund, std::string_vie
     report.failure = in_capitals(reason.empty() ? status : std::string_view{reason});
   }
   return report;
+}
+
+domain::dispute_state gravest(domain::dispute_state a, domain::dispute_state b) {
+  using enum domain::dispute_state;
+  for (auto state : {open, lost, inquiry, won})
+    if (a == state || b == state)
+      return state;
+  return none;
 }
 
 std::optional<domain::listed_payment> disputed_payment_in(json_view dispute) {

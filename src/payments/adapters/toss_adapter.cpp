@@ -52,6 +52,19 @@ void write_metadata(codec::json_writer& w, std::string_view metadata) {
   w.end_object();
 }
 
+actors::provider_request read_request() {
+  actors::provider_request r;
+  r.inquire = true;
+  return r;
+}
+
+/// A refund record gets another key only after Toss has deferred it; see `charge_course::on_refund_deferred`.
+std::string refund_key(const actors::provider_request& r) {
+  auto key = idempotency_key(r, "refund");
+  bool is_renewed = r.details.refund_number > 0 && r.details.generation > 0;
+  return is_renewed ? key + "-g" + std::to_string(r.details.generation) : key;
+}
+
 class translator final : public adapter {
 public:
   explicit translator(account_settings account)
@@ -90,7 +103,7 @@ public:
     if (r.is_partial)
       w.field("cancelAmount", r.amount);
     w.end_object();
-    return post("/v1/payments/" + percent_encoded(key) + "/cancel", "cancel", idempotency_key(r, "refund"), body);
+    return post("/v1/payments/" + percent_encoded(key) + "/cancel", "cancel", refund_key(r), body);
   }
 
   domain::provider_answer answer(const actors::provider_request& r, const http_reply& reply,
@@ -121,7 +134,7 @@ public:
     auto document = parsed(reply.body);
     json_view body{document};
     if (!is_success(reply))
-      return failed_page(error_in({}, reply, body, now));
+      return failed_page(error_in(read_request(), reply, body, now));
     auto items = body.items();
     bool is_full = items.size() >= page_size;
     auto next = is_full ? json_view{items.back()}["transactionKey"].id() : std::string{};
@@ -133,9 +146,7 @@ public:
   http_call probe() const override { return get("/v1/payments/orders/" + to_text(reservation_id{}), "read"); }
 
   domain::provider_answer probe_answer(const http_reply& reply, wall_time now) const override {
-    actors::provider_request asked;
-    asked.inquire = true;
-    return answer(asked, reply, now);
+    return answer(read_request(), reply, now);
   }
 
   /// Anybody can send one, so only the order id is taken from it.

@@ -1,5 +1,6 @@
 #include "payments/adapters/toss_objects.hpp"
 
+#include "core/letters.hpp"
 #include "core/text_id.hpp"
 
 #include <algorithm>
@@ -56,6 +57,15 @@ std::optional<payment_state> state_in(std::string_view status, std::optional<std
   if (status == "PARTIAL_CANCELED" && balance)
     return *balance > 0 ? payment_state::captured : payment_state::refunded;
   return std::nullopt;
+}
+
+/// Toss's messages are in Korean.
+std::string with_message(const std::string& code, json_view body) {
+  constexpr std::size_t message_max = 500;
+  auto message = body["message"].text();
+  if (message.empty() || !is_utf8(message) || control_in(message))
+    return code;
+  return code + ": " + domain::clipped(message, message_max);
 }
 
 } // namespace
@@ -120,21 +130,25 @@ domain::provider_answer error_in(const actors::provider_request& r, const http_r
   }
   if (code.empty() || reply.status < 400)
     return unusable(reply, "the answer is not Toss's");
-  auto a = unusable(reply, code);
+  bool opens = !r.inquire && r.step == domain::charge_step::open;
+  auto a = unusable(reply, opens && reply.status != 401 ? with_message(code, body) : code);
   a.reason = code;
   if (code == "IDEMPOTENT_REQUEST_PROCESSING" || reply.status > 500)
     return a; // the first call with this key is still running, or the call did not arrive
   bool confirms = !r.inquire && r.step == domain::charge_step::capture;
+  bool is_read = r.inquire || r.step == domain::charge_step::check;
   bool is_unknown = is_one_of(code, {"NOT_FOUND_PAYMENT", "NOT_FOUND_PAYMENT_SESSION"});
   if (reply.status == 401 ||
       is_one_of(code, {"INVALID_API_KEY", "INCORRECT_BASIC_AUTH_FORMAT", "API_KEY_ACCESS_DENIED"})) {
     a.fault = call_fault::key_refused;
   } else if (is_unknown && (r.inquire || confirms)) {
     a.payment = confirms ? payment_state::expired : payment_state::none;
+  } else if (code == "FORBIDDEN_CONSECUTIVE_REQUEST" && (is_read || r.details.refund_number > 0)) {
+    a.fault = call_fault::busy; // "try again shortly"
+    a.may_be_replayed = !is_read;
   } else if (reply.status == 500 ||
              is_one_of(code, {"PROVIDER_ERROR", "ALREADY_PROCESSED_PAYMENT", "ALREADY_PROCESSING_REQUEST",
-                              "ALREADY_REFUNDING_PAYMENT"}) ||
-             (confirms && code == "FORBIDDEN_CONSECUTIVE_REQUEST")) {
+                              "ALREADY_REFUNDING_PAYMENT", "FORBIDDEN_CONSECUTIVE_REQUEST"})) {
     a.fault = call_fault::stored_error; // Toss replays these too, and money may have moved
   } else if (confirms && !is_one_of(code, {"INVALID_REQUEST", "FORBIDDEN_REQUEST", "INVALID_IDEMPOTENCY_KEY"})) {
     a.payment = payment_state::declined;

@@ -58,6 +58,9 @@ enum class refusal : std::uint8_t {
   key_too_long,
   key_reused,
   key_in_use,
+  forbidden,
+  account_inactive,
+  try_later,
   server_error,
   unavailable,
 };

@@ -178,8 +178,10 @@ void dispute_by_bank(const api_call& call, const checkout& c) {
   std::string status = "needs_response";
   read_control(call, [&](codec::object_reader& r) {
     r.read("status", status);
-    if (!is_among(status, "needs_response under_review won lost"))
-      r.fail("status", "must be one of needs_response, under_review, won, lost");
+    const std::string statuses = "warning_needs_response warning_under_review warning_closed needs_response "
+                                 "under_review appeal_needs_response appeal_under_review won lost";
+    if (!is_among(status, statuses))
+      r.fail("status", "must be one of: " + statuses);
   });
   stripe::set_dispute(call.state, c, status, call.now);
 }

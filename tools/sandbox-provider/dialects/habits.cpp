@@ -35,6 +35,7 @@ void read_habits(codec::object_reader& r, habits& h) {
   read_word(r, "refunds", h.refunds, refund_habit_words);
   r.read("amountOffBy", h.amount_off_by, -setting_max, setting_max).read("currency", h.currency);
   r.read("livemode", h.livemode).read("readsUnapproved", h.reads_unapproved);
+  r.read("managedPayments", h.managed_payments);
   if (!h.currency.empty() && h.currency.size() != 3)
     r.fail("currency", "must be three letters, or empty");
 }
@@ -59,7 +60,10 @@ std::string habits_json(const habits& h) {
       .field("webhooks", word_for(h.webhooks, webhook_habit_words));
   w.field("webhookDelayMs", h.webhook_delay.count()).field("refunds", word_for(h.refunds, refund_habit_words));
   w.field("amountOffBy", h.amount_off_by).field("currency", h.currency).field("livemode", h.livemode);
-  w.field("readsUnapproved", h.reads_unapproved).key("faults").begin_array();
+  w.field("readsUnapproved", h.reads_unapproved)
+      .field("managedPayments", h.managed_payments)
+      .key("faults")
+      .begin_array();
   for (const auto& f : h.faults) {
     w.begin_object().field("step", word_for(f.step, api_step_words));
     w.field("fault", word_for(f.fault, api_fault_words)).field("times", f.times).end_object();

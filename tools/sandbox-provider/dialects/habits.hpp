@@ -30,10 +30,14 @@ enum class api_fault : std::uint8_t {
   not_found,
   in_progress,
   pay_first,
+  forbidden,
+  rejected,
+  try_later,
 };
-inline constexpr std::array<std::string_view, 11> api_fault_words{
-    "lost-answer", "lost-request", "silence",     "stored-500", "stored-500-after-effect", "503", "429",
-    "garbage",     "not-found",    "in-progress", "pay-first"};
+inline constexpr std::array<std::string_view, 14> api_fault_words{
+    "lost-answer", "lost-request", "silence",  "stored-500", "stored-500-after-effect",
+    "503",         "429",          "garbage",  "not-found",  "in-progress",
+    "pay-first",   "forbidden",    "rejected", "try-later"};
 
 enum class webhook_habit : std::uint8_t { normal, none, twice, held, reversed };
 enum class refund_habit : std::uint8_t { succeed, pending, refuse };
@@ -60,6 +64,7 @@ struct habits {
   std::string currency;
   bool livemode = false;
   bool reads_unapproved = true;      // Toss promises reads only of approved payments
+  bool managed_payments = false;     // Stripe: on for every session that does not turn it off
   std::vector<planned_fault> faults; // in order
 
   /// Removes and returns the next fault of this step.
@@ -70,6 +75,7 @@ struct habits {
     f("keyRevoked", m.key_revoked)("listLagMs", m.list_lag)("webhooks", m.webhooks)("webhookDelayMs", m.webhook_delay);
     f("refunds", m.refunds)("amountOffBy", m.amount_off_by)("currency", m.currency)("livemode", m.livemode);
     f("readsUnapproved", m.reads_unapproved)("revokedKey", m.revoked_key)("faults", m.faults);
+    f("managedPayments", m.managed_payments);
   }
 };
 

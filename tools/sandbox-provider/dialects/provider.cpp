@@ -62,6 +62,10 @@ std::optional<refusal> refusal_for(std::optional<api_fault> fault) {
     return refusal::not_found;
   if (fault == api_fault::in_progress)
     return refusal::key_in_use;
+  if (fault == api_fault::forbidden)
+    return refusal::forbidden;
+  if (fault == api_fault::rejected)
+    return refusal::account_inactive;
   return std::nullopt;
 }
 
@@ -156,7 +160,9 @@ api_reply provider::handle_once(const dialect_api& api, const api_route& route, 
     }
   }
   api_reply reply;
-  if (fault != api_fault::stored_error)
+  if (fault == api_fault::try_later)
+    reply = api.refuse(refusal::try_later);
+  else if (fault != api_fault::stored_error)
     reply = run_handler(route, call);
   if (fault == api_fault::stored_error || fault == api_fault::stored_error_after_effect)
     reply = api.refuse(refusal::server_error);

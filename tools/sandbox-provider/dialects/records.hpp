@@ -94,6 +94,8 @@ struct checkout {
 
   std::int64_t refundable() const { return captured - refunded(); }
 
+  bool dispute_allows_refunds() const { return dispute_status == "won" || dispute_status.starts_with("warning_"); }
+
   static void fields(auto& m, auto& f) {
     f("number", m.number)("dialect", m.speaks)("phase", m.phase)("id", m.id)("paymentId", m.payment_id);
     f("chargeId", m.charge_id)("reference", m.reference)("title", m.title)("description", m.description);

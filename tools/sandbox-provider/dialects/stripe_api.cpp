@@ -63,7 +63,7 @@ api_reply get_list(const api_call& call, params& p) {
 
 api_reply post_session(const api_call& call, params& p) {
   auto expand = read_expansions(p, object_kind::session);
-  auto c = read_session(p, call.now);
+  auto c = read_session(p, call.now, call.state.behaviour().managed_payments);
   c.id = call.state.new_id("cs_test_");
   return object_reply(call, {&call.state.put(std::move(c)), object_kind::session}, expand);
 }
@@ -203,6 +203,15 @@ api_reply refusal_reply(refusal why) {
                              "idempotency_key_in_use",
                              {},
                              "idempotency_error"});
+  case refusal::forbidden:
+    return error_reply(403, {"The provided key does not have the required permissions for this endpoint."});
+  case refusal::account_inactive:
+    return error_reply(400, {"This account cannot make charges until it is activated."});
+  case refusal::try_later: {
+    auto reply = error_reply(429, {"Another request is accessing this object.", "lock_timeout"});
+    reply.is_stored = false;
+    return reply;
+  }
   case refusal::server_error:
     return with_header(error_reply(500, {"An unknown error occurred.", {}, {}, "api_error"}), "Stripe-Should-Retry",
                        "false");

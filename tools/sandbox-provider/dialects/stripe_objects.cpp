@@ -166,7 +166,7 @@ private:
 
   void write_dispute() {
     w_.field("amount", c_.captured).field("livemode", c_.livemode).field("reason", "fraudulent");
-    w_.field("status", c_.dispute_status).field("is_charge_refundable", c_.dispute_status == "won");
+    w_.field("status", c_.dispute_status).field("is_charge_refundable", c_.dispute_allows_refunds());
     metadata({});
     link("charge");
     link("payment_intent");

@@ -114,7 +114,7 @@ void cancel_intent(store& state, const checkout& c, std::string reason, wall_tim
 void add_refund(store& state, const checkout& c, refund wanted, wall_time now) {
   if (c.phase != checkout_phase::captured)
     conflict({"This PaymentIntent does not have a captured charge to refund."});
-  if (!c.dispute_id.empty() && c.dispute_status != "won")
+  if (!c.dispute_id.empty() && !c.dispute_allows_refunds())
     conflict({"Charge " + c.charge_id + " has been charged back; cannot issue a refund.", "charge_disputed"});
   if (c.refundable() == 0)
     conflict({"Charge " + c.charge_id + " has already been refunded.", "charge_already_refunded"});
@@ -151,12 +151,12 @@ void settle_refund(store& state, const checkout& c, std::size_t index, refund_st
 }
 
 void set_dispute(store& state, const checkout& c, const std::string& status, wall_time now) {
-  if (c.phase != checkout_phase::captured || c.dispute_status == "won" || c.dispute_status == "lost")
-    conflict({"Only a captured payment can be disputed, and a closed dispute cannot change."});
+  if (c.phase != checkout_phase::captured || c.dispute_status == "won")
+    conflict({"Only a captured payment can be disputed, and a dispute that is won cannot change."});
   if (c.dispute_id.empty()) {
     auto opened = c;
     opened.dispute_id = state.new_id("du_");
-    opened.dispute_status = "needs_response";
+    opened.dispute_status = status.starts_with("warning_") ? "warning_needs_response" : "needs_response";
     opened.disputed = now;
     state.put(std::move(opened));
     emit(state, "charge.dispute.created", {&c, object_kind::dispute}, now);
@@ -166,8 +166,8 @@ void set_dispute(store& state, const checkout& c, const std::string& status, wal
   auto changed = c;
   changed.dispute_status = status;
   state.put(std::move(changed));
-  emit(state, status == "won" || status == "lost" ? "charge.dispute.closed" : "charge.dispute.updated",
-       {&c, object_kind::dispute}, now);
+  bool is_closed = status == "won" || status == "lost" || status == "warning_closed";
+  emit(state, is_closed ? "charge.dispute.closed" : "charge.dispute.updated", {&c, object_kind::dispute}, now);
 }
 
 } // namespace sluice::sandbox::dialects::stripe

@@ -17,7 +17,7 @@ void cancel_intent(store& state, const checkout& c, std::string reason, wall_tim
 /// An amount of 0 refunds what is left.
 void add_refund(store& state, const checkout& c, refund wanted, wall_time now);
 void settle_refund(store& state, const checkout& c, std::size_t index, refund_status status, wall_time now);
-/// Opens the dispute if there is none, and closes it if the status is "won" or "lost".
+/// Opens the dispute if there is none, as an inquiry if the status begins with "warning_", and gives it the status.
 void set_dispute(store& state, const checkout& c, const std::string& status, wall_time now);
 
 } // namespace sluice::sandbox::dialects::stripe

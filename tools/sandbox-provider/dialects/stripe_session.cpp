@@ -72,9 +72,20 @@ wall_time read_expiry(params& p, wall_time now) {
   return wall_time_from_ms(at * 1'000);
 }
 
+/// Under Managed Payments, Stripe is the seller and needs each product's tax code, which the sandbox does not take.
+void read_managed_payments(params managed, bool is_default) {
+  auto enabled = managed.choice("enabled", "true false");
+  managed.finish();
+  if (enabled == "true" || (enabled.empty() && is_default))
+    reject({"The product tax code is missing, which Managed Payments requires. Pass managed_payments[enabled]=false "
+            "to disable it for this request.",
+            {},
+            "line_items[0]"});
+}
+
 } // namespace
 
-checkout read_session(params& p, wall_time now) {
+checkout read_session(params& p, wall_time now, bool is_managed_by_default) {
   checkout c;
   c.speaks = dialect::stripe;
   c.created = now;
@@ -97,13 +108,14 @@ checkout read_session(params& p, wall_time now) {
   auto adaptive_pricing = p.object("adaptive_pricing");
   adaptive_pricing.choice("enabled", "true false");
   adaptive_pricing.finish();
+  read_managed_payments(p.object("managed_payments"), is_managed_by_default);
   if (p.has("payment_method_types"))
     reject({"payment_method_types is no longer supported. Use allowed_payment_method_types.", "parameter_unknown",
             "payment_method_types"});
   p.finish("after_expiration allow_promotion_codes automatic_tax billing_address_collection branding_settings "
            "consent_collection currency custom_fields custom_text customer customer_account customer_creation "
            "customer_email customer_update discounts excluded_payment_method_types integration_identifier "
-           "invoice_creation managed_payments name_collection optional_items origin_context payment_method_collection "
+           "invoice_creation name_collection optional_items origin_context payment_method_collection "
            "payment_method_configuration payment_method_data payment_method_options permissions "
            "phone_number_collection redirect_on_completion return_url saved_payment_method_options setup_intent_data "
            "shipping_address_collection shipping_options subscription_data tax_id_collection wallet_options");

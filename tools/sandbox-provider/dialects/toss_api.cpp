@@ -287,6 +287,12 @@ api_reply refusal_reply(refusal why) {
     return error_reply(400, "INVALID_IDEMPOTENCY_KEY", "An idempotency key can have up to 300 characters.");
   case refusal::key_in_use:
     return error_reply(409, "IDEMPOTENT_REQUEST_PROCESSING", "A request with this idempotency key is in progress.");
+  case refusal::forbidden:
+    return error_reply(403, "API_KEY_ACCESS_DENIED", "The key may not make this call.");
+  case refusal::account_inactive:
+    return error_reply(400, "NOT_REGISTERED_BUSINESS", "The merchant's business number is not registered.");
+  case refusal::try_later:
+    return error_reply(403, "FORBIDDEN_CONSECUTIVE_REQUEST", "Repeated requests are not allowed. Try again shortly.");
   case refusal::server_error:
   case refusal::unavailable:
     break;

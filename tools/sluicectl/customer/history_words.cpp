@@ -35,6 +35,7 @@ constexpr code_words history_sentences[] = {
     {"payment.stuck", "the payment is stuck, because the provider does not answer"},
     {"payment.rejected", "a payment was rejected, because it did not match the order"},
     {"payment.disputed", "disputed the payment with their bank"},
+    {"payment.dispute_inquiry", "their bank opened an inquiry about the payment"},
     {"payment.dispute_won", "the dispute was decided for the organiser"},
     {"payment.dispute_lost", "the dispute was decided for the customer"},
     {"reservation.confirmed", "booked {items} for {amount}"},

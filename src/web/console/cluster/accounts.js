@@ -8,6 +8,7 @@ const states = {
   OK: [t`OK`, 'good'],
   IDLE: [t`No recent call`],
   KEY_REFUSED: [t`Key refused`, 'bad'],
+  CALLS_REFUSED: [t`Calls refused`, 'bad'],
   UNREACHABLE: [t`Unreachable`, 'bad'],
   SUSPENDED: [t`Suspended`, 'bad'],
   WARNING: [t`Warning`, 'warn'],
@@ -15,7 +16,7 @@ const states = {
 };
 const stateBadge = (/** @type {string} */ state) => badge(...(states[state] ?? [state]));
 
-/** Needs no confirmation, since it only reads from the provider. */
+/** Needs no confirmation, since it moves no money, and nobody gets the link to the page that it opens. */
 async function check(/** @type {string} */ name) {
   const { checks } = await api('POST', path`/payment-accounts/${name}/check`, { body: {} });
   const columns = [

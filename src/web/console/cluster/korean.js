@@ -54,6 +54,7 @@ export const korean = {
   'Its leaders and replicas move to the other nodes. Sales continue.': '리더와 복제본을 다른 노드로 옮깁니다. 판매는 계속됩니다.',
   'Its record will not be delivered.': '해당 레코드는 전송되지 않습니다.',
   'Key refused': '키 거부됨',
+  'Calls refused': '요청 거부됨',
   'Kind': '종류',
   'Lag': '지연',
   'Largest lag': '최대 지연',

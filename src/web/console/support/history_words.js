@@ -82,6 +82,7 @@ export function sentenceOf(entry, timeZone) {
     'payment.stuck': () => [t`The payment is stuck, because the provider does not answer`, 'warn'],
     'payment.rejected': () => [t`A payment was rejected, because it did not match the order`, 'bad'],
     'payment.disputed': () => [t`Disputed the payment with their bank`, 'warn'],
+    'payment.dispute_inquiry': () => [t`Their bank opened an inquiry about the payment`, 'warn'],
     'payment.dispute_won': () => [t`The dispute was decided for the organiser`],
     'payment.dispute_lost': () => [t`The dispute was decided for the customer`, 'warn'],
     'reservation.confirmed': () => [entry.amount ? t`Booked ${items} for ${amount}` : t`Booked ${items}`, 'good'],

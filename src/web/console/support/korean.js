@@ -40,6 +40,7 @@ export const korean = {
   'The payment is stuck, because the provider does not answer': '결제 대행사가 응답하지 않아 결제가 지연되고 있습니다',
   'A payment was rejected, because it did not match the order': '주문과 일치하지 않는 결제가 거부되었습니다',
   'Disputed the payment with their bank': '은행에 결제 이의를 제기했습니다',
+  'Their bank opened an inquiry about the payment': '은행이 결제 내역 확인을 요청했습니다',
   'The dispute was decided for the organiser': '이의 제기가 기각되었습니다',
   'The dispute was decided for the customer': '이의 제기가 받아들여졌습니다',
   'Booked {0} for {1}': '{1}에 예매했습니다: {0}',
