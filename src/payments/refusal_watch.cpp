@@ -66,14 +66,16 @@ void refusal_watch::on_answer(watch_time now, const call_label& call, const doma
   known.shown.calls = calls_for(call.purpose);
   known.shown.reason = std::move(reason);
   ++known.shown.count;
-  known.purpose = call.purpose;
+  known.tolerated = answer.fault == domain::call_fault::stored_error ? server_errors_tolerated
+                    : call.purpose == call_purpose::capture          ? captures_tolerated
+                                                                     : 0;
   known.last = now.steady;
 }
 
 std::vector<refused_call> refusal_watch::refused_calls(host_time now) const {
   std::vector<refused_call> found;
   for (const auto& [endpoint, r] : refusals_)
-    if (now - r.last < lifetime && (r.purpose != call_purpose::capture || r.shown.count > captures_tolerated))
+    if (now - r.last < lifetime && r.shown.count > r.tolerated)
       found.push_back(r.shown);
   return found;
 }

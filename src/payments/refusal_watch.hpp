@@ -43,6 +43,8 @@ public:
   static constexpr milliseconds lifetime = std::chrono::hours{1};
   /// A single capture is also refused if somebody has cancelled its payment in the provider's dashboard.
   static constexpr std::uint64_t captures_tolerated = 2;
+  /// One payment can meet this many, as its call is repeated.
+  static constexpr std::uint64_t server_errors_tolerated = 4;
 
   /// A success of the same call ends its refusal. An answer that is neither, such as silence, changes nothing.
   void on_answer(watch_time now, const call_label& call, const domain::provider_answer& answer);
@@ -54,7 +56,7 @@ public:
 private:
   struct refusal {
     refused_call shown;
-    call_purpose purpose{};
+    std::uint64_t tolerated = 0; // in a row, before it is shown
     host_time last{};
   };
 

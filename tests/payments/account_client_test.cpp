@@ -283,6 +283,16 @@ TEST_CASE("account_client: a payment that the node cannot begin is reported", "[
   CHECK(r.client.state().refused_calls.empty());
 }
 
+TEST_CASE("account_client: server errors are reported once they affect more than one payment", "[payments]") {
+  rig r{card_account()};
+  for (std::uint64_t i = 0; i <= refusal_watch::server_errors_tolerated; ++i) {
+    CHECK(r.client.state().refused_calls.empty());
+    r.charge(charge_step::authorise);
+    r.respond({{500, {}, "{}"}});
+  }
+  CHECK(r.client.state().refused_calls.size() == 1);
+}
+
 TEST_CASE("refusal_watch: captures are reported after several refusals, without the provider's text", "[payments]") {
   refusal_watch watch;
   domain::provider_answer refused{400, std::nullopt, "ACCOUNT_INVALID", {}};

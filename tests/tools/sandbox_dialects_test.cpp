@@ -129,7 +129,7 @@ private:
 
 } // namespace
 
-TEST_CASE("sandbox dialects: Managed Payments refuses a session that does not turn it off", "[sandbox]") {
+TEST_CASE("sandbox dialects: Managed Payments refuses a session that does not turn it off", "[tools][sandbox]") {
   account a;
   CHECK(a.post("/v1/checkout/sessions", session_form("managed_payments[enabled]=true")).status == 400);
   a.set(R"({"managedPayments":true})");
