@@ -33,6 +33,7 @@ void audit_jobs::stop() {
 void audit_jobs::run(const http::sale_request& request, const rpc::on_text& done) {
   switch (request.task) {
   case http::sale_task::certificate:
+  case http::sale_task::deletion_check:
   case http::sale_task::reconcile:
     return reconciler_.answer(request, done);
   case http::sale_task::warm_up:

@@ -1,5 +1,6 @@
 #include "audit/reconciler.hpp"
 
+#include "audit/deletion_check.hpp"
 #include "audit/reconciler_reports.hpp"
 #include "core/overloaded.hpp"
 #include "rpc/request_id.hpp"
@@ -51,17 +52,26 @@ bool reconciler::is_restore_secured(bool has_unlisted) {
   return is_restore_secured_;
 }
 
+namespace {
+
+/// What prevents a certificate or a deletion, by the event's published state.
+std::optional<error> obstacle_to(http::sale_task task, const http::event_view& event, const http::plan_view& plan) {
+  return task == http::sale_task::deletion_check ? event_still_needed(event, plan, wall_now())
+                                                 : unfinished_sale(event, plan);
+}
+
+} // namespace
+
 void reconciler::answer(const http::sale_request& asked, const rpc::on_text& done) {
   auto view = parts_.models.find(asked.event);
   if (!view)
     return done(error{errc::event_unknown, {}});
-  bool certifies = asked.task == http::sale_task::certificate;
-  if (auto plan = certifies ? view->plan() : nullptr)
-    if (auto unfinished = unfinished_sale(*view, *plan))
-      return done(*unfinished);
+  if (auto plan = asked.task != http::sale_task::reconcile ? view->plan() : nullptr)
+    if (auto obstacle = obstacle_to(asked.task, *view, *plan))
+      return done(*obstacle);
   std::unique_lock lock{lock_};
   auto number = ++last_request_;
-  requests_.emplace(number, request{asked.event, certifies, done});
+  requests_.emplace(number, request{asked.event, asked.task, asked.reference, done});
   lock.unlock();
   actor_.send(
       reconciliation::operator_request{number, asked.event, asked.repairs, asked.accepted, asked.reason, asked.by});
@@ -75,16 +85,20 @@ void reconciler::finish(const reconciliation::request_answered& answered) {
   if (!answered.report)
     return asked.done(answered.report.why());
   const auto& report = **answered.report;
-  if (!asked.certifies)
+  if (asked.task == http::sale_task::reconcile)
     return asked.done(reconciliation_report(report));
   auto view = parts_.models.find(asked.event);
   auto plan = view ? view->plan() : nullptr;
   auto secrets = parts_.secrets();
   if (!plan || !secrets)
     return asked.done(error{errc::node_not_ready, "the event's leader is starting; try again"});
-  if (auto unfinished = unfinished_sale(*view, *plan))
-    return asked.done(*unfinished);
-  asked.done(certificate(report, *view, *plan, *secrets));
+  if (auto obstacle = obstacle_to(asked.task, *view, *plan))
+    return asked.done(*obstacle);
+  auto certified = certificate(report, *view, *plan, *secrets);
+  if (certified && asked.task == http::sale_task::deletion_check)
+    if (auto obstacle = records_still_needed(*report.compared.sale, asked.seal))
+      return asked.done(*obstacle);
+  asked.done(std::move(certified));
 }
 
 template <class To, class Message>

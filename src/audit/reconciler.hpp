@@ -34,13 +34,14 @@ public:
   /// After a restore: stops the sales that may have lost payments. True when the node may serve; the first call begins it.
   /// `has_unlisted`: the old cluster made payments that the provider's list cannot show. For one thread.
   bool is_restore_secured(bool has_unlisted);
-  /// For the tasks `reconcile` and `certificate`.
+  /// For the tasks `reconcile`, `certificate` and `deletion_check`. An event that passes the last gets its certificate.
   void answer(const http::sale_request& asked, const rpc::on_text& done);
 
 private:
   struct request {
     event_number event;
-    bool certifies = false;
+    http::sale_task task{};
+    std::string seal; // of a deletion check
     rpc::on_text done;
   };
 

@@ -21,18 +21,36 @@ void add_fact(http::sha256_stream& hash, const told_fact& f, std::string_view by
   hash.add(bytes);
 }
 
+/// Replaces the first digits of a lasting seal that leaves out free text. It tells the two forms apart.
+constexpr std::string_view textless_prefix = "06060606";
+
+bool is_text_seal(const facts_seal& seal) {
+  return seal.is_lasting && !seal.digest.starts_with(textless_prefix);
+}
+
 } // namespace
 
-sealer::sealer(std::optional<facts_seal> older, bool with_lasting) : older_{std::move(older)} {
-  if (with_lasting || (older_ && older_->is_lasting))
-    lasting_hash_.emplace();
+sealer::sealer(std::optional<facts_seal> older, bool with_lasting, std::uint32_t level)
+    : issues_text_seal_{level < domain::free_text_level}, older_{std::move(older)} {
+  if (with_lasting)
+    (issues_text_seal_ ? lasting_text_hash_ : lasting_hash_).emplace();
+  if (older_ && older_->is_lasting)
+    (is_text_seal(*older_) ? lasting_text_hash_ : lasting_hash_).emplace();
   compare(); // the older seal may cover no facts at all
 }
 
 void sealer::take(const told_fact& f) {
   add_fact(hash_, f, f.bytes);
-  if (lasting_hash_)
-    add_fact(*lasting_hash_, f, f.what ? without_people(*f.what) : std::string{f.bytes});
+  auto record = f.what && (lasting_hash_ || lasting_text_hash_) ? std::optional{without_people(*f.what)} : std::nullopt;
+  if (lasting_text_hash_)
+    add_fact(*lasting_text_hash_, f, record ? codec::encode(*record) : std::string{f.bytes});
+  if (lasting_hash_) {
+    if (record)
+      domain::drop_free_text(*record);
+    add_fact(*lasting_hash_, f, record ? codec::encode(*record) : std::string{f.bytes});
+  }
+  if (older_ && facts_ < older_->facts && f.bytes.find(domain::erased_text) != std::string_view::npos)
+    has_erased_text_ = true;
   if (const auto* erased = f.what ? std::get_if<domain::users_erased>(&*f.what) : nullptr) {
     has_pending_erasure_ = has_pending_erasure_ || erased->is_pending();
     has_later_erasure_ = has_later_erasure_ || (older_ && facts_ >= older_->facts);
@@ -41,8 +59,8 @@ void sealer::take(const told_fact& f) {
   compare();
 }
 
-/// Equal for a record and for what an erasure makes of it.
-std::string sealer::without_people(domain::fact record) {
+/// Equal for a record and for what an erasure makes of it, except for free text.
+domain::fact sealer::without_people(domain::fact record) {
   for (auto* user : domain::users_in(record)) {
     auto [known, is_new] = numbers_.try_emplace(*user, users_);
     users_ += is_new ? 1 : 0;
@@ -62,24 +80,37 @@ std::string sealer::without_people(domain::fact record) {
         numbers_.emplace(alias, known.mapped());
     erased->event_id.clear();
   }
-  return codec::encode(record);
+  return record;
 }
 
 void sealer::compare() {
   if (older_ && older_->facts == facts_)
-    holds_ = older_->digest == (older_->is_lasting ? lasting_hash_->hex_so_far() : hash_.hex_so_far());
+    holds_ = older_->is_lasting ? older_ == lasting(is_text_seal(*older_)) : older_->digest == hash_.hex_so_far();
 }
 
 facts_seal sealer::now() const {
-  if (has_pending_erasure_ && lasting_hash_)
-    return {facts_, lasting_hash_->hex_so_far(), true};
+  if (auto seal = has_pending_erasure_ ? lasting() : std::nullopt)
+    return *seal;
   return {facts_, hash_.hex_so_far()};
 }
 
 std::optional<facts_seal> sealer::lasting() const {
-  if (!lasting_hash_)
+  return lasting(issues_text_seal_);
+}
+
+std::optional<facts_seal> sealer::lasting(bool covers_text) const {
+  const auto& hash = covers_text ? lasting_text_hash_ : lasting_hash_;
+  if (!hash)
     return std::nullopt;
-  return facts_seal{facts_, lasting_hash_->hex_so_far(), true};
+  auto digest = hash->hex_so_far();
+  if (!covers_text)
+    digest = std::string{textless_prefix}.append(digest, textless_prefix.size());
+  return facts_seal{facts_, std::move(digest), true};
+}
+
+bool sealer::is_outdated() const {
+  return older_ && !holds_ && has_later_erasure_ &&
+         (!older_->is_lasting || (is_text_seal(*older_) && has_erased_text_));
 }
 
 std::optional<bool> sealer::holds() const {

@@ -4,6 +4,7 @@
 #include "audit/event_feed.hpp"
 #include "core/facts_seal.hpp"
 #include "crypto/crypto.hpp"
+#include "domain/privacy/free_text.hpp"
 
 #include <optional>
 #include <string>
@@ -12,11 +13,13 @@
 namespace sluice::node {
 
 /// The plain seal covers every byte, so an erasure ends it. The lasting one numbers the users in the order in which they appear,
-/// and leaves out their addresses. Pass it every fact of the event, in order, from one thread.
+/// and leaves out their addresses and, from `free_text_level` on, free text. Pass it every fact of the event, in order, from one thread.
 class sealer {
 public:
-  /// `older`: the seal to check, if any. `with_lasting` takes about twice as long.
-  explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true);
+  /// `older`: the seal to check, if any. `with_lasting` takes about twice as long. `level`: the cluster's, so that
+  /// every node can check the lasting seal.
+  explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true,
+                  std::uint32_t level = domain::free_text_level);
 
   void take(const told_fact& f);
 
@@ -28,15 +31,19 @@ public:
   /// Whether all facts that the older seal covers are present and unchanged; empty: there is no older seal, or it `is_outdated`.
   std::optional<bool> holds() const;
 
-  /// The older seal is a plain one that does not match, and people were erased after it was taken.
-  bool is_outdated() const { return older_ && !older_->is_lasting && !holds_ && has_later_erasure_; }
+  /// The older seal does not match, and covers something that an erasure may have changed since.
+  bool is_outdated() const;
 
 private:
   void compare();
-  std::string without_people(domain::fact record);
+  domain::fact without_people(domain::fact record);
+  /// Empty: it is not computed.
+  std::optional<facts_seal> lasting(bool covers_text) const;
 
   http::sha256_stream hash_;
   std::optional<http::sha256_stream> lasting_hash_;
+  std::optional<http::sha256_stream> lasting_text_hash_; // the earlier form, which covers free text
+  bool issues_text_seal_ = false;
   std::unordered_map<std::string, std::uint64_t> numbers_; // of users
   std::uint64_t users_ = 0;
   std::uint64_t facts_ = 0;
@@ -44,6 +51,7 @@ private:
   bool holds_ = false; // until the last fact that the older seal covers is taken
   bool has_pending_erasure_ = false;
   bool has_later_erasure_ = false;
+  bool has_erased_text_ = false; // among the facts that the older seal covers
 };
 
 } // namespace sluice::node

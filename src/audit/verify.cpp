@@ -341,11 +341,11 @@ verified_stock verify_stock(const event_feed& feed, const http::event_view& even
 }
 
 std::string verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
-                         std::optional<facts_seal> older) {
+                         std::optional<facts_seal> older, std::uint32_t level) {
   line_recount line;
   limit_recount limits;
   rule_recount rules;
-  sealer sealed{std::move(older)};
+  sealer sealed{std::move(older), true, level};
   stock_pass pass{feed, event, plan, sealed, [&](const told_fact& f) {
                     line.take(f.at, *f.what);
                     limits.take(*f.what);
@@ -408,12 +408,12 @@ std::string verify_event(const event_feed& feed, const http::event_view& event, 
   return text;
 }
 
-std::string audit_event(const event_feed& feed, std::optional<facts_seal> older) {
+std::string audit_event(const event_feed& feed, std::optional<facts_seal> older, std::uint32_t level) {
   std::string text;
   codec::json_writer w{text};
   w.begin_object().key("records").begin_array();
   domain::event_changed last;
-  sealer sealed{std::move(older)};
+  sealer sealed{std::move(older), true, level};
   feed.each([&](const told_fact& f) {
     sealed.take(f);
     if (f.what)

@@ -29,9 +29,9 @@ verified_stock verify_stock(const event_feed& feed, const http::event_view& even
 /// withheldSeats, blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
 /// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
 std::string verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
-                         std::optional<facts_seal> older);
+                         std::optional<facts_seal> older, std::uint32_t level);
 
 /// What operators did to the event, oldest first. JSON: {records:[…], seal}; with an `older` seal also sealHolds.
-std::string audit_event(const event_feed& feed, std::optional<facts_seal> older);
+std::string audit_event(const event_feed& feed, std::optional<facts_seal> older, std::uint32_t level);
 
 } // namespace sluice::node

@@ -119,6 +119,11 @@ void backlog::forget_unfetched(rank r) {
 void backlog::set_record(rank r, std::shared_ptr<const http::feed_line> line) {
   forget_unfetched(r);
   auto& job = jobs_.at(r);
+  if (job.line && has_lane(job) && !is_finished(job)) // the buyer may have an alias by now
+    leave_lane(r, job);
+  ready_.erase(r);
+  if (r >= window_begin_)
+    window_bytes_ = window_bytes_ - bytes_of(*job.line) + bytes_of(*line);
   job.line = std::move(line);
   index(r, job);
 }
@@ -134,8 +139,11 @@ void backlog::settle(rank r, host_time now) {
   job.settled_at = now;
   ready_.erase(r);
   forget_unfetched(r);
-  if (!is_finished(job) || !has_lane(job))
-    return;
+  if (is_finished(job) && has_lane(job))
+    leave_lane(r, job);
+}
+
+void backlog::leave_lane(rank r, const delivery_job& job) {
   auto lane = lanes_.find({job.line->event, job.line->user});
   lane->second.erase(r);
   if (lane->second.empty())

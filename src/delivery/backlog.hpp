@@ -26,9 +26,10 @@ struct delivery_job {
   bool is_retry = false;
   wall_time due{}; // of a retry
   host_time settled_at{};
-  std::uint64_t streak = 0; // of the breaker, if the failure counted against the receiver
-  bool is_listable = true;  // of a skipped notice: whether it is worth a dead letter below `delivery_level`
-  feed_offset passes = {};  // the positions that the offset reaches with this record
+  std::uint64_t streak = 0;        // of the breaker, if the failure counted against the receiver
+  bool is_listable = true;         // of a skipped notice: whether it is worth a dead letter below `delivery_level`
+  feed_offset passes = {};         // the positions that the offset reaches with this record
+  std::uint64_t purge_version = 0; // when the read of `line` began
 };
 
 /// Pure. Jobs are in the order of their rank: first the letters, which are behind the committed offset, then the window
@@ -50,6 +51,7 @@ public:
 
   /// Makes the letters equal to the stored ones, and keeps what is known of each. Invalidates their ranks.
   void set_letters(const std::vector<domain::letter>& stored);
+  /// Gives a job its record, or a newer copy of it.
   void set_record(rank r, std::shared_ptr<const http::feed_line> line);
 
   void start(rank r);
@@ -87,6 +89,7 @@ private:
 
   void index(rank r, delivery_job& job);
   void forget_unfetched(rank r);
+  void leave_lane(rank r, const delivery_job& job);
   bool has_lane(const delivery_job& job) const;
 
   bool has_lanes_ = false;

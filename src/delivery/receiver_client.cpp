@@ -5,6 +5,7 @@
 #include "core/wall_clock.hpp"
 #include "delivery/feed_text.hpp"
 #include "delivery/webhook.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "net/response.hpp"
 #include "version/version.hpp"
 
@@ -96,15 +97,15 @@ attempt attempt_of(const net::mail_response& response, const std::string& host) 
   const auto& reply = response.reply;
   if (!response.cause.empty())
     return {response.stage <= stage::sender ? unreachable : failed,
-            response.cause + (reply.empty() ? "" : "; the server said: " + reply)};
+            response.cause + (reply.empty() ? "" : std::string{domain::server_said_text} + reply)};
   if (response.stage <= stage::sender)
     return {unreachable, "the server refuses the sender: " + reply};
   if (response.stage != stage::recipient)
-    return {response.code == closing ? failed : rejected, "the server refuses the mail: " + reply};
+    return {response.code == closing ? failed : rejected, std::string{domain::mail_refused_text} + reply};
   return {response.code == closing    ? failed
           : is_about_recipient(reply) ? refused
                                       : rejected,
-          "the server refuses the recipient: " + reply};
+          std::string{domain::recipient_refused_text} + reply};
 }
 
 // Cancelled requests count until the client's thread has ended them, hence the margin.

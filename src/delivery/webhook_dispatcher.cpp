@@ -7,6 +7,7 @@
 #include "delivery/notice_recipient.hpp"
 #include "delivery/receiver_client.hpp"
 #include "delivery/webhook_sender.hpp"
+#include "domain/privacy/erasure_progress.hpp"
 #include "rpc/request_id.hpp"
 
 #include <caf/all.hpp>
@@ -112,10 +113,17 @@ private:
     }
   }
 
-  sender_time now() const {
+  sender_time now() {
+    if (auto latest = parts_.models->catalogue(); latest != catalogue_) {
+      catalogue_ = std::move(latest);
+      time_.level = catalogue_->feature_level;
+      time_.purge_version = domain::purge_version(catalogue_->erasures);
+      time_.is_erasing = domain::is_erasing(catalogue_->erasures);
+    }
     auto steady = std::chrono::steady_clock::now().time_since_epoch();
-    return {host_time{std::chrono::duration_cast<host_time::duration>(steady)}, wall_now(),
-            parts_.models->catalogue()->feature_level};
+    time_.steady = host_time{std::chrono::duration_cast<host_time::duration>(steady)};
+    time_.wall = wall_now();
+    return time_;
   }
 
   void keep(std::set<std::string> names) {
@@ -248,6 +256,8 @@ private:
   std::shared_ptr<webhook_dispatcher::shared_state> shared_;
   webhook_dispatcher::parts parts_;
   receiver_client* client_;
+  std::shared_ptr<const domain::catalogue_update> catalogue_; // that `time_` is derived from
+  sender_time time_;
   std::map<std::uint64_t, hosted_sender> senders_; // by a number that is also the group of their requests
   std::uint64_t last_sender_ = 0;
   std::size_t share_ = 1;

@@ -2,6 +2,7 @@
 
 #include "delivery/feed_text.hpp"
 #include "domain/consumers.hpp"
+#include "domain/privacy/free_text.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -138,7 +139,8 @@ void webhook_sender::on_read(const sender_time& now, std::uint64_t number, resul
     if (auto letter = backlog_.rank_of(http::fact_text(line.id))) // after a rewind
       backlog_.at(*letter).due = {};
     else
-      backlog_.append(std::make_shared<const http::feed_line>(std::move(line)));
+      backlog_.at(backlog_.append(std::make_shared<const http::feed_line>(std::move(line)))).purge_version =
+          read_purge_version_;
   }
   read_to_ = std::move(batch->offset);
   if (!backlog_.extend(read_to_))
@@ -146,20 +148,35 @@ void webhook_sender::on_read(const sender_time& now, std::uint64_t number, resul
 }
 
 void webhook_sender::on_found(const sender_time& now, const std::string& id, result<http::feed_line> line) {
-  finding_.erase(id);
+  auto asked = finding_.extract(id);
   auto rank = backlog_.rank_of(id);
-  if (!rank || !backlog_.unfetched().contains(*rank))
+  if (asked.empty() || !rank)
     return;
-  if (line)
-    return backlog_.set_record(*rank, std::make_shared<const http::feed_line>(std::move(*line)));
-  if (line.why().code != errc::not_found) {
+  auto& job = backlog_.at(*rank);
+  if (job.stage >= job_stage::settled || (job.line && job.purge_version == now.purge_version))
+    return;
+  if (!line && line.why().code != errc::not_found) {
     unavailable_.insert(id);
     return;
   }
-  auto& outcome = backlog_.at(*rank).outcome;
-  outcome.reason = "the record was undone by a restore";
-  outcome.is_final = true;
-  backlog_.settle(*rank, now.steady);
+  job.purge_version = asked.mapped();
+  if (line) {
+    bool is_outdated = job.stage == job_stage::sending && line->json != job.line->json;
+    backlog_.set_record(*rank, std::make_shared<const http::feed_line>(std::move(*line)));
+    if (is_outdated)
+      cancel_sends(now);
+  } else if (job.stage == job_stage::queued) {
+    job.outcome.reason = "the record was undone by a restore";
+    job.outcome.is_final = true;
+    backlog_.settle(*rank, now.steady);
+  }
+}
+
+/// The host can only cancel all requests together. Their records are retried.
+void webhook_sender::cancel_sends(const sender_time& now) {
+  actions_.cancels = true;
+  while (!sending_.empty())
+    on_sent(now, sending_.begin()->first, {attempt_status::postponed, "an erasure interrupted the request"});
 }
 
 void webhook_sender::on_sent(const sender_time& now, std::uint64_t number, const attempt& result) {
@@ -177,7 +194,8 @@ void webhook_sender::on_sent(const sender_time& now, std::uint64_t number, const
   if (!rank || backlog_.at(*rank).stage != job_stage::sending) // its letter was discarded meanwhile
     return;
   auto& job = backlog_.at(*rank);
-  job.outcome.reason = result.reason;
+  job.outcome.reason =
+      job.purge_version == now.purge_version ? result.reason : domain::without_server_reply(result.reason);
   job.outcome.wait = result.retry_after;
   job.outcome.is_final = result.status == attempt_status::refused || result.status == attempt_status::skipped;
   if (result.status == attempt_status::skipped) {
@@ -196,6 +214,7 @@ bool webhook_sender::is_running(const sender_time& now) const {
 }
 
 sender_actions webhook_sender::step(const sender_time& now, std::size_t requests_max) {
+  recheck_sends(now);
   if (is_running(now)) {
     auto limit = std::min<std::size_t>(requests_max, concurrency_of(hook_.terms));
     if (now.steady < retries_yield_until_)
@@ -232,6 +251,7 @@ bool webhook_sender::withdraw(const sender_time& now, backlog::rank rank) {
 
 void webhook_sender::start_sends(const sender_time& now, std::size_t requests_max, backlog::rank first) {
   const auto& ready = backlog_.ready();
+  std::set<std::string_view> delayed_events; // an earlier record of theirs is being read again
   for (auto next = ready.lower_bound(first); next != ready.end() && sending_.size() < requests_max;) {
     auto [rank, job] = *next;
     if (rank >= confirmed_rank_) // an operator may have paused the webhook before this record was written
@@ -243,7 +263,11 @@ void webhook_sender::start_sends(const sender_time& now, std::size_t requests_ma
     if (!breaker_.allows(now.steady, job->is_retry)) {
       if (!breaker_.allows(now.steady, !job->is_retry) || rank >= backlog_.window_begin())
         return;
-    } else if (!withdraw(now, rank)) {
+    } else if (job->purge_version != now.purge_version) {
+      if (!fetch(now, job->outcome.fact))
+        return;
+      delayed_events.insert(job->outcome.event);
+    } else if (!delayed_events.contains(job->outcome.event) && !withdraw(now, rank)) {
       breaker_.started(now.steady, job->is_retry);
       sending_[++numbers_] = {job->outcome.fact, job->line->user, job->is_retry};
       actions_.sends.push_back({numbers_, job->line});
@@ -253,16 +277,33 @@ void webhook_sender::start_sends(const sender_time& now, std::size_t requests_ma
   }
 }
 
+bool webhook_sender::fetch(const sender_time& now, const std::string& id) {
+  if (finding_.size() >= finds_max)
+    return finding_.contains(id);
+  if (!unavailable_.contains(id) && finding_.try_emplace(id, now.purge_version).second)
+    actions_.finds.push_back(id);
+  return true;
+}
+
 void webhook_sender::fetch_letters(const sender_time& now) {
   bool needs_buyers = is_ordered_by_buyer(hook_.terms);
-  for (const auto& [rank, job] : backlog_.unfetched()) {
-    if (finding_.size() >= finds_max)
+  for (const auto& [rank, job] : backlog_.unfetched())
+    if ((needs_buyers || !job->is_retry || now.wall >= job->due) && !fetch(now, job->outcome.fact))
       return;
-    const auto& id = job->outcome.fact;
-    if ((needs_buyers || !job->is_retry || now.wall >= job->due) && !unavailable_.contains(id) &&
-        finding_.insert(id).second)
-      actions_.finds.push_back(id);
-  }
+}
+
+/// A request can wait for its receiver for many seconds. After a purge, `on_found` cancels one whose record has changed.
+void webhook_sender::recheck_sends(const sender_time& now) {
+  if (sends_purge_version_ == now.purge_version)
+    return;
+  bool are_current = true;
+  for (const auto& [number, sent] : sending_)
+    if (auto rank = backlog_.rank_of(sent.id); rank && backlog_.at(*rank).purge_version != now.purge_version) {
+      are_current = false;
+      fetch(now, sent.id);
+    }
+  if (are_current)
+    sends_purge_version_ = now.purge_version;
 }
 
 void webhook_sender::read_ahead(const sender_time& now) {
@@ -271,6 +312,7 @@ void webhook_sender::read_ahead(const sender_time& now) {
       backlog_.window_bytes() >= window_bytes_max)
     return;
   open_read_ = ++numbers_;
+  read_purge_version_ = now.purge_version;
   auto& order = actions_.read.emplace();
   order.number = open_read_;
   auto& r = order.request;
@@ -307,6 +349,9 @@ bool webhook_sender::prepare_report(const sender_time& now) {
 void webhook_sender::call_entity(const sender_time& now) {
   bool needs_letters = !has_hook_ || now.steady >= next_refresh_;
   if (report_ || (!needs_letters && prepare_report(now))) {
+    if (now.is_erasing)
+      for (auto& outcome : report_->outcomes)
+        outcome.reason = domain::without_server_reply(outcome.reason);
     actions_.report = report_;
   } else if (needs_letters || confirmed_rank_ < backlog_.next_rank()) {
     asks_for_letters_ = needs_letters;

@@ -13,7 +13,9 @@ namespace sluice::delivery {
 struct sender_time {
   host_time steady;
   wall_time wall;
-  std::uint32_t level = 0; // the cluster's active feature level
+  std::uint32_t level = 0;         // the cluster's active feature level
+  std::uint64_t purge_version = 0; // these two: see domain/privacy/erasure_progress.hpp
+  bool is_erasing = false;
 };
 
 struct read_order {
@@ -39,7 +41,8 @@ struct sender_actions {
 
 /// The consumers entity holds all durable state, so a sender can be dropped at any moment, and two can run at once.
 /// Invariants: a report moves the offset only past records that were delivered or are among its outcomes; at most one
-/// call to the entity is open, so that each answer includes every earlier report.
+/// call to the entity is open, so that each answer includes every earlier report; a record that was read
+/// before the latest purge is read again before it is sent.
 class webhook_sender {
 public:
   /// Limits of the records that are read and not committed. One read may exceed the bytes.
@@ -88,7 +91,11 @@ private:
   void call_entity(const sender_time& now);
   bool prepare_report(const sender_time& now);
   void read_ahead(const sender_time& now);
+  /// Asks for a record, unless that is under way or has just failed. False: too many are being fetched.
+  bool fetch(const sender_time& now, const std::string& id);
   void fetch_letters(const sender_time& now);
+  void recheck_sends(const sender_time& now);
+  void cancel_sends(const sender_time& now);
   void start_sends(const sender_time& now, std::size_t requests_max, backlog::rank first);
 
   std::string name_;
@@ -124,8 +131,10 @@ private:
   feed_offset read_to_;
   std::uint64_t open_read_ = 0;
   host_time next_read_{};
-  std::set<std::string> finding_;
-  std::set<std::string> unavailable_; // letters whose record could not be fetched since the last refresh
+  std::uint64_t read_purge_version_ = 0;         // when the open read began
+  std::uint64_t sends_purge_version_ = 0;        // all requests in progress have records of this version
+  std::map<std::string, std::uint64_t> finding_; // by id: the purge version when the fetch began
+  std::set<std::string> unavailable_;            // records that could not be fetched since the last refresh
   std::map<std::uint64_t, request> sending_;
   receiver_breaker breaker_;
   host_time retries_yield_until_{};

@@ -274,6 +274,7 @@ findings diagnose(const observation& o) {
     check_sale(sale, out);
   for (const auto& warning : o.consumer_warnings)
     check_consumer(warning, out);
+  append(out, diagnose_erasures(o.overdue_erasures));
   for (const auto& d : o.alert_destinations) {
     auto& f = add(out, code::alert_delivery_failing, "alerts do not reach the destination " + d.name,
                   "find the cause with: sluicectl alerts test");

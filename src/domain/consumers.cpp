@@ -3,6 +3,7 @@
 #include "core/overloaded.hpp"
 #include "core/planted.hpp"
 #include "core/wall_correction.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 
 #include <algorithm>
@@ -196,8 +197,11 @@ void consumers::apply(const moment& at, const consumers_message& m, effects& out
                  },
                  [&](const control_consumer& c) { once(state_.requests, c.request_id, out, [&] { to_one(c); }); },
                  [&](const redact_letters& c) {
-                   for (auto& [name, one] : state_.all)
+                   for (auto& [name, one] : state_.all) {
+                     if (at.now.level >= free_text_level)
+                       drop_free_text(one);
                      anonymise(one, c.user);
+                   }
                    out.push_back(answer{done{}});
                  },
                  [&](const auto& c) { to_one(c); },
@@ -355,8 +359,11 @@ reply consumers::on(const moment& at, consumer& of, const report_sent& c, effect
 void consumers::stop(consumer& of, consumer_state state, std::string why, effects& out) {
   of.last_failure = why;
   if (std::exchange(of.state, state) != state)
-    out.push_back(fact{cluster_changed{
-        state == consumer_state::off ? "webhook switched off" : "webhook paused", of.name, std::move(why), {}}});
+    out.push_back(
+        fact{cluster_changed{state == consumer_state::off ? "webhook switched off" : std::string{webhook_paused_text},
+                             of.name,
+                             std::move(why),
+                             {}}});
 }
 
 } // namespace sluice::domain

@@ -5,6 +5,7 @@
 #include "core/wall_clock.hpp"
 #include "core/wall_correction.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/privacy/erasure_progress.hpp"
 #include "node/health_observation.hpp"
 #include "node/prometheus_text.hpp"
 #include "node/shared_settings.hpp"
@@ -176,12 +177,25 @@ diagnosis::cluster_observation health_monitor::observe_peers() const {
   return o;
 }
 
+namespace {
+
+std::vector<diagnosis::overdue_erasure> overdue_erasures(const domain::catalogue_update& catalogue, wall_time now) {
+  std::vector<diagnosis::overdue_erasure> overdue;
+  for (const auto& e : catalogue.erasures.all)
+    if (!e.is_finished() && now > domain::deadline_of(e))
+      overdue.push_back({e.requested, e.blocked > 0, domain::awaited_nodes(catalogue, e)});
+  return overdue;
+}
+
+} // namespace
+
 diagnosis::observation health_monitor::observe() const {
   diagnosis::observation o{.readiness = observe_readiness(),
                            .node = observe_node(),
                            .cluster = observe_peers(),
                            .consumer_warnings = parts_.consumers.warnings(),
-                           .alert_destinations = parts_.alerts.failing_destinations()};
+                           .alert_destinations = parts_.alerts.failing_destinations(),
+                           .overdue_erasures = overdue_erasures(*parts_.models.catalogue(), wall_now())};
   for (const auto& event : parts_.models.active()) // an event with a finding is never idle
     if (auto plan = event->summary())
       o.sales.push_back(observe_sale(*event, plan->definition()));

@@ -130,11 +130,11 @@ result<std::string> sale_report_service::compute(const question::verify& q, cons
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
     return rpc::declined();
-  return verify_event(feed, *view, *plan, facts_seal_from(q.older));
+  return verify_event(feed, *view, *plan, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
 }
 
 result<std::string> sale_report_service::compute(const question::audit& q, const event_feed& feed) const {
-  return audit_event(feed, facts_seal_from(q.older));
+  return audit_event(feed, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
 }
 
 result<std::string> sale_report_service::compute(const question::fairness& q, const event_feed& feed) const {

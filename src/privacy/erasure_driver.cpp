@@ -1,6 +1,7 @@
 #include "privacy/erasure_driver.hpp"
 
 #include "codec/fact.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "privacy/purge_timing.hpp"
 
 #include <algorithm>
@@ -101,8 +102,9 @@ result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round
   std::ranges::sort(a.erased);
   earlier.erased = std::move(a.erased);
   auto blocked = a.is_called_off ? 0 : static_cast<std::uint32_t>(a.blocked.size());
-  if (auto why = error_in(cluster_.redact_letters(request.user)))
-    return *why;
+  if (cluster_.catalogue()->feature_level < domain::free_text_level) // these levels search the letters for the user id
+    if (auto why = error_in(cluster_.redact_letters(request.user)))
+      return *why;
   if (blocked == 0 && last_entry && !a.is_called_off)
     if (auto why = error_in(cluster_.note_retention(request.events.front(), *last_entry)))
       return *why;
@@ -162,8 +164,11 @@ std::optional<error> erasure_driver::erase_batch(partition_id partition, event_n
   return std::nullopt;
 }
 
-/// Every log is trimmed, since a refused command leaves a name in a log and in no feed.
+/// Every log is trimmed, since a refused command leaves a name in a log and in no feed. Letters are cleaned just before, and
+/// get no new free text until the erasure has finished: see `is_erasing`.
 std::optional<error> erasure_driver::begin_purge(std::vector<std::string> applied) {
+  if (auto why = error_in(cluster_.redact_letters({})))
+    return why;
   for (partition_id p{0}; p.value < cluster_.partitions(); ++p.value)
     if (!cluster_.log_step({p, {}, {}}))
       return no_answer_from(p);

@@ -1,6 +1,7 @@
 #include "privacy/feed_rewriter.hpp"
 
 #include "codec/fact.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "sluice/fact.pb.h"
 
@@ -36,6 +37,13 @@ public:
       note_word(erasure.event_id);
     }
     of_event.keeps_marks = of_event.keeps_marks || erasure.keeps_marks;
+  }
+
+  /// For an audit entry that quotes a mail server, and so may name anybody.
+  void add_quote(log_index index, event_number event) {
+    last_ = index;
+    if (!std::exchange(events_[event].has_quotes, true))
+      note_word(std::string{domain::webhook_paused_text});
   }
 
   log_index last() const { return last_; }
@@ -82,6 +90,7 @@ private:
         users;                                     // oldest first: a user can come back and be erased again
     std::map<std::string, log_index> client_lists; // by event id
     bool keeps_marks = false;
+    bool has_quotes = false;
 
     /// An alias can itself have been erased later.
     const std::string* alias_at(std::string_view user, log_index index) const {
@@ -102,6 +111,8 @@ private:
         if (keeps_marks && alias_of(joined->user) != nullptr)
           joined->mark = feed.mark_of(event, *joined);
       bool has_changed = domain::anonymise(fact, alias_of);
+      if (feed.drops_free_text && (has_changed || std::holds_alternative<domain::cluster_changed>(fact)))
+        has_changed = domain::drop_free_text(fact) || has_changed;
       if (auto* entry = std::get_if<domain::cluster_changed>(&fact))
         if (auto list = client_lists.find(entry->subject); list != client_lists.end() && index <= list->second)
           has_changed = domain::drop_client_list(*entry) || has_changed;
@@ -121,6 +132,15 @@ private:
   log_index last_ = 0;
 };
 
+void plan_quotes(log_index index, std::string_view bytes, erasure_plan& plan) {
+  proto::FeedRecord record;
+  if (bytes.find(domain::webhook_paused_text) != std::string_view::npos && parse_record(bytes, record))
+    for (const auto& item : record.items())
+      if (auto fact = codec::decode_fact(item.fact());
+          fact && std::holds_alternative<domain::cluster_changed>(*fact) && domain::drop_free_text(*fact))
+        plan.add_quote(index, {item.event()});
+}
+
 /// Reads the `users_erased` records in (after, checkpoint], until the plan is full.
 erasure_plan read_plan(const feed_access& feed, log_index after, log_index checkpoint, rewritten_feed& outcome) {
   erasure_plan plan;
@@ -128,6 +148,8 @@ erasure_plan read_plan(const feed_access& feed, log_index after, log_index check
   feed.store.scan_feed(feed.partition, after, [&](log_index index, std::string_view bytes) {
     if (index > checkpoint)
       return false;
+    if (feed.drops_free_text)
+      plan_quotes(index, bytes, plan);
     if (bytes.find(erasure_tag) != std::string_view::npos && parse_record(bytes, record))
       for (const auto& item : record.items()) {
         auto fact = item.fact().starts_with(erasure_tag) ? codec::decode_fact(item.fact()) : std::nullopt;

@@ -2,6 +2,7 @@
 
 #include "auth/order_proof.hpp"
 #include "core/wall_clock.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "privacy/feed_rewriter.hpp"
 #include "privacy/purge_timing.hpp"
 #include "rpc/erasure_calls.hpp"
@@ -145,8 +146,9 @@ std::string purge_job::rewrite_feeds(purge& p) {
   };
   for (const auto& [partition, checkpoint] : checkpoints) {
     auto write = [this, at = partition](const auto& records) { node_.indexes.replace(at, records); };
-    auto outcome =
-        rewrite_feed({node_.store, partition, write, mark_of, [this] { return stopping_.load(); }}, checkpoint);
+    auto outcome = rewrite_feed({node_.store, partition, write, mark_of, [this] { return stopping_.load(); },
+                                 catalogue->feature_level >= domain::free_text_level},
+                                checkpoint);
     if (!outcome.is_complete)
       return "the next start";
     p.records += outcome.records;

@@ -9,10 +9,19 @@
 
 namespace sluice::http {
 
-enum class sale_task : std::uint8_t { search, replay, certificate, reconcile, warm_up, rehearse, report };
+enum class sale_task : std::uint8_t {
+  search,
+  replay,
+  certificate,
+  reconcile,
+  warm_up,
+  rehearse,
+  report,
+  deletion_check
+};
 
 constexpr bool is_known(sale_task t) {
-  return t <= sale_task::report;
+  return t <= sale_task::deletion_check;
 }
 
 /// What is empty or zero does not narrow it down.
@@ -39,6 +48,8 @@ struct sale_request {
   std::string report;
   std::string grouping;
   std::string cursor;
+
+  // A deletion check has the digest of the exported records in `reference`.
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.hops)(3, m.task)(4, m.by)(5, m.user)(6, m.place)(7, m.state)(8, m.from)(9, m.until)(10, m.after);

@@ -237,6 +237,7 @@ class Walk(Running):
         self.ask("PUT", "/admin/v1/series/tour", 200, series, key)
         for report in ("sales", "refunds", "attendees"):
             self.ask("GET", "/admin/v1/series/tour/reports/" + report, 200, token=key)
+        self.ask("POST", "/admin/v1/events/concert/actions/delete-finished", 409, {"dryRun": True}, key)
         self.ask("DELETE", "/admin/v1/events/tour-2030-04-12", 204, None, key)
         self.ask("PATCH", "/admin/v1/events/concert/admission", 200, {"usersPerMinute": 59000}, key)
         self.ask("POST", "/admin/v1/events/concert/seats/withhold", 200, {"seats": ["A-1-1"]}, key)
@@ -272,7 +273,8 @@ class Walk(Running):
         self.ask("GET", "/admin/v1/log-level", 200, token=key)
         self.ask("POST", "/admin/v1/erasures", 200, {"userId": "ann", "dryRun": True}, key)
         self.ask("POST", "/admin/v1/erasures", 404, {"event": "nothing"}, key)
-        erasure = self.ask("POST", "/admin/v1/erasures", 202, {"userId": "nobody"}, key)
+        self.ask("POST", "/admin/v1/erasures", 404, {"userId": "nobody"}, key)
+        erasure = self.ask("POST", "/admin/v1/erasures", 202, {"userId": "nobody", "force": True}, key)
         self.ask("GET", "/admin/v1/erasures/" + erasure["id"], 200, token=key)
         self.ask("GET", "/admin/v1/erasures", 200, token=key)
         for method, status in (("POST", 200), ("GET", 200), ("DELETE", 204)):

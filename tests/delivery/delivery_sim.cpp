@@ -151,6 +151,18 @@ private:
           apply(domain::control_consumer{"hook", domain::consumer_action::resume});
         });
       });
+    for (auto n = dice_.below(4); n > 0; --n)
+      after(some_time(), [this] { erase(dice_.below(8)); }); // mostly somebody whose records wait for a retry
+  }
+
+  /// The buyer's later records stand for those under the alias.
+  void erase(std::size_t buyer) {
+    for (auto& r : feed_[buyer % partitions])
+      if (r.buyer == buyer && !r.line.is_turn_end) {
+        r.line.user = "erased-" + std::to_string(buyer);
+        r.line.json = R"({"erased":true})";
+      }
+    ++purge_version_;
   }
 
   bool is_stormy() const { return kind_ == weather::stormy && now_ < storm_ends; }
@@ -159,7 +171,10 @@ private:
 
   static wall_time wall_at(std::int64_t ms) { return wall_time_from_ms(1'800'000'000'000 + ms); }
 
-  sender_time time() const { return {host_time{milliseconds{now_}}, wall_at(now_), level_}; }
+  sender_time time() const {
+    return {host_time{milliseconds{now_}}, wall_at(now_), level_,
+            bug_ == planted_bug::ignores_purges ? 0 : purge_version_};
+  }
 
   entry_time entry() const { return {log_time_from_ms(now_), wall_at(now_), level_}; }
 
@@ -318,6 +333,9 @@ private:
 
   void send(const process_ptr& p, const send_order& order) {
     auto& r = record_of(order.line->id);
+    if (order.line->json != r.line.json)
+      fail("erased", http::fact_text(r.line.id) + " is sent as it was before an erasure");
+    result_.erased += r.line.user.starts_with("erased-") && !r.was_accepted ? 1 : 0;
     check_send(*p, r);
     r.was_attempted = true;
     p->requests.insert(order.number);
@@ -392,6 +410,7 @@ private:
   std::array<std::vector<sim_record>, partitions> feed_;
   std::array<std::size_t, partitions> checked_{}; // records behind the committed offset
   std::int64_t down_until_ = 0;
+  std::uint64_t purge_version_ = 0;
   process_ptr current_;
   std::uint32_t processes_ = 0;
   outcome result_;

@@ -9,7 +9,7 @@ namespace delivery_sim {
 
 enum class weather : std::uint8_t {
   calm,   // the receiver works, except for a few recipients
-  stormy, // also outages, Retry-After, crashes, a second sender, lost calls and pauses
+  stormy, // also outages, Retry-After, crashes, a second sender, lost calls, pauses and erasures
   flood,  // thousands of notices at once for a receiver that takes 200 ms, and never answers for one recipient
 };
 
@@ -23,15 +23,17 @@ enum class planted_bug : std::uint8_t {
   drops_failures,
   drops_skipped,
   reads_without_limit,
+  ignores_purges,
 };
 
 struct outcome {
-  std::string checker; // that failed first: order, lost, stale, isolation, bounds or stuck; empty: none
+  std::string checker; // that failed first: order, lost, stale, erased, isolation, bounds or stuck; empty: none
   std::string detail;
   std::int64_t last_delivery_ms = 0; // since the start
   std::size_t delivered = 0;         // distinct records
   std::size_t duplicates = 0;
   std::size_t skipped = 0;
+  std::size_t erased = 0; // attempts under an alias
 };
 
 outcome run(std::uint64_t seed, weather kind, planted_bug bug = planted_bug::none);

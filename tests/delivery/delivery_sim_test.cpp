@@ -31,15 +31,18 @@ TEST_CASE("delivery simulation: failing recipients delay nobody, and nothing is 
 TEST_CASE("delivery simulation: outages, crashes and two senders break no promise", "[delivery][sim]") {
   std::size_t duplicates = 0;
   std::size_t skipped = 0;
+  std::size_t erased = 0;
   for (std::uint64_t seed = 0; seed < seed_count(36); ++seed) {
     auto got = delivery_sim::run(seed, weather::stormy);
     INFO("seed " << seed << ": " << got.detail);
     REQUIRE_THAT(got.checker, Catch::Equals(""));
     duplicates += got.duplicates;
     skipped += got.skipped;
+    erased += got.erased;
   }
   CHECK(duplicates > 0); // the storms reach the paths that they are for
   CHECK(skipped > 0);
+  CHECK(erased > 0);
 }
 
 TEST_CASE("delivery simulation: 1 000 notices a virtual second pass a recipient that never answers",
@@ -60,6 +63,7 @@ TEST_CASE("delivery simulation: each planted bug is caught by its checker", "[de
       {planted_bug::drops_failures, weather::stormy, "lost"},
       {planted_bug::drops_skipped, weather::stormy, "lost"},
       {planted_bug::reads_without_limit, weather::flood, "bounds"},
+      {planted_bug::ignores_purges, weather::stormy, "erased"},
   }));
   bool is_caught = false;
   for (std::uint64_t seed = 0; seed < 24 && !is_caught; ++seed)

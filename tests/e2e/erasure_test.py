@@ -7,6 +7,7 @@ import subprocess
 import unittest
 
 from backup_test import restored
+from clock_test import Clock
 from cluster import PARTITIONS, ClusterCase
 from harness import Case, Customer, definition, main, wait_for
 from programs import PROGRAMS, REPOSITORY
@@ -107,7 +108,11 @@ class OnOneNode(Case):
         self.assertIn("HOLD", self.ctl(node, "customer", "erase", user, "--yes", exits=1))
         ann.http.delete(f"{ann.base}/holds/{hold}", ann.admission)
         reservation = book(ann, email, "A-1-1", "A-1-2")
-        sold = post(node, "/admin/v1/events/party/reservations", {"items": [{"seat": "A-2-2"}], "payment": "cash", "userId": user, "name": guest_name})
+        refund = post(node, f"/admin/v1/reservations/{reservation}/refunds", {"reason": f"{guest_name} called", "amount": 1})
+        self.assertEqual(refund.status, 200, refund)
+        wait_for(lambda: node.admin("GET", f"/reservations/{reservation}")["refunds"][0]["state"] == "SUCCEEDED", 20, "the refund is paid")
+        sold = post(node, "/admin/v1/events/party/reservations", {"items": [{"seat": "A-2-2"}], "payment": "cash", "userId": user, "name": guest_name,
+                                                                  "reason": f"for {guest_name}"})
         self.assertEqual(sold.status, 201, sold)
         leader = Customer(node, "party", bystander)
         leader.token = post(node, leader.base + "/queue", {"userId": bystander, "party": [user]}).json["token"]
@@ -154,11 +159,11 @@ class OnOneNode(Case):
         self.ctl(node, "verify-order", "show", "--receipt", receipt)
         self.ctl(node, "checkin", "scan", "show", ticket["shortCode"])
         self.assertEqual(post(node, f"/admin/v1/reservations/{reservation}/refunds", {"reason": "asked", "seats": ["A-1-2"]}).status, 200)
-        wait_for(lambda: node.admin("GET", f"/reservations/{reservation}")["refunds"][0]["state"] == "SUCCEEDED", 20, "the refund is paid")
+        wait_for(lambda: node.admin("GET", f"/reservations/{reservation}")["refunds"][1]["state"] == "SUCCEEDED", 20, "the refund is paid")
         self.ctl(node, "reconcile", "show")
         self.assertEqual(routes_with(node, personal, **values), set())
 
-    def test_a_mail_servers_refusal_loses_the_address(self):
+    def test_a_consumers_error_text_is_deleted(self):
         node = self.start()
         node.put_event(definition("show"))
         user = name()
@@ -170,9 +175,55 @@ class OnOneNode(Case):
         member.commit(failed=[{"id": joined["id"], "reason": f"550 <{user}@example.org> is unknown, as is {user}"}])
         self.assertIn(user, json.dumps(letters(node)))
         await_erasure(node, erase(node, userId=user))
-        self.assertEqual([letter["reason"] for letter in letters(node)], ["550 <(erased)> is unknown, as is (erased)"])
+        self.assertEqual([letter["reason"] for letter in letters(node)], ["(erased)"])
         node.kill()
         self.assertEqual(places(node, user), [])
+
+    def test_a_retry_of_a_mail_is_skipped(self):
+        node = self.start("--webhook-allow", "127.0.0.1")
+        sink = MailSink()
+        self.addCleanup(sink.end)
+        node.admin("POST", "/webhooks", {"name": "mail", "url": sink.url, "sender": "a@shop.example"})
+        node.put_event(definition("show", identity="keyed", notices="en"))
+        user = "afar@example.org"
+        sold = post(node, "/admin/v1/events/show/reservations", {"items": [{"seat": "A-1-1"}], "payment": "cash", "userId": user})
+        self.assertEqual(sold.status, 201, sold)
+        wait_for(lambda: "no relay" in json.dumps(letters(node)), 30, "the mail waits for a retry")
+        await_erasure(node, erase(node, userId=user))
+        self.assertNotIn("no relay", json.dumps(letters(node)))
+        node.admin("POST", "/webhooks/mail/actions/resume")
+        wait_for(lambda: not letters(node), 30, lambda: f"the notice is skipped: {letters(node)}", 0.2)
+        self.assertEqual(sink.mail, [])
+
+    def test_an_overdue_erasure_is_a_finding(self):
+        node = self.make_node(name="overdue", provider=self.provider)
+        self.addCleanup(node.end)
+        clock = Clock(node)
+        node.start()
+        node.put_event(definition("show"))
+        Customer(node, "show").enter().hold("A-1-1")
+        node.act("show", "close")
+        await_erasure(node, erase(node, event="show"), state="BLOCKED")
+        node.stop()
+        clock.shift(9 * 86400)
+        node.start()
+        wait_for(lambda: b"ERASURE_OVERDUE" in node.client(node.key).get("/admin/v1/cluster").body, 40, "the finding", 0.2)
+
+    def test_a_customer_is_found_as_by_find(self):
+        node = self.start()
+        node.put_event(definition("show", contact="optional"))
+        book(Customer(node, "show", "Bob").enter(), "bob@example.org", "A-1-1")
+        book(Customer(node, "show", "Cat@Example.org").enter(), "other@example.org", "A-1-2")
+        book(Customer(node, "show", "cat2").enter(), "cat@example.org", "A-1-3")
+        self.assertIn("no customer matches", self.ctl(node, "customer", "erase", "nobody", "--yes", exits=1))
+        self.assertIn("could be somebody else", self.ctl(node, "customer", "erase", "bob", "--yes", exits=1))
+        self.assertIn("2 user ids", self.ctl(node, "customer", "erase", "--email", "cat@example.org", "--yes", exits=1))
+        self.assertIn("not erased: 1", self.ctl(node, "customer", "erase", "Cat@Example.org", "--dry-run"))
+        self.assertEqual(node.admin("GET", "/erasures")["erasures"], [])
+        told = self.ctl(node, "customer", "erase", "BOB@example.org", "--yes", "--wait", "90")
+        self.assertRegex(told, r"(?s)customer Bob\n.*finished")
+        self.assert_problem(post(node, "/admin/v1/erasures", {"userId": "Bob"}), 404, "NOT_FOUND")
+        self.assertIn("finished", self.ctl(node, "customer", "erase", "Bob", "--force", "--yes", "--wait", "90"))
 
     def test_retention_also_of_a_deleted_event(self):
         node = self.start()

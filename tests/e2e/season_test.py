@@ -1,15 +1,45 @@
 """Many events on one node, with sluicectl: paging their list, filtering their metrics, and exporting and deleting finished ones."""
 import datetime
 import hashlib
+import http.server
 import json
 import re
 import stat
+import subprocess
+import threading
 
 from harness import Case, Customer, definition, main, wait_for
 from hosted_provider import HostedProvider
+from programs import PROGRAMS
 from readers import facts
 
 YESTERDAY = f"{datetime.date.today() - datetime.timedelta(days=1)}T10:00"
+
+
+class FailingProxy(http.server.HTTPServer):
+    """Passes GET requests to the node, but answers those for its refunds itself."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            status, body, fields = self.server.status, self.server.body, {}
+            if "/refunds" not in self.path:
+                answer = self.server.node.client(self.server.node.key).get(self.path)
+                status, body, fields = answer.status, answer.body, answer.headers
+            self.send_response(status)
+            for name, value in fields.items():
+                if name.lower().startswith("feed-"):
+                    self.send_header(name, value)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self, node):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        self.node, self.status, self.body = node, 502, b""
+        threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
 class Season(Case):
@@ -72,7 +102,7 @@ class Season(Case):
         self.refund(ann, "--seat", "A-1-2")
         bob = Customer(self.node, "gala", "bob").enter()
         hold = bob.hold("A-2-1")
-        self.assert_kept("gala", "not closed")
+        self.assert_kept("gala", "close the event")
         self.node.act("gala", "close")
         self.assert_kept("gala", "holds and payments")
         bob.await_state(bob.pay(hold), "CONFIRMED")
@@ -103,6 +133,29 @@ class Season(Case):
         self.node.act("future", "close")
         self.assert_kept("future", "has not taken place")
 
+    def test_a_proxys_answer_is_not_an_empty_list(self):
+        self.node.put_event(definition("proxied"))
+        proxy = FailingProxy(self.node)
+        self.addCleanup(proxy.server_close)
+        self.addCleanup(proxy.shutdown)
+        file = self.folder / "proxied.jsonl"
+        for proxy.status, proxy.body in ((502, b"<h1>Bad Gateway</h1>"), (404, b""), (200, b"{}")):
+            done = subprocess.run([PROGRAMS / "sluicectl", "--url", f"http://127.0.0.1:{proxy.server_port}", "--key-file", self.node.key_file,
+                                   "event", "export", "proxied", file], capture_output=True, text=True, timeout=60)
+            self.assertNotEqual(done.returncode, 0, done)
+            self.assertIn("Sluice node", done.stderr)
+            self.assertFalse(file.exists())
+
+    def test_a_changed_event_is_not_deleted(self):
+        self.node.put_event(definition("changed"))
+        self.node.act("changed", "close")
+        seal = self.node.verify("changed")["seal"]
+        self.node.admin("POST", "/events/changed/actions/message", {"message": "Goodbye"})
+        path = "/events/changed/actions/delete-finished"
+        self.node.admin("POST", path, {}, expect=(422,))
+        self.assertIn("have changed", self.node.admin("POST", path, {"seal": seal}, expect=(409,))["detail"])
+        self.node.admin("POST", path, {"seal": self.node.verify("changed")["seal"]}, expect=(204,))
+
     def test_money_owed_or_disputed_prevents_the_deletion(self):
         self.node.put_event(definition("owed", payment="stripe", startsAt=YESTERDAY))
         bookings = []
@@ -122,6 +175,14 @@ class Season(Case):
         self.assert_kept("owed", "the sale has mismatches")
         (mismatch,) = self.node.act("owed", "reconcile")["mismatches"]
         self.ctl("reconcile", "owed", "--accept", mismatch["id"], "--reason", "answered at the provider")
+        self.assert_kept("owed", "dispute about reservation " + bookings[1])
+        self.node.stop()
+        self.addCleanup(self.node.start)
+        self.addCleanup(self.node.stop)
+        self.addCleanup(setattr, self.node, "options", self.node.options)
+        self.node.options += ("--feed-retention", "1s")
+        self.node.start()
+        wait_for(lambda: b"payment.disputed" not in self.node.client(self.node.key).get("/api/v1/feed?event=owed").body, 30, "the record expires", 0.2)
         self.assert_kept("owed", "dispute about reservation " + bookings[1])
 
 

@@ -5,6 +5,8 @@
 #include "core/wire_format.hpp"
 #include "domain/catalogue.hpp"
 #include "domain/consumers.hpp"
+#include "domain/privacy/erasure_progress.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/retention.hpp"
 #include "reconciliation/sale_world.hpp"
@@ -395,6 +397,69 @@ TEST_CASE("erasure: dead letters lose addresses and the user id", "[domain][eras
   CHECK(c.last_failure == "550 5.1.1 <(erased)>: no such user");
   CHECK(c.letters[0].last.reason == "(erased) is unknown; planned for joanna, not (erased)");
   CHECK(c.last_skipped[0].last.reason == "(erased)");
+}
+
+TEST_CASE("erasure: from level 6 a booking loses the reasons of its refunds", "[domain][erasure]") {
+  test::paid_sale g;
+  g.now.level = GENERATE(erasure_level, free_text_level);
+  g.buy();
+  g.get<reservation_reply>(
+      g.alice, refund_reservation{.reservation = g.first, .key = "k", .amount = 1, .reason = "Mrs Lee called"});
+  g.accept_refund();
+  REQUIRE(erases(g, "alice"));
+  CHECK(g.look(g.first, alias("alice")).refunds.at(0).reason ==
+        (g.now.level == free_text_level ? "(erased)" : "Mrs Lee called"));
+}
+
+TEST_CASE("erasure: of a mail server's reply only the codes stay", "[domain][erasure]") {
+  auto [before, after] = GENERATE(table<std::string, std::string>({
+      {"the server refuses the recipient: 550 5.1.1 Ann Lee has left",
+       "the server refuses the recipient: 550 5.1.1 (erased)"},
+      {"the server refuses the mail: 552-010.1234.5678 is full", "the server refuses the mail: 552 (erased)"},
+      {"the server refuses the mail: 451", "the server refuses the mail: 451 (erased)"},
+      {"timed out; the server said: ann; the server said: 250 lee", "timed out; the server said: (erased)"},
+      {"answered 503", "answered 503"},
+  }));
+  CHECK(without_server_reply(before) == after);
+  CHECK(without_server_reply(after) == after);
+}
+
+TEST_CASE("erasure: from level 6 letters lose all text of consumers and mail servers", "[domain][erasure]") {
+  consumers_state state;
+  state.all["shop"].letters.emplace_back().last.reason = "no customer Ann Lee";
+  auto& mail = state.all["mail"];
+  mail.terms.url = "smtp://mail.example";
+  mail.last_failure = mail.last_skipped.emplace_back().last.reason = "the server refuses the mail: 552 Ann Lee is full";
+  mail.letters.emplace_back().last.reason = "waits for an earlier record of the same user";
+  consumers machine{state};
+  auto level = GENERATE(erasure_level, free_text_level);
+  effects out;
+  machine.apply({{{}, {}, level}, 1}, redact_letters{}, out);
+  CHECK((wire::write(machine.state()).find("Lee") == std::string::npos) == (level == free_text_level));
+  CHECK(machine.state().all.at("mail").letters == mail.letters);
+}
+
+TEST_CASE("erasure: its deadline, and the purge version, follow its progress", "[domain][erasure]") {
+  listing c;
+  auto requested = c.at.now.wall;
+  c.run(request("one", "alice"));
+  const auto& e = c.ledger().all.at(0);
+  CHECK(deadline_of(e) == requested + 1h);
+  CHECK(is_erasing(c.ledger()));
+  c.run(settle_erasure{"one", 1});
+  CHECK(deadline_of(e) == requested + 8 * 24h);
+  CHECK_FALSE(is_erasing(c.ledger()));
+  c.at.now.wall += 5h;
+  c.run(settle_erasure{"one", 0});
+  c.run(begin_purge{{"one"}});
+  CHECK(deadline_of(e) == requested + 6h);
+  for (node_id node{1}; node.value <= 2; ++node.value) {
+    CHECK(is_erasing(c.ledger()));
+    auto before = purge_version(c.ledger());
+    c.run(note_purged{node, 1});
+    CHECK(purge_version(c.ledger()) != before);
+  }
+  CHECK_FALSE(is_erasing(c.ledger()));
 }
 
 } // namespace erasure_test

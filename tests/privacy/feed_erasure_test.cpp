@@ -30,6 +30,7 @@ struct stored_feed {
   test::temp_folder folder;
   std::optional<storage::rocks_store> store{storage::rocks_settings{folder.path()}};
   log_index last = 0;
+  std::uint32_t level = free_text_level;
   std::optional<node::sealer> sealer;
 
   void add(event_number event, const std::vector<fact>& facts) {
@@ -56,7 +57,8 @@ struct stored_feed {
     auto mark_of = [](event_number, const user_joined& j) {
       return j.mark.empty() ? "mark" + std::to_string(j.user.size()) : j.mark;
     };
-    return privacy::rewrite_feed({*store, here, write, mark_of}, checkpoint);
+    return privacy::rewrite_feed({*store, here, write, mark_of, [] { return false; }, level >= free_text_level},
+                                 checkpoint);
   }
 
   node::event_feed of(event_number event) {
@@ -82,9 +84,23 @@ struct stored_feed {
 
   /// Valid until the next call.
   const node::sealer& sealed(std::optional<facts_seal> older = {}) {
-    auto& s = sealer.emplace(std::move(older));
+    auto& s = sealer.emplace(std::move(older), true, level);
     of(show).each([&](const node::told_fact& f) { s.take(f); });
     return s;
+  }
+
+  void refund(const std::string& user, const std::string& reason, refund_source source = refund_source::shop) {
+    refund_moved moved;
+    moved.user = user;
+    moved.refund.source = source;
+    moved.refund.reason = reason;
+    add(show, {moved});
+  }
+
+  std::string bytes() {
+    std::string all;
+    store->scan_feed(here, 0, [&](log_index, std::string_view record) { return !all.append(record).empty(); });
+    return all;
   }
 
   void sell() {
@@ -188,6 +204,53 @@ TEST_CASE("seals: the lasting one holds through an erasure, and the plain one re
   feed.add(show, {user_joined{{1}, "anna", {"bob"}}, user_joined{{2}, "anna"}}); // two people become one
   CHECK(feed.sealed(lasting).holds() == false);
   CHECK(feed.sealed(afterwards).holds() == false);
+}
+
+TEST_CASE("rewriter: from level 6 the person's records lose their free text, and the audit log its quotes",
+          "[privacy]") {
+  stored_feed feed;
+  feed.level = GENERATE(erasure_level, free_text_level);
+  feed.add(consumers_group,
+           {cluster_changed{"webhook paused", "mail", "the server refuses the mail: 552 Lee is full", {}}});
+  feed.refund("ann", "Mrs Lee called");
+  feed.refund("ann", "storm", refund_source::event);
+  feed.refund("bob", "goodwill");
+  reservation_moved sold{{}, {}, "ann", reservation_state::confirmed, 1, 0, {}};
+  sold.box_office = box_office_sale{{}, false, "clerk", "Lee of the press"};
+  refund_moved resolved;
+  resolved.user = "ann";
+  resolved.note = "paid to Lee's account";
+  items_exchanged exchanged;
+  exchanged.user = "ann";
+  exchanged.reason = "Lee uses a wheelchair";
+  feed.add(show, {sold, resolved, exchanged, payment_noted{{}, "ann", "assigned", "Lee showed a receipt"}});
+  feed.erase("ann", alias("ann"));
+  feed.rewrite(feed.last);
+  CHECK((feed.bytes().find("Lee") == std::string::npos) == (feed.level == free_text_level));
+  CHECK_THAT(feed.bytes(), Catch::Contains("storm") && Catch::Contains("goodwill") && Catch::Contains("mail: 552"));
+  CHECK(feed.rewrite(feed.last).records == 0);
+}
+
+TEST_CASE("seals: a lasting one of level 5 covers free text, and reports its erasure", "[privacy]") {
+  stored_feed feed;
+  feed.refund("ann", "Mrs Lee called");
+  feed.add(show, {user_joined{{1}, "bob"}});
+  feed.level = erasure_level;
+  auto earlier = feed.sealed().lasting().value();
+  feed.level = free_text_level;
+  auto lasting = feed.sealed().lasting().value();
+  CHECK(facts_seal_from(to_text(lasting)) == lasting);
+  feed.erase("bob", alias("bob"));
+  feed.rewrite(feed.last);
+  CHECK(feed.sealed(earlier).holds() == true);
+
+  feed.erase("ann", alias("ann"));
+  feed.rewrite(feed.last);
+  CHECK(feed.sealed(earlier).is_outdated());
+  CHECK(feed.sealed(lasting).holds() == true);
+  feed.last = 0;
+  feed.refund(alias("ann"), "(erased)", refund_source::admin);
+  CHECK(feed.sealed(lasting).holds() == false);
 }
 
 TEST_CASE("purge: deleted data is in the files until it runs, and in none afterwards", "[privacy]") {

@@ -1,6 +1,7 @@
 #include "domain/privacy/personal_fields.hpp"
 
 #include "core/planted.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "domain/session.hpp"
 
 #include <algorithm>
@@ -10,7 +11,6 @@ namespace sluice::domain {
 namespace {
 
 constexpr std::string_view user_client = "user:";
-constexpr std::string_view erased_text = "(erased)";
 
 bool has_client_list(const cluster_changed& entry) {
   return entry.what == "calls kept off" && entry.detail.find(';') != std::string::npos;

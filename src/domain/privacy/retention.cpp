@@ -47,4 +47,16 @@ std::optional<wall_time> retention_ends(const event_definition& definition, wall
          std::chrono::seconds{definition.retention_seconds};
 }
 
+bool hastens_erasure(const event_definition* before, const event_definition& after, wall_time now) {
+  constexpr std::chrono::days notice_min{30};
+  auto ends = retention_ends(after);
+  if (!ends)
+    return false;
+  auto ended = before != nullptr ? retention_ends(*before) : std::nullopt;
+  if (!ended || after.retention_seconds < before->retention_seconds)
+    return true;
+  auto notice = std::max<std::chrono::seconds>(std::chrono::seconds{after.retention_seconds}, notice_min);
+  return *ends < *ended && *ends < now + notice;
+}
+
 } // namespace sluice::domain

@@ -21,4 +21,8 @@ std::string retention_text(std::uint32_t seconds);
 /// The period runs from the latest of the event's start, the sale's scheduled close and the last sale. Empty: there is none.
 std::optional<wall_time> retention_ends(const event_definition& definition, wall_time last_sale = {});
 
+/// Whether a definition sets or shortens the period, or moves its end forward to less than a period or 30 days from now.
+/// `before` is null for a new event.
+bool hastens_erasure(const event_definition* before, const event_definition& after, wall_time now);
+
 } // namespace sluice::domain

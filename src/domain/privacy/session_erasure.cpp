@@ -1,4 +1,5 @@
 // The session's side of an erasure: its state leaves through the event, and arrives under the alias two supersteps later.
+#include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/session.hpp"
 
@@ -20,12 +21,14 @@ void session::on(const moment&, const release_session&, effects& out) {
   out.push_back(tell{entity_ref::of_event(event_), std::move(released)});
 }
 
-void session::on(const moment&, const adopt_session& t, effects&) {
+void session::on(const moment& at, const adopt_session& t, effects&) {
   // The alias has a state already only if the user was erased as a mere party member, and came back during the erasure.
   auto before = std::exchange(state_, *t.state);
   for (const auto& share : before.shares.by_leader)
     state_.shares.set_charged(share.user, share.seats);
   state_.reservations.merge(before.reservations);
+  if (at.now.level >= free_text_level)
+    drop_free_text(state_);
 }
 
 void session::on(const moment&, const rename_partners& t, effects&) {

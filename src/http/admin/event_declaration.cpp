@@ -4,6 +4,7 @@
 #include "codec/times.hpp"
 #include "domain/catalogue.hpp"
 #include "domain/definition/sale_checks.hpp"
+#include "domain/privacy/retention.hpp"
 #include "domain/restores.hpp"
 #include "http/admin/admin_calls.hpp"
 #include "payments/account_check.hpp"
@@ -85,6 +86,12 @@ std::size_t write_changes(codec::json_writer& w, const std::vector<domain::defin
     w.end_object();
   }
   return changes.size() > most ? changes.size() - most : 0;
+}
+
+std::optional<error> write_refusal(codec::json_writer& w, std::optional<error> why) {
+  if (why)
+    w.key("refusal").begin_object().field("code", code_of(why->code)).field("detail", why->detail).end_object();
+  return why;
 }
 
 /// Calls `then` once the restored event has been compared with the provider's list, or after `tries` times 100 ms. A script
@@ -191,17 +198,28 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   return true;
 }
 
+std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::event_definition& definition) {
+  auto event = b.services().models.find(definition.id);
+  auto plan = event ? event->plan() : nullptr;
+  if (domain::covers(c->role, domain::key_role::admin) ||
+      !domain::hastens_erasure(plan ? &plan->definition() : nullptr, definition, b.clock().wall()))
+    return std::nullopt;
+  return error{errc::forbidden, "the file sets or shortens `retention`, or its dates make the period end sooner. That "
+                                "erases the event's buyers for good, so apply it with a key of role admin"};
+}
+
 std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c,
                                    const declared_event& declared) {
   const auto& definition = declared.definition;
   auto event = b.services().models.find(definition.id);
   auto plan = event ? event->plan() : nullptr;
   auto warnings = declared.doubts;
+  auto forbidden = is_viewer(c) ? std::nullopt : why_forbidden(b, c, definition); // a viewer plans for another key
   w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
   if (!plan) {
     w.end_array().field("leftOut", 0);
     write_warnings(w, warnings);
-    return std::nullopt;
+    return write_refusal(w, forbidden);
   }
   const auto& current = plan->definition();
   auto left_out = write_changes(w, is_viewer(c) ? redacted_difference(current, definition)
@@ -216,12 +234,11 @@ std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_
                         "have access codes, of which only the number was compared: use a key of role operator to "
                         "compare the codes"});
   write_warnings(w, warnings);
+  if (forbidden)
+    return write_refusal(w, forbidden);
   auto tried = try_definition(*event, *plan, definition, is_forced(c), b.services().models.catalogue()->feature_level);
-  if (!tried) {
-    w.key("refusal").begin_object().field("code", code_of(tried.why().code));
-    w.field("detail", tried.why().detail).end_object();
-    return tried.why();
-  }
+  if (!tried)
+    return write_refusal(w, tried.why());
   w.field("seatsChange", tried->changes_seats);
   if (!tried->conflicts.empty())
     w.field("conflicts", tried->conflicts);

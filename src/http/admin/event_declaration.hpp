@@ -28,6 +28,9 @@ std::vector<codec::document_error> mistakes_on_node(bridge& b, const domain::eve
 /// was answered.
 bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared);
 
+/// Why the caller's key may not apply this file: only an admin can cause an erasure.
+std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::event_definition& definition);
+
 /// Writes the fields of a dry run. Returns why the event would refuse the file, if it would.
 std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared);
 

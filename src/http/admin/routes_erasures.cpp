@@ -1,18 +1,18 @@
-// Erasing one customer, or everybody in an event. User ids travel in bodies, so that they stay out of access logs, and no
-// response names the person.
+// Erasing one customer, or everybody in an event. User ids travel in bodies, so that they stay out of access logs, and only
+// a dry run names the person.
 #include "codec/times.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
+#include "domain/privacy/erasure_progress.hpp"
+#include "http/admin/erasure_subject.hpp"
 #include "http/feed_calls.hpp"
+#include "rpc/customers.hpp"
 
 #include <algorithm>
 
 namespace sluice::http::routes {
 
 namespace {
-
-/// After the purges have begun. See docs/personal-data.md.
-constexpr std::chrono::hours purge_deadline{1};
 
 std::string_view erasure_state_of(const domain::erasure& e) {
   if (e.is_finished())
@@ -31,12 +31,8 @@ void write_erasure(codec::json_writer& w, const domain::erasure& e, const domain
   w.field("by", request.by).field("requestedAt", codec::to_text(e.requested));
   w.field("state", erasure_state_of(e)).field("blockedCustomers", e.blocked);
   if (e.round != 0)
-    w.field("deadline", codec::to_text(e.purge_began + purge_deadline));
-  w.key("waitingForNodes").begin_array();
-  for (const auto& node : catalogue.nodes)
-    if (!e.is_finished() && node.has_data() && catalogue.erasures.purged_by(node.id) < e.round)
-      w.string(node.name);
-  w.end_array();
+    w.field("deadline", codec::to_text(domain::deadline_of(e)));
+  write_texts(w, "waitingForNodes", domain::awaited_nodes(catalogue, e));
   if (e.is_finished())
     w.field("finishedAt", codec::to_text(e.finished));
   w.end_object();
@@ -82,10 +78,15 @@ std::string why_blocked(const std::vector<rpc::customer_trace>& traces) {
   return text;
 }
 
-void answer_traces(bridge& b, const call_ptr& c, const std::vector<rpc::customer_trace>& traces) {
+/// `user`: who would be erased; empty: nobody, or everybody in an event.
+void answer_traces(bridge& b, const call_ptr& c, const std::vector<rpc::customer_trace>& traces,
+                   const std::string& user = {}) {
   std::string text;
   codec::json_writer w{text};
-  w.begin_object().key("events").begin_array();
+  w.begin_object();
+  if (!user.empty())
+    w.field("userId", user);
+  w.key("events").begin_array();
   for (const auto& t : traces) {
     w.begin_object().field("event", t.event_id).field("deleted", t.is_deleted);
     w.field("validTickets", t.has_begun ? 0 : t.open.tickets).key("open").begin_array();
@@ -108,15 +109,44 @@ void log_erasure(bridge& b, const call_ptr& c, domain::request_erasure request) 
   });
 }
 
-void erase_customer(bridge& b, const call_ptr& c, const std::string& user, bool is_dry_run) {
+struct customer_erasure {
+  std::string user;
+  bool is_dry_run = false;
+  bool is_exact = false; // `user` is a user id, even if no event has it
+};
+
+/// Whether the user is on the block list or in an erasure that is not yet applied.
+bool is_in_catalogue(const domain::catalogue_update& catalogue, const std::string& user) {
+  return std::ranges::count(catalogue.bans, "user:" + user, &domain::ban::client) > 0 ||
+         std::ranges::any_of(catalogue.erasures.all, [&](const auto& e) { return e.request.user == user; });
+}
+
+void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish);
+
+void search_and_erase(bridge& b, const call_ptr& c, const customer_erasure& wish) {
+  auto on_found = [&b, c, wish](const std::string& json) {
+    auto user = erasure_subject(wish.user, json);
+    if (user)
+      return erase_customer(b, c, {*user, wish.is_dry_run, true});
+    if (wish.is_dry_run && user.why().code == errc::not_found)
+      return answer_traces(b, c, {});
+    b.fail(c, user.why());
+  };
+  b.services().node.customers->search({wish.user}, or_fail<std::string>(b, c, on_found));
+}
+
+void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish) {
   using traces = std::vector<rpc::customer_trace>;
-  b.services().node.erasures->trace(user, or_fail<traces>(b, c, [&b, c, user, is_dry_run](const traces& found) {
-                                      if (is_dry_run)
-                                        return answer_traces(b, c, found);
-                                      if (auto why = why_blocked(found); !why.empty())
-                                        return b.fail(c, errc::erasure_blocked, why);
-                                      log_erasure(b, c, {{}, domain::erasure_kind::customer, user, {}, {}, {}, {}});
-                                    }));
+  auto on_traced = [&b, c, wish](const traces& found) {
+    if (found.empty() && !wish.is_exact && !is_in_catalogue(*b.services().models.catalogue(), wish.user))
+      return search_and_erase(b, c, wish);
+    if (wish.is_dry_run)
+      return answer_traces(b, c, found, wish.user);
+    if (auto why = why_blocked(found); !why.empty())
+      return b.fail(c, errc::erasure_blocked, why);
+    log_erasure(b, c, {{}, domain::erasure_kind::customer, wish.user, {}, {}, {}, {}});
+  };
+  b.services().node.erasures->trace(wish.user, or_fail<traces>(b, c, on_traced));
 }
 
 /// Deleted events that had the same id are included.
@@ -155,17 +185,20 @@ void request_erasure(bridge& b, const call_ptr& c) {
   std::string user;
   std::string event;
   bool is_dry_run = false;
+  bool force = false;
   std::vector<codec::document_error> mistakes;
   codec::object_reader r{*body, "", mistakes};
-  r.read("userId", user).read("event", event).read("dryRun", is_dry_run);
+  r.read("userId", user).read("event", event).read("dryRun", is_dry_run).read("force", force);
   if (mistakes.empty() && user.empty() == event.empty())
     r.fail("userId", "give either this, or `event` to erase everybody in an event");
   else if (!user.empty() && !is_valid_user(user))
     r.fail("userId", "must be 1 to 128 bytes of UTF-8 without control characters");
+  else if (force && !event.empty())
+    r.fail("force", "applies only to `userId`");
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, domain::erasure_level))
     return;
-  user.empty() ? erase_everybody(b, c, event, is_dry_run) : erase_customer(b, c, user, is_dry_run);
+  user.empty() ? erase_everybody(b, c, event, is_dry_run) : erase_customer(b, c, {user, is_dry_run, force});
 }
 
 void list_erasures(bridge& b, const call_ptr& c) {

@@ -67,6 +67,8 @@ void put_event(bridge& b, const call_ptr& c) {
   auto declared = event_file(b, c);
   if (!declared)
     return;
+  if (auto why = why_forbidden(b, c, declared->definition))
+    return b.fail(c, *why);
   bool force = is_forced(c);
   if (force && !b.is_active(c, domain::define_event{{}, 0, {}, {}, force}.level()))
     return;

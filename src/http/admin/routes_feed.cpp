@@ -1,6 +1,8 @@
 // Reading the feed: by an offset of one's own, or as a member of a consumer, whose offset Sluice keeps.
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
+#include "domain/privacy/erasure_progress.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "http/feed_calls.hpp"
 #include "http/push/feed_stream.hpp"
 #include "rpc/request_id.hpp"
@@ -211,8 +213,12 @@ void describe_and_commit(bridge& b, const call_ptr& c, const std::shared_ptr<dom
                          std::size_t nth) {
   while (nth < command->outcomes.size() && command->outcomes[nth].reason.empty())
     ++nth;
-  if (nth == command->outcomes.size())
+  if (nth == command->outcomes.size()) {
+    for (auto& outcome : command->outcomes)
+      if (!outcome.reason.empty() && domain::is_erasing(b.services().models.catalogue()->erasures))
+        outcome.reason = domain::erased_text;
     return b.partitions().propose(entity_ref::of_consumers(), *command, answer_member(b, c));
+  }
   b.services().node.feed->find(*fact_id_from(command->outcomes[nth].fact),
                                or_fail<feed_line>(b, c, [&b, c, command, nth](const feed_line& line) {
                                  command->outcomes[nth].event = line.event;

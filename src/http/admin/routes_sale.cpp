@@ -1,8 +1,10 @@
 // Admin routes that the event's leader answers from its facts, or by checking it: search, replay, certificate, reconciliation,
-// warm-up and rehearsal.
+// warm-up, rehearsal, and the deletion of a finished event.
+#include "core/facts_seal.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
 #include "http/feed_calls.hpp"
+#include "rpc/request_id.hpp"
 
 namespace sluice::http::routes {
 
@@ -94,6 +96,40 @@ void certificate(bridge& b, const call_ptr& c) {
     pass_to_leader(b, c, *r);
 }
 
+/// Force would also end the checks of abandoned payments. It is used only if the sold seats are the sole obstacle, which the
+/// event checks last.
+void remove_checked_event(bridge& b, const call_ptr& c, bool force) {
+  domain::control_event command{domain::event_action::remove, {}, force, c->key_name, rpc::new_request_id()};
+  b.partitions().propose(event_of(c), command, [&b, c, force](const domain::reply& reply, log_index) {
+    const auto* why = std::get_if<domain::refusal>(&reply);
+    if (why != nullptr && !force && why->detail.starts_with("seats are sold"))
+      return remove_checked_event(b, c, true);
+    bool is_gone = why != nullptr && why->why == errc::event_unknown; // the command was repeated after a leader change
+    answer_done(b, c, is_gone ? domain::reply{domain::done{}} : reply);
+  });
+}
+
+void delete_finished(bridge& b, const call_ptr& c) {
+  auto request = request_for(b, c, sale_task::deletion_check);
+  if (!request)
+    return;
+  auto body = json_body(c->req, b.limits());
+  if (!body)
+    return b.fail(c, body.why());
+  bool is_dry_run = false;
+  std::vector<codec::document_error> mistakes;
+  codec::object_reader r{*body, "", mistakes};
+  r.read("dryRun", is_dry_run).read("seal", request->reference);
+  if (mistakes.empty() && (!is_dry_run || !request->reference.empty()) && !facts_seal_from(request->reference))
+    r.fail("seal", "must be the `seal` that the route `verify` returned before the export");
+  r.finish();
+  if (!b.accept(c, mistakes))
+    return;
+  b.services().node.reports->run(*request, or_fail<std::string>(b, c, [&b, c, is_dry_run](const std::string&) {
+    is_dry_run ? answer_done(b, c, domain::done{}) : remove_checked_event(b, c, false);
+  }));
+}
+
 template <sale_task Task>
 void check_sale(bridge& b, const call_ptr& c) {
   auto request = request_for(b, c, Task);
@@ -138,6 +174,7 @@ std::vector<route> sale_routes() {
        check_sale<sale_task::warm_up>},
       {post, "/admin/v1/events/{event}/actions/rehearse", kind::optional_json, operator_,
        check_sale<sale_task::rehearse>},
+      {post, "/admin/v1/events/{event}/actions/delete-finished", kind::json, domain::key_role::admin, delete_finished},
   };
 }
 

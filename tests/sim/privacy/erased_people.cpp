@@ -69,6 +69,8 @@ entity_ref erased_people::address_for(entity_ref to, const test::any_message& m)
 }
 
 void erased_people::read(event_number event, log_index index, domain::fact& record) {
+  if (const auto* m = std::get_if<domain::refund_moved>(&record); m != nullptr && !domain::is_alias(m->user))
+    named_refunds_.emplace(m->reservation, m->refund.number);
   if (people_.empty())
     return;
   if (const auto* erased = std::get_if<domain::users_erased>(&record))

@@ -8,6 +8,7 @@
 #include "support/any_message.hpp"
 
 #include <map>
+#include <set>
 #include <string>
 
 namespace sluice::simulation {
@@ -41,6 +42,11 @@ public:
   entity_ref address_for(entity_ref to, const test::any_message& m) const;
   std::string name_in_engine(event_number event, const std::string& user) const;
 
+  /// Whether the refund was made while its reservation had the buyer's user id.
+  bool predates_erasure(const reservation_id& id, std::uint32_t refund) const {
+    return named_refunds_.contains({id, refund});
+  }
+
   /// Takes each record in order, and replaces aliases by their people.
   void read(event_number event, log_index index, domain::fact& record);
 
@@ -50,6 +56,7 @@ private:
   scene& run_;
   std::map<key, person> people_;
   std::map<std::string, std::string> users_; // by alias
+  std::set<std::pair<reservation_id, std::uint32_t>> named_refunds_;
 };
 
 } // namespace sluice::simulation

@@ -4,6 +4,7 @@
 #include "codec/fact.hpp"
 #include "codec/session.hpp"
 #include "core/planted.hpp"
+#include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "privacy/feed_rewriter.hpp"
 #include "sluice/fact.pb.h"
@@ -116,10 +117,20 @@ void erasure_operator::check_state(sim_disk& disk, partition_id partition, const
     for (const auto& [id, r] : machine.state().reservations)
       if (domain::is_alias(of.user) && (!r.contact.name.empty() || r.contact.email.starts_with("buyer")))
         run_.fail("erasure", to_string(of) + " still has the name or address of " + to_text(id));
+    if (domain::is_alias(of.user) && run_.level() >= domain::free_text_level)
+      check_reasons(of, machine.state());
   }
   for (const auto& name : names)
     if (is_erased(of.event, name))
       run_.fail("erasure", "the checkpoint of " + to_string(of) + " still names " + name);
+}
+
+void erasure_operator::check_reasons(const entity_ref& of, const domain::session_state& state) {
+  for (const auto& [id, r] : state.reservations)
+    for (const auto& refund : r.refunds)
+      if (refund.source != domain::refund_source::event && !refund.reason.empty() &&
+          refund.reason != domain::erased_text && checkers_.erased.predates_erasure(id, refund.number))
+        run_.fail("erasure", to_string(of) + " still has the reason of " + domain::refund_id(id, refund.number));
 }
 
 /// The rewritten records are kept apart, since the other checkers compare the replicas' feeds.
@@ -129,7 +140,8 @@ void erasure_operator::check_feed(sim_disk& disk, partition_id partition) {
     for (const auto& r : records)
       rewritten[r.index] = r.record;
   };
-  privacy::rewrite_feed({disk, partition, keep, [](auto, const auto&) { return std::string{"mark"}; }},
+  privacy::rewrite_feed({disk, partition, keep, [](auto, const auto&) { return std::string{"mark"}; },
+                         [] { return false; }, run_.level() >= domain::free_text_level},
                         disk.checkpoint_index(partition));
   std::set<erased_people::key> named;  // after the rewrite
   std::set<erased_people::key> erased; // here; in the partitions that an event has left, a node's driver does it

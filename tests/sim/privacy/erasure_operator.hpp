@@ -22,6 +22,7 @@ private:
   void erase(event_number event);
   void trim_log();
   void check_state(sim_disk& disk, partition_id partition, const entity_ref& of);
+  void check_reasons(const entity_ref& of, const domain::session_state& state);
   void check_feed(sim_disk& disk, partition_id partition);
   bool is_erased(event_number event, const std::string& name) const;
 

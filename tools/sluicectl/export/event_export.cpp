@@ -6,7 +6,6 @@
 #include "fields.hpp"
 
 #include <memory>
-#include <set>
 
 namespace sluice::ctl {
 
@@ -19,6 +18,12 @@ struct export_arguments {
   bool yes = false;
 };
 
+/// Empty: the failure is not a node's answer.
+std::string problem_code(const failure& why) {
+  auto problem = codec::parse_json(why.problem(), {});
+  return problem ? text_in(*problem, "code") : std::string{};
+}
+
 class event_exporter {
 public:
   event_exporter(const settings& s, const export_arguments& given)
@@ -27,7 +32,7 @@ public:
   void run() {
     auto stats = api_.get(path_ + "/stats").body;
     if (given_.deletes)
-      check_finished(stats);
+      check_deletable();
     export_file file{given_.file};
     if (given_.deletes && !given_.yes)
       confirm("event export --delete",
@@ -40,8 +45,6 @@ public:
     bool is_consistent = text_in(api_.get(path_ + "/verify", "verifying", true).body, "seal") == seal_;
     if (given_.deletes && !is_consistent)
       refuse_deletion("it changed during the export; try again");
-    if (given_.deletes && !open_disputes_.empty())
-      refuse_deletion("the dispute about reservation " + printable(*open_disputes_.begin()) + " is not decided");
     file.finish(is_consistent, has_all_records_);
     if (!is_consistent)
       say("sluicectl: the event changed during the export, so the parts of the file may disagree");
@@ -57,25 +60,37 @@ private:
     throw failure{exit_code::refused, given_.event + " was neither exported nor deleted: " + why};
   }
 
-  /// The certificate and the node's own checks cover holds, payments and mismatches.
-  void check_finished(const codec::document& stats) {
-    if (text_in(stats, "phase") != "CLOSED")
-      refuse_deletion("its sale is not closed; see: sluicectl event close");
-    if (number_in(stats, "refundsFailed") > 0)
-      refuse_deletion("money is owed; see: sluicectl refund list " + given_.event + " --owed");
-    auto shown = api_.get("/api/v1/events/" + url_part(given_.event)).body;
-    auto starts_at = codec::time_from(text_in(shown, "startsAt"), "UTC");
-    bool has_started = starts_at && *starts_at <= wall_now();
-    if (number_in(stats, "sold") > 0 && !has_started && !flag_in(shown, "cancelled"))
-      refuse_deletion("it has not taken place, and its buyers still need their bookings");
+  /// The node decides whether deleting is safe.
+  void request_deletion(bool is_dry_run) {
+    std::string body;
+    codec::json_writer w{body};
+    w.begin_object().field("dryRun", is_dry_run);
+    if (!is_dry_run)
+      w.field("seal", seal_);
+    w.end_object();
+    constexpr unsigned no_content = 204;
+    if (api_.send(verb::post, path_ + "/actions/delete-finished", body, "checking the event", true).status !=
+        no_content)
+      throw foreign_answer("result of the check");
   }
 
-  /// Empty: the node refuses, as it does for a sale that is not over, or a version that lacks the route.
+  void check_deletable() {
+    try {
+      request_deletion(true);
+    } catch (const failure& why) {
+      if (problem_code(why) == "NOT_FOUND")
+        refuse_deletion("this node's version cannot check whether that is safe; upgrade the cluster");
+      throw failure{
+          why.code(), given_.event + " was neither exported nor deleted: " + why.message(), {}, why.problem()};
+    }
+  }
+
+  /// Empty: the node says that it lacks the route or its feature level. Any other failure ends the export.
   std::optional<admin_api::answer> get_if_offered(const std::string& target, const std::string& doing) {
     try {
       return api_.get(target, doing, true);
     } catch (const failure& why) {
-      if (why.is_temporary())
+      if (auto code = problem_code(why); code != "NOT_FOUND" && code != "ACTION_NOT_ALLOWED")
         throw;
       return std::nullopt;
     }
@@ -113,10 +128,17 @@ private:
     }
   }
 
+  static failure foreign_answer(std::string_view list) {
+    return {exit_code::refused,
+            "the answer with the " + std::string{list} + " did not come from a Sluice node; check --url and any proxy"};
+  }
+
   /// Copies the items of `list` from `page` and the pages after it. `target` has a query.
   void copy_pages(export_file& file, const std::string& kind, const std::string& target, std::string_view list,
                   admin_api::answer page) {
     while (true) {
+      if (page.body.find(list) == nullptr)
+        throw foreign_answer(list);
       for (const auto& item : list_in(page.body, list))
         file.add(kind, codec::canonical_json(item));
       const auto* next = page.body.find("next");
@@ -149,11 +171,6 @@ private:
     if (event_number != 0 && number != 0 && number != event_number)
       return; // of a deleted event with the same id
     has_all_records_ = has_all_records_ || text_in(*record, "timestamp") == created_at_;
-    auto type = text_in(*record, "type");
-    if (const auto* data = record->find("data"); data != nullptr && type == "payment.disputed")
-      open_disputes_.insert(text_in(*data, "reservationId"));
-    else if (data != nullptr && type.starts_with("payment.dispute_"))
-      open_disputes_.erase(text_in(*data, "reservationId"));
     file.add("record", line);
   }
 
@@ -161,6 +178,8 @@ private:
     auto target = "/api/v1/feed?limit=10000&event=" + url_part(given_.event);
     for (std::string after;;) {
       auto page = api_.get_text(target + after, "reading the feed");
+      if (page.fields["feed-offset"].empty())
+        throw foreign_answer("records");
       if (!page.fields["feed-missing"].empty())
         throw failure{exit_code::not_ready, "partitions " + printable(page.fields["feed-missing"]) +
                                                 " have no leader, so records may be missing; try again"};
@@ -176,17 +195,9 @@ private:
     }
   }
 
-  /// Force would also end the checks of abandoned payments. It is used only if the sold seats are the sole obstacle,
-  /// which the event checks last.
   void delete_exported() {
     try {
-      try {
-        api_.send(verb::delete_, path_);
-      } catch (const failure& why) {
-        if (why.problem().find("seats are sold") == std::string::npos)
-          throw;
-        api_.send(verb::delete_, path_ + "?force=true");
-      }
+      request_deletion(false);
     } catch (const failure& why) {
       throw failure{why.code(),
                     given_.event + " was exported to " + given_.file + ", but deleting it failed: " + why.message(),
@@ -216,7 +227,6 @@ private:
   std::string seal_;       // of the event's records, before the rest was read
   std::string created_at_; // the time of its first record
   bool has_all_records_ = false;
-  std::set<std::string> open_disputes_; // by reservation
 };
 
 } // namespace

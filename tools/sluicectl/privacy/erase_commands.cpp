@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 #include <thread>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -19,23 +20,28 @@ struct erase_arguments {
   std::string event;
   std::string erasure;
   bool is_dry_run = false;
+  bool is_forced = false;
   bool is_confirmed = false;
   unsigned wait_seconds = 60;
 };
 
-/// An address can be on other people's bookings too, so several users are never erased at once.
-std::string user_with_address(admin_api& api, const std::string& email) {
+/// The user ids that `sluicectl find` lists for the text.
+std::vector<std::string> users_matching(admin_api& api, const std::string& text, bool is_thorough) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("query", email).end_object();
+  codec::json_writer{body}.begin_object().field("query", text).field("thorough", is_thorough).end_object();
   auto found = api.send(verb::post, "/admin/v1/customers/search", body, "searching", true);
   if (!list_in(found.body, "missingPartitions").empty() || !list_in(found.body, "indexingPartitions").empty())
     throw failure{exit_code::not_ready, "not all partitions could be searched; nothing was erased, try again"};
   std::vector<std::string> users;
   for (const auto& customer : list_in(found.body, "customers"))
-    if (text_in(customer, "userId") == email || std::ranges::any_of(list_in(customer, "matches"), [](const auto& m) {
-          return text_in(m, "matchedBy") == "email";
-        }))
-      users.push_back(text_in(customer, "userId"));
+    if (auto user = text_in(customer, "userId"); !user.empty())
+      users.push_back(std::move(user));
+  return users;
+}
+
+/// An address can be on other people's bookings too, so several users are never erased at once.
+std::string user_with_address(admin_api& api, const std::string& email) {
+  auto users = email.find('@') != std::string::npos ? users_matching(api, email, true) : std::vector<std::string>{};
   if (users.empty())
     throw failure{exit_code::refused, "no customer has this address; if it is the user id, give it without --email"};
   if (users.size() > 1)
@@ -44,15 +50,27 @@ std::string user_with_address(admin_api& api, const std::string& email) {
   return users.front();
 }
 
+void warn_of_other_matches(admin_api& api, const std::string& text, const std::string& user) {
+  auto others = users_matching(api, text, false);
+  std::erase(others, user);
+  if (!others.empty())
+    say("sluicectl: other customers who match and are not erased: " + std::to_string(others.size()) +
+        "; list them with `sluicectl find`");
+}
+
 admin_api::answer post_erasure(admin_api& api, const erase_arguments& a, bool is_dry_run) {
   std::string body;
   codec::json_writer w{body};
   w.begin_object().field(a.event.empty() ? "userId" : "event", a.event.empty() ? a.user : a.event);
+  if (a.is_forced)
+    w.field("force", true);
   w.field("dryRun", is_dry_run).end_object();
   return api.send(verb::post, erasures_path, body, "reading the feed", true);
 }
 
 void show_affected_events(const codec::document& plan) {
+  if (auto user = text_in(plan, "userId"); !user.empty())
+    put_line("customer " + printable(user));
   table t{{"EVENT", "VALID TICKETS", "OPEN"}};
   bool has_tickets = false;
   for (const auto& e : list_in(plan, "events")) {
@@ -79,14 +97,27 @@ std::string erasure_progress(const codec::document& e) {
   return "erasing";
 }
 
+/// Replaces the text in `a.user` by the user id that the dry run found, so that the erasure is of exactly that customer.
+void take_found_customer(admin_api& api, erase_arguments& a, const codec::document& plan) {
+  auto user = text_in(plan, "userId"); // nodes of version 0.3 leave it out
+  if (user.empty() && list_in(plan, "events").empty())
+    throw failure{exit_code::refused, "no customer matches, so nothing was erased; check the spelling with `sluicectl "
+                                      "find --thorough`. Somebody who was erased earlier is not found either"};
+  auto text = std::exchange(a.user, user.empty() ? a.user : user);
+  if (a.email.empty())
+    warn_of_other_matches(api, text, a.user);
+}
+
 void erase_people(const settings& s, erase_arguments a) {
   admin_api api{s};
   if (a.event.empty() && a.user.empty() == a.email.empty())
     throw failure{exit_code::usage, "give either a user id or --email"};
   if (!a.email.empty())
     a.user = user_with_address(api, a.email);
+  auto plan = post_erasure(api, a, true);
+  if (a.event.empty())
+    take_found_customer(api, a, plan.body);
   if (a.is_dry_run || !s.json) {
-    auto plan = post_erasure(api, a, true);
     s.json ? put_line(plan.text) : show_affected_events(plan.body);
     if (a.is_dry_run)
       return;
@@ -96,7 +127,9 @@ void erase_people(const settings& s, erase_arguments a) {
   }
   if (!a.is_confirmed)
     confirm("erase",
-            "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) + "? This cannot be undone.",
+            "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) +
+                "? This deletes user ids, names, addresses, the reasons on their bookings, and the "
+                "error texts of all dead letters. It cannot be undone.",
             "erase");
   auto erasure = post_erasure(api, a, false);
   auto id = text_in(erasure.body, "id");
@@ -136,8 +169,12 @@ void add_erase_commands(CLI::App& app, const settings& common, std::function<voi
   auto given = std::make_shared<erase_arguments>();
   auto& customer = *app.get_subcommand("customer");
   auto* one = customer.add_subcommand("erase", "Erase a customer's user id and addresses from all events, for good");
-  one->add_option("user", given->user, "User ID")->check(is_text)->type_name("");
+  one->add_option("user", given->user, "User ID, e-mail address, reservation ID or short code")
+      ->check(is_text)
+      ->type_name("");
   one->add_option("--email", given->email, "Find the user ID by this address")->check(is_text)->type_name("ADDRESS");
+  one->add_flag("--force", given->is_forced, "Erase exactly this user ID, even if no event has records of it")
+      ->excludes("--email");
   auto* all =
       app.get_subcommand("event")->add_subcommand("erase", "Erase everybody in a closed or deleted event, for good");
   all->add_option("event", given->event, "Event ID")->required()->check(is_id)->type_name("");

@@ -1,0 +1,30 @@
+#include "audit/deletion_check.hpp"
+
+#include "core/text_id.hpp"
+
+namespace sluice::audit {
+
+std::optional<error> event_still_needed(const http::event_view& event, const http::plan_view& plan, wall_time now) {
+  if (auto unfinished = unfinished_sale(event, plan))
+    return unfinished;
+  const auto& definition = plan.definition();
+  auto board = event.with_board([](const http::serving_board& b) { return b.figures(); });
+  if (board.refunds_failed > 0)
+    return error{errc::event_in_sale, "money is owed; see: sluicectl refund list " + definition.id + " --owed"};
+  if (board.sold > 0 && now < definition.starts_at && !board.cancellation)
+    return error{errc::event_in_sale, "it has not taken place, and its buyers still need their bookings"};
+  return std::nullopt;
+}
+
+std::optional<error> records_still_needed(const reconciliation::sale_snapshot& sale, const std::string& seal) {
+  using state = domain::dispute_state;
+  for (const auto& b : sale.records.book.all())
+    if (b.dispute != state::none && b.dispute != state::won && b.dispute != state::lost)
+      return error{errc::event_in_sale, "the dispute about reservation " + to_text(b.last.reservation) +
+                                            " is not decided; wait for its outcome"};
+  if (!seal.empty() && seal != to_text(sale.seal))
+    return error{errc::action_not_allowed, "its records have changed since the export; export it again"};
+  return std::nullopt;
+}
+
+} // namespace sluice::audit

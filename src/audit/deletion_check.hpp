@@ -1,0 +1,14 @@
+// Whether an event can be deleted without harm to its buyers or to the accounts. Each function returns why not.
+#pragma once
+
+#include "audit/reconciler_reports.hpp"
+
+namespace sluice::audit {
+
+/// From the event's published state, which includes the checks of `unfinished_sale`.
+std::optional<error> event_still_needed(const http::event_view& event, const http::plan_view& plan, wall_time now);
+
+/// From all of the event's records. `seal`: the digest that they had when they were exported; empty: it is not compared.
+std::optional<error> records_still_needed(const reconciliation::sale_snapshot& sale, const std::string& seal);
+
+} // namespace sluice::audit

@@ -1,0 +1,90 @@
+#include "domain/privacy/free_text.hpp"
+
+#include "core/overloaded.hpp"
+#include "domain/session.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+/// The length of "550" or "550 5.1.1" (RFC 3463) at the start of an SMTP reply; 0: there is no code.
+std::size_t status_codes_size(std::string_view reply) {
+  constexpr std::size_t basic_size = 3;
+  constexpr std::size_t enhanced_size_max = 9;
+  if (std::min(reply.find_first_not_of("0123456789"), reply.size()) != basic_size)
+    return 0;
+  auto rest = reply.substr(std::min(basic_size + 1, reply.size()));
+  auto code = rest.substr(0, rest.find_first_not_of("0123456789."));
+  bool is_enhanced = code.size() <= enhanced_size_max && code.starts_with(std::string{reply.front(), '.'}) &&
+                     std::ranges::count(code, '.') == 2;
+  return is_enhanced ? basic_size + 1 + code.size() : basic_size;
+}
+
+/// These return false if nothing changed.
+bool erase_text(std::string& text) {
+  return !text.empty() && std::exchange(text, std::string{erased_text}) != erased_text;
+}
+
+bool erase_reason(refund_record& refund) {
+  return refund.source != refund_source::event && erase_text(refund.reason);
+}
+
+} // namespace
+
+std::string without_server_reply(std::string_view reason) {
+  auto start = std::string_view::npos;
+  for (auto lead_in : {recipient_refused_text, mail_refused_text, server_said_text})
+    if (auto at = reason.find(lead_in); at != std::string_view::npos)
+      start = std::min(start, at + lead_in.size());
+  if (start == std::string_view::npos)
+    return std::string{reason};
+  auto codes = status_codes_size(reason.substr(start));
+  return std::string{reason.substr(0, start + codes)}.append(codes > 0 ? " " : "").append(erased_text);
+}
+
+bool drop_free_text(fact& record) {
+  return std::visit(overloaded{
+                        [](reservation_moved& m) {
+                          bool had_reason = m.refund && erase_reason(*m.refund);
+                          return (m.box_office && erase_text(m.box_office->reason)) || had_reason;
+                        },
+                        [](refund_moved& m) {
+                          bool had_reason = erase_reason(m.refund);
+                          return erase_text(m.note) || had_reason;
+                        },
+                        [](items_exchanged& m) { return m.source != refund_source::event && erase_text(m.reason); },
+                        [](payment_noted& m) { return m.what == "assigned" && erase_text(m.detail); },
+                        [](cluster_changed& m) {
+                          if (m.what != webhook_paused_text)
+                            return false;
+                          auto before = std::exchange(m.detail, without_server_reply(m.detail));
+                          return before != m.detail;
+                        },
+                        [](auto&) { return false; },
+                    },
+                    record);
+}
+
+void drop_free_text(session_state& state) {
+  for (auto& [id, r] : state.reservations) {
+    for (auto& refund : r.refunds)
+      erase_reason(refund);
+    if (r.box_office)
+      erase_text(r.box_office->reason);
+  }
+}
+
+void drop_free_text(consumer& c) {
+  c.last_failure = without_server_reply(c.last_failure);
+  for (auto* letters : {&c.letters, &c.last_skipped})
+    for (auto& l : *letters)
+      if (c.terms.is_webhook()) // the rest of its reason is Sluice's own text
+        l.last.reason = without_server_reply(l.last.reason);
+      else
+        erase_text(l.last.reason);
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,39 @@
+// Free text that came from outside: reasons of shops and operators, consumers' errors and mail servers' replies. It can name a
+// person in ways that no search finds, so an erasure replaces all of it.
+#pragma once
+
+#include "domain/facts.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace sluice::domain {
+
+struct consumer;
+struct session_state;
+
+/// The feature level from which erasures remove free text.
+constexpr std::uint32_t free_text_level = 6;
+
+constexpr std::string_view erased_text = "(erased)";
+
+/// In the reason of a failed mail, these precede a reply that the server gave after it had learned the recipient.
+constexpr std::string_view recipient_refused_text = "the server refuses the recipient: ";
+constexpr std::string_view mail_refused_text = "the server refuses the mail: ";
+constexpr std::string_view server_said_text = "; the server said: ";
+
+/// The audit entry whose detail is a webhook's last failure.
+constexpr std::string_view webhook_paused_text = "webhook paused";
+
+/// Keeps only the status codes of a mail server's reply in the reason of a webhook's failure.
+std::string without_server_reply(std::string_view reason);
+
+/// Replaces the record's free text. The reason for cancelling an event or an area stays, since it is about nobody.
+/// False: nothing changed.
+bool drop_free_text(fact& record);
+void drop_free_text(session_state& state);
+/// Of all letters, since the text about one record can name anybody.
+void drop_free_text(consumer& c);
+
+} // namespace sluice::domain

@@ -1,0 +1,50 @@
+#include "http/admin/erasure_subject.hpp"
+
+#include "codec/document.hpp"
+#include "domain/privacy/alias.hpp"
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+namespace sluice::http::routes {
+
+namespace {
+
+std::span<const codec::document> search_list(const codec::document& parent, std::string_view name) {
+  const auto* list = parent.find(name);
+  return list != nullptr ? std::span{list->items} : std::span<const codec::document>{};
+}
+
+/// Two people can have the same name, or ids that differ only in case, and an order id can look like a user id.
+bool identifies_person(std::string_view text, const codec::document& match) {
+  auto by = match.text_of("matchedBy");
+  return text.find('@') != std::string_view::npos || by == "reservationId" || by == "shortCode" || by == "providerId";
+}
+
+} // namespace
+
+result<std::string> erasure_subject(std::string_view text, std::string_view search_json) {
+  auto found = codec::parse_json(search_json);
+  if (!found || !search_list(*found, "missingPartitions").empty() || !search_list(*found, "indexingPartitions").empty())
+    return error{errc::node_not_ready, "not all partitions could be searched; nothing was erased, try again"};
+  std::vector<const codec::document*> customers;
+  for (const auto& customer : search_list(*found, "customers"))
+    if (auto user = customer.text_of("userId"); !user.empty() && !domain::is_alias(user))
+      customers.push_back(&customer);
+  if (customers.empty())
+    return error{errc::not_found, "no customer matches, so nothing was erased; check the spelling with `sluicectl find "
+                                  "--thorough`. Somebody who was erased earlier is not found either"};
+  const auto* truncated = found->find("truncated");
+  if (customers.size() > 1 || (truncated != nullptr && truncated->boolean))
+    return error{errc::action_not_allowed, "several customers match, so nothing was erased; list them with `sluicectl "
+                                           "find`, and erase each by its user id"};
+  if (std::ranges::none_of(search_list(*customers.front(), "matches"),
+                           [&](const auto& match) { return identifies_person(text, match); }))
+    return error{errc::action_not_allowed,
+                 "this is not exactly a user id, and the customer who matches could be somebody else, so nothing was "
+                 "erased; check with `sluicectl find`, and erase by the user id that it shows"};
+  return std::string{customers.front()->text_of("userId")};
+}
+
+} // namespace sluice::http::routes
