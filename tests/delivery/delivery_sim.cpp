@@ -368,6 +368,8 @@ private:
     if (kind_ == weather::flood)
       return; // one record for each buyer, and a queue by design
     bool by_buyer = is_ordered_by_buyer(terms_);
+    if (by_buyer && r.line.user.starts_with("erased-"))
+      return; // a sender cannot tell that a user id and its alias are one buyer
     for (const auto* earlier = feed_[r.line.id.partition.value].data(); earlier != &r; ++earlier) {
       bool is_over = earlier->was_accepted || earlier->was_refused || now_ >= earlier->turn_ends;
       if (!earlier->line.is_turn_end && (by_buyer ? earlier->buyer == r.buyer && !is_over : !earlier->was_attempted))
