@@ -10,6 +10,15 @@ from node import CONCERT, SMALL, http
 from page_case import PageTest, from_now
 
 NO_STREAMS = "delete window.EventSource;"
+# Until show(), the tab is hidden, and no new timer of setTimeout runs. It counts its claims.
+HIDE = """let state = 'hidden';
+  const timer = setTimeout;
+  Object.defineProperty(document, 'visibilityState', { get: () => state });
+  const send = fetch;
+  window.claims = 0;
+  window.fetch = (url, how) => ((claims += String(url).endsWith('/admission')), send(url, how));
+  window.setTimeout = () => 0;
+  window.show = () => ((state = 'visible'), (window.setTimeout = timer), document.dispatchEvent(new Event('visibilitychange')));"""
 # The title beside each heading, however briefly it was shown.
 NOTE_HEADINGS = """window.titles = {};
   const heading = document.querySelector('h1');
@@ -145,8 +154,8 @@ class Line(PageTest):
 
     def test_a_missed_turn_is_explained(self):
         inside, = self.crowd(0)
-        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 2})
-        # A page that nobody looks at does not take its turn.
+        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5})
+        # A hidden page takes its turn, and the visit ends before anybody looks.
         handle = self.browser.before_each_page(
             "Object.defineProperty(document, 'visibilityState', { get: () => window.seen ? 'visible' : 'hidden' });")
         try:
@@ -166,6 +175,36 @@ class Line(PageTest):
             self.at_step("seats")
         finally:
             self.browser.no_longer_before(handle)
+
+    def wait_in_a_hidden_tab(self, **admission):
+        """Returns the visitor's token, once their turn has come."""
+        inside, = self.crowd(0)
+        self.change(admission={**SMALL["admission"], **admission})
+        self.join()
+        self.place(1)
+        self.browser.run(HIDE)
+        self.stack.complete(self.event, inside)
+        self.browser.wait_text("Time left to enter")
+        return self.journey()["token"]
+
+    def state_of(self, token):
+        return http("GET", f"{self.stack.url}/api/v1/events/{self.event}/queue", token=token)[1]["state"]
+
+    def test_a_hidden_tab_keeps_its_turn_without_timers(self):
+        token = self.wait_in_a_hidden_tab()
+        self.browser.wait(lambda: self.state_of(token) == "ACTIVE", "the claim")
+        self.browser.wait(lambda: re.search(r"\b(9|10):\d\d", self.browser.text(".turn")), "the countdown of the visit")
+        self.assertIn("It is your turn", self.browser.title())
+        self.assertEqual(self.browser.run("return navigator.locks.query().then(({held}) => held.map(({name}) => name))"), ["sluice.waiting"])
+        self.look("17-turn-claimed")
+        self.browser.run("window.show()")
+        self.at_step("seats")
+
+    def test_a_hidden_tab_does_not_start_the_visit_early_in_a_long_claim_window(self):
+        token = self.wait_in_a_hidden_tab(claimWindowSeconds=3600)
+        self.assertEqual((self.state_of(token), self.browser.run("return window.claims")), ("ADMITTED", 0))
+        self.browser.run("window.show()")
+        self.at_step("seats")
 
     def test_the_list_of_events_shows_a_turn(self):
         self.browser.size(390, 844, mobile=True)
@@ -240,12 +279,12 @@ class Line(PageTest):
         self.stack.act(self.event, "pause")
         shows("paused", "판매가 잠시 멈췄습니다")
         self.stack.act(self.event, "resume")
-        self.browser.run("window.unseen = true")  # or it would take its turn at once
+        self.browser.run("window.unseen = true")  # or it would go on at once
         self.stack.complete(self.event, first)
         shows("turn", "입장 마감까지")
         self.stack.complete(self.event, self.journey()["token"])
         shows("ended", "다시 줄 서기")
-        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 1})
+        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5})
         join_again()
         shows("missed", "차례가 지났습니다")
         self.stack.act(self.event, "pause")

@@ -14,6 +14,16 @@ test('a healthy stream is the only request after the first, however long the lin
   assert.deepEqual(world.requests.map(({ url }) => url), [queueUrl, `${queueUrl}/stream?token=secret&ping=true`]);
 });
 
+test('a page keeps the browser from freezing it for as long as it waits', async () => {
+  const world = new World(1);
+  const tab = world.newTab();
+  const page = openPage(tab);
+  await world.pass(1_000);
+  assert.equal(tab.locks, 1);
+  page.close();
+  assert.equal(tab.locks, 0);
+});
+
 test('a node without pings is not taken for a lost connection', async () => {
   const world = new World(1, { sendsPings: false });
   const page = openPage(world.newTab());

@@ -171,11 +171,13 @@ export class World {
     return channel;
   }
 
-  /** The platform of one tab, with `wake()` and `isVisible` for the test. */
+  /** The platform of one tab, with `wake()`, `isVisible` and `locks` for the test. */
   newTab({ hasChannel = true } = {}) {
     const sleepers = new Set();
     const tab = {
       isVisible: true,
+      locks: 0,
+      stayAwake: () => (++tab.locks, () => --tab.locks),
       wake: () => [...sleepers].forEach((call) => call()),
       now: () => this.time,
       after: this.after,

@@ -32,7 +32,11 @@ const optional = {
     'api.CSSStyleSheet.replaceSync': 'the same',
     'api.ShadowRoot.adoptedStyleSheets': 'the same',
   },
-  'platform.js': { 'api.BroadcastChannel': 'tested for; hidden tabs poll' },
+  'platform.js': {
+    'api.BroadcastChannel': 'tested for; hidden tabs poll',
+    'api.Navigator.locks': 'tested for; a phone freezes hidden tabs anyway',
+    'api.LockManager.request': 'the same',
+  },
   'stream_share.js': { 'api.BroadcastChannel': 'the same' },
 };
 

@@ -208,7 +208,7 @@ export const korean = {
   'You already have {0} for this event.': '이 행사는 이미 {0} 예매하셨습니다.',
   'You are already in this line, and an access code cannot be added to your position.': '이미 줄을 서 있으며, 지금의 순서에는 코드를 추가할 수 없습니다.',
   'You are in line': '대기 중입니다',
-  'You are let in automatically while you look at this page.': '이 페이지를 보고 있으면 자동으로 입장합니다.',
+  'You are let in automatically when you look at this page.': '이 페이지를 보면 자동으로 입장합니다.',
   'You are let in when the sale opens, in the order in which people joined.': '판매가 시작되면 줄을 선 순서대로 입장합니다.',
   'You are let in. The site opens by itself.': '입장했습니다. 사이트가 자동으로 열립니다.',
   'You are number {0} in line. Estimated wait: {1}.': '대기 순서는 {0}번째입니다. 예상 대기 시간: {1}.',

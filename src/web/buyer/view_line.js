@@ -17,6 +17,9 @@ import { follow } from './stream.js';
 const speakEvery = 15_000;
 const stockEvery = 10_000;
 const welcomeFor = 30_000;
+// A hidden page claims this long before the claim window ends, since its timers may run only once a minute. It does not claim
+// earlier, since that would start the visit's time.
+const hiddenClaimMargin = 120_000;
 const ends = {
   EXPIRED: [
     t`Your turn has passed`,
@@ -37,7 +40,7 @@ function turnAt(estimate) {
 function leftNow(event, signal) {
   const left = new Map(event.categories.map((c) => [c.id, el('dd', { text: '…' })]));
   const look = async () => {
-    if (document.visibilityState !== 'visible') return;
+    if (!isInView()) return;
     const { categories } = await api.availability(event.id, { signal, tries: 1 });
     for (const c of categories)
       if (left.has(c.id)) setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
@@ -52,6 +55,8 @@ function leftNow(event, signal) {
 
 /// Until lots are drawn there are no positions, only people. Version 0.2 sends no `inDraw`.
 const drawsLots = (event, v) => v.inDraw ?? Boolean(event.raffle && v.phase === 'PREQUEUE');
+
+const isInView = () => document.visibilityState === 'visible';
 
 const isBeforeSale = (v) => ['SCHEDULED', 'PREQUEUE'].includes(v.phase);
 
@@ -116,7 +121,7 @@ export async function mount(root, context) {
     el('div', { class: 'actions' }, calls.node, handOver(event), leave),
   );
 
-  const enter = button(t`Enter now`, () => claim(), { class: 'main' });
+  const enter = button(t`Enter now`, () => claim({ isPressed: true }), { class: 'main' });
   const left = timer(t`Time left to enter`, signal, () => claim());
   const reopens = timer(t`The sale opens in`, signal);
   const postponed = el('div', { hidden: true }, el('p', { text: t`Your turn is kept until the sale opens.` }), reopens.node);
@@ -126,7 +131,7 @@ export async function mount(root, context) {
     postponed,
     left.node,
     enter,
-    el('p', { class: 'muted small', text: t`You are let in automatically while you look at this page.` }),
+    el('p', { class: 'muted small', text: t`You are let in automatically when you look at this page.` }),
   );
   const over = el('section', { class: 'card notice', hidden: true });
   const head = eventHead(event, t`You are in line`);
@@ -137,6 +142,7 @@ export async function mount(root, context) {
   let spoke = 0;
   let welcomed = 0; // back after an absence
   let claiming = false;
+  let visitEnds = null; // after a claim in the background
   let isStale = false;
   let preloading = 0;
   const following = new AbortController();
@@ -243,19 +249,31 @@ export async function mount(root, context) {
       setText(heading, t`The sale is postponed`);
       return title(t`The sale is postponed`);
     }
-    if (v.claimBefore) left.until(v.claimBefore);
-    left.node.hidden = !v.claimBefore;
+    const deadline = v.claimBefore ?? v.expiresAt ?? visitEnds;
+    if (deadline) left.until(deadline);
+    left.node.hidden = !deadline;
     title(t`It is your turn`);
-    calls.call(v.claimBefore); // whoever left the page open on the table has to hear it, too
-    if (document.visibilityState === 'visible') claim();
+    calls.call(deadline); // whoever left the page open on the table has to hear it, too
+    claimIfDue();
   }
 
-  async function claim() {
+  function claimIfDue() {
+    if (turn.hidden) return;
+    const isFarOff = Date.parse(seen.claimBefore) - api.now() > hiddenClaimMargin;
+    if (isInView() || (seen.state === 'ADMITTED' && postponed.hidden && !isFarOff)) claim();
+  }
+
+  async function claim({ isPressed = false } = {}) {
     if (claiming || signal.aborted) return;
     claiming = true;
     busy(enter, true);
     try {
       const { status, body } = await api.claim(id, own.token, { signal });
+      if (status === 200 && !isPressed && !isInView()) {
+        // The turn is safe. The page stays, with its title, sound and notice, and claims again when it comes into view.
+        visitEnds = body.expiresAt;
+        return show({ ...seen, state: 'ACTIVE', claimBefore: undefined, expiresAt: visitEnds });
+      }
       if (status === 200) {
         store.update(id, { admission: { token: body.admissionToken, expiresAt: body.expiresAt }, gate: event.gate });
         if (body.intentRefused) store.update(id, { refused: body.intentRefused });
@@ -296,16 +314,8 @@ export async function mount(root, context) {
     go();
   }
 
-  document.addEventListener(
-    'visibilitychange',
-    () => {
-      if (document.visibilityState === 'visible' && !turn.hidden) claim();
-    },
-    { signal },
-  );
-
-  // A lost claim is tried again while the turn waits.
-  every(5_000, () => !turn.hidden && document.visibilityState === 'visible' && claim(), signal);
+  document.addEventListener('visibilitychange', claimIfDue, { signal });
+  every(5_000, claimIfDue, signal); // also repeats a claim that was lost
   // The stream says nothing of an opening that does not come.
   every(1_000, () => !opens.node.hidden && !isStale && opensLate(event, seen.phase) && show(seen), signal);
   every(1_000, adviseOnReload, signal);

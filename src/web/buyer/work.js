@@ -70,6 +70,18 @@ export function digest(text) {
   return state;
 }
 
+/**
+ * Lets the page run. Not by a timer: a hidden tab runs chained timers once a second, and later once a minute.
+ * @returns {Promise<void>}
+ */
+function nextTask() {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((done) => {
+    port1.onmessage = () => done(port1.close());
+    port2.postMessage(null);
+  });
+}
+
 /// The answer to a task of the node: its text, and a number for each part.
 export async function solve({ task, parts, bits }, signal) {
   const seed = digest(task);
@@ -93,7 +105,7 @@ export async function solve({ task, parts, bits }, signal) {
         break;
       }
       if (n % 512 === 0 && performance.now() - rest > 25) {
-        await new Promise((done) => setTimeout(done));
+        await nextTask();
         if (signal?.aborted) throw new DOMException('The work was cancelled', 'AbortError');
         rest = performance.now();
       }

@@ -22,6 +22,7 @@ const restFor = 4_000;
  * @property {(how: import('./request.js').Options & {waitMs: number}) => Promise<T>} ask reads the state once, with these options
  *   and no side effect. With `waitMs`, the node may hold the answer until the state changes
  * @property {number} pollEvery the least time between polls
+ * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
  * @property {(isConnected: boolean) => void} [onConnection] called on each change, before the state that it concerns
@@ -42,6 +43,7 @@ export function follow(platform, subject) {
   let failures = 0;
   let streamsFailedAt = -Infinity;
   const share = platform.shareStreams(() => asking());
+  const allowSleep = subject.staysAwake ? platform.stayAwake() : null;
   const stopWaking = platform.onWake(() => {
     share.claim();
     asking();
@@ -52,6 +54,7 @@ export function follow(platform, subject) {
     isStopped = true;
     state.abort();
     stopWaking();
+    allowSleep?.();
     share.close();
   }
 

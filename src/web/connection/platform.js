@@ -11,6 +11,7 @@ import { shareStreams } from './stream_share.js';
  *   opens server-sent events without reconnecting; returns a function that closes them
  * @property {(call: () => void) => () => void} onWake calls when the page comes into view or the network changes; returns a
  *   function that stops this
+ * @property {() => () => void} stayAwake asks the browser not to freeze the page while it is hidden; returns a function that ends this
  * @property {(onChange: () => void) => import('./stream_share.js').StreamShare} shareStreams
  */
 
@@ -39,6 +40,14 @@ export const browser = {
     document.addEventListener('visibilitychange', () => document.visibilityState === 'visible' && call(), { signal });
     for (const change of ['online', 'offline']) addEventListener(change, () => call(), { signal });
     return () => stop.abort();
+  },
+
+  // Chromium does not freeze a page that holds a Web Lock. Only a secure context has them.
+  stayAwake() {
+    let release = () => {};
+    const released = new Promise((resolve) => (release = () => resolve(null)));
+    navigator.locks?.request('sluice.waiting', { mode: 'shared' }, () => released).catch(() => {});
+    return release;
   },
 
   shareStreams(onChange) {

@@ -14,6 +14,7 @@ export function ticketSubject(url, token, get, { onTicket, onNotice }) {
     stream: `${url}/stream?token=${encodeURIComponent(token)}`,
     events: ['position', 'admitted', 'expired', 'notice'],
     pollEvery: 250,
+    staysAwake: true,
     ask: ({ waitMs, ...how }) => get(waitMs ? `${url}?waitMs=${waitMs}` : url, { ...how, token, etag: waitMs ? etag : null, expect: 'state' }),
     onAnswer(answer) {
       if (answer.status !== 200) return;
