@@ -4,6 +4,9 @@
 #include "core/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 
+#include <algorithm>
+#include <set>
+
 namespace sluice::tickets {
 
 namespace {
@@ -44,41 +47,56 @@ std::optional<wall_time> start_of(const domain::time_slot& slot, const std::stri
   return codec::time_from(local.substr(0, std::string_view{"2030-12-24T18:30"}.size()), time_zone);
 }
 
+/// Calendars ignore an update unless its SEQUENCE has risen. Every change of a booking's items issues or voids a ticket.
+std::size_t sequence_of(const domain::placed_event& event, const domain::booking_tickets& booked) {
+  auto is_void = [](const domain::issued_ticket& t) { return t.status != domain::ticket_status::valid; };
+  return event.revision + booked.booking.refunds.size() + booked.tickets.size() +
+         static_cast<std::size_t>(std::ranges::count_if(booked.tickets, is_void));
+}
+
 } // namespace
 
-std::string calendar_of(const domain::placed_event& event, const domain::reservation_reply& booking,
+std::string calendar_of(const domain::placed_event& event, const domain::booking_tickets& booked,
                         const std::string& seats, wall_time now) {
   const auto& d = event.definition;
+  const auto& booking = booked.booking;
+  bool is_confirmed = booking.state == domain::reservation_state::confirmed;
+  auto sequence = std::to_string(sequence_of(event, booked));
   auto id = to_text(booking.reservation);
   std::string out;
   auto line = [&](std::string_view name, const std::string& value) {
     if (!value.empty())
       append_content_line(out, std::string{name}.append(":").append(value));
   };
-  auto entry = [&](const std::string& uid, const std::string& title, wall_time start, std::uint32_t minutes) {
+  auto entry = [&](const std::string& uid, const std::string& title, wall_time start, std::uint32_t minutes,
+                   bool is_booked) {
     line("BEGIN", "VEVENT");
     line("UID", calendar_text(uid) + "@sluice");
     line("DTSTAMP", calendar_time(now));
-    line("SEQUENCE", std::to_string(event.revision + booking.refunds.size()));
+    line("SEQUENCE", sequence);
     line("DTSTART", calendar_time(start));
     line("DTEND", minutes > 0 ? calendar_time(start + std::chrono::minutes{minutes}) : "");
     line("SUMMARY", calendar_text(title));
     line("LOCATION", calendar_text(d.venue));
     line("DESCRIPTION", calendar_text(seats));
-    line("STATUS", booking.state == domain::reservation_state::confirmed ? "CONFIRMED" : "CANCELLED");
+    line("STATUS", is_booked ? "CONFIRMED" : "CANCELLED");
     line("END", "VEVENT");
   };
   line("BEGIN", "VCALENDAR");
   line("VERSION", "2.0");
   line("PRODID", "-//Sluice//Tickets//EN");
-  entry(id, d.name, d.starts_at, 0);
-  for (const auto& part : booking.parts) {
-    bool is_known = part.area && part.block && part.block.value <= event.blocks.size();
-    const auto* area = is_known ? domain::find_by_id(d.areas, event.blocks[part.block.value - 1].id) : nullptr;
+  entry(id, d.name, d.starts_at, 0, is_confirmed);
+  std::set<block_number> blocks; // that the booking has or had
+  for (const auto& ticket : booked.tickets)
+    blocks.insert(ticket.key.block);
+  for (auto block : blocks) {
+    bool is_known = block && block.value <= event.blocks.size() && event.blocks[block.value - 1].area;
+    const auto* area = is_known ? domain::find_by_id(d.areas, event.blocks[block.value - 1].id) : nullptr;
+    bool is_booked = is_confirmed && std::ranges::count(booking.parts, block, &domain::priced_part::block) > 0;
     for (std::size_t i = 0; area != nullptr && i < area->slots.size(); ++i)
       if (auto start = area->slots[i].dated ? start_of(area->slots[i], d.time_zone) : std::nullopt)
         entry(id + '-' + area->id + '-' + std::to_string(i), area->name.empty() ? area->id : area->name, *start,
-              area->slots[i].minutes);
+              area->slots[i].minutes, is_booked);
   }
   line("END", "VCALENDAR");
   return out;

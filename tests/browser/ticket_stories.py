@@ -95,7 +95,7 @@ class Tickets(PageTest):
         self.browser.press("button", "Sign in")
         self.browser.click(".door-events button")
         self.verdict("Admit", "The room · Row 1, seat 1")
-        self.browser.wait_text("1 of 1 checked in")
+        self.browser.wait_text("1 checked in · 1 sold")
         self.look("door-admit")
 
         self.open_anew(link)  # as the camera app does
@@ -107,7 +107,7 @@ class Tickets(PageTest):
         self.browser.keys("enter")
         self.verdict("Admit")
         self.browser.reload()
-        self.browser.wait_text("1 of 1 checked in")
+        self.browser.wait_text("1 checked in · 1 sold")
         self.assertEqual(self.browser.all(".scan"), [])
 
     def test_the_link_opens_the_booking_on_another_device(self):

@@ -96,11 +96,14 @@ TEST_CASE("calendar: text is escaped, lines are folded between characters, and s
   auto start = duration_cast<minutes>((sys_days{2030y / 6 / 22} + 9h).time_since_epoch()).count();
   lab.slots = {{static_cast<std::uint32_t>(start), 90, true}, {540, 60, false}};
   event.blocks.emplace_back().id = "lab";
-  domain::reservation_reply booking;
+  event.blocks.back().area = true;
+  domain::booking_tickets booked;
+  booked.tickets = {{.key = {{1}, 0, 0}}};
+  auto& booking = booked.booking;
   booking.state = domain::reservation_state::confirmed;
   booking.parts = {{{1}, true, {}, 1}};
 
-  auto text = calendar_of(event, booking, "lab × 1", d.starts_at);
+  auto text = calendar_of(event, booked, "lab × 1", d.starts_at);
   for (std::size_t at = 0, end = 0; at < text.size(); at = end + 2) {
     end = text.find("\r\n", at);
     REQUIRE(end - at <= 75);
@@ -112,8 +115,25 @@ TEST_CASE("calendar: text is escaped, lines are folded between characters, and s
   CHECK_THAT(text, Contains("\r\nLOCATION:Hall\\, east\\; \\\\ wing\\nEND:VEVENT\r\n"));
   CHECK_THAT(text, Contains("\r\nDTSTART:20300622T070000Z\r\nDTEND:20300622T083000Z\r\nSUMMARY:lab\r\n"));
   CHECK_THAT(text, !Contains("-lab-1@"));
-  booking.state = domain::reservation_state::refunded;
-  CHECK_THAT(calendar_of(event, booking, {}, d.starts_at), Contains("STATUS:CANCELLED"));
+  CHECK_THAT(text, !Contains("STATUS:CANCELLED"));
+
+  auto current = [&] { return calendar_of(event, booked, {}, d.starts_at); };
+  auto sequence = [&] { return std::stoul(current().substr(current().find("SEQUENCE:") + 9)); };
+  auto before = sequence();
+  SECTION("an exchange without a refund updates the entry, and cancels that of the area") {
+    booking.parts[0].block = {2};
+    booked.tickets[0].status = domain::ticket_status::exchanged;
+    booked.tickets.push_back({.key = {{2}, 0, 0}});
+    CHECK(sequence() > before);
+    CHECK_THAT(current(), Contains("STATUS:CONFIRMED") && Contains("SUMMARY:lab\r\n"));
+    CHECK_THAT(current(), Catch::EndsWith("STATUS:CANCELLED\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"));
+  }
+  SECTION("a cancellation without a refund cancels all entries") {
+    booking.state = domain::reservation_state::cancelled;
+    booked.tickets[0].status = domain::ticket_status::cancelled;
+    CHECK(sequence() > before);
+    CHECK_THAT(current(), Contains("STATUS:CANCELLED") && !Contains("STATUS:CONFIRMED"));
+  }
 }
 
 } // namespace codes_test

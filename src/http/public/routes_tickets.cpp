@@ -136,7 +136,7 @@ void answer_calendar(bridge& b, const call_ptr& c, const opened_booking& opened)
   const auto& event = c->plan->placed();
   response r;
   r.content_type = "text/calendar; charset=utf-8";
-  r.body = tickets::calendar_of(event, booking, parts_text(booking.parts, event), b.clock().wall());
+  r.body = tickets::calendar_of(event, opened.content, parts_text(booking.parts, event), b.clock().wall());
   r.field("Content-Disposition", "attachment; filename=\"" + event.definition.id + ".ics\"");
   b.answer(c, std::move(r));
 }

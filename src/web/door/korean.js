@@ -43,6 +43,6 @@ export const korean = {
   'Undo check-in': '입장 취소',
   'Undo this check-in? The ticket can then be used again.': '입장을 취소할까요? 취소하면 이 티켓으로 다시 입장할 수 있습니다.',
   'Wrong date or event': '다른 날짜 또는 행사의 티켓',
-  '{0} of {1} checked in': '{1}명 중 {0}명 입장',
+  '{0} checked in · {1} sold': '입장 {0}명 · 판매 {1}매',
   '{0}, scanned by {1}': '{0}, 담당 {1}',
 };

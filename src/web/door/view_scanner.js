@@ -72,7 +72,8 @@ export function showScanner(root, event, { signal, actions }) {
   const earlier = el('ul', { class: 'scans', 'aria-label': t`Earlier scans` });
   const recount = () =>
     readEvent(event.id).then(
-      ({ checkedIn, sold }) => setText(figures, t`${count(checkedIn)} of ${count(sold)} checked in`),
+      // Neither is a part of the other: a ticket can be refunded after its holder has entered.
+      ({ checkedIn, sold }) => setText(figures, t`${count(checkedIn)} checked in · ${count(sold)} sold`),
       (problem) => setText(figures, problem.final ? t`Sign in again, or choose another event.` : t`No connection`),
     );
   const scan = (/** @type {string} */ code) => {
