@@ -119,6 +119,14 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                                        " to " + codec::local_text(next.starts_at, next.time_zone) + ", and with it " +
                                        std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
                                        ". Another performance needs an id of its own"});
+  bool has_queue =
+      event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
+  bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
+  bool tells_queue = has_queue && (next.starts_at != current.starts_at || next.sale_opens_at != current.sale_opens_at);
+  if (next.notices != domain::notice_languages::off && feature_level >= 5 && (tells_buyers || tells_queue))
+    doubts.push_back({"/notices", std::string{"sends the new time to everybody "} +
+                                      (tells_buyers ? "with a booking or " : "") +
+                                      "in the queue at once, which cannot be undone"});
   for (auto& doubt : domain::doubts_about_rule_change(current, next, taken_places_of(event, plan)))
     doubts.push_back(std::move(doubt));
   doubt_taken_off_sale(event, plan, next, doubts);

@@ -145,6 +145,11 @@ class Support(ConsoleTest):
         self.browser.press("button", "Refund")
         self.browser.press("dialog button", "Select all")
         self.browser.type("dialog input[name=reason]", "ill too")
+        for typed, answer in (("7,000", "This amount cannot be read"), ("€1,070.00", "Enter an amount of at most")):
+            self.browser.type("dialog input[name=amount]", typed)
+            self.browser.click("dialog[open] button[type=submit]")
+            self.browser.wait_text(answer, "dialog")
+        self.browser.type("dialog input[name=amount]", "70,00 EUR")
         self.confirm()
         self.browser.wait_text("Was refunded €70.00")
         self.assertIn("The booking was cancelled", self.browser.text())

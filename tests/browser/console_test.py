@@ -187,6 +187,47 @@ class Operations(ConsoleTest):
         self.browser.wait_text("결제 계정 default", "dialog")
         self.look("account-ko")
 
+    def test_a_failed_refund_is_paid_only_by_its_own_button(self):
+        def refunds():
+            return [[r["state"] for r in self.stack.admin("GET", f"/reservations/{one}")["refunds"]] for one in booked]
+
+        def letters():
+            return [x["kind"] for x in self.stack.admin("GET", "/deadletters")["letters"] if x["state"] == "DEAD"]
+        self.stack.put_event(**{**CONCERT, "id": "owed"})
+        booked = [buy(self.stack, "owed", seat) for seat in ("A-1-1", "A-1-2")]
+        self.stack.hosted.habits(refunds="refuse")
+        self.addCleanup(self.stack.hosted.habits, refunds="succeed")
+        for count, one in enumerate(booked, 1):
+            wait_for(lambda: self.stack.admin("GET", f"/reservations/{one}")["state"] == "CONFIRMED", 30, "the booking")
+            http("POST", f"{self.url}/admin/v1/reservations/{one}/refunds", {"allSeats": True, "reason": "ill"}, self.stack.key, Idempotency_Key=one)
+            wait_for(lambda: letters() == ["payment"] * count, 30, "the failed refund", 0.2)
+        self.stack.hosted.habits(refunds="succeed")
+        closed = socket.socket()  # bound, but not listening
+        self.addCleanup(closed.close)
+        closed.bind(("127.0.0.1", 0))
+        self.stack.admin("POST", "/webhooks", {"name": "late", "url": f"http://127.0.0.1:{closed.getsockname()[1]}/", "events": ["owed"],
+                                               "types": ["reservation.confirmed"], "from": "start"})
+        self.addCleanup(self.stack.admin, "DELETE", "/webhooks/late")
+
+        self.open("/cluster/delivery")
+        self.browser.press("button", "Retry all…")
+        self.browser.wait_text("refunds are left out", "dialog")
+        self.look("retry-all")
+        self.confirm()
+        self.assertEqual(refunds(), [["FAILED"], ["FAILED"]])
+
+        self.browser.press("button", "Mark as paid…")
+        self.browser.type("dialog input[name=reason]", "bank transfer")
+        self.confirm()
+        wait_for(lambda: letters() == ["payment"], 30, "one refund is left", 0.2)
+        self.open("/cluster/delivery", language="ko")
+        self.browser.press("button", "다시 지급…")
+        self.browser.wait_text("89.00", "dialog")
+        self.browser.type("dialog input[name=reason]", "new card")
+        self.look("refund-again-ko")
+        self.confirm()
+        wait_for(lambda: sorted("SUCCEEDED" in states for states in refunds()) == [False, True], 30, "one refund is paid", 0.2)
+
     def test_a_failing_webhook_and_its_dead_letters(self):
         closed = socket.socket()  # bound, but not listening
         self.addCleanup(closed.close)

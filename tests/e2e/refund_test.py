@@ -2,6 +2,9 @@
 import collections
 import concurrent.futures
 import json
+import os
+import pty
+import subprocess
 import unittest
 
 from harness import Case, Customer, definition, main, wait_for
@@ -22,6 +25,19 @@ class RefundCase(Case):
         done = self.node.ctl(*arguments)
         self.assertEqual(done.returncode, expect, done)
         return done.stdout + done.stderr
+
+    def question_of(self, *arguments):
+        """What the command asks on a terminal, where it is answered with no."""
+        leader, follower = pty.openpty()
+        self.addCleanup(os.close, leader)
+        self.addCleanup(os.close, follower)
+        os.write(leader, b"no\n")
+        command = [PROGRAMS / "sluicectl", "--url", f"http://127.0.0.1:{self.node.port}", "--key-file", self.node.data / "admin.key"]
+        self.assertEqual(subprocess.run([*command, *arguments], stdin=follower, stderr=follower, timeout=60).returncode, 1)
+        text = b""
+        while b"nothing was done" not in text:
+            text += os.read(leader, 4096)
+        return text.decode()
 
     def refund(self, reservation, *arguments, expect=0):
         return self.ctl("refund", "create", reservation, *arguments, "--reason", "Ann is ill", "--yes", "--wait", "60", expect=expect)
@@ -89,6 +105,13 @@ class Refunds(RefundCase):
         self.assertIn("money owed: 50.00 EUR", self.ctl("refund", "list", "owed", "--owed"))
         self.assertIn('sluice_refunds_failed{event="owed"} 1', metrics(self.node))
         self.assertIn("cannot be discarded", self.ctl("deadletter", "discard", booking + "-1", expect=1))
+        self.assertEqual(listed[0]["refund"], {"number": 1, "state": "FAILED", "amount": 5000, "currency": "EUR"})
+        self.assertIn("retried: 0", self.ctl("deadletter", "retry", "--event", "owed", "--skip-refunds"))
+        for selection in ("--all", booking + "-1"):
+            self.assertRegex(self.question_of("deadletter", "retry", selection), r"(?s)sends these refunds.*50\.00 EUR.*cannot be undone")
+        self.assertRegex(self.question_of("refund", "retry", booking + "-1", "--reason", "x"), "50.00 EUR.*twice.*cannot be undone")
+        self.assertIn("cannot be retried", self.question_of("refund", "resolve", booking + "-1", "--reason", "x"))
+        self.assertRegex(self.question_of("event", "delete", "owed"), "(?s)Nobody is refunded.*Notices .* are dropped")
         self.assertEqual(self.provider.calls("refund")["calls"], calls + 1)
 
         self.provider.behave()

@@ -57,6 +57,9 @@ TEST_CASE_METHOD(running_show, "apply warns when it moves bookings to another da
   REQUIRE(node.within(10s, [&] { return node.admin("GET", "/events/show/stats").number("/sold") == 2; }));
   CHECK_THAT(warning("/startsAt", later), Contains("2031-05-02") && Contains("2 booked places"));
   CHECK(warning("/startsAt", file()).empty());
+  CHECK(warning("/notices", later).empty());
+  CHECK_THAT(warning("/notices", later.insert(1, R"("notices":"en",)")), Contains("everybody with a booking"));
+  CHECK(warning("/notices", file().insert(1, R"("notices":"en",)")).empty());
 }
 
 TEST_CASE_METHOD(running_show, "apply warns when a new opening ends a pause", "[http]") {

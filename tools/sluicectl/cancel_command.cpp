@@ -23,8 +23,9 @@ void begin_cancellation(admin_api& api, const refund_arguments& a, const codec::
         "event cancel",
         "Event '" + a.subject + "' has " + figure_in(stats, "sold") + " seats and places sold for " +
             money_in_stats(stats, number_in(stats, "revenue")) +
-            ".\nThis closes it for good, cancels every booking and refunds it. It cannot be undone."
-            "\nFor bookings paid in your shop's checkout, Sluice only records the refund: the shop must return the money.",
+            ".\nThis closes it for good, ends its queue, holds, checkouts and waiting lists, and cancels and refunds every "
+            "booking.\nAll tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
+            "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
         a.subject);
   api_fields f;
   f.texts["reason"] = a.reason;
@@ -72,8 +73,9 @@ void begin_area_cancellation(admin_api& api, const refund_arguments& a) {
     confirm(
         "area cancel",
         "Area '" + a.area + "' has " + figure_in(area_in(counts, a), "confirmed") +
-            " places sold.\nThis takes it out of every hold and booking, and refunds it. That cannot be undone."
-            "\nFor bookings paid in your shop's checkout, Sluice only records the refund: the shop must return the money.",
+            " places sold.\nThis takes it out of every hold and booking, refunds it, and closes its waiting list."
+            "\nIts tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
+            "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
         a.area);
   }
   api_fields f;

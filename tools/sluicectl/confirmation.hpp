@@ -1,4 +1,4 @@
-// Asks before a command does what cannot be undone.
+// Asks before a command does what cannot be undone. A question names all such effects: money, messages and data.
 #pragma once
 
 #include "failure.hpp"
@@ -10,9 +10,18 @@
 
 namespace sluice::ctl {
 
+inline constexpr const char* event_deletion_effects =
+    "This deletes queue entries, waiting lists, seats and reservations. It cannot be undone.\n"
+    "Sold tickets stop being valid. Nobody is refunded or told, and Sluice cannot refund them afterwards.\n"
+    "Notices that have not been sent yet are dropped.";
+
+inline bool is_interactive() {
+  return isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
+}
+
 /// Prints the question, which must be printable, and throws unless the user types `expected` on a terminal.
 inline void confirm(const std::string& command, const std::string& question, const std::string& expected) {
-  if (isatty(STDIN_FILENO) != 1 || isatty(STDERR_FILENO) != 1)
+  if (!is_interactive())
     throw failure{exit_code::usage, command + " needs confirmation; run it on a terminal, or add --yes"};
   std::cerr << question << "\nType '" << expected << "' to continue: " << std::flush;
   std::string typed;

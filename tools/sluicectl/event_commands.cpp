@@ -2,6 +2,7 @@
 #include "codec/event_file.hpp"
 #include "codec/times.hpp"
 #include "commands.hpp"
+#include "confirmation.hpp"
 #include "domain/event_definition.hpp"
 #include "event_series.hpp"
 #include "event_summary.hpp"
@@ -15,8 +16,6 @@
 #include <cstdio>
 #include <iostream>
 #include <set>
-
-#include <unistd.h>
 
 namespace sluice::ctl {
 
@@ -335,7 +334,7 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
   auto events = read_all(s, files);
   event_applier applier{s, force};
   bool reads_input = std::find(files.begin(), files.end(), "-") != files.end();
-  bool asks = !dry_run && !yes && !s.json && !reads_input && isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
+  bool asks = !dry_run && !yes && !s.json && !reads_input && is_interactive();
   // The dates of a series are applied one by one, so a refusal must be known before the first.
   for (auto of_file : by_file(events))
     if (asks || (of_file.front().is_date && !dry_run))
@@ -479,19 +478,14 @@ void tell_event(const settings& s, const std::string& event, const std::string& 
 void delete_event(const settings& s, const std::string& event, bool force, bool yes) {
   admin_api api{s};
   auto stats = api.get(path_of(event) + "/stats").body;
-  if (!yes) {
-    if (isatty(STDIN_FILENO) != 1 || isatty(STDERR_FILENO) != 1)
-      throw failure{exit_code::usage, "event delete needs confirmation; run it on a terminal, or add --yes"};
-    std::cerr << "Event '" << event << "' is " << text_in(stats, "phase") << ": " << figure_in(stats, "waitingUsers")
-              << " waiting, " << figure_in(stats, "activeUsers") << " active, " << figure_in(stats, "held") << " held, "
-              << figure_in(stats, "confirmed") << " sold for "
-              << printable(money(number_in(stats, "revenue"), text_in(stats, "currency")))
-              << ".\nIts queue, seats and reservations will be deleted too. Type its id to delete it: " << std::flush;
-    std::string typed;
-    std::getline(std::cin, typed);
-    if (typed != event)
-      throw failure{exit_code::refused, "not deleted"};
-  }
+  if (!yes)
+    confirm("event delete",
+            printable("Event '" + event + "' is " + text_in(stats, "phase") + ": " + figure_in(stats, "waitingUsers") +
+                      " waiting, " + figure_in(stats, "activeUsers") + " active, " + figure_in(stats, "held") +
+                      " held, " + figure_in(stats, "confirmed") + " sold for " +
+                      money(number_in(stats, "revenue"), text_in(stats, "currency"))) +
+                ".\n" + event_deletion_effects,
+            event);
   try {
     api.send(verb::delete_, path_of(event) + (force ? "?force=true" : ""));
   } catch (const failure& why) {

@@ -147,8 +147,8 @@ void delete_event_or_series(const settings& s, const std::string& id, bool force
   auto confirm_all = [&](std::vector<series_member>& members) {
     if (!std::exchange(yes, true))
       confirm("event delete",
-              "'" + id + "' is a series. All its dates (" + std::to_string(members.size()) +
-                  ") will be deleted with their queues, seats and reservations.",
+              "'" + id + "' is a series. All its dates (" + std::to_string(members.size()) + ") will be deleted.\n" +
+                  event_deletion_effects,
               id);
   };
   for_event_or_series(

@@ -31,7 +31,8 @@ void act_on_consumer(const settings& s, const std::string& noun, const std::stri
                      const api_fields& f);
 void list_skipped(const settings& s, const std::string& webhook);
 void list_letters(const settings& s, const api_fields& f);
-void act_on_letters(const settings& s, const std::string& action, api_fields f);
+/// On a terminal, a retry that would send refunds asks first, unless `yes`.
+void act_on_letters(const settings& s, const std::string& action, api_fields f, bool yes);
 
 // sale_commands.cpp
 void list_reservations(const settings& s, const std::string& event, api_fields f);

@@ -91,7 +91,7 @@ void feed_options::add_consumers(CLI::App& app, const std::string& noun, const s
   };
   text(action("rewind", "Move a " + noun + "'s offset to resend or skip records"), "--from,--to", "from", from_help)
       ->required();
-  action("delete", "Delete a " + noun + " with its offset and dead letters");
+  action("delete", "Delete a " + noun + " with its offset and dead letters; pending records are not delivered");
   if (noun != "webhook")
     return;
   command(group, "skipped", "List the latest notices that were not sent, with their reason", noun,
@@ -112,13 +112,18 @@ void feed_options::add_letters(CLI::App& app) {
   add_filters(command(group, "list", "List dead letters with their reason, attempts and age", "",
                       [this] { list_letters(common_, fields_); }));
   for (std::string word : {"retry", "discard"}) {
-    auto& act = command(group, word,
-                        word == "retry" ? "Retry dead letters immediately, with the same IDs"
-                                        : "Discard dead letters; their records stay in the feed",
-                        "", [this, word] { act_on_letters(common_, word, fields_); });
+    auto& act =
+        command(group, word,
+                word == "retry" ? "Retry dead letters immediately, with the same IDs; failed refunds are paid out"
+                                : "Discard dead letters: their records are not delivered, but stay in the feed",
+                "", [this, word] { act_on_letters(common_, word, fields_, yes_); });
     list(act, "id", "ids", "Dead letter IDs, as shown by `deadletter list`");
     add_filters(act);
     act.add_flag("--all", fields_.flags["all"], "Select all dead letters");
+    if (word != "retry")
+      continue;
+    act.add_flag("--skip-refunds", fields_.flags["skipRefunds"], "Leave out failed and uncertain refunds");
+    act.add_flag("--yes", yes_, "Do not ask before refunds are sent (sluicectl asks only on a terminal)");
   }
 }
 
@@ -146,7 +151,8 @@ void feed_options::add_sale(CLI::App& app) {
   auto& reconcile = command(app, "reconcile",
                             "Compare an event's inventory with its log and the payment provider, and propose repairs",
                             "event", [this] { reconcile_event(common_, name_, fields_); });
-  reconcile.add_flag("--repair", fields_.flags["repair"], "Apply the proposed repairs");
+  reconcile.add_flag("--repair", fields_.flags["repair"],
+                     "Apply the proposed repairs, which book lost sales and cancel refunded bookings");
   auto* accept = list(reconcile, "--accept", "accept",
                       "Accept these mismatches (comma-separated IDs) without repair and resume selling");
   accept->needs(text(reconcile, "--reason", "reason", "Reason for --accept, to record in the audit log"));

@@ -36,6 +36,7 @@ private:
   std::string name_;
   std::string secret_file_;
   bool follows_ = false;
+  bool yes_ = false;
   std::uint32_t limit_ = 0;
 };
 

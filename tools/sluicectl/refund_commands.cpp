@@ -67,6 +67,14 @@ std::string reservation_summary(const codec::document& r) {
          amount_in(r, "refundedAmount", r) + ".\n";
 }
 
+/// The last lines of a confirmation that may refund a part of this reservation.
+std::string refund_effects(const codec::document& reservation) {
+  auto method = text_in(reservation, "method");
+  bool is_paid_outside = method == "external" || method == "box_office";
+  return std::string{is_paid_outside ? "\nSluice only records the refund: you must return the money." : ""} +
+         "\nThe buyer gets a notice if the event sends any. It cannot be undone.";
+}
+
 const codec::document& refund_called(const codec::document& reservation, const std::string& id) {
   const auto& all = list_in(reservation, "refunds");
   auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) { return text_in(refund, "id") == id; });
@@ -236,11 +244,14 @@ void exchange_items(const settings& s, const refund_arguments& a) {
   auto take = write_typed_items(w, "take", a.take);
   w.field("reason", a.reason).end_object();
   admin_api api{s};
-  if (!a.yes)
+  if (!a.yes) {
+    auto before = api.get(reservation_path(a.subject), "searching", true).body;
     confirm("reservation exchange",
-            reservation_summary(api.get(reservation_path(a.subject), "searching", true).body) + "This exchanges " +
-                give + " for " + take + ", and refunds the difference. The old tickets stop being valid.",
+            reservation_summary(before) + "This exchanges " + give + " for " + take +
+                ", and refunds the difference. The old tickets stop being valid, and their seats go back on sale." +
+                refund_effects(before),
             "yes");
+  }
   auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
   auto told = post_with_retries(api, reservation_path(a.subject) + "/exchange", body,
@@ -279,14 +290,15 @@ void create_refund(const settings& s, const refund_arguments& a) {
   if (!a.yes)
     confirm("refund create",
             reservation_summary(before) +
-                (cancels           ? "This cancels it"
+                (cancels           ? "This cancels it, puts its seats back on sale"
                  : tickets.empty() ? "This keeps its seats"
                                    : "This puts " + tickets + " back on sale") +
                 " and refunds " +
                 (amount    ? printable(money(*amount, currency))
                  : cancels ? "what is left"
                            : "their price") +
-                ".",
+                (cancels || !tickets.empty() ? ". The tickets for those seats stop being valid." : ".") +
+                refund_effects(before),
             "yes");
   auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
@@ -306,14 +318,17 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   const auto& refund = refund_called(before, a.subject);
   auto amount = amount_in(refund, "amount", before);
   if (!a.yes)
-    confirm(retries ? "refund retry" : "refund resolve",
-            reservation_summary(before) +
-                (!retries ? "This records that the buyer has got " + amount + ". It moves no money."
-                 : text_in(refund, "state") == "UNCERTAIN"
-                     ? "This sends " + amount +
-                           " again. If the provider has paid the first attempt, the buyer gets it twice."
-                     : "This sends " + amount + " again."),
-            "yes");
+    confirm(
+        retries ? "refund retry" : "refund resolve",
+        reservation_summary(before) +
+            (!retries ? "This records that the buyer has got " + amount +
+                            ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
+             : text_in(refund, "state") == "UNCERTAIN"
+                 ? "This sends " + amount +
+                       " again. If the provider has paid the first attempt, the buyer gets it twice."
+                 : "This sends " + amount + " again. If you have paid it in another way, the buyer gets it twice.") +
+            " This cannot be undone.",
+        "yes");
   api_fields f;
   f.texts["reason"] = a.reason;
   f.flags["retry"] = retries;

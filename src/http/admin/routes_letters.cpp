@@ -20,6 +20,8 @@ struct listed_letter {
   domain::letter what;       // of a payment, `last.fact` is the reservation
   std::uint32_t refund = 0;  // its number, if the letter is about money owed
   bool is_uncertain = false; // that refund may have been paid
+  std::int64_t amount = 0;   // of that refund
+  std::string currency = {};
 
   bool is_payment() const { return kind == "payment"; }
 
@@ -35,11 +37,12 @@ struct letter_filter {
   std::string kind;
   std::string consumer;
   std::string event;
+  bool skips_refunds = false;
 
   bool lets_pass(const listed_letter& l) const {
     return (ids.empty() || std::find(ids.begin(), ids.end(), l.id()) != ids.end()) &&
            (kind.empty() || kind == l.kind) && (consumer.empty() || (consumer == l.owner && !l.is_payment())) &&
-           (event.empty() || event == l.what.last.event);
+           (event.empty() || event == l.what.last.event) && (!skips_refunds || l.refund == 0);
   }
 };
 
@@ -77,22 +80,20 @@ void add_refunds(letter_round& round, const std::string& json, wall_time now) {
     listed_letter l{"payment", {}, {}};
     auto& last = l.what.last;
     std::string since;
-    std::string currency;
     std::vector<codec::document_error> ignored;
     codec::object_reader r{all->items[i], "", ignored};
     r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner);
-    const auto* refund = r.read("currency", currency).read("updatedAt", since).take("refund");
+    const auto* refund = r.read("currency", l.currency).read("updatedAt", since).take("refund");
     if (refund == nullptr)
       continue;
     std::string state;
     std::string failure = "the provider gave no reason";
-    std::int64_t amount = 0;
     codec::object_reader of_refund{*refund, "", ignored};
-    of_refund.read("number", l.refund, 1, UINT32_MAX).read("amount", amount, 0, INT64_MAX);
+    of_refund.read("number", l.refund, 1, UINT32_MAX).read("amount", l.amount, 0, INT64_MAX);
     of_refund.read("state", state).read("failure", failure);
     l.is_uncertain = state == "UNCERTAIN";
     last.type = "payment.refund";
-    last.reason = domain::amount_text(amount, currency).append(" ").append(currency);
+    last.reason = domain::amount_text(l.amount, l.currency).append(" ").append(l.currency);
     last.reason += l.is_uncertain ? " may be owed: check at the provider whether the refund was paid"
                                   : " owed: the refund failed (" + failure + ")";
     l.what.attempts = 1;
@@ -163,6 +164,10 @@ void write_letter(codec::json_writer& w, const listed_letter& l, wall_time now) 
   w.field("event", last.event).field("type", last.type).field("reason", last.reason).field("attempts", l.what.attempts);
   w.field("since", codec::to_text(l.what.since))
       .field("ageSeconds", std::max<std::int64_t>((now - l.what.since).count() / 1'000, 0));
+  if (l.refund != 0) {
+    w.key("refund").begin_object().field("number", l.refund).field("state", l.is_uncertain ? "UNCERTAIN" : "FAILED");
+    w.field("amount", l.amount).field("currency", l.currency).end_object();
+  }
   if (!l.what.is_dead())
     w.field("retryAt", codec::to_text(l.what.retry_at));
   w.end_object();
@@ -230,13 +235,16 @@ void act_on_letters(bridge& b, const call_ptr& c) {
       .read("kind", f.kind)
       .read("consumer", f.consumer)
       .read("event", f.event)
-      .read("all", all);
+      .read("all", all)
+      .read("skipRefunds", f.skips_refunds);
   read_texts(r, "ids", f.ids, 1'000);
   r.finish();
   if (mistakes.empty() && action != "retry" && action != "discard")
     r.fail("action", "must be retry or discard");
   if (mistakes.empty() && !all && f.ids.empty() && (f.kind + f.consumer + f.event).empty())
     r.fail("ids", "must list dead letters; or select them with kind, consumer, event or all");
+  if (mistakes.empty() && f.skips_refunds && !f.ids.empty())
+    r.fail("skipRefunds", "cannot be combined with ids; leave out the ids of the refunds instead");
   if (!b.accept(c, mistakes))
     return;
   auto settle = [&b, c, retries = action == "retry",

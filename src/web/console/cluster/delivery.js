@@ -1,11 +1,9 @@
-// Webhooks, mail, feed consumers and their dead letters.
-import { actions, api, badge, count, duration, el, field, href, path, table } from '../frame/index.js';
+// Webhooks, mail and feed consumers.
+import { actions, api, badge, count, duration, el, field, path, table } from '../frame/index.js';
 import { liveCard, twoLines } from './live_card.js';
 import { t } from './words.js';
 
 /** @typedef {import('./live_card.js').Offer} Offer */
-
-const lettersShown = 100;
 
 /** @type {Record<string, Parameters<typeof badge>>} */
 const states = {
@@ -17,7 +15,7 @@ const states = {
   RETRYING: [t`Retrying`, 'warn'],
   DEAD: [t`Given up`, 'bad'],
 };
-const stateCell = (/** @type {string} */ state, /** @type {string} */ reason) => [
+export const stateCell = (/** @type {string} */ state, /** @type {string} */ reason) => [
   badge(...(states[state] ?? [state])),
   reason ? el('small', { lang: 'en', text: reason }) : null,
 ];
@@ -32,7 +30,7 @@ const progressColumns = [
 const rewindButton = (name, resource, offer) =>
   offer('operator', t`Rewind…`, () => ({
     title: t`Rewind ${name}?`,
-    text: t`Records from that time on are delivered again. Mail is sent again too.`,
+    text: t`Delivery continues from that time. Later records and mail are sent again, and cannot be recalled. Earlier ones that have not been sent yet are skipped.`,
     fields: [field(t`From (your local time)`, { name: 'from', type: 'datetime-local', required: true })],
     confirm: t`Rewind`,
     danger: true,
@@ -47,8 +45,8 @@ function webhookActions({ name, state }, offer) {
   const change = (action, confirm, title, text) =>
     offer('operator', `${confirm}…`, () => ({ title, text, confirm, run: () => api('POST', `${resource}/actions/${action}`), done: t`Done.` }));
   return actions(
-    ['ACTIVE', 'FAILING'].includes(state) && change('pause', t`Pause`, t`Pause ${name}?`, t`Records wait in the feed until you resume it.`),
-    ['PAUSED', 'FAILING', 'OFF'].includes(state) && change('resume', t`Resume`, t`Resume ${name}?`, t`Waiting records are delivered at once.`),
+    ['ACTIVE', 'FAILING'].includes(state) && change('pause', t`Pause`, t`Pause ${name}?`, t`Records wait in the feed until you resume it. A notice of a turn or an offer that ends meanwhile is never sent.`),
+    ['PAUSED', 'FAILING', 'OFF'].includes(state) && change('resume', t`Resume`, t`Resume ${name}?`, t`Waiting records and mail are sent at once, and cannot be recalled.`),
     rewindButton(name, resource, offer),
   );
 }
@@ -80,51 +78,4 @@ export const consumersCard = (/** @type {AbortSignal} */ signal) =>
       consumers,
       t`There are none.`,
     ),
-  ]);
-
-/** @type {(which: object, title: string) => Parameters<Offer>[2]} */
-const retry = (which, title) => () => ({
-  title,
-  text: t`Deliveries are attempted again, and the provider is asked again about payments.`,
-  confirm: t`Retry`,
-  run: () => api('POST', '/deadletters', { body: { action: 'retry', ...which } }),
-  done: t`Done.`,
-});
-
-/** @type {(letter: any, offer: Offer) => HTMLElement} */
-function letterActions({ id, kind }, offer) {
-  const discard = () => ({
-    title: t`Discard this dead letter?`,
-    text: t`Its record will not be delivered.`,
-    confirm: t`Discard`,
-    danger: true,
-    run: () => api('POST', '/deadletters', { body: { action: 'discard', ids: [id] } }),
-    done: t`Done.`,
-  });
-  return actions(offer('operator', t`Retry…`, retry({ ids: [id] }, t`Retry this dead letter?`)), kind !== 'payment' && offer('operator', t`Discard…`, discard));
-}
-
-const letterCell = (/** @type {any} */ letter) => [
-  letter.kind === 'payment'
-    ? el('a', { href: href('/support', {}, { reservation: letter.reservationId }), text: t`Payment ${letter.reservationId}` })
-    : `${letter.type} → ${letter.consumer}`,
-  el('small', { class: 'muted', text: [letter.event, letter.fact].filter(Boolean).join(' · ') }),
-];
-
-export const lettersCard = (/** @type {AbortSignal} */ signal) =>
-  liveCard(t`Dead letters`, '/deadletters', signal, ({ letters }, offer) => [
-    table(
-      t`Dead letters`,
-      [
-        { title: t`Record`, cell: letterCell },
-        { title: t`State`, cell: (l) => stateCell(l.state, l.reason) },
-        { title: t`Attempts`, numeric: true, cell: (l) => count(l.attempts) },
-        { title: t`Age`, numeric: true, cell: (l) => duration(l.ageSeconds * 1000) },
-        { title: t`Actions`, cell: (l) => letterActions(l, offer) },
-      ],
-      letters.slice(0, lettersShown),
-      t`No delivery has failed, and no payment is stuck.`,
-    ),
-    letters.length > lettersShown && el('p', { class: 'muted', text: t`The oldest ${lettersShown} of ${count(letters.length)} are shown.` }),
-    actions(letters.length > 1 && offer('operator', t`Retry all…`, retry({ all: true }, t`Retry all dead letters?`))),
   ]);

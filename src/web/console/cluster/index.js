@@ -2,7 +2,8 @@
 import { can, el, href } from '../frame/index.js';
 import { accountsCard } from './accounts.js';
 import { backupsCard } from './backups.js';
-import { consumersCard, lettersCard, webhooksCard } from './delivery.js';
+import { lettersCard } from './dead_letters.js';
+import { consumersCard, webhooksCard } from './delivery.js';
 import { logLevelCard } from './log_level.js';
 import { mismatchesCard, showReconcile } from './mismatches.js';
 import { showNodes } from './nodes.js';

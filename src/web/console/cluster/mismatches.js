@@ -56,7 +56,7 @@ export function showReconcile(/** @type {import('../frame/index.js').Context} */
   const repair = () =>
     confirmAction({
       title: t`Repair these mismatches?`,
-      text: t`Every remedy marked as automatic is carried out, which may refund buyers.`,
+      text: t`Sluice compares again and carries out every automatic remedy, also for mismatches that are new. It books lost sales, and cancels bookings that the provider has refunded: their tickets stop being valid, their seats go back on sale, and their buyers may get a notice. This cannot be undone.`,
       confirm: t`Repair`,
       danger: true,
       run: () => reconcile({ repair: true }),
@@ -64,7 +64,7 @@ export function showReconcile(/** @type {import('../frame/index.js').Context} */
   const accept = (/** @type {any} */ mismatch) =>
     confirmAction({
       title: t`Accept this mismatch?`,
-      text: t`It no longer stops the sale. Your reason goes into the audit log.`,
+      text: t`It no longer stops the sale, so its seats can be sold even if somebody has paid for them. Money that was returned at the provider may be recorded as a refund. This cannot be undone. Your reason goes into the audit log.`,
       fields: [field(t`Reason`, { name: 'reason', required: true })],
       confirm: t`Accept`,
       danger: true,

@@ -1,6 +1,6 @@
 // Uploading an event file: the node converts it, a dry run shows what it would do, and the operator applies it.
 import { actionButton, actions, api, button, can, card, confirmAction, download, el, field, forgetEvent, href, note, path, problemNote, say } from '../frame/index.js';
-import { dryRunReport, wouldChange } from './dry_run.js';
+import { dryRunReport, warningNote, wouldChange } from './dry_run.js';
 import { t } from './words.js';
 
 /** @typedef {import('../frame/index.js').Context} Context */
@@ -44,7 +44,14 @@ function uploadCards(signal, event) {
     const canApply = !isRefused && plans.some(wouldChange);
     const forceHelps = !force && plans.some((plan) => plan.refusal?.detail.includes('would be taken from'));
     async function apply() {
-      const text = t`The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.`;
+      // The warnings name refunds, notices and deletions. They depend on the sale, which has gone on since the dry run.
+      const latestAnswer = await api('POST', `${target}/plan`, { ...request, signal });
+      const text = el(
+        'div',
+        { class: 'stack' },
+        el('p', { text: t`The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.` }),
+        warningNote((latestAnswer.dates ?? [latestAnswer]).flatMap((/** @type {any} */ plan) => plan.warnings ?? [])),
+      );
       if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, request) }))) return;
       const link = file.isSeries ? href('/events', {}, { q: file.id }) : href('/events/:event/live', { event: file.id });
       const next = el('a', { class: 'button main', href: link, text: file.isSeries ? t`Show the dates` : t`Go to the sale` });
@@ -58,7 +65,7 @@ function uploadCards(signal, event) {
       dryRunReport(answer, plans, JSON.parse(file.json), file.warnings),
       canApply && !can('operator') && note(t`Applying a file needs a key with the role operator.`),
       actions(
-        canApply && can('operator') && button(t`Apply…`, apply, { class: 'main' }),
+        canApply && can('operator') && actionButton(t`Apply…`, apply, { class: 'main' }),
         forceHelps && button(t`Try again, leaving sold seats with their owners`, () => work(name, (next) => dryRun(name, file, true, next))),
       ),
     );

@@ -1,5 +1,6 @@
 // Numbers, money and times for operators.
 import { count, language, money as price } from '../../buyer/format.js';
+import { parseAmount } from './amounts.js';
 import { t } from './words.js';
 
 const locale = navigator.languages.find((tag) => /^[a-z]+(-[A-Z]{2})?$/.test(tag) && tag.split('-')[0] === language) ?? language;
@@ -9,14 +10,17 @@ export const money = (/** @type {number} */ minor, /** @type {string} */ currenc
   minor ? price(minor, currency) : new Intl.NumberFormat(locale, { style: 'currency', currency }).format(0);
 
 /**
- * '12.50' → 1250. NaN unless the text is digits, with at most the currency's decimals after a point or a comma.
+ * '12.50' → 1250. See `parseAmount`. The currency's code or sign may stand before or behind the digits.
  * @param {string} text
  * @param {string} currency
  */
 export function toMinor(text, currency) {
   const decimals = [...price(1, currency).matchAll(/\p{Nd}/gu)].length - 1;
-  const [, whole, fraction = ''] = /^(\d{1,12})(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
-  return whole === undefined || fraction.length > decimals ? NaN : Number(whole + fraction.padEnd(decimals, '0'));
+  const sign = price(1, currency).replace(/[\p{Nd}.,\s]/gu, '');
+  const names = [currency, sign, currency === 'KRW' ? '원' : ''];
+  const typed = text.trim();
+  const name = names.find((one) => typed.startsWith(one) || typed.endsWith(one)) ?? '';
+  return parseAmount(typed.replace(name, ''), decimals);
 }
 
 export const percent = (/** @type {number} */ share) => new Intl.NumberFormat(locale, { style: 'percent' }).format(share);

@@ -15,7 +15,7 @@ const phaseChanges = {
   resume: { title: t`Resume the sale?`, text: t`The sale continues with its present settings.`, confirm: t`Resume`, done: t`The sale continues.` },
   open: {
     title: t`Open the sale now?`,
-    text: t`Buyers are admitted at once, whatever the scheduled opening.`,
+    text: t`Buyers are admitted at once, whatever the scheduled opening. Closing the sale again does not undo their turns or bookings.`,
     confirm: t`Open the sale`,
     done: t`The sale is open.`,
   },

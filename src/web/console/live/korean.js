@@ -50,7 +50,7 @@ export const korean = {
   'Resume': '재개',
   'The sale continues.': '판매를 재개했습니다.',
   'Open the sale now?': '지금 판매를 시작할까요?',
-  'Buyers are admitted at once, whatever the scheduled opening.': '예정된 시작 시각과 관계없이 바로 입장이 시작됩니다.',
+  'Buyers are admitted at once, whatever the scheduled opening. Closing the sale again does not undo their turns or bookings.': '예정된 시작 시각과 관계없이 바로 입장이 시작됩니다. 판매를 다시 종료해도 이미 이루어진 입장과 예매는 취소되지 않습니다.',
   'Open the sale': '판매 시작',
   'The sale is open.': '판매를 시작했습니다.',
   'Close the sale?': '판매를 종료할까요?',

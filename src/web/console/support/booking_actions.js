@@ -12,6 +12,17 @@ import { t } from './words.js';
  */
 
 const reasonField = () => field(t`Reason`, { name: 'reason', required: true, maxlength: 160, hint: t`For the audit log; the customer does not see it.` });
+const isPaidOutside = (/** @type {Booking} */ booking) => booking.refundableAmount > 0 && ['external', 'box_office'].includes(booking.method);
+
+/** @type {(booking: Booking, first: string) => string} what a refund or an exchange does for good */
+const consequences = (booking, first) =>
+  [
+    first,
+    isPaidOutside(booking) && t`Sluice only records this refund: you must pay the money back yourself.`,
+    t`Tickets that are given back stop being valid, and their seats go back on sale. The customer may get a notice. This cannot be undone.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 const ticketsIn = (/** @type {Item[]} */ items) => items.reduce((sum, item) => sum + item.quantity, 0);
 
 /** 1250 → '12.50' */
@@ -42,17 +53,17 @@ export function refund(/** @type {Booking} */ booking) {
   tickets.node.addEventListener('input', suggestAmount);
   tickets.node.append(actions(button(t`Select all`, chooseAll, { class: 'small' })));
   const post = postOnce();
-  const isPaidOutside = left > 0 && ['external', 'box_office'].includes(booking.method);
   return confirmAction({
     title: t`Refund this booking?`,
-    text: isPaidOutside ? t`Sluice only records this refund: you must pay the money back yourself.` : t`A refund cannot be undone.`,
+    text: consequences(booking, left > 0 && !isPaidOutside(booking) ? t`The amount is paid back to the customer.` : ''),
     confirm: t`Refund`,
     danger: true,
     fields: [items.length > 0 && tickets.node, left > 0 && amount, reasonField()],
     run(values) {
       const minor = left > 0 ? toMinor(values.amount, currency) : 0;
       const chosen = requestItems(tickets.chosen());
-      if (!(minor <= left)) throw new Error(t`Enter an amount of at most ${money(left, currency)}.`);
+      if (Number.isNaN(minor)) throw new Error(t`This amount cannot be read. Write it like ${amountAsTyped(left, currency)}.`);
+      if (minor > left) throw new Error(t`Enter an amount of at most ${money(left, currency)}.`);
       if (!minor && !chosen.length) throw new Error(t`Choose tickets, or enter an amount.`);
       const returned = isWhole() ? { allSeats: true } : chosen.length ? { items: chosen } : {};
       return post(path`/reservations/${booking.reservationId}/refunds`, { ...returned, amount: minor, reason: values.reason });
@@ -74,7 +85,7 @@ export async function exchange(booking, eventId) {
   const post = postOnce();
   return confirmAction({
     title: t`Exchange tickets?`,
-    text: t`The new tickets may cost the same or less; any difference is refunded.`,
+    text: consequences(booking, t`The new tickets may cost the same or less; any difference is refunded.`),
     confirm: t`Exchange`,
     fields: [give.node, take.node, reasonField()],
     async run({ reason }) {
@@ -90,6 +101,7 @@ export function resend(/** @type {Booking} */ booking) {
   const post = postOnce();
   return confirmAction({
     title: t`Send the tickets again?`,
+    text: t`The mail cannot be recalled, and whoever gets it can use the tickets.`,
     confirm: t`Send`,
     fields: [field(t`E-mail address`, { name: 'email', type: 'email', value: booking.email, hint: t`Later mail about this booking also goes there.` })],
     run: ({ email }) => post(path`/reservations/${booking.reservationId}/mail`, email ? { email } : {}),

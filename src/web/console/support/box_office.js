@@ -1,5 +1,5 @@
 // An event's tab for booking at the box office, or for a guest.
-import { actions, button, card, confirmAction, el, facts, field, figures, form, href, money, path, redraw } from '../frame/index.js';
+import { actions, button, card, confirmAction, el, facts, field, figures, form, href, money, note, path, redraw } from '../frame/index.js';
 import { stockFields } from './item_fields.js';
 import { postOnce } from './once.js';
 import { t } from './words.js';
@@ -74,6 +74,7 @@ export async function showBoxOffice(/** @type {import('../frame/index.js').Conte
         [t`Name`, body.name],
         [t`E-mail address`, body.email],
       ]),
+      fields: [body.email && note(t`The booking’s mail may be sent to this address at once, and cannot be recalled.`)],
       confirm: t`Book`,
       run: async () => (booking = await post(path`/events/${event.id}/reservations`, body).catch((problem) => tickets.refused(problem, offSale))),
     });
