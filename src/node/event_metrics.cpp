@@ -42,7 +42,8 @@ void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
     out.counter("sluice_line_joined_total", "tickets given", f.last_ticket.value, label);
     out.gauge("sluice_line_admission_cap", "users per minute that the payment account's rate limit allows; 0: no limit",
               f.admission_cap, label);
-    out.gauge("sluice_sold_total", "seats and places paid for, refunds subtracted", f.sold, label);
+    out.gauge("sluice_seats_sold", "seats and places paid for, refunds subtracted", f.sold, label);
+    out.gauge("sluice_sold_total", "the former name of sluice_seats_sold", f.sold, label);
     out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not reported",
               f.charges_open, label);
     out.gauge("sluice_payments_stuck", "reservations whose outcome is unknown beyond the payment window",

@@ -11,9 +11,12 @@ namespace sluice::node {
 
 namespace {
 
-prometheus::MetricType prometheus_type(metrics::kind kind) {
+/// Prometheus reserves the suffix _total for counters. A gauge that was released with it keeps its name, but has no type.
+prometheus::MetricType prometheus_type(const metrics::sample& s) {
   using enum prometheus::MetricType;
-  return kind == metrics::kind::gauge ? Gauge : kind == metrics::kind::counter ? Counter : Histogram;
+  if (s.type == metrics::kind::gauge)
+    return s.name.ends_with("_total") ? Untyped : Gauge;
+  return s.type == metrics::kind::counter ? Counter : Histogram;
 }
 
 prometheus::ClientMetric prometheus_metric(const metrics::sample& s) {
@@ -21,7 +24,7 @@ prometheus::ClientMetric prometheus_metric(const metrics::sample& s) {
   for (const auto& [name, value] : s.labels)
     m.label.push_back({name, value});
   // The serialiser reads only the member that belongs to the family's type.
-  m.gauge.value = m.counter.value = m.histogram.sample_sum = s.value;
+  m.gauge.value = m.untyped.value = m.counter.value = m.histogram.sample_sum = s.value;
   for (const auto& b : s.buckets) {
     m.histogram.bucket.push_back({b.cumulative_count, b.upper_bound});
     m.histogram.sample_count = b.cumulative_count;
@@ -37,7 +40,7 @@ std::string prometheus_text(const metrics::scrape& scrape) {
   for (const auto& s : scrape.samples()) {
     auto [position, is_new] = positions.try_emplace(s.name, families.size());
     if (is_new)
-      families.push_back({s.name, s.help, prometheus_type(s.type), {}});
+      families.push_back({s.name, s.help, prometheus_type(s), {}});
     families[position->second].metric.push_back(prometheus_metric(s));
   }
   return prometheus::TextSerializer{}.Serialize(families);
