@@ -3,6 +3,7 @@
 
 #include "abuse/challenge_provider.hpp"
 #include "abuse/edge_book.hpp"
+#include "abuse/key_refusals.hpp"
 #include "abuse/robot_signs.hpp"
 #include "abuse/spending.hpp"
 
@@ -15,6 +16,7 @@ struct state {
   http::spending spent;
   http::edge_book book;
   http::machine_beat beat;
+  http::key_refusals refused_keys;
   std::shared_ptr<http::challenge_provider> provider; // null: challenges are proof of work
   std::atomic<bool> has_unnamed_proxy{false};         // a proxy on this machine that --trusted-proxy does not name
 };

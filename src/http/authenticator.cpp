@@ -4,6 +4,8 @@
 #include "domain/definition/lookups.hpp"
 #include "http/request_parsing.hpp"
 
+#include <spdlog/spdlog.h>
+
 #include <utility>
 
 namespace sluice::http {
@@ -56,19 +58,26 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
   error wants_tls{errc::tls_required,
                   "keys of any role but caller and door are accepted only over TLS or from this machine; "
                   "see --tls-cert and --insecure-admin"};
-  if (in_the_clear && !is_public(needed))
+  if (in_the_clear && !is_public(needed)) {
+    if (!bearer_token(r).empty())
+      record_refusal(r, key_refusal::tls);
     return wants_tls;
+  }
   if (services_.node.health->is_removed())
     return error{errc::node_removed,
                  "this node was removed from its cluster and no longer knows the current keys; use another node"};
   auto key = proven_key(r);
   if (!key)
     return key;
-  if (!domain::covers(key->role, needed))
+  if (!domain::covers(key->role, needed)) {
+    record_refusal(r, key_refusal::role, key->name);
     return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key->role)} +
                                       "; this call needs " + std::string{domain::word_of(needed)}};
-  if (in_the_clear && !is_public(key->role))
+  }
+  if (in_the_clear && !is_public(key->role)) {
+    record_refusal(r, key_refusal::tls, key->name);
     return wants_tls;
+  }
   return key;
 }
 
@@ -87,7 +96,22 @@ result<domain::key_entry> authenticator::proven_key(const request& r) const {
   }
   if (!shared->founded || (given.empty() && !has_secrets()))
     return error{errc::node_not_ready, services_.why_not_ready()};
-  return error{errc::unauthenticated, given.empty() ? "the session has ended; sign in again" : "the key is not known"};
+  if (given.empty())
+    return error{errc::unauthenticated, "the session has ended; sign in again"};
+  if (record_refusal(r, key_refusal::unknown))
+    return error{errc::too_many_requests, "the key is not known, and this address has sent too many unknown keys; "
+                                          "a valid key is still accepted"};
+  return error{errc::unauthenticated, "the key is not known"};
+}
+
+/// The line has nothing that the client has written: an unknown key may be a mistyped secret.
+bool authenticator::record_refusal(const request& r, key_refusal why, const std::string& key_name) const {
+  auto from = real_client(r.peer, r.forwarded_for, services_.shared.limits.trusted_proxies);
+  auto verdict = services_.abuse.refused_keys.record(why, from, services_.clock.steady().time_since_epoch());
+  if (verdict.is_logged)
+    spdlog::warn("key.refused reason={} address={}{} unlogged={}", key_refusal_words[static_cast<std::size_t>(why)],
+                 from.text(), key_name.empty() ? "" : " key=" + key_name, verdict.unlogged);
+  return verdict.is_limited;
 }
 
 /// A page of another origin can neither read the CSRF token nor send its header, since /admin allows no preflight.

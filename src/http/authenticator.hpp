@@ -18,7 +18,7 @@ namespace sluice::http {
 /// One for each I/O thread. It reports errors and never answers a call.
 class authenticator {
 public:
-  explicit authenticator(const bridge_services& services) : services_{services} {}
+  explicit authenticator(bridge_services& services) : services_{services} {}
 
   void set_secrets(const credentials& secrets);
 
@@ -37,7 +37,8 @@ public:
 
   /// The valid console session of a request that has no API key of its own.
   std::optional<admin_session> session_of(const request& r) const;
-  /// The request's API key, or that of its session, if its role covers `needed`.
+  /// The request's API key, or that of its session, if its role covers `needed`. A refused key is recorded, so
+  /// call this once for a request.
   result<domain::key_entry> key_of(const request& r, domain::key_role needed) const;
   /// The same check; on success it fills c.key_name and c.role.
   [[nodiscard]] std::optional<error> authorise(call& c, domain::key_role needed) const;
@@ -68,8 +69,10 @@ private:
 
   /// The key that the request proves, whatever its role.
   result<domain::key_entry> proven_key(const request& r) const;
+  /// Counts and logs a refused key, whose name is empty unless it is known. True: the client has tried too many.
+  bool record_refusal(const request& r, key_refusal why, const std::string& key_name = {}) const;
 
-  const bridge_services& services_;
+  bridge_services& services_;
   std::unique_ptr<signers> signers_;
 };
 

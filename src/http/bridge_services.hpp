@@ -8,6 +8,7 @@
 #include "auth/tokens.hpp"
 #include "core/clock_source.hpp"
 #include "http/node_services.hpp"
+#include "http/response_cache.hpp"
 #include "net/io_thread.hpp"
 #include "views/read_models.hpp"
 
@@ -33,6 +34,7 @@ struct bridge_services {
   std::atomic<std::uint64_t> in_flight{0};
   abuse::state abuse;
   identity_keys user_keys;
+  response_cache responses;
   std::shared_ptr<const credentials> secrets() const; // null until the node knows them
   void set_secrets(credentials c);
 

@@ -20,6 +20,10 @@ std::size_t default_connections_max(std::size_t files) {
 }
 
 void write_abuse_metrics(metrics::scrape& out, const http::bridge_services& services) {
+  for (std::size_t why = 0; why < http::key_refusal_words.size(); ++why)
+    out.counter("sluice_keys_refused_total", "requests whose API key was refused",
+                services.abuse.refused_keys.total(static_cast<http::key_refusal>(why)),
+                {{"reason", std::string{http::key_refusal_words[why]}}});
   for (const auto& t : services.abuse.book.totals()) {
     auto event = services.models.find(t.event);
     auto plan = event ? event->summary() : nullptr;

@@ -1,6 +1,7 @@
 #include "views/event_list.hpp"
 
 #include "core/ascii.hpp"
+#include "core/hash.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
@@ -120,6 +121,17 @@ std::string event_list_json(const read_models& models, const event_list_query& q
     w.field("next", std::to_string(last.value));
   w.end_object();
   return text;
+}
+
+std::string event_list_revision(const read_models& models) {
+  std::uint64_t hash = 0;
+  for (const auto& entry : models.not_loaded())
+    for (const auto* text : {&entry.slug, &entry.name, &entry.series})
+      hash = hash_of(*text, hash);
+  for (const auto& event : models.all())
+    if (auto plan = event->summary())
+      hash = hash_of(event_revision(*event), mix(mix(hash + event->number().value) + plan->placed().revision));
+  return std::to_string(hash);
 }
 
 } // namespace sluice::http

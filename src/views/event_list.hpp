@@ -29,4 +29,7 @@ result<event_list_query> read_event_list_query(const request& r);
 /// One page, in the order of creation. Wakes no idle event.
 std::string event_list_json(const read_models& models, const event_list_query& query);
 
+/// Differs whenever any page of the list would. Wakes no idle event.
+std::string event_list_revision(const read_models& models);
+
 } // namespace sluice::http

@@ -1,15 +1,13 @@
 #include "views/hall_view.hpp"
 
-#include "core/assert.hpp"
 #include "core/hash.hpp"
 #include "core/text_id.hpp"
 #include "domain/seating/hall_layout.hpp"
+#include "views/gzip.hpp"
 #include "views/views.hpp"
 
 #include <algorithm>
 #include <span>
-
-#include <zlib.h>
 
 namespace sluice::http {
 
@@ -31,25 +29,6 @@ std::uint8_t seat_code_of(domain::seat_status status) {
     break;
   }
   return blocked_code;
-}
-
-std::string gzipped(std::string_view text) {
-  constexpr int gzip_window = 15 + 16;
-  constexpr int memory_level = 8;
-  z_stream z{};
-  int status = deflateInit2(&z, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzip_window, memory_level, Z_DEFAULT_STRATEGY);
-  SLUICE_ASSERT(status == Z_OK, "zlib has no memory");
-  std::string out(deflateBound(&z, text.size()), '\0');
-  z.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
-  z.avail_in = static_cast<uInt>(text.size());
-  z.next_out = reinterpret_cast<Bytef*>(out.data());
-  z.avail_out = static_cast<uInt>(out.size());
-  status = deflate(&z, Z_FINISH);
-  out.resize(z.total_out);
-  deflateEnd(&z);
-  SLUICE_ASSERT(status == Z_STREAM_END, "zlib needed more than its bound");
-  out.shrink_to_fit();
-  return out;
 }
 
 template <class Text>
@@ -130,7 +109,7 @@ hall_view::hall_view(const domain::placed_event& placed) {
   w.end_array().end_object();
   tag = std::to_string(hash_of(rest));
   json = R"({"tag":")" + tag + "\"," + rest.substr(1);
-  gzip = gzipped(json);
+  gzip = gzipped(json, gzip_effort::normal);
 }
 
 hall_state::hall_state(const event_view& event, std::shared_ptr<const plan_view> plan) : plan_{std::move(plan)} {

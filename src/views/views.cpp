@@ -354,6 +354,16 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
   return text;
 }
 
+/// The version alone would not do: one log entry can publish a block several times.
+std::string block_revision(const event_view& event, block_number block) {
+  std::string revision;
+  event.with_block(block, [&](const block_view& b) {
+    revision.append(std::to_string(b.version)).append(" ");
+    revision.append(reinterpret_cast<const char*>(b.seats.data()), b.seats.size() * sizeof(domain::seat_status));
+  });
+  return revision;
+}
+
 namespace {
 
 /// How much of the stock reconciliation keeps off sale; empty: nothing.
@@ -446,6 +456,18 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
     w.end_object();
   }
   w.end_array().end_object();
+}
+
+std::string event_revision(const event_view& event) {
+  return event.with_board([](const serving_board& board) {
+    const auto& f = board.figures();
+    std::string revision{word_of(f.phase)};
+    if (f.cancellation)
+      revision += '!';
+    for (auto block : f.found.stopped)
+      revision.append(" ").append(std::to_string(block.value));
+    return revision;
+  });
 }
 
 void write_payment_figures(codec::json_writer& w, const domain::board_update& figures) {

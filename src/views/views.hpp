@@ -48,6 +48,8 @@ std::string etag_of(const ticket_view& v);
 std::string status_json(const event_view& event, const plan_view& plan);
 std::string availability_json(const event_view& event, const plan_view& plan);
 std::string block_json(const event_view& event, const plan_view& plan, const domain::placed_block& block);
+/// Differs whenever `block_json` would for the same plan.
+std::string block_revision(const event_view& event, block_number block);
 
 /// How an event's buyers pay. It depends on the event's account, which the node's configuration describes.
 struct payment_offer {
@@ -58,6 +60,8 @@ struct payment_offer {
 /// One event, either `in_full` or with the fields of the event list only, which do not include `payment`.
 void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
                  const payment_offer& payment = {});
+/// Differs whenever `write_event` would write something else for the same plan and payment offer. Cheap.
+std::string event_revision(const event_view& event);
 /// The fields of an event's statistics about checkouts, failed refunds and its cancellation.
 void write_payment_figures(codec::json_writer& w, const domain::board_update& figures);
 

@@ -72,6 +72,14 @@ class Logs(ClusterCase):
             self.assert_problem(self.member.client(self.member.key).request("PUT", "/admin/v1/log-level", body), 422, "BAD_VALUE")
         self.assertEqual(set(self.levels().values()), {"info"})
 
+    def test_a_refused_key_is_logged_without_the_key(self):
+        for _ in range(3):
+            self.assertEqual(self.send("guess", "GET", "/admin/v1/keys", None, "slk_mistyped").status, 401)
+        lines = [r["fields"] for r in records(self.bridge) if r["event"] == "key.refused"]
+        self.assertEqual(lines, [{"reason": "unknown", "address": "127.0.0.1", "unlogged": "0"}])
+        self.assertIn('sluice_keys_refused_total{reason="unknown"} 3\n', metrics(self.bridge))
+        self.assertNotIn("mistyped", self.bridge.log_text())
+
     def test_latencies_are_counted_by_route_and_by_provider_call(self):
         for seat in ("A-1-1", "A-1-2"):
             Customer(self.member, "show").enter().buy(seat)
@@ -159,6 +167,13 @@ class WithPrometheus(Case):
         self.assertEqual(self.ask("alerts")["alerts"], [])
         selector, label = re.fullmatch(r"label_values\((.*), (\w+)\)", DASHBOARD["templating"]["list"][1]["query"]).groups()
         self.assertEqual(self.ask(f"label/{label}/values", **{"match[]": selector}), ["show"])
+
+    def test_2_promtool_accepts_the_metrics(self):
+        text = self.node.client(self.node.key).get("/metrics").body.decode()
+        for name in ("sluice_seats_sold", "sluice_sold_total"):
+            self.assertRegex(text, name + r'\{event="show"\} \d')
+        done = subprocess.run(["promtool", "check", "metrics"], input=text, capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_3_faults_activate_the_rules(self):
         self.provider.kill()

@@ -1,13 +1,11 @@
 // The embedded pages: their codings, their policy, and the pings that their scripts rely on.
 #include "http/content_coding.hpp"
+#include "support/gunzip.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
 
 #include <algorithm>
-#include <array>
-
-#include <zlib.h>
 
 namespace pages_test {
 
@@ -15,31 +13,6 @@ using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
 using http::content_coding;
-
-namespace {
-
-/// Fails the test unless the stream is complete and its checksum is right.
-std::string gunzip(std::string compressed) {
-  z_stream stream{};
-  REQUIRE(inflateInit2(&stream, MAX_WBITS + 16) == Z_OK);
-  stream.next_in = reinterpret_cast<unsigned char*>(compressed.data());
-  stream.avail_in = static_cast<uInt>(compressed.size());
-  std::string text;
-  int outcome = Z_OK;
-  while (outcome == Z_OK) {
-    std::array<char, 16'384> part{};
-    stream.next_out = reinterpret_cast<unsigned char*>(part.data());
-    stream.avail_out = part.size();
-    outcome = inflate(&stream, Z_NO_FLUSH);
-    text.append(part.data(), part.size() - stream.avail_out);
-  }
-  inflateEnd(&stream);
-  REQUIRE(outcome == Z_STREAM_END);
-  REQUIRE(stream.avail_in == 0);
-  return text;
-}
-
-} // namespace
 
 TEST_CASE("pages: the smallest accepted coding is chosen", "[http][pages]") {
   CHECK(http::best_coding("") == content_coding::identity);

@@ -225,7 +225,7 @@ private:
     case measure::plan_state:
       return build("GET " + event + "/plan/state");
     case measure::plan:
-      return build("GET " + event + "/plan?tag=" + p.subject);
+      return build("GET " + event + "/plan?tag=" + plan_.hall_tag);
     case measure::plan_stream:
       return build("GET " + event + "/plan/stream?ping=true");
     case measure::hold:
@@ -411,7 +411,6 @@ private:
       close_stream(p);
       return go(p, measure::event);
     case measure::plan_state:
-      p.subject = text_field(a.body, "plan");
       return go(p, measure::plan);
     case measure::plan:
       return go(p, measure::plan_stream);

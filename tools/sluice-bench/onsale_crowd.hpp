@@ -18,7 +18,8 @@ struct crowd_plan {
   bool has_tls = false;
   bool has_cdn = false; // the nodes get no request that a shared cache can answer
   std::string event;
-  std::string bundle; // the path of the purchase bundle
+  std::string bundle;   // the path of the purchase bundle
+  std::string hall_tag; // a page reads it from the hall's state, which the crowd does not decompress
   std::uint64_t seats = 0;
   time_point begin;
   nanoseconds join_window{};

@@ -1,4 +1,5 @@
 // onsale: the whole opening of a sale on a cluster, with one open stream per person and two nodes killed.
+#include "sluice-bench/answer.hpp"
 #include "sluice-bench/local_cluster.hpp"
 #include "sluice-bench/onsale_crowd.hpp"
 #include "sluice-bench/scenarios.hpp"
@@ -103,6 +104,8 @@ private:
     make_event(cluster_.admin(), wish);
     cluster_.await_everywhere("/api/v1/events/" + plan_.event + "/availability");
     check_page();
+    auto hall = plain_client{cluster_.address(0)}.must("GET", "/api/v1/events/" + plan_.event + "/plan/state");
+    plan_.hall_tag = text_field(hall.body, "plan");
     for (std::size_t i = 0; i < cluster_.size(); ++i)
       plan_.nodes.push_back(cluster_.address(i).at);
     plan_.has_tls = s_.has_tls;

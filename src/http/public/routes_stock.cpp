@@ -2,14 +2,13 @@
 #include "codec/times.hpp"
 #include "http/content_coding.hpp"
 #include "http/public/payment_request.hpp"
-#include "http/public/stock_cache.hpp"
 #include "http/push/push_hub.hpp"
 #include "http/routes.hpp"
 #include "views/event_list.hpp"
 #include "views/hall_view.hpp"
+#include "views/item_view.hpp"
 #include "views/views.hpp"
 
-#include "core/hash.hpp"
 #include "core/text_id.hpp"
 
 #include <algorithm>
@@ -19,17 +18,46 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// Answers with JSON that is the same for everyone: cacheable for 1 s, and 304 if the client's ETag matches.
-void answer_shared(bridge& b, const call_ptr& c, std::string body) {
+bool accepts_gzip(const request& r) {
+  return best_coding(r.accept_encoding, content_coding::gzip) == content_coding::gzip;
+}
+
+/// A cacheable response in one coding, or 304 if the client's ETag matches. Only without a match is `body` called.
+response conditional_response(const request& asked, const std::string& tag, bool is_gzip, const auto& body) {
+  auto etag = "\"" + tag + (is_gzip ? "-gzip\"" : "\"");
   response r;
-  auto tag = "\"" + std::to_string(hash_of(body)) + "\"";
   r.cacheable = true;
-  r.field("Cache-Control", "public, max-age=1").field("ETag", tag);
-  if (names_tag(c->req.if_none_match, tag))
+  r.field("ETag", etag);
+  if (names_tag(asked.if_none_match, etag)) {
     r.status = 304;
-  else
-    r.body = std::move(body);
+    return r;
+  }
+  r.body = body();
+  if (is_gzip)
+    r.field("Content-Encoding", "gzip");
+  return r;
+}
+
+/// Answers with JSON that is the same for everyone, and cacheable for 1 s.
+void answer_shared(bridge& b, const call_ptr& c, const shared_body& body) {
+  bool is_gzip = body.is_worth_compressing() && accepts_gzip(c->req);
+  auto r = conditional_response(c->req, body.tag(), is_gzip, [&] { return is_gzip ? body.gzip() : body.bytes(); });
+  r.field("Cache-Control", "public, max-age=1");
+  if (body.is_worth_compressing())
+    r.field("Vary", "Accept-Encoding");
   b.answer(c, std::move(r));
+}
+
+void answer_shared(bridge& b, const call_ptr& c, std::string json) {
+  answer_shared(b, c, shared_body{std::move(json)});
+}
+
+/// The resource `name` of the call's event. It is built again only when the plan or `revision()` has changed.
+std::shared_ptr<const shared_body> cached_body(bridge& b, const call& c, const std::string& name,
+                                               std::function<std::string()> revision,
+                                               std::function<std::string()> build) {
+  return b.services().responses.get(
+      {c.plan->definition().id + '/' + name, c.plan, std::move(revision), std::move(build)});
 }
 
 bool is_date(std::string_view text) {
@@ -59,29 +87,50 @@ void list_events(bridge& b, const call_ptr& c) {
   auto query = read_event_list_query(c->req);
   if (!query)
     return b.fail(c, query.why());
-  if (!knows_too_little(b, c))
-    answer_shared(b, c, event_list_json(b.services().models, *query));
+  if (knows_too_little(b, c))
+    return;
+  const auto& models = b.services().models;
+  answer_shared(b, c,
+                *b.services().responses.get({'?' + c->req.query, nullptr, [&] { return event_list_revision(models); },
+                                             [&] { return event_list_json(models, *query); }}));
 }
 
 void show_event(bridge& b, const call_ptr& c) {
-  std::string text;
-  codec::json_writer w{text};
-  write_event(w, *c->event, *c->plan, true, offer_of(b.services().node.accounts, c->plan->definition()));
-  // The last member is the cluster's: pages must not offer what its level refuses.
-  text.insert(text.size() - 1, R"(,"featureLevel":)" + std::to_string(b.services().models.catalogue()->feature_level));
-  answer_shared(b, c, std::move(text));
+  auto offer = offer_of(b.services().node.accounts, c->plan->definition());
+  auto level = std::to_string(b.services().models.catalogue()->feature_level);
+  auto revision = [&] {
+    return level + (offer.is_test ? " test " : " live ") + std::to_string(static_cast<int>(offer.method)) +
+           event_revision(*c->event);
+  };
+  auto build = [&] {
+    std::string text;
+    codec::json_writer w{text};
+    write_event(w, *c->event, *c->plan, true, offer);
+    // The last member is the cluster's: pages must not offer what its level refuses.
+    text.insert(text.size() - 1, R"(,"featureLevel":)" + level);
+    return text;
+  };
+  answer_shared(b, c, *cached_body(b, *c, "description", revision, build));
 }
 
 void availability(bridge& b, const call_ptr& c) {
-  thread_local stock_cache cache;
-  answer_shared(b, c, cache.get(c->event, c->plan, [&] { return availability_json(*c->event, *c->plan); }));
+  auto revision = [&] {
+    auto text = std::to_string(c->event->stock_changes());
+    codec::json_writer w{text};
+    write_quotas(w.begin_object(), *c->event, *c->plan); // all that it shows of the board, which every join changes
+    return text;
+  };
+  auto build = [&] { return availability_json(*c->event, *c->plan); };
+  answer_shared(b, c, *cached_body(b, *c, "availability", revision, build));
 }
 
 void show_block(bridge& b, const call_ptr& c) {
   const auto* place = is_valid_name(c->parameters[1]) ? c->plan->find_place(c->parameters[1]) : nullptr;
   if (place == nullptr || place->area)
     return b.fail(c, errc::block_unknown, "the event has no such block of seats");
-  answer_shared(b, c, block_json(*c->event, *c->plan, *place));
+  auto revision = [&] { return block_revision(*c->event, place->number); };
+  auto build = [&] { return block_json(*c->event, *c->plan, *place); };
+  answer_shared(b, c, *cached_body(b, *c, "blocks/" + place->id, revision, build));
 }
 
 void seats_stream(bridge& b, const call_ptr& c) {
@@ -91,25 +140,17 @@ void seats_stream(bridge& b, const call_ptr& c) {
 /// With the current tag in the URL, the response never changes and may be cached for long.
 void show_plan(bridge& b, const call_ptr& c) {
   const auto& hall = c->plan->hall();
-  bool is_gzip = best_coding(c->req.accept_encoding, content_coding::gzip) == content_coding::gzip;
-  auto etag = "\"" + hall.tag + (is_gzip ? "-gzip\"" : "\"");
-  response r;
-  r.cacheable = true;
+  bool is_gzip = accepts_gzip(c->req);
+  auto r = conditional_response(c->req, hall.tag, is_gzip, [&] { return is_gzip ? hall.gzip : hall.json; });
   r.field("Cache-Control", c->req.parameter("tag") == hall.tag ? "public, max-age=86400" : "public, max-age=1");
-  r.field("ETag", etag).field("Vary", "Accept-Encoding");
-  if (names_tag(c->req.if_none_match, etag)) {
-    r.status = 304;
-  } else {
-    r.body = is_gzip ? hall.gzip : hall.json;
-    if (is_gzip)
-      r.field("Content-Encoding", "gzip");
-  }
+  r.field("Vary", "Accept-Encoding");
   b.answer(c, std::move(r));
 }
 
 void show_plan_state(bridge& b, const call_ptr& c) {
-  thread_local stock_cache cache;
-  answer_shared(b, c, cache.get(c->event, c->plan, [&] { return hall_state{*c->event, c->plan}.json(); }));
+  auto revision = [&] { return std::to_string(c->event->stock_changes()); };
+  auto build = [&] { return hall_state{*c->event, c->plan}.json(); };
+  answer_shared(b, c, *cached_body(b, *c, "plan/state", revision, build));
 }
 
 void stream_plan_state(bridge& b, const call_ptr& c) {
@@ -187,23 +228,28 @@ void date_ranking(bridge& b, const call_ptr& c) {
   b.fail(c, errc::not_found, "nothing was sold for that date");
 }
 
+/// Empty if it cannot be decoded.
+std::string decoded_logo(std::string base64) {
+  std::replace(base64.begin(), base64.end(), '+', '-');
+  std::replace(base64.begin(), base64.end(), '/', '_');
+  while (base64.ends_with('='))
+    base64.pop_back();
+  return from_base64url(base64).value_or("");
+}
+
 /// The organiser's logo. It may be an SVG, which could have scripts: nothing runs where it is opened by itself.
 void logo(bridge& b, const call_ptr& c) {
   std::string_view uri = c->plan->definition().organiser.logo; // data:image/png;base64,...
   auto comma = uri.find(',');
   if (comma == std::string_view::npos)
     return b.fail(c, errc::not_found, "the event has no logo");
-  std::string bytes{uri.substr(comma + 1)};
-  std::replace(bytes.begin(), bytes.end(), '+', '-');
-  std::replace(bytes.begin(), bytes.end(), '/', '_');
-  while (bytes.ends_with('='))
-    bytes.pop_back();
-  auto image = from_base64url(bytes);
-  if (!image)
+  auto image = cached_body(
+      b, *c, "logo", [] { return std::string{}; }, [&] { return decoded_logo(std::string{uri.substr(comma + 1)}); });
+  if (image->bytes().empty())
     return b.fail(c, errc::not_found, "the event's logo cannot be read");
   response r;
   r.content_type = uri.substr(5, uri.find(';') - 5);
-  r.body = std::move(*image);
+  r.body = image->bytes();
   r.cacheable = true;
   r.field("Cache-Control", "public, max-age=86400").field("X-Content-Type-Options", "nosniff");
   r.field("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");

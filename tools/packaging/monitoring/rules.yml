@@ -54,6 +54,12 @@ groups:
         annotations:
           summary: "Sluice answers {{ $value | humanizePercentage }} of its requests with 5xx"
           runbook_url: "file:///usr/share/doc/sluice/runbook.md#alerts-from-prometheus"
+      - alert: SluiceKeysRefused
+        expr: sum by (reason) (increase(sluice_keys_refused_total{job="sluice"}[10m])) > 20
+        labels: {severity: warning}
+        annotations:
+          summary: "Sluice has refused {{ $value | humanize }} API keys in 10 minutes (reason: {{ $labels.reason }})"
+          runbook_url: "file:///usr/share/doc/sluice/runbook.md#alerts-from-prometheus"
       - alert: SluiceSlowRequests
         expr: route:sluice_http_request_duration_seconds:p99_5m > 1
         for: 5m
