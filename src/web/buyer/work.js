@@ -72,12 +72,12 @@ export function digest(text) {
 
 /**
  * Lets the page run. Not by a timer: a hidden tab runs chained timers once a second, and later once a minute.
- * @returns {Promise<void>}
+ * @param {MessageChannel} channel
+ * @returns {Promise<unknown>}
  */
-function nextTask() {
-  const { port1, port2 } = new MessageChannel();
+function nextTask({ port1, port2 }) {
   return new Promise((done) => {
-    port1.onmessage = () => done(port1.close());
+    port1.onmessage = done;
     port2.postMessage(null);
   });
 }
@@ -87,6 +87,7 @@ export async function solve({ task, parts, bits }, signal) {
   const seed = digest(task);
   const state = new Int32Array(8);
   const found = [];
+  const channel = new MessageChannel();
   let rest = performance.now();
   for (let part = 0; part < parts; ++part) {
     for (let n = 0; ; ++n) {
@@ -105,7 +106,7 @@ export async function solve({ task, parts, bits }, signal) {
         break;
       }
       if (n % 512 === 0 && performance.now() - rest > 25) {
-        await nextTask();
+        await nextTask(channel);
         if (signal?.aborted) throw new DOMException('The work was cancelled', 'AbortError');
         rest = performance.now();
       }
