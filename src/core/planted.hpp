@@ -63,6 +63,7 @@ enum class planted : std::uint8_t {
   erasure_skips_partners, // the sessions of a party keep the name of an erased member
   erasure_forgets_owner,  // the event keeps the erased owner of a restored or box office booking
   erasure_keeps_address,  // a booking keeps its e-mail address under the alias
+  erasure_keeps_reason,   // a booking keeps the reasons of its refunds under the alias
   // background work
   forgets_recall,      // an entry of a waiting list gets no new turn when the rules begin to allow it
   cancel_visits_queue, // a cancellation wakes the sessions of people who never held anything
@@ -209,7 +210,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(skips_route),
     SLUICE_PLANTED(quota_keeps_returned),
     SLUICE_PLANTED(erasure_skips_partners), SLUICE_PLANTED(erasure_forgets_owner),
-    SLUICE_PLANTED(erasure_keeps_address),
+    SLUICE_PLANTED(erasure_keeps_address), SLUICE_PLANTED(erasure_keeps_reason),
     SLUICE_PLANTED(box_office_books_twice), SLUICE_PLANTED(box_office_hides_owner),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),

@@ -74,6 +74,8 @@ constexpr std::array code_table{
     entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it
     entry(code::notices_late, "NOTICES_LATE", severity::warning, scope::sale),
     entry(code::backup_overdue, "BACKUP_OVERDUE", severity::warning, scope::node),
+    // An erasure that was blocked for long continues within seconds.
+    entry(code::erasure_overdue, "ERASURE_OVERDUE", severity::warning, scope::sale, 10),
     entry(code::alert_delivery_failing, "ALERT_DELIVERY_FAILING", severity::warning, scope::sale),
     entry(code::node_draining, "NODE_DRAINING", severity::notice, scope::cluster),
     entry(code::versions_differ, "VERSIONS_DIFFER", severity::notice, scope::cluster),

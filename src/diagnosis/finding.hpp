@@ -78,6 +78,7 @@ enum class code : std::uint8_t {
   queue_stalled,
   notices_late,
   backup_overdue,
+  erasure_overdue,
   alert_delivery_failing,
   node_draining,
   versions_differ,

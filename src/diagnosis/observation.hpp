@@ -189,6 +189,12 @@ struct cluster_observation {
   std::vector<partition_observation> partitions{};
 };
 
+struct overdue_erasure {
+  wall_time requested{};
+  bool is_blocked = false;
+  std::vector<std::string> awaited_nodes{}; // that have not purged
+};
+
 struct observation {
   readiness_observation readiness{};
   node_observation node{};
@@ -196,6 +202,7 @@ struct observation {
   std::vector<sale_observation> sales{};
   std::vector<std::string> consumer_warnings{}; // each begins with the consumer's kind and name
   std::vector<failing_destination> alert_destinations{};
+  std::vector<overdue_erasure> overdue_erasures{}; // oldest first
 };
 
 } // namespace sluice::diagnosis

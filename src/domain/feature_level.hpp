@@ -15,7 +15,8 @@ namespace sluice::domain {
 ///   5  a buyer can cancel a reservation only until the event's `cancelUntil` (cancel_policy.hpp); a log's wall time
 ///      can fall (core/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
 ///      (payment_types.hpp); the queue's rules of `queue_rules_level`
-///   6  not released yet; docs/upgrade.md lists its changes
+///   6  not released yet: deferred removals and erasures, final refusals, screened waiting lists, the index of owners, appeals
+///      of disputes, and the erasure of free text
 /// Logs hold such commands only once the level is active in the cluster (`activate_feature`), which needs every member to
 /// know it. Alone in its file, so that a test can link a program of another level.
 std::uint32_t feature_level();

@@ -23,10 +23,10 @@ void user_client::think() {
   run_.time.after(run_.dice.about(run_.settings.user_think), [this] {
     if (!run_.stormy)
       return;
-    if (!busy_)
+    if (run_.is_packing() && ticket_ && admission_)
+      hurry();
+    else if (!busy_)
       act();
-    else if (run_.is_packing() && ticket_ && admission_)
-      inside();
     think();
   });
 }
@@ -96,6 +96,14 @@ void user_client::inside() {
   else if (choice < 96)
     complete();
   // else: looks at the plan
+}
+
+/// Does not wait for replies, so that one entry gets several commands of the user.
+void user_client::hurry() {
+  if (holds_.size() != 1 || run_.dice.coin())
+    return inside();
+  pay(holds_.front().id);
+  hold();
 }
 
 void user_client::forget_visit() {

@@ -70,6 +70,7 @@ private:
   void choose_event();
   void in_line();
   void inside();
+  void hurry();
   void forget_visit();
 
   /// Adds a party or an access code, which may differ from those of the live ticket or be invalid.

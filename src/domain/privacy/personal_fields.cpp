@@ -128,7 +128,7 @@ obstacles_reply obstacles_in(const session_state& state) {
     bool refunds = r.pay.step == charge_step::refund || std::ranges::any_of(r.refunds, is_open);
     open.refund = open.refund || refunds;
     open.payment = open.payment || (!refunds && (r.is_being_paid() || r.pay.step || r.next_deadline()));
-    open.dispute = open.dispute || r.dispute == dispute_state::open;
+    open.dispute = open.dispute || (r.dispute != dispute_state::none && !is_decided(r.dispute));
     open.tickets += r.state == reservation_state::confirmed ? r.count() : 0;
   }
   return open;

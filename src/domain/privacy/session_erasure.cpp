@@ -1,4 +1,5 @@
 // The session's side of an erasure: its state leaves through the event, and arrives under the alias two supersteps later.
+#include "core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/session.hpp"
@@ -27,7 +28,7 @@ void session::on(const moment& at, const adopt_session& t, effects&) {
   for (const auto& share : before.shares.by_leader)
     state_.shares.set_charged(share.user, share.seats);
   state_.reservations.merge(before.reservations);
-  if (at.now.level >= free_text_level)
+  if (at.now.level >= free_text_level && !is_planted(planted::erasure_keeps_reason))
     drop_free_text(state_);
 }
 

@@ -34,7 +34,7 @@ std::set<std::string> names_in(const domain::event& machine) {
 
 void erasure_operator::begin() {
   bool has_bug = is_planted(planted::erasure_skips_partners) || is_planted(planted::erasure_forgets_owner) ||
-                 is_planted(planted::erasure_keeps_address);
+                 is_planted(planted::erasure_keeps_address) || is_planted(planted::erasure_keeps_reason);
   if ((run_.options.seed % 4 == 1 || has_bug) && run_.options.level_max >= domain::erasure_level &&
       !run_.options.speed && run_.options.spike == 0)
     run_.time.after(run_.settings.storm / 4, [this] { think(); });
