@@ -20,7 +20,7 @@ struct erasure_desk {
   http_response erase(const std::string& text, const std::string& customers, const std::string& options = {},
                       const std::string& gaps = {}) {
     node.fakes().customers.reply = R"({"customers":[)" + customers + "]" + gaps + "}";
-    return node.admin("POST", "/erasures", R"({"userId":")" + text + "\"" + options + "}");
+    return node.post("/admin/v1/erasures", R"({"userId":")" + text + "\"" + options + "}", test_node::admin_key);
   }
 
   bool has_erasure() {
