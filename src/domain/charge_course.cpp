@@ -202,17 +202,15 @@ charge_move charge_course::on_sent_away(const provider_answer& a) {
   return call(asking_ || !is_busy, wait); // a busy provider did nothing: the same call again
 }
 
-/// The provider asks to try again later, and may replay that answer for this key forever. A key that keeps getting it has
-/// paid nothing, so the next one is used. Every leader tries the same keys in the same order, and so reaches the one that
-/// paid; it reads the payment before each call.
+/// The provider asks to try again later, and may replay that answer for this key forever. A refund of all that is left cannot
+/// be paid twice, so it gets a new key. A partial one keeps its key: a call of an earlier leader may still be running.
 charge_move charge_course::on_refund_deferred(const provider_answer& a) {
   silent_since_.reset();
   --acts_;
-  if (++deferrals_ == deferrals_per_key) {
-    deferrals_ = 0;
-    if (++details_.generation >= refund_keys_max)
-      return settle(charge_outcome::refused, a, call_fault::invalid);
-  }
+  if (++deferrals_ >= deferrals_per_key * refund_keys_max)
+    return settle(charge_outcome::refused, a, call_fault::invalid);
+  if (deferrals_ % deferrals_per_key == 0 && !is_partial_)
+    ++details_.generation;
   return call(true, next_busy_wait());
 }
 

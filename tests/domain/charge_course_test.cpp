@@ -533,16 +533,15 @@ TEST_CASE("charge_course: a refund listed from the dashboard is not taken for a 
   CHECK(amount_with({first, {"re_9", 0, 3'000, refund_state::succeeded}}) == 0);
 }
 
-TEST_CASE("charge_course: a deferred refund is retried, under a new key if the answer is replayed",
-          "[domain][charge]") {
+TEST_CASE("charge_course: a deferred refund is retried, and a partial one keeps its key", "[domain][charge]") {
   auto deferred = fault_is(call_fault::busy, "TRY_LATER");
   deferred.may_be_replayed = true;
   journey j{refund_of(2'000)};
   SECTION("until it is paid") {
-    for (std::uint32_t generation : {0, 0, 0, 1}) {
+    for (int call = 0; call < 4; ++call) {
       REQUIRE(j.asks());
       REQUIRE(j.gets(captured_with(0)).acts());
-      CHECK(j.request().details.generation == generation);
+      CHECK(j.request().details.generation == 0);
       j.gets(deferred);
     }
     j.gets(captured_with(2'000, {{"re_1", 2, 2'000, refund_state::succeeded}}));

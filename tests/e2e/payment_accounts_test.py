@@ -210,10 +210,10 @@ class RefusedCalls(Case):
         self.node.put_event(definition("deferred", payment="toss", currency="KRW"))
         reservation = self.buy("deferred", "A-1-1", "A-1-2")
         self.provider.fault("refund", "try-later")
-        self.refund(reservation, "--seat", "A-1-1")
+        self.refund(reservation, "--all-seats")
         wait_for(lambda: self.node.admin("GET", f"/reservations/{reservation}")["refunds"][0]["state"] == "SUCCEEDED", 60,
                  "the refund succeeds", 0.1)
-        self.assertEqual(self.provider.money(reservation)["refunded"], 5000)
+        self.assertEqual(self.provider.money(reservation)["refunded"], 10000)
 
 
 class Rotation(Case):

@@ -28,6 +28,8 @@ void session::on(const moment&, const join_waiting_list& c, effects& out) {
 }
 
 void session::on(const moment& at, const try_offer& t, effects& out) {
+  if (at.now.level >= screening_level && !asking_.empty())
+    state_.passed_over_with = 0; // that hold counts against the offer, but may fail
   std::vector<priced_part> gives;
   if (t.wish.reservation) {
     auto divided = divide_for_exchange(exchange_for(t.wish, t.hold), t.wish.give);

@@ -19,7 +19,8 @@ std::span<const codec::document> search_list(const codec::document& parent, std:
 /// Two people can have the same name, or ids that differ only in case, and an order id can look like a user id.
 bool identifies_person(std::string_view text, const codec::document& match) {
   auto by = match.text_of("matchedBy");
-  return text.find('@') != std::string_view::npos || by == "reservationId" || by == "shortCode" || by == "providerId";
+  bool is_address = text.find('@') != std::string_view::npos && (by == "email" || by == "userId");
+  return is_address || by == "reservationId" || by == "shortCode" || by == "providerId";
 }
 
 } // namespace

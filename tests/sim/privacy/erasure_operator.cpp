@@ -117,7 +117,8 @@ void erasure_operator::check_state(sim_disk& disk, partition_id partition, const
     for (const auto& [id, r] : machine.state().reservations)
       if (domain::is_alias(of.user) && (!r.contact.name.empty() || r.contact.email.starts_with("buyer")))
         run_.fail("erasure", to_string(of) + " still has the name or address of " + to_text(id));
-    if (domain::is_alias(of.user) && run_.level() >= domain::free_text_level)
+    // An erasure below that level keeps them.
+    if (domain::is_alias(of.user) && run_.level() >= domain::free_text_level && run_.settings.level_6_from == 0)
       check_reasons(of, machine.state());
   }
   for (const auto& name : names)
