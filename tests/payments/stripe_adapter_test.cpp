@@ -291,7 +291,11 @@ TEST_CASE("stripe adapter: the gravest of a payment's disputes is its state", "[
     std::string data;
     for (const auto& status : statuses)
       data.append(data.empty() ? "" : ",")
-          .append("{'id':'du_1','payment_intent':'pi_1','status':'" + status + "'" + more + "}");
+          .append("{'id':'du_1','payment_intent':'pi_1','status':'")
+          .append(status)
+          .append("'")
+          .append(more)
+          .append("}");
     auto page = dialect()->answer(query(kind::disputes), reply(200, "{'data':[" + data + "],'has_more':false}"), now);
     REQUIRE(page.payments.size() == 1);
     return page.payments[0].report.dispute;
