@@ -26,9 +26,10 @@ void entry_packer::begin() {
 
 bool held_commands::hold_back(std::vector<partition::proposal>& proposals) {
   bool was_empty = held_.empty();
-  auto of_clients = std::ranges::stable_partition(proposals, [](const auto& p) { return !p.from.node; });
-  std::ranges::move(of_clients, std::back_inserter(held_));
-  proposals.erase(of_clients.begin(), of_clients.end());
+  auto of_clients =
+      std::stable_partition(proposals.begin(), proposals.end(), [](const auto& p) { return !p.from.node; });
+  std::move(of_clients, proposals.end(), std::back_inserter(held_));
+  proposals.erase(of_clients, proposals.end());
   return was_empty && !held_.empty();
 }
 
