@@ -6,6 +6,7 @@
 #include <charconv>
 #include <random>
 #include <thread>
+#include <utility>
 
 namespace sluice::bench::onsale {
 
