@@ -115,12 +115,13 @@ class Holds(ContractCase):
                                    raw=b' {  "seats" : [ "A-4-1" ] } ')
         self.assertEqual(reordered.json, first.json)  # spaces do not make another request
 
-    def test_a_refused_request_does_not_use_its_key_up(self):
+    def test_a_refusal_is_the_outcome_of_its_key(self):
         first, second = self.customer("show").enter(), self.customer("show").enter()
         hold = first.hold("A-5-1")
         self.assert_problem(second.try_hold({"seats": ["A-5-1"]}, "again"), 409, "SEAT_NOT_AVAILABLE")
         first.http.delete(f"{first.base}/holds/{hold}", first.admission)
-        self.assertEqual(second.try_hold({"seats": ["A-5-1"]}, "again").status, 201)
+        self.assert_problem(second.try_hold({"seats": ["A-5-1"]}, "again"), 409, "SEAT_NOT_AVAILABLE")
+        self.assertEqual(second.try_hold({"seats": ["A-5-1"]}, "anew").status, 201)
 
     def test_extend_is_bounded_and_release_gives_back(self):
         c = self.customer("show").enter()
