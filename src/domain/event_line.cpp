@@ -9,6 +9,10 @@ namespace sluice::domain {
 
 namespace {
 
+/// Queue entries have 32-bit numbers that are never used again, and a raffle gives everybody a second one.
+constexpr std::uint32_t queue_entries_max = 1'000'000'000;
+constexpr std::uint32_t queue_bound_level = 6;
+
 /// Every join brings its claims, but a code is given only once. Only these groups end with a new queue entry.
 std::vector<std::string> groups_without_codes(const event_definition& d) {
   std::vector<std::string> ids;
@@ -110,6 +114,8 @@ std::optional<refusal> event::why_not_join(const moment& at, const join& c, bool
     return refusal{errc::line_full, "new joins are rejected for now", {}};
   if (room_.is_full())
     return refusal{errc::line_full, "the queue is full", {}};
+  if (at.now.level >= queue_bound_level && room_.book().last().value >= queue_entries_max)
+    return refusal{errc::line_full, "the event has used all of its queue numbers", {}};
   // Before shares were recorded, keeping people apart was the only way to keep their limits.
   bool has_shares = at.now.level >= queue_rules_level && !is_planted(planted::keeps_party_bound);
   if (room_.together().has(c.user) && (!has_shares || room_.is_queued(c.user)))

@@ -58,8 +58,9 @@ void session::on(const moment&, const restore_payment& c, effects& out) {
 void session::on(const moment& at, const restore_checked& t, effects& out) {
   const auto& c = t.wish;
   if (auto owner = restored_owner(c.reservation); user_ != owner) {
-    // An exchange could bring both into one block, which tells its holds apart by their ids.
-    if (state_.holds.contains(c.hold) || reservation_of(c.hold) != nullptr)
+    // Blocks, and the event's list of owners, could not tell the two apart.
+    auto is_in_use = [this](const hold_id& id) { return state_.holds.contains(id) || reservation_of(id) != nullptr; };
+    if (is_in_use(c.hold) || is_in_use(hold_id{c.reservation.bytes}))
       return out.push_back(answer{
           refusal{errc::order_conflict, "this is the id of a hold; send the reservationId that `book` returned", {}}});
     return out.push_back(tell{entity_ref::of_session(event_, std::move(owner)), t});

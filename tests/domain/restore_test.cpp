@@ -85,6 +85,8 @@ TEST_CASE("restore: a payment cannot take the id of a buyer's hold", "[domain][r
                         .order_id = "order-2"};
   auto keeper = [&order] { return entity_ref::of_session(group::number, restored_owner(order.reservation)); };
   CHECK(g.refused(keeper(), order) == errc::order_conflict);
+  order.hold = make_routed_id<hold_id>({}, group::number, {8}, {1}); // as a bridge draws it
+  CHECK(g.refused(keeper(), order) == errc::order_conflict);
   CHECK(g.block(2).counts().confirmed == 0);
 
   order.reservation.bytes[7] = 1; // another id with her queue entry

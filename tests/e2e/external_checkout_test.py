@@ -134,6 +134,8 @@ class Example(ShopCase):
             self.assertEqual(self.ok(shop.staff().post("/resend", {"key": new_key})), {"sent": 3})
         restored = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])
         self.assertEqual((restored["state"], restored["orderId"], restored["restored"], restored["userId"]), ("CONFIRMED", after_backup, True, buyer))
+        # A shop must not choose a hold's id: it could name one that is in use.
+        self.assertNotEqual(restored["holdId"], incomplete["reservationId"])
         [mismatch] = self.node.act("show", "reconcile")["mismatches"]
         accepted = self.node.ctl("reconcile", "show", "--accept", mismatch["id"], "--reason", "the shop has sent its orders")
         self.assertEqual(accepted.returncode, 0, accepted)

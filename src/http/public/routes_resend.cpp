@@ -2,6 +2,7 @@
 // books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
 // so the shop repeats a call that ended half way.
 #include "core/text_id.hpp"
+#include "crypto/crypto.hpp"
 #include "domain/money.hpp"
 #include "domain/reservation.hpp"
 #include "domain/rules/hold_router.hpp"
@@ -158,6 +159,8 @@ void resend_order(bridge& b, const call_ptr& c) {
   if (!parts)
     return b.fail(c, parts.why());
   order.payment.reservation = rerouted(*id, event);
+  // Blocks tell holds apart by their ids. Without one, the hold would get the shop's id, which may be in use.
+  order.payment.hold = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), id->queue_entry());
   order.payment.parts = std::move(*parts);
   order.payment.currency = c->plan->definition().currency;
   look_up_resent(b, c, order);
