@@ -77,7 +77,7 @@ public:
     if (p->is_stale || p->read_for == b.changed || !p->state)
       return p->is_stale;
     auto is_new = [&](const mismatch& m) { return !is_accepted(in_.sale->records, m); };
-    return std::ranges::any_of(differences(b, *p), is_new) || unsent_change(b, *p);
+    return std::ranges::any_of(differences(b, *p, in_.feature_level), is_new) || unsent_change(b, *p);
   }
 
   std::optional<domain::note_provider_change> unsent_change(const booking& b, const provider_payment& p) const {
@@ -161,7 +161,7 @@ private:
       return;
     }
     has_given_up_ = !p->state && is_planted(planted::stops_at_unknown_state);
-    for (auto& m : differences(b, *p))
+    for (auto& m : differences(b, *p, in_.feature_level))
       if (bool frees = m.fix == mismatch::repair::cancel; add(std::move(m)) && frees)
         release(r.parts);
     if (auto change = p->read_for == b.changed ? selected_.unsent_change(b, *p) : std::nullopt)

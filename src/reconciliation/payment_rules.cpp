@@ -51,9 +51,19 @@ domain::note_provider_change change_of(const booking& b, domain::payment_report 
   return {b.last.reservation, std::move(report), static_cast<std::uint32_t>(b.refunds.size())};
 }
 
+/// The dispute's state at the provider; none: unknown. A list's entry may be old, so one that a read has not confirmed
+/// changes no decided dispute, and turns no open one into an inquiry.
+domain::dispute_state reported_dispute(const booking& b, const provider_payment& p) {
+  using enum domain::dispute_state;
+  bool is_unconfirmed = p.read_for && !p.has_read_dispute;
+  bool may_be_old = is_decided(b.dispute) || (b.dispute == open && p.report.dispute == inquiry);
+  return is_unconfirmed && may_be_old ? none : p.report.dispute;
+}
+
 class payment_comparer {
 public:
-  payment_comparer(const booking& b, const provider_payment& p) : b_{b}, p_{p} {}
+  payment_comparer(const booking& b, const provider_payment& p, std::uint32_t feature_level)
+      : b_{b}, p_{p}, feature_level_{feature_level} {}
 
   std::vector<mismatch> run() && {
     if (!p_.state)
@@ -70,8 +80,9 @@ public:
           "create ID --all-seats --amount 0 --reason TEXT`. Then accept the mismatch");
     else if (dispute() == domain::dispute_state::inquiry)
       add("DISPUTED", subject() + " has an inquiry from the buyer's bank" + round(),
-          "answer the inquiry at the provider, or refund the reservation before it becomes a dispute. Then accept the "
-          "mismatch");
+          feature_level_ >= domain::appeals_level
+              ? "answer the inquiry at the provider, or refund the reservation before it becomes a dispute. Then accept the mismatch"
+              : "answer the inquiry at the provider, or refund the payment in the provider's dashboard. Below feature level 6, Sluice treats an inquiry as an open dispute. Then accept the mismatch");
     return std::move(found_);
   }
 
@@ -127,7 +138,8 @@ private:
   }
 
   domain::dispute_state dispute() const {
-    return p_.report.dispute == domain::dispute_state::none ? b_.dispute : p_.report.dispute;
+    auto reported = reported_dispute(b_, p_);
+    return reported == domain::dispute_state::none ? b_.dispute : reported;
   }
 
   bool is_disputed() const { return forbids_refunds(dispute()); }
@@ -158,6 +170,7 @@ private:
 
   const booking& b_;
   const provider_payment& p_;
+  std::uint32_t feature_level_;
   std::vector<mismatch> found_;
 };
 
@@ -194,8 +207,8 @@ bool is_comparable(const booking& b) {
   return b.last.state != reservation_state::paying && b.last.state != reservation_state::stuck;
 }
 
-std::vector<mismatch> differences(const booking& b, const provider_payment& p) {
-  return payment_comparer{b, p}.run();
+std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level) {
+  return payment_comparer{b, p, feature_level}.run();
 }
 
 std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
@@ -207,8 +220,9 @@ std::optional<domain::note_provider_change> unrecorded_change(const booking& b, 
   auto refunded = p.state == payment_state::refunded ? b.last.amount : p.report.refunded.value_or(0);
   bool has_records = !b.refunds.empty() || b.last.state == reservation_state::confirmed;
   bool follows_appeals = feature_level >= domain::appeals_level;
-  auto dispute = p.report.dispute == domain::dispute_state::inquiry && !follows_appeals ? domain::dispute_state::open
-                                                                                        : p.report.dispute;
+  auto dispute = reported_dispute(b, p);
+  if (dispute == domain::dispute_state::inquiry && !follows_appeals)
+    dispute = domain::dispute_state::open;
   bool has_new_dispute =
       follows_appeals ? dispute != b.dispute && dispute != domain::dispute_state::none : dispute > b.dispute;
   bool has_news =

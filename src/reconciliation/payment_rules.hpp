@@ -20,7 +20,7 @@ bool has_listed_payment(const booking& b);
 bool is_comparable(const booking& b);
 
 /// Including those that an operator accepted.
-std::vector<mismatch> differences(const booking& b, const provider_payment& p);
+std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level);
 
 /// The refunds and the dispute that the provider reports and the session has not recorded; empty: there are none.
 std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,

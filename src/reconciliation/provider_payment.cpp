@@ -47,6 +47,7 @@ void provider_payment::take(const domain::provider_answer& answer, wall_time boo
   state_text = state ? "" : answer.state_text;
   is_stale = false;
   read_for = booking_changed;
+  has_read_dispute = answer.report.dispute != domain::dispute_state::none;
 }
 
 } // namespace sluice::reconciliation

@@ -19,7 +19,8 @@ struct provider_payment {
   /// Set by a read: `booking::changed` before it, or zero without a booking. While that stays the same and the payment is
   /// not stale, another read would say the same.
   std::optional<wall_time> read_for = {};
-  bool needs_no_hint = false; // its reservation is no longer PAYING
+  bool needs_no_hint = false;    // its reservation is no longer PAYING
+  bool has_read_dispute = false; // the last read reported one; a key may lack the permission for that
 
   /// `may_have_changed`: an incomplete entry outdates what is known.
   void take(const domain::listed_payment& entry, bool may_have_changed);

@@ -1,4 +1,5 @@
 // Reconciliation of a running sale.
+#include "reconciliation/payment_rules.hpp"
 #include "reconciliation/verdict.hpp"
 #include "sale_world.hpp"
 
@@ -232,12 +233,32 @@ TEST_CASE("reconciler: a dispute follows the provider, and an accepted one does 
   }
 }
 
+TEST_CASE("reconciler: only a read changes a decided dispute", "[reconciliation]") {
+  using enum dispute_state;
+  sale_world w{"stripe", appeals_level};
+  auto b = w.booking_of(w.buy("ann", 0));
+  auto listed = GENERATE(open, lost, inquiry);
+  provider_answer read;
+  read.payment = payment_state::captured;
+  provider_payment p;
+  p.take(listed_payment{.state = payment_state::captured, .report = {.dispute = listed}}, true);
+  p.take(read, b.changed); // the key may not read disputes
+  CHECK(unrecorded_change(b, p, appeals_level).value().report.dispute == listed);
+  b.dispute = won;
+  CHECK_FALSE(unrecorded_change(b, p, appeals_level));
+  CHECK(differences(b, p, appeals_level).empty());
+  read.report.dispute = listed;
+  p.take(read, b.changed);
+  CHECK(unrecorded_change(b, p, appeals_level).value().report.dispute == listed);
+}
+
 TEST_CASE("reconciler: below feature level 6 an inquiry is recorded as an open dispute", "[reconciliation]") {
   sale_world w{"stripe"};
   auto id = w.buy("ann", 0);
   w.change(id).report.dispute = dispute_state::inquiry;
   w.pass(5min, 1s);
   CHECK(w.booking_of(id).dispute == dispute_state::open);
+  CHECK_THAT(w.reconcile().mismatches.at(0).remedy, Catch::Contains("dashboard"));
 }
 
 TEST_CASE("reconciler: an event has payments on two accounts", "[reconciliation]") {
