@@ -26,10 +26,10 @@ std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
   auto entry = [&](const char* what, const std::string& by, const std::string& reason) {
     return payment_entry{what, m.reservation, by, refund_summary(m), reason};
   };
+  if (r.state == state::resolved) // also by an operator after a lost dispute
+    return entry("refund resolved", m.by, m.note);
   if (m.before == r.state)
     return std::nullopt;
-  if (r.state == state::resolved)
-    return entry("refund resolved", m.by, m.note);
   if (r.state == state::failed || r.state == state::uncertain)
     return entry(r.state == state::failed ? "refund failed" : "refund uncertain", {}, r.failure);
   if (m.before)

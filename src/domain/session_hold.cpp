@@ -3,6 +3,7 @@
 
 #include "core/assert.hpp"
 #include "core/planted.hpp"
+#include "domain/idempotency/hold_in_payment.hpp"
 
 #include <algorithm>
 
@@ -228,6 +229,11 @@ void session::remember_released(const hold_id& id) {
 }
 
 void session::on(const moment& at, const extend_hold& c, effects& out) {
+  if (const auto* r = at.now.level >= final_answers_level ? payment_keeping(state_, c.hold) : nullptr;
+      r != nullptr && std::ranges::count(r->pay.hold->extended_by, c.request_id) > 0) {
+    out.push_back(answer{describe_kept_hold(*r, at.now)});
+    return;
+  }
   auto found = state_.holds.find(c.hold);
   if (state_.offers.contains(c.hold)) {
     out.push_back(answer{refusal{errc::extension_limit, "an offer from a waiting list cannot be extended", {}}});

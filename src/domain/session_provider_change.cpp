@@ -4,6 +4,7 @@
 #include "domain/session.hpp"
 
 #include "core/planted.hpp"
+#include "domain/dispute_failures.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -43,10 +44,6 @@ refund_record made_at_provider(std::int64_t amount, refund_state state, std::str
   refund.provider_id = std::move(provider_id);
   return refund;
 }
-
-// The `failure` of a refund that is owed because of a dispute, and of one that a lost dispute has settled.
-constexpr std::string_view disputed_failure = "DISPUTED";
-constexpr std::string_view dispute_lost_failure = "DISPUTE_LOST";
 
 bool changes_dispute(const reservation& r, const note_provider_change& c) {
   auto reported = c.report.dispute;

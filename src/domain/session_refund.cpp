@@ -4,6 +4,7 @@
 
 #include "core/planted.hpp"
 #include "domain/cancel_policy.hpp"
+#include "domain/dispute_failures.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
@@ -86,8 +87,7 @@ std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refun
     return refuse(errc::not_refundable, "the reservation is cancelled and has no seats");
   auto parts = is_confirmed ? divide(r.parts, c.parts) : std::optional{divided_parts{}};
   if (!parts)
-    return refuse(errc::bad_value,
-                  "the reservation does not have all of these seats or places; they may be refunded already");
+    return missing_items_refusal();
   if (c.all_seats || (c.parts.empty() && !c.amount))
     std::swap(parts->returned, parts->kept);
   auto left = is_planted(planted::refunds_too_much) ? r.amount : r.left();
@@ -215,6 +215,11 @@ void session::on(const moment& at, const resolve_refund& c, effects& out) {
       return refuse(errc::action_not_allowed,
                     c.retry ? "the refund was resolved without a retry"
                             : "the refund was replaced by refund " + std::to_string(owed.replaced_by));
+    if (at.now.level >= appeals_level && !c.retry && owed.failure == dispute_lost_failure) {
+      owed.failure = disputed_failure; // the operator has paid it, so a won appeal must not make it owed again
+      move_refund(c.reservation, r, c.number, refund_state::resolved, out, &c);
+      advance_refunds(at, c.reservation, r, out);
+    }
   } else if (!owed.is_owed()) {
     return refuse(errc::action_not_allowed,
                   "only a FAILED or UNCERTAIN refund can be resolved; this one is " + std::string{word_of(owed.state)});

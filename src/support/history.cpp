@@ -243,7 +243,7 @@ void customer_history::tell(const domain::refund_moved& m) {
   };
   if (m.is_new && !refund.parts.empty())
     add_entry("reservation.returned").parts = refund.parts;
-  if (refund.amount == 0 || m.before == refund.state)
+  if (refund.amount == 0 || (m.before == refund.state && refund.state != domain::refund_state::resolved))
     return;
   auto& added = add_entry("refund." + ascii_lower_case(word_of(refund.state)));
   added.amount = refund.amount;

@@ -52,6 +52,13 @@ TEST_CASE_METHOD(contested_sale, "final answers: a refused command stays refused
     auto booking = book("ann", holds("ann", {one(art)}));
     stays_refused(ann, swap(booking, {one(art)}, {one(lab)}), errc::seat_not_available, bob_releases);
   }
+  SECTION("a refund of an item that an exchange adds later") {
+    auto booking = book("ann", holds("ann", {one(art)}));
+    stays_refused(ann, refund_reservation{booking, "back", {one(lab)}}, errc::bad_value, [&] {
+      bob_releases();
+      get<reservation_reply>(ann, swap(booking, {one(art)}, {one(lab)}));
+    });
+  }
   SECTION("a booking at the box office") {
     book_at_box_office booking{fresh_id<reservation_id>(), fresh_id<hold_id>(), {one(lab)}};
     stays_refused(session_of("guest"), booking, errc::seat_not_available, bob_releases);
@@ -102,6 +109,25 @@ TEST_CASE_METHOD(contested_sale, "final answers: a refused command stays refused
       apply();
     });
   }
+}
+
+TEST_CASE_METHOD(contested_sale, "final answers: a hold's change can be repeated during its payment",
+                 "[domain][idempotency]") {
+  auto hold = holds("ann", {seats(1, {0})}).hold;
+  auto exchange = swap_held("ann", hold, {seats(1, {0})}, {seats(1, {1})});
+  extend_hold extension{visits.at("ann").id, hold, "more"};
+  get<hold_reply>(ann, exchange);
+  auto changed = get<hold_reply>(ann, extension);
+  auto repeat = [&] {
+    for (const auto& again : {get<hold_reply>(ann, exchange), get<hold_reply>(ann, extension)}) {
+      CHECK(again.parts == changed.parts);
+      CHECK(again.expires == changed.expires);
+    }
+  };
+  begin_payment("ann", changed);
+  repeat();
+  settle("ann", charge_step::authorise, charge_outcome::refused);
+  repeat();
 }
 
 TEST_CASE_METHOD(contested_sale, "final answers: a refused scan admits nobody later", "[domain][idempotency]") {

@@ -196,6 +196,14 @@ TEST_CASE("refund: a won appeal owes nothing that an operator has settled or cho
     g.get<reservation_reply>(g.alice, resolve_refund{g.first, 1, false});
     g.decide(dispute_state::lost);
   }
+  SECTION("marked as paid after the dispute was lost") {
+    g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
+    g.decide(dispute_state::lost);
+    auto records = g.all<refund_moved>().size();
+    for (int copy = 0; copy < 2; ++copy)
+      g.get<reservation_reply>(g.alice, resolve_refund{g.first, 1, false});
+    CHECK(g.all<refund_moved>().size() == records + 1);
+  }
   SECTION("seats freed without money") {
     g.decide(dispute_state::lost);
     g.get<reservation_reply>(g.alice, refund_reservation{g.first, "seats", {}, 0, true});

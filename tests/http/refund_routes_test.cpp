@@ -69,10 +69,11 @@ TEST_CASE_METHOD(booked_show, "scenario 18: two seats are refunded one after the
 TEST_CASE_METHOD(booked_show, "refund routes: bad input refunds nothing", "[http]") {
   for (const auto* fields : {R"("seats":[])", R"("amount":null)", R"("amount":0)", R"("allSeats":false)"})
     CHECK(refund("k", fields).problem() == "422 MISSING_FIELD");
+  int keys = 0; // a seat that the booking lacks uses up the key
   for (const auto* fields :
        {R"("amount":-1)", R"("amount":19.5)", R"("seats":["A-1-1","A-1-1"])", R"("area":"floor")",
         R"("seats":["A-1-1"],"allSeats":true)", R"("seats":["A-2-1"])", R"("area":"A","quantity":1)"})
-    CHECK(refund("k", fields).problem() == "422 BAD_VALUE");
+    CHECK(refund("k" + std::to_string(++keys), fields).problem() == "422 BAD_VALUE");
   CHECK(refund("k", R"("amount":20001)").problem() == "409 REFUND_TOO_LARGE");
   CHECK(refund("k", R"("amount":1,"seat":"A-1-1")").problem() == "400 UNKNOWN_FIELD");
   auto post = [this](const char* body, const header_fields& fields) {

@@ -130,7 +130,8 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
   auto& known = b.refunds[f.refund.number - 1];
   bool is_resolved = f.refund.state == refund_state::resolved;
   run_.counts[deed::refund_resolved] += is_resolved ? 1 : 0;
-  bool goes_back = (is_resolved && !known.is_owed()) || known.replaced_by != 0 ||
+  bool is_paid_by_hand = known.failure == "DISPUTE_LOST" && f.refund.failure == "DISPUTED";
+  bool goes_back = (is_resolved && !known.is_owed() && !is_paid_by_hand) || known.replaced_by != 0 ||
                    (known.state == refund_state::succeeded && f.refund.state == refund_state::pending);
   if (f.is_new || goes_back || f.refund.amount > known.amount || f.refund.parts != known.parts)
     return fail(at, f.reservation,

@@ -2,6 +2,7 @@
 // replace the old ones, in the same log entry, so a hold or booking keeps its id and its fence.
 #include "core/planted.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/idempotency/hold_in_payment.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/session.hpp"
 
@@ -105,6 +106,8 @@ std::optional<reply> session::exchanged_before(const moment& at, const exchange_
 }
 
 reply session::describe_exchanged(const moment& at, const exchange_items& c) const {
+  if (const auto* r = c.of_hold && at.now.level >= final_answers_level ? payment_keeping(state_, *c.of_hold) : nullptr)
+    return describe_kept_hold(*r, at.now);
   return c.of_hold ? ask(at.now, ask_hold{*c.of_hold}) : ask(at.now, ask_reservation{*c.reservation});
 }
 

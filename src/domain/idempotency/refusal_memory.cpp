@@ -1,5 +1,7 @@
 #include "domain/idempotency/refusal_memory.hpp"
 
+#include "domain/idempotency/request_keys.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -27,7 +29,8 @@ const refused_request* refusal_memory::find(std::string_view key) const {
 }
 
 void refusal_memory::remember(refused_request request) {
-  if (!is_final(request.why.why) || find(request.once.key) != nullptr)
+  bool is_outcome = is_final(request.why.why) || request.why == missing_items_refusal();
+  if (!is_outcome || find(request.once.key) != nullptr)
     return;
   if (refused_.size() >= size_max)
     refused_.erase(refused_.begin());

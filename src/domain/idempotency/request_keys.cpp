@@ -75,4 +75,9 @@ std::optional<idempotency> key_of(const return_deadline_is& t) {
   return key_of(t.wish);
 }
 
+refusal missing_items_refusal() {
+  return {
+      errc::bad_value, "the reservation does not have all of these seats or places; they may be refunded already", {}};
+}
+
 } // namespace sluice::domain

@@ -1,6 +1,7 @@
 // The idempotency keys of a session's commands, and the fingerprints that tell a repeat from another request.
 #pragma once
 
+#include "domain/replies.hpp"
 #include "domain/session_messages.hpp"
 
 #include <cstdint>
@@ -25,5 +26,8 @@ std::optional<idempotency> key_of(const send_tickets& c);
 // Tells that continue a command.
 std::optional<idempotency> key_of(const put_off_payment& t);
 std::optional<idempotency> key_of(const return_deadline_is& t);
+
+/// For a refund of items that the reservation lacks. Unlike any other BAD_VALUE it is remembered, since an exchange can add them.
+refusal missing_items_refusal();
 
 } // namespace sluice::domain

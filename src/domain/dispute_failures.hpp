@@ -1,0 +1,13 @@
+// The `failure` of a refund that a dispute has kept from being sent.
+#pragma once
+
+#include <string_view>
+
+namespace sluice::domain {
+
+/// The refund is owed, or an operator has settled it.
+constexpr std::string_view disputed_failure = "DISPUTED";
+/// A lost dispute has settled the refund, so a won appeal makes it owed again. Since feature level 6.
+constexpr std::string_view dispute_lost_failure = "DISPUTE_LOST";
+
+} // namespace sluice::domain
