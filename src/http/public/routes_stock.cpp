@@ -11,6 +11,8 @@
 
 #include "core/text_id.hpp"
 
+#include <absl/strings/escaping.h>
+
 #include <algorithm>
 #include <charconv>
 
@@ -230,11 +232,9 @@ void date_ranking(bridge& b, const call_ptr& c) {
 
 /// Empty if it cannot be decoded.
 std::string decoded_logo(std::string base64) {
-  std::replace(base64.begin(), base64.end(), '+', '-');
-  std::replace(base64.begin(), base64.end(), '/', '_');
-  while (base64.ends_with('='))
-    base64.pop_back();
-  return from_base64url(base64).value_or("");
+  base64.erase(base64.find_last_not_of('=') + 1); // any padding is accepted
+  std::string bytes;
+  return absl::Base64Unescape(base64, &bytes) || absl::WebSafeBase64Unescape(base64, &bytes) ? bytes : std::string{};
 }
 
 /// The organiser's logo. It may be an SVG, which could have scripts: nothing runs where it is opened by itself.
