@@ -3,6 +3,7 @@
 #include "codec/fact.hpp"
 #include "crypto/crypto.hpp"
 #include "privacy/feed_mentions.hpp"
+#include "privacy/session_mentions.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::privacy {
@@ -31,15 +32,27 @@ question::mentions::page partition_service::find(const question::mentions::searc
   auto found = search.user.empty() ? find_everybody(node_.store, search.partition, search.after,
                                                     {search.events.begin(), search.events.end()})
                                    : find_user(node_.store, search.partition, search.after, search.user);
-  if (!search.user.empty() && found.next == 0)
+  if (!search.user.empty() && found.next == 0) {
+    for (auto event : events_with_session(search.partition, search.user))
+      found.users[event].insert(search.user);
     for (auto event : events_on(node_.store, storage::shelf_part::stretches))
       if (!found.users.contains(event) && node_.routes.partition_of(event) == search.partition &&
           history_names(event, search.user))
         found.users[event].insert(search.user);
+  }
   question::mentions::page page{{}, found.next};
   for (const auto& [event, users] : found.users)
     page.found.push_back({event, {users.begin(), users.end()}});
   return page;
+}
+
+std::set<event_number> partition_service::events_with_session(partition_id partition, const std::string& user) const {
+  std::set<event_number> events;
+  for (auto catalogue = node_.models.catalogue(); const auto& entry : catalogue->events)
+    if (node_.routes.partition_of(entry.number) == partition)
+      events.insert(entry.number);
+  auto status = node_.statuses.of(partition).value_or(partition::status{});
+  return find_sessions(node_.store, partition, status.checkpoint_index, status.applied, events, user);
 }
 
 bool partition_service::history_names(event_number event, const std::string& user) const {

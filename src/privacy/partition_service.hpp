@@ -5,6 +5,8 @@
 #include "privacy/purge_job.hpp"
 #include "rpc/erasure_calls.hpp"
 
+#include <set>
+
 namespace sluice::privacy {
 
 class partition_service {
@@ -15,6 +17,7 @@ public:
 
 private:
   node::question::mentions::page find(const node::question::mentions::search& search) const;
+  std::set<event_number> events_with_session(partition_id partition, const std::string& user) const;
   /// A history has refused commands too, which leave no feed record.
   bool history_names(event_number event, const std::string& user) const;
   void log_step(const node::question::erasure_step::request& request,

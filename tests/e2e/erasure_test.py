@@ -220,10 +220,32 @@ class OnOneNode(Case):
         self.assertIn("2 user ids", self.ctl(node, "customer", "erase", "--email", "cat@example.org", "--yes", exits=1))
         self.assertIn("not erased: 1", self.ctl(node, "customer", "erase", "Cat@Example.org", "--dry-run"))
         self.assertEqual(node.admin("GET", "/erasures")["erasures"], [])
-        told = self.ctl(node, "customer", "erase", "BOB@example.org", "--yes", "--wait", "90")
+        self.assertIn("customer Bob\n", self.ctl(node, "customer", "erase", "BOB@example.org", "--dry-run"))
+        told = self.ctl(node, "customer", "erase", "--email", "bob@example.org", "--yes", "--wait", "90")
         self.assertRegex(told, r"(?s)customer Bob\n.*finished")
         self.assert_problem(post(node, "/admin/v1/erasures", {"userId": "Bob"}), 404, "NOT_FOUND")
         self.assertIn("finished", self.ctl(node, "customer", "erase", "Bob", "--force", "--yes", "--wait", "90"))
+
+    def test_a_repeat_does_not_erase_somebody_else(self):
+        node = self.start()
+        node.put_event(definition("show", contact="optional"))
+        Customer(node, "show", "ann@example.org").join()
+        book(Customer(node, "show", "cy").enter(), "ann@example.org", "A-1-1")
+        self.assertIn("finished", self.ctl(node, "customer", "erase", "ann@example.org", "--yes", "--wait", "90"))
+        self.assert_problem(post(node, "/admin/v1/erasures", {"userId": "ann@example.org"}), 404, "NOT_FOUND")
+        self.assertIn("The customer cy has it", self.ctl(node, "customer", "erase", "ann@example.org", "--yes", exits=1))
+        self.assertEqual(len(node.admin("GET", "/erasures")["erasures"]), 1)
+
+    def test_a_guest_whose_booking_was_refused(self):
+        node = self.start()
+        node.put_event(definition("show"))
+        Customer(node, "show").enter().buy("A-1-1")
+        user = name()
+        refused = post(node, "/admin/v1/events/show/reservations", {"items": [{"seat": "A-1-1"}], "payment": "cash", "userId": user})
+        self.assert_problem(refused, 409, "SEAT_NOT_AVAILABLE")
+        await_erasure(node, erase(node, userId=user))
+        node.kill()
+        self.assertEqual(places(node, user), [])
 
     def test_retention_also_of_a_deleted_event(self):
         node = self.start()

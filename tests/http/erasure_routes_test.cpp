@@ -16,6 +16,8 @@ std::string match(const std::string& user, const std::string& by) {
 }
 
 struct erasure_desk {
+  const std::string dry_run = R"(,"dryRun":true)";
+
   /// No event has `text` as a user id, and the search finds `customers`.
   http_response erase(const std::string& text, const std::string& customers, const std::string& options = {},
                       const std::string& gaps = {}) {
@@ -45,30 +47,31 @@ std::string on(const std::string& day) {
 
 TEST_CASE_METHOD(erasure_desk, "erasure: a request that identifies nobody is refused", "[http][erasure]") {
   CHECK(erase("ann", "").problem() == "404 NOT_FOUND");
-  CHECK(erase("7KQ4M-XD2HC", match("erased-" + std::string(26, 'a'), "shortCode")).problem() == "404 NOT_FOUND");
+  CHECK(erase("a@b.org", match("cy", "email")).problem() == "404 NOT_FOUND"); // a repeat, after a@b.org was erased
+  CHECK_FALSE(erase("7KQ4M-XD2HC", match("erased-" + std::string(26, 'a'), "shortCode"), dry_run).has("/userId"));
   for (const char* by : {"userId", "name", "orderId"})
-    CHECK(erase("ann", match("Ann", by)).problem() == "409 ACTION_NOT_ALLOWED");
-  CHECK(erase("a@b.org", match("A@b.org", "userId") + "," + match("cy", "email")).problem() ==
+    CHECK(erase("ann", match("Ann", by), dry_run).problem() == "409 ACTION_NOT_ALLOWED");
+  CHECK(erase("a@b.org", match("A@b.org", "userId") + "," + match("cy", "email"), dry_run).problem() ==
         "409 ACTION_NOT_ALLOWED");
-  CHECK(erase("a@b.org", match("cy", "email"), {}, R"(,"indexingPartitions":[1])").problem() == "503 NODE_NOT_READY");
-  auto plan = erase("ann", "", R"(,"dryRun":true)");
+  CHECK(erase("a@b.org", match("cy", "email"), dry_run, R"(,"indexingPartitions":[1])").problem() ==
+        "503 NODE_NOT_READY");
+  auto plan = erase("ann", "", dry_run);
   CHECK(plan.status == 200);
   CHECK_FALSE(plan.has("/userId"));
   CHECK_FALSE(has_erasure());
 }
 
 TEST_CASE_METHOD(erasure_desk, "erasure: whom a request finds", "[http][erasure]") {
-  const std::string dry_run = R"(,"dryRun":true)";
   CHECK(erase("a@b.org", match("A@b.org", "userId"), dry_run).text("/userId") == "A@b.org");
   CHECK(erase("7KQ4M-XD2HC", match("cy", "shortCode"), dry_run).text("/userId") == "cy");
   CHECK(erase("a@b.org", match("cy", "email"), dry_run + R"(,"force":true)").text("/userId") == "a@b.org");
   node.admin("POST", "/blocklist", R"({"client":"user:bot"})");
   node.pass(200ms);
   CHECK(erase("bot", "", dry_run).text("/userId") == "bot");
-  CHECK(erase("a@b.org", match("cy", "email")).status == 202);
-  CHECK(has_erasure());
   node.fakes().erasures.traces = {{"show"}};
   CHECK(erase("a@b.org", match("cy", "email"), dry_run).text("/userId") == "a@b.org");
+  CHECK(erase("a@b.org", match("cy", "email")).status == 202);
+  CHECK(has_erasure());
 }
 
 TEST_CASE("retention: only an admin's key brings an erasure forward", "[http][erasure]") {

@@ -1,9 +1,12 @@
 // The rewriter, the seals and the purge, on a real store.
 #include "audit/sealer.hpp"
+#include "cluster/partition/entry.hpp"
+#include "cluster/raft/types.hpp"
 #include "codec/fact.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "privacy/feed_mentions.hpp"
 #include "privacy/feed_rewriter.hpp"
+#include "privacy/session_mentions.hpp"
 #include "sluice/fact.pb.h"
 #include "storage/rocks_store.hpp"
 #include "support/folder_search.hpp"
@@ -213,7 +216,8 @@ TEST_CASE("rewriter: from level 6 the person's records lose their free text, and
   feed.add(consumers_group,
            {cluster_changed{"webhook paused", "mail", "the server refuses the mail: 552 Lee is full", {}}});
   feed.refund("ann", "Mrs Lee called");
-  feed.refund("ann", "storm", refund_source::event);
+  feed.refund("ann", "again, to Lee's new card", refund_source::event);
+  feed.refund("bob", "storm", refund_source::event);
   feed.refund("bob", "goodwill");
   reservation_moved sold{{}, {}, "ann", reservation_state::confirmed, 1, 0, {}};
   sold.box_office = box_office_sale{{}, false, "clerk", "Lee of the press"};
@@ -251,6 +255,33 @@ TEST_CASE("seals: a lasting one of level 5 covers free text, and reports its era
   feed.last = 0;
   feed.refund(alias("ann"), "(erased)", refund_source::admin);
   CHECK(feed.sealed(lasting).holds() == false);
+}
+
+TEST_CASE("mentions: a session is found in the checkpoint, or in the log after it", "[privacy]") {
+  stored_feed feed;
+  auto& store = *feed.store;
+  storage::log_batch begin;
+  begin.checkpoint_attempt = 1;
+  for (const char* user : {"erased", "logged"}) {
+    partition::proposal command;
+    command.to = entity_ref::of_session(show, user);
+    begin.append.push_back({begin.append.size() + 1, 1, static_cast<std::uint8_t>(raft::entry_kind::commands),
+                            std::make_shared<const std::string>(partition::encode_entry({}, {command}))});
+  }
+  store.write({begin});
+  store.put_pieces(here, 1, {{entity_ref::of_session(other, "stored"), 0, "refusal"}});
+  store.flush();
+  storage::log_batch commit;
+  commit.checkpoint = {1, 1, 1, "", ""};
+  store.write({commit});
+
+  auto events_of = [&](const std::string& user) {
+    return privacy::find_sessions(store, here, 1, 2, {show, other}, user);
+  };
+  CHECK(events_of("logged") == std::set{show});
+  CHECK(events_of("stored") == std::set{other});
+  CHECK(events_of("erased").empty());
+  CHECK(events_of("log").empty());
 }
 
 TEST_CASE("purge: deleted data is in the files until it runs, and in none afterwards", "[privacy]") {

@@ -23,13 +23,9 @@ std::size_t status_codes_size(std::string_view reply) {
   return is_enhanced ? basic_size + 1 + code.size() : basic_size;
 }
 
-/// These return false if nothing changed.
+/// False: nothing changed.
 bool erase_text(std::string& text) {
   return !text.empty() && std::exchange(text, std::string{erased_text}) != erased_text;
-}
-
-bool erase_reason(refund_record& refund) {
-  return refund.source != refund_source::event && erase_text(refund.reason);
 }
 
 } // namespace
@@ -48,14 +44,14 @@ std::string without_server_reply(std::string_view reason) {
 bool drop_free_text(fact& record) {
   return std::visit(overloaded{
                         [](reservation_moved& m) {
-                          bool had_reason = m.refund && erase_reason(*m.refund);
+                          bool had_reason = m.refund && erase_text(m.refund->reason);
                           return (m.box_office && erase_text(m.box_office->reason)) || had_reason;
                         },
                         [](refund_moved& m) {
-                          bool had_reason = erase_reason(m.refund);
+                          bool had_reason = erase_text(m.refund.reason);
                           return erase_text(m.note) || had_reason;
                         },
-                        [](items_exchanged& m) { return m.source != refund_source::event && erase_text(m.reason); },
+                        [](items_exchanged& m) { return erase_text(m.reason); },
                         [](payment_noted& m) { return m.what == "assigned" && erase_text(m.detail); },
                         [](cluster_changed& m) {
                           if (m.what != webhook_paused_text)
@@ -71,7 +67,7 @@ bool drop_free_text(fact& record) {
 void drop_free_text(session_state& state) {
   for (auto& [id, r] : state.reservations) {
     for (auto& refund : r.refunds)
-      erase_reason(refund);
+      erase_text(refund.reason);
     if (r.box_office)
       erase_text(r.box_office->reason);
   }

@@ -29,7 +29,7 @@ constexpr std::string_view webhook_paused_text = "webhook paused";
 /// Keeps only the status codes of a mail server's reply in the reason of a webhook's failure.
 std::string without_server_reply(std::string_view reason);
 
-/// Replaces the record's free text. The reason for cancelling an event or an area stays, since it is about nobody.
+/// Replaces the record's free text. That includes a refund for a cancelled event, since its retry has an operator's reason.
 /// False: nothing changed.
 bool drop_free_text(fact& record);
 void drop_free_text(session_state& state);

@@ -34,8 +34,7 @@ result<std::string> erasure_subject(std::string_view text, std::string_view sear
     if (auto user = customer.text_of("userId"); !user.empty() && !domain::is_alias(user))
       customers.push_back(&customer);
   if (customers.empty())
-    return error{errc::not_found, "no customer matches, so nothing was erased; check the spelling with `sluicectl find "
-                                  "--thorough`. Somebody who was erased earlier is not found either"};
+    return error{errc::not_found, "no customer matches"};
   const auto* truncated = found->find("truncated");
   if (customers.size() > 1 || (truncated != nullptr && truncated->boolean))
     return error{errc::action_not_allowed, "several customers match, so nothing was erased; list them with `sluicectl "

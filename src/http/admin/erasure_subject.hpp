@@ -1,4 +1,4 @@
-// Decides whom a request to erase means, if its text is not exactly a user id.
+// Decides whom the dry run of an erasure means, if its text is not exactly a user id.
 #pragma once
 
 #include "core/result.hpp"

@@ -123,12 +123,17 @@ bool is_in_catalogue(const domain::catalogue_update& catalogue, const std::strin
 
 void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish);
 
-void search_and_erase(bridge& b, const call_ptr& c, const customer_erasure& wish) {
+/// Only a dry run searches. Otherwise a repeated erasure of the user id ann@example.org would erase whoever has that address.
+void search_for_customer(bridge& b, const call_ptr& c, const customer_erasure& wish) {
+  if (!wish.is_dry_run)
+    return b.fail(c, errc::not_found,
+                  "no customer has exactly this user id, so nothing was erased; a dry run finds the user id by an "
+                  "e-mail address or a reservation. Somebody who was erased earlier is not found");
   auto on_found = [&b, c, wish](const std::string& json) {
     auto user = erasure_subject(wish.user, json);
     if (user)
-      return erase_customer(b, c, {*user, wish.is_dry_run, true});
-    if (wish.is_dry_run && user.why().code == errc::not_found)
+      return erase_customer(b, c, {*user, true, true});
+    if (user.why().code == errc::not_found)
       return answer_traces(b, c, {});
     b.fail(c, user.why());
   };
@@ -139,7 +144,7 @@ void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish) 
   using traces = std::vector<rpc::customer_trace>;
   auto on_traced = [&b, c, wish](const traces& found) {
     if (found.empty() && !wish.is_exact && !is_in_catalogue(*b.services().models.catalogue(), wish.user))
-      return search_and_erase(b, c, wish);
+      return search_for_customer(b, c, wish);
     if (wish.is_dry_run)
       return answer_traces(b, c, found, wish.user);
     if (auto why = why_blocked(found); !why.empty())

@@ -129,8 +129,8 @@ void erasure_operator::check_state(sim_disk& disk, partition_id partition, const
 void erasure_operator::check_reasons(const entity_ref& of, const domain::session_state& state) {
   for (const auto& [id, r] : state.reservations)
     for (const auto& refund : r.refunds)
-      if (refund.source != domain::refund_source::event && !refund.reason.empty() &&
-          refund.reason != domain::erased_text && checkers_.erased.predates_erasure(id, refund.number))
+      if (!refund.reason.empty() && refund.reason != domain::erased_text &&
+          checkers_.erased.predates_erasure(id, refund.number))
         run_.fail("erasure", to_string(of) + " still has the reason of " + domain::refund_id(id, refund.number));
 }
 

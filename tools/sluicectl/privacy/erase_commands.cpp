@@ -104,8 +104,14 @@ void take_found_customer(admin_api& api, erase_arguments& a, const codec::docume
     throw failure{exit_code::refused, "no customer matches, so nothing was erased; check the spelling with `sluicectl "
                                       "find --thorough`. Somebody who was erased earlier is not found either"};
   auto text = std::exchange(a.user, user.empty() ? a.user : user);
-  if (a.email.empty())
-    warn_of_other_matches(api, text, a.user);
+  if (!a.email.empty())
+    return;
+  // The address may be the user id of somebody who is already erased, and with --yes nobody sees who was found instead.
+  if (a.is_confirmed && !a.is_dry_run && text != a.user && text.find('@') != std::string::npos)
+    throw failure{exit_code::refused, "no customer has exactly this user id, so nothing was erased. The customer " +
+                                          printable(a.user) +
+                                          " has it as an address; to erase them, give that user id or use --email"};
+  warn_of_other_matches(api, text, a.user);
 }
 
 void erase_people(const settings& s, erase_arguments a) {
@@ -128,8 +134,9 @@ void erase_people(const settings& s, erase_arguments a) {
   if (!a.is_confirmed)
     confirm("erase",
             "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) +
-                "? This deletes user ids, names, addresses, the reasons on their bookings, and the "
-                "error texts of all dead letters. It cannot be undone.",
+                "? This deletes user ids, names, addresses, the reasons on their bookings, the history of the events "
+                "concerned, and the error texts of all dead letters.\nTheir places in queues and on waiting lists end, "
+                "and mail that has not been sent to them is dropped. It cannot be undone.",
             "erase");
   auto erasure = post_erasure(api, a, false);
   auto id = text_in(erasure.body, "id");
