@@ -1,5 +1,6 @@
 #include "audit/deletion_check.hpp"
 
+#include "core/facts_seal.hpp"
 #include "core/text_id.hpp"
 
 namespace sluice::audit {
@@ -22,6 +23,9 @@ std::optional<error> records_still_needed(const reconciliation::sale_snapshot& s
     if (b.dispute != state::none && b.dispute != state::won && b.dispute != state::lost)
       return error{errc::event_in_sale, "the dispute about reservation " + to_text(b.last.reservation) +
                                             " is not decided; wait for its outcome"};
+  if (auto given = facts_seal_from(seal); given && given->is_lasting) // `verify` returns one during an erasure
+    return error{errc::action_not_allowed,
+                 "the seal is a lasting one, as during an erasure; export the event again when that has finished"};
   if (!seal.empty() && seal != to_text(sale.seal))
     return error{errc::action_not_allowed, "its records have changed since the export; export it again"};
   return std::nullopt;

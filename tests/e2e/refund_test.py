@@ -111,6 +111,10 @@ class Refunds(RefundCase):
             self.assertRegex(self.question_of("deadletter", "retry", selection), r"(?s)sends these refunds.*50\.00 EUR.*cannot be undone")
         self.assertRegex(self.question_of("refund", "retry", booking + "-1", "--reason", "x"), "50.00 EUR.*twice.*cannot be undone")
         self.assertIn("cannot be retried", self.question_of("refund", "resolve", booking + "-1", "--reason", "x"))
+        self.assertRegex(self.question_of("deadletter", "discard", "--all"), "not delivered.*cannot be undone")
+        self.assertRegex(self.question_of("webhook", "delete", "shop"), "dead letters.*cannot be undone")
+        self.assertRegex(self.question_of("consumer", "rewind", "shop", "--from", "now"), "sent again.*skipped")
+        self.assertRegex(self.question_of("reconcile", "owed", "--repair"), "stop being valid.*cannot be undone")
         self.assertRegex(self.question_of("event", "delete", "owed"), "(?s)Nobody is refunded.*Notices .* are dropped")
         self.assertEqual(self.provider.calls("refund")["calls"], calls + 1)
 

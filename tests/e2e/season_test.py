@@ -154,6 +154,8 @@ class Season(Case):
         path = "/events/changed/actions/delete-finished"
         self.node.admin("POST", path, {}, expect=(422,))
         self.assertIn("have changed", self.node.admin("POST", path, {"seal": seal}, expect=(409,))["detail"])
+        lasting = self.node.verify("changed")["lastingSeal"]
+        self.assertIn("during an erasure", self.node.admin("POST", path, {"seal": lasting}, expect=(409,))["detail"])
         self.node.admin("POST", path, {"seal": self.node.verify("changed")["seal"]}, expect=(204,))
 
     def test_money_owed_or_disputed_prevents_the_deletion(self):

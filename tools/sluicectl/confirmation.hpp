@@ -30,4 +30,10 @@ inline void confirm(const std::string& command, const std::string& question, con
     throw failure{exit_code::refused, "not confirmed; nothing was done"};
 }
 
+/// For a command that once asked nothing: a script without a terminal needs no --yes.
+inline void confirm_on_terminal(bool yes, const std::string& question) {
+  if (!yes && is_interactive())
+    confirm({}, question, "yes");
+}
+
 } // namespace sluice::ctl

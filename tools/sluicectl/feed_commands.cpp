@@ -191,9 +191,18 @@ void put_consumer(const settings& s, const std::string& noun, const std::string&
 }
 
 void act_on_consumer(const settings& s, const std::string& noun, const std::string& name, const std::string& action,
-                     const api_fields& f) {
+                     const api_fields& f, bool yes) {
   auto path = "/admin/v1/" + noun + "s/" + name;
   admin_api api{s};
+  if (action == "delete")
+    confirm_on_terminal(yes, "This deletes the " + noun + " '" + name +
+                                 "' with its offset and dead letters. Records and "
+                                 "mail that it has not received yet are not delivered. It cannot be undone.");
+  else if (action == "rewind")
+    confirm_on_terminal(
+        yes, "The " + noun + " '" + name + "' continues from " + printable(f.texts.at("from")) +
+                 ". Later records and mail are sent again, and cannot be recalled. Earlier ones that have not "
+                 "been sent yet are skipped.");
   action == "delete" ? api.send(verb::delete_, path) : api.send(verb::post, path + "/actions/" + action, f.json());
   put_line(s.json ? "{}" : noun + " " + name + " is " + (action == "rewind" ? "rewound" : action + "d"));
 }
@@ -230,6 +239,10 @@ void act_on_letters(const settings& s, const std::string& action, api_fields f, 
   admin_api api{s};
   if (action == "retry" && !skips_refunds && !yes && is_interactive())
     confirm_refunds(api, f);
+  if (action == "discard")
+    confirm_on_terminal(yes,
+                        "This discards the selected dead letters: their records and mail are not delivered. It cannot "
+                        "be undone.");
   f.texts["action"] = action;
   f.flags["skipRefunds"] = skips_refunds;
   auto told = api.send(verb::post, dead_letters, f.json(), "searching dead letters", true);

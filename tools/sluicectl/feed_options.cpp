@@ -6,6 +6,7 @@ namespace {
 
 const std::string from_help = "Feed position: start, now, a time such as 2030-06-21T18:00 (UTC), or an offset";
 const std::string types_help = "Filter by record type (comma-separated), such as reservation.confirmed, hold or notice";
+const std::string terminal_yes_help = "Do not ask for confirmation (sluicectl asks only on a terminal)";
 
 } // namespace
 
@@ -87,11 +88,13 @@ void feed_options::add_consumers(CLI::App& app, const std::string& noun, const s
               noun, is_new);
   auto action = [&](const std::string& word, const std::string& help) -> CLI::App& {
     return command(group, word, help, noun,
-                   [this, noun, word] { act_on_consumer(common_, noun, name_, word, fields_); });
+                   [this, noun, word] { act_on_consumer(common_, noun, name_, word, fields_, yes_); });
   };
-  text(action("rewind", "Move a " + noun + "'s offset to resend or skip records"), "--from,--to", "from", from_help)
-      ->required();
-  action("delete", "Delete a " + noun + " with its offset and dead letters; pending records are not delivered");
+  auto& rewind = action("rewind", "Move a " + noun + "'s offset to resend or skip records");
+  text(rewind, "--from,--to", "from", from_help)->required();
+  rewind.add_flag("--yes", yes_, terminal_yes_help);
+  action("delete", "Delete a " + noun + " with its offset and dead letters; pending records are not delivered")
+      .add_flag("--yes", yes_, terminal_yes_help);
   if (noun != "webhook")
     return;
   command(group, "skipped", "List the latest notices that were not sent, with their reason", noun,
@@ -120,10 +123,9 @@ void feed_options::add_letters(CLI::App& app) {
     list(act, "id", "ids", "Dead letter IDs, as shown by `deadletter list`");
     add_filters(act);
     act.add_flag("--all", fields_.flags["all"], "Select all dead letters");
-    if (word != "retry")
-      continue;
-    act.add_flag("--skip-refunds", fields_.flags["skipRefunds"], "Leave out failed and uncertain refunds");
-    act.add_flag("--yes", yes_, "Do not ask before refunds are sent (sluicectl asks only on a terminal)");
+    act.add_flag("--yes", yes_, terminal_yes_help);
+    if (word == "retry")
+      act.add_flag("--skip-refunds", fields_.flags["skipRefunds"], "Leave out failed and uncertain refunds");
   }
 }
 
@@ -150,9 +152,10 @@ void feed_options::add_sale(CLI::App& app) {
       "the event file");
   auto& reconcile = command(app, "reconcile",
                             "Compare an event's inventory with its log and the payment provider, and propose repairs",
-                            "event", [this] { reconcile_event(common_, name_, fields_); });
+                            "event", [this] { reconcile_event(common_, name_, fields_, yes_); });
   reconcile.add_flag("--repair", fields_.flags["repair"],
                      "Apply the proposed repairs, which book lost sales and cancel refunded bookings");
+  reconcile.add_flag("--yes", yes_, terminal_yes_help);
   auto* accept = list(reconcile, "--accept", "accept",
                       "Accept these mismatches (comma-separated IDs) without repair and resume selling");
   accept->needs(text(reconcile, "--reason", "reason", "Reason for --accept, to record in the audit log"));

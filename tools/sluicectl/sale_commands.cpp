@@ -1,4 +1,5 @@
 // reservations, replay, certificate, reconcile, event warm-up and event rehearse.
+#include "confirmation.hpp"
 #include "election_wait.hpp"
 #include "feed_commands.hpp"
 #include "fields.hpp"
@@ -186,7 +187,14 @@ void show_certificate(const settings& s, const std::string& event) {
            printable(text_in(told.body, "statement")));
 }
 
-void reconcile_event(const settings& s, const std::string& event, const api_fields& f) {
+void reconcile_event(const settings& s, const std::string& event, const api_fields& f, bool yes) {
+  if (f.flags.at("repair"))
+    confirm_on_terminal(
+        yes,
+        "This compares '" + event +
+            "' again and applies every automatic repair, also for new mismatches.\n"
+            "It books lost sales, and cancels bookings that the provider has refunded: their tickets stop being valid, their seats go "
+            "back on sale, and their buyers may get a notice. It cannot be undone.");
   run_check(s, event, "reconcile", f, print_reconciled,
             " is not reconciled; --repair applies the repairs listed above, and --accept ID --reason TEXT accepts a "
             "mismatch without repair");

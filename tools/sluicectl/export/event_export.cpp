@@ -36,8 +36,8 @@ public:
     export_file file{given_.file};
     if (given_.deletes && !given_.yes)
       confirm("event export --delete",
-              "After the export, '" + given_.event +
-                  "' is deleted. Its bookings can then no longer be shown or refunded through Sluice.",
+              "After the export, '" + given_.event + "' is deleted. The file cannot be imported.\n" +
+                  event_deletion_effects,
               given_.event);
     copy_overview(file, stats);
     copy_lists(file);
@@ -117,6 +117,9 @@ private:
     file.add("keys", codec::canonical_json(api_.get("/.well-known/jwks.json").body));
     auto verified = api_.get(path_ + "/verify", "verifying", true);
     seal_ = text_in(verified.body, "seal");
+    if (given_.deletes && seal_.starts_with('L')) // the node gives a lasting seal until its records are rewritten
+      refuse_deletion("an erasure is still changing its records; wait until `sluicectl customer erasures` shows it as "
+                      "finished");
     file.add("verification", verified.text);
     file.add("definition", codec::canonical_json(api_.get(path_, "reading the event file").body));
     file.add("stats", api_.get(path_ + "/stats").text);

@@ -221,6 +221,7 @@ export const korean = {
   'Erase all {0} customers with the address {1}?': '{1} 주소를 쓰는 고객 {0}명의 개인정보를 모두 삭제할까요?',
   'Their user ids, names and addresses are removed from every event, for good. Bookings and money stay, without a name.': '이 고객들의 사용자 ID, 이름, 이메일 주소가 모든 이벤트에서 영구히 삭제됩니다. 예매와 금액 기록은 익명으로 남습니다.',
   'This user id, and the name and addresses on its bookings, are removed for good. Bookings and money stay, without a name.': '이 사용자 ID와 그 예매에 기록된 이름, 이메일 주소가 영구히 삭제됩니다. 예매와 금액 기록은 익명으로 남습니다.',
+  'Their places in queues and on waiting lists end, and mail that has not been sent to them is dropped. The reasons on their bookings, the history of the events concerned, and the error texts of all dead letters are deleted.': '대기열과 대기자 명단의 순번이 사라지고, 아직 보내지 않은 메일은 발송되지 않습니다. 예매에 기록된 사유, 해당 이벤트의 이력, 모든 미처리 항목의 오류 내용도 삭제됩니다.',
   'Other customers with the address {0} are not erased: {1}.': '{0} 주소를 쓰는 다른 고객 {1}명은 삭제되지 않습니다.',
   'Not all customers were erased': '일부 고객은 삭제되지 않았습니다',
   'Only {0} of {1} are being erased. Search for the address again to erase the others.': '{1}명 중 {0}명만 삭제 중입니다. 나머지는 주소로 다시 검색해 삭제하세요.',
