@@ -200,6 +200,22 @@ class Line(PageTest):
         self.browser.run("window.show()")
         self.at_step("seats")
 
+    def test_a_hidden_tab_counts_down_the_hold_of_an_intent_and_tells_of_its_end(self):
+        inside, = self.crowd(0)
+        self.change(holdTtlSeconds=8)
+        _, joined = http("POST", f"{self.stack.url}/api/v1/events/{self.event}/queue", {"userId": "ann", "intent": {"seats": ["room-1-1"]}})
+        self.browser.open(f"{self.stack.url}/#/continue/{self.event}/{joined['ticketNumber']}/{joined['token']}")
+        self.place(1)
+        self.browser.run(HIDE)
+        self.stack.complete(self.event, inside)
+        self.browser.wait(lambda: re.search(r"\b0:0\d", self.browser.text(".turn")), "the countdown of the hold")
+        holds = f"{self.stack.url}/api/v1/events/{self.event}/holds"
+        self.browser.wait(lambda: re.search(r"\b9:\d\d", self.browser.text(".turn")), "the countdown of the visit")
+        self.browser.wait(lambda: not http("GET", holds, token=joined["token"])[1]["holds"], "the end of the hold")
+        self.browser.run("window.show()")
+        self.at_step("seats")
+        self.browser.wait_text("the seats went back on sale")
+
     def test_a_hidden_tab_does_not_start_the_visit_early_in_a_long_claim_window(self):
         token = self.wait_in_a_hidden_tab(claimWindowSeconds=3600)
         self.assertEqual((self.state_of(token), self.browser.run("return window.claims")), ("ADMITTED", 0))

@@ -18,10 +18,11 @@ function ring(audio) {
   });
 }
 
-/// `call(until)`: it is their turn, and it waits until then.
+/// `call(until)`: it is their turn, and it waits until then. An earlier time calls again.
 export function caller(event, signal) {
   let audio = null;
   let shown = null;
+  let shownUntil = null;
   const told = el('p', { class: 'small muted', hidden: true });
   const ask = button(
     t`Notify me when it is my turn`,
@@ -51,7 +52,9 @@ export function caller(event, signal) {
   return {
     node: el('div', { class: 'calling' }, ask, told),
     call(until) {
-      if (!wished || shown) return;
+      const isEarlier = new Date(until) < shownUntil;
+      if (!wished || (shown && !isEarlier)) return;
+      shownUntil = new Date(until);
       if (audio) ring(audio);
       if (document.visibilityState === 'visible') return;
       const body = until ? t`Enter before ${timeOfDay(until)}.` : '';

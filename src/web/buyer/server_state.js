@@ -6,9 +6,9 @@ import * as store from './store.js';
 /**
  * @typedef {import('./items.js').Named} Named
  * @typedef {import('./items.js').Sale} Sale
- * @typedef {import('./items.js').Order & {holdId: string, expiresInSeconds: number, offer?: boolean}} Hold
+ * @typedef {import('./items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean}} Hold
  * @typedef {import('./items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
- *   createdAt: string}} Reservation
+ *   holdId: string, createdAt: string}} Reservation
  */
 
 /**
@@ -33,12 +33,16 @@ export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categ
   });
 }
 
+/** @type {(hold: Hold, orders: Reservation[]) => boolean} */
+const hasLapsed = ({ holdId, expiresAt }, orders) =>
+  Date.parse(expiresAt) <= api.now() && !orders.some((r) => r.holdId === holdId && r.state !== 'FAILED');
+
 /**
  * Stores the buyer's bookings, and moves the journey on to a payment in progress, a hold, or the booking that ended the visit.
  * A request that fails changes nothing.
  * @param {Sale} event
  * @param {{signal: AbortSignal, state?: string, intentHold?: Hold}} known `state`: of the queue entry. `intentHold`: from the
- *   claim, which repeats it even after its end; used only if the node cannot list holds, as version 0.2 cannot
+ *   claim, which repeats it even after its end; tells of its lapse, and stands in if the node cannot list holds
  * @returns {Promise<boolean>} the journey is at another step
  */
 export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold }) {
@@ -63,5 +67,6 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold 
   const hold = holds.find((h) => h.holdId !== journey.givenUp && !h.offer);
   if (order) store.update(event.id, { reservation: order.reservationId, outcome: order.state });
   else if (hold) store.update(event.id, { hold });
+  else if (intentHold && hasLapsed(intentHold, orders)) store.update(event.id, { lapsed: true });
   return Boolean(order ?? hold);
 }

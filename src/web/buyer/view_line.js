@@ -142,7 +142,7 @@ export async function mount(root, context) {
   let spoke = 0;
   let welcomed = 0; // back after an absence
   let claiming = false;
-  let visitEnds = null; // after a claim in the background
+  let claimed = null; // the answer to a claim in the background
   let isStale = false;
   let preloading = 0;
   const following = new AbortController();
@@ -249,7 +249,9 @@ export async function mount(root, context) {
       setText(heading, t`The sale is postponed`);
       return title(t`The sale is postponed`);
     }
-    const deadline = v.claimBefore ?? v.expiresAt ?? visitEnds;
+    const turnEnds = v.claimBefore ?? v.expiresAt ?? claimed?.expiresAt;
+    const holdEnds = Date.parse(claimed?.hold?.expiresAt); // the claim has started the hold of an `intent`
+    const deadline = api.now() < holdEnds && holdEnds < Date.parse(turnEnds) ? holdEnds : turnEnds;
     if (deadline) left.until(deadline);
     left.node.hidden = !deadline;
     title(t`It is your turn`);
@@ -271,8 +273,8 @@ export async function mount(root, context) {
       const { status, body } = await api.claim(id, own.token, { signal });
       if (status === 200 && !isPressed && !isInView()) {
         // The turn is safe. The page stays, with its title, sound and notice, and claims again when it comes into view.
-        visitEnds = body.expiresAt;
-        return show({ ...seen, state: 'ACTIVE', claimBefore: undefined, expiresAt: visitEnds });
+        claimed = body;
+        return show({ ...seen, state: 'ACTIVE', claimBefore: undefined, expiresAt: body.expiresAt });
       }
       if (status === 200) {
         store.update(id, { admission: { token: body.admissionToken, expiresAt: body.expiresAt }, gate: event.gate });
