@@ -7,6 +7,7 @@
 #include "domain/idempotency/refusal_memory.hpp"
 #include "domain/party_shares.hpp"
 #include "domain/reservation.hpp"
+#include "domain/waitlist/standing_watch.hpp"
 
 #include <cstdint>
 #include <map>
@@ -84,14 +85,14 @@ struct session_state {
   std::map<hold_id, exchange_log> exchanges = {};
   std::map<hold_id, pending_cancellation> cancelled = {};
   std::map<hold_id, standing_offer> offers = {};
-  /// Below `screening_level`, `digest_of_items` when an offer was last refused. From then on, the digest of the standing that the
-  /// event has; 0: it needs a new one.
+  /// `digest_of_items` when an offer was last refused. Only below `screening_level`.
   std::optional<std::uint64_t> passed_over_with = std::nullopt;
   refusal_memory refusals = {}; // since feature level 6
+  standing_watch standing = {}; // likewise
 
   bool empty() const {
     return !admission && !passed_over_with && holds.empty() && reservations.empty() && keys.empty() && groups.empty() &&
-           shares.empty() && offer_contact.email.empty() && refusals.empty();
+           shares.empty() && offer_contact.email.empty() && refusals.empty() && !standing.is_watched();
   }
 
   static void fields(auto& m, auto& f) {
@@ -100,6 +101,7 @@ struct session_state {
     f(5, m.lapsed)(6, m.released).unless(party_shares{}, 7, m.shares)(100, m.groups)(101, m.types_counted);
     f(120, m.exchanges)(121, m.cancelled)(122, m.offers)(123, m.passed_over_with);
     f.unless(buyer_contact{}, 160, m.offer_contact).unless(refusal_memory{}, 240, m.refusals);
+    f.unless(standing_watch{}, 241, m.standing);
   }
 
   friend bool operator==(const session_state&, const session_state&) = default;

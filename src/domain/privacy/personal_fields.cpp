@@ -151,6 +151,7 @@ void anonymise(session_state& state) {
   state.released.clear();
   state.offer_contact = {};
   state.passed_over_with.reset();
+  state.standing = {};
   if (state.reservations.empty())
     state.groups.clear(); // otherwise they decide which exchanges are allowed
   for (auto& [hold, log] : state.exchanges)

@@ -75,8 +75,8 @@ waiting_entry_moved moved_record(const waiting_entry& e) {
 
 /// Such a refusal says nothing about the buyer.
 bool is_about_stock(errc why) {
-  return why == errc::event_closed || why == errc::sale_stopped || why == errc::not_enough_seats ||
-         why == errc::no_adjacent_seats || why == errc::seat_unknown;
+  return refuses_everybody(why) || why == errc::not_enough_seats || why == errc::no_adjacent_seats ||
+         why == errc::seat_unknown;
 }
 
 refusal reserved_for_list() {

@@ -49,4 +49,8 @@ std::variant<route_hold, errc> request_for_turn(const waiting_wish& wish, block_
   return request;
 }
 
+bool refuses_everybody(errc why) {
+  return why == errc::event_closed || why == errc::sale_stopped;
+}
+
 } // namespace sluice::domain

@@ -17,4 +17,7 @@ std::variant<hold_wish, errc> hold_for_turn(const waiting_wish& wish, block_numb
 std::variant<route_hold, errc> request_for_turn(const waiting_wish& wish, block_number area,
                                                 const buyer_standing& buyer);
 
+/// An entry that is refused for such a reason has not had its turn.
+bool refuses_everybody(errc why);
+
 } // namespace sluice::domain

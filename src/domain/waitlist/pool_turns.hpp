@@ -15,8 +15,9 @@ struct pool_turns {
 
   std::vector<entry_number> cursors = {}; // by quantity, from 1: the first entry whose turn is still to come
   std::set<entry_number> recalled = {};   // behind their cursor, and due for another turn
-  std::set<errc> transient_reasons =
-      {};                   // for which entries were refused, and which can end without a change of the buyer
+  /// Why entries were refused, where that can end without a change of the buyer.
+  std::set<errc> transient_reasons = {};
+  bool is_long = false;     // the pass has used up a step's allowance
   bool starts_over = false; // when the pass ends
 
   entry_number cursor(std::uint32_t quantity) const {
@@ -29,7 +30,9 @@ struct pool_turns {
     cursors[quantity - 1] = to;
   }
 
-  static void fields(auto& m, auto& f) { f(1, m.cursors)(2, m.recalled)(3, m.transient_reasons)(4, m.starts_over); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.cursors)(2, m.recalled)(3, m.transient_reasons)(4, m.starts_over)(5, m.is_long);
+  }
 
   friend bool operator==(const pool_turns&, const pool_turns&) = default;
 };

@@ -1,7 +1,6 @@
-// Passes from `screening_level` on. The event screens thousands of entries in a step, and attempts an offer only where it is likely
-// to succeed. Nothing that a skipped buyer does sends a pass back, so it reaches the end of any list in a bounded number of steps.
 #include "core/planted.hpp"
-#include "domain/waitlist/waiting_lists.hpp"
+#include "domain/waitlist/offer_rules.hpp"
+#include "domain/waitlist/passes.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -17,8 +16,28 @@ bool is_lasting(const refusal& why) {
 
 } // namespace
 
-entry_number waiting_lists::next_turn(const stock_pool& p) const {
-  const auto& all = indexed().by_quantity;
+void waiting_lists::screened_pass::begin(stock_pool& p) {
+  if (!p.turns.transient_reasons.empty())
+    p.turns = {};
+  if (next_turn(p))
+    lists_.rewind(p, first_entry);
+}
+
+void waiting_lists::screened_pass::step(const screen& why_refused, turns_taken& taken) {
+  std::set<std::string> users;
+  auto rows = rows_per_step;
+  auto passing = lists_.passing_pools();
+  auto pools_left = passing.size();
+  for (auto* p : passing) {
+    auto share = std::max<std::size_t>(rows / pools_left--, 1); // so that a long list does not hold up the others
+    rows -= std::min(rows, share);
+    advance(*p, share, users, why_refused, taken);
+    rows += share;
+  }
+}
+
+entry_number waiting_lists::screened_pass::next_turn(const stock_pool& p) const {
+  const auto& all = lists_.indexed().by_quantity;
   auto next = p.turns.recalled.empty() ? entry_number{} : *p.turns.recalled.begin();
   for (const auto& list : p.lists)
     for (auto alike = all.lower_bound({list, 0}); alike != all.end() && alike->first <= std::pair{list, p.available};
@@ -29,17 +48,20 @@ entry_number waiting_lists::next_turn(const stock_pool& p) const {
   return next;
 }
 
-void waiting_lists::continue_screened_pass(stock_pool& p, std::size_t& rows, std::set<std::string>& users,
+void waiting_lists::screened_pass::advance(stock_pool& p, std::size_t& rows, std::set<std::string>& users,
                                            const screen& why_refused, turns_taken& taken) {
   if (p.available > std::exchange(p.considered, p.available) && !p.turns.transient_reasons.empty())
     start_over(p);
   auto left = p.available;
   for (auto number = next_turn(p); number && (left > 0 || p.available == 0); number = next_turn(p)) {
-    if (rows == 0 || taken.attempts.size() == attempts_per_step)
+    if (rows == 0 || taken.attempts.size() == attempts_per_step) {
+      p.turns.is_long = true;
       return;
+    }
     --rows;
-    auto found = entries_.find(number);
-    if (found == entries_.end() || found->second.state != waiting_state::waiting) { // it was recalled, and has ended
+    auto found = lists_.entries_.find(number);
+    if (found == lists_.entries_.end() ||
+        found->second.state != waiting_state::waiting) { // it was recalled, and has ended
       p.turns.recalled.erase(number);
       continue;
     }
@@ -51,63 +73,90 @@ void waiting_lists::continue_screened_pass(stock_pool& p, std::size_t& rows, std
     }
     bool is_first = p.turns.cursors.empty() && is_planted(planted::offer_skips_first);
     if (auto why = why_skipped(p, e, why_refused); why != errc::ok) {
-      if (std::exchange(e.skipped_for, why) != why)
+      if (lists_.set_skipped(e, why))
         taken.skipped.push_back(number);
     } else if (!is_first) {
       // Whether it fits depends on how this step's attempts end, and nobody behind it may go first.
       if (e.wish.quantity > left || !users.insert(e.user).second)
         return;
       left -= e.wish.quantity;
-      ++e.attempts;
-      attempts_.emplace(number, p.id);
-      taken.attempts.push_back({number, p.id});
+      taken.attempts.push_back(lists_.begin_attempt(e, p));
     }
     p.turns.recalled.erase(number);
     p.turns.set_cursor(e.wish.quantity, std::max(p.turns.cursor(e.wish.quantity), entry_number{number.value + 1}));
   }
   if (left < p.available) // a refused attempt leaves stock for the next step
     return;
-  end_pass(p);
+  lists_.end_pass(p);
+  p.turns.is_long = false;
   if (p.turns.starts_over)
     start_over(p);
 }
 
-errc waiting_lists::why_skipped(stock_pool& p, const waiting_entry& e, const screen& why_refused) {
-  auto buyer = standings_.find(e.user); // none: the user joined below this level, or a moment ago
-  auto why = buyer == standings_.end() ? std::nullopt : why_refused(e, p.id, buyer->second);
+void waiting_lists::screened_pass::reconsider(const waiting_entry& e, const screen& why_refused) {
+  auto reconsider_in = [&](stock_pool& p) {
+    if (!p.serves(e.list))
+      return;
+    // Below this level the pool may have refused the entry, and left it ahead of the cursor.
+    bool is_due = e.number >= p.turns.cursor(e.wish.quantity) && (p.next || e.wish.quantity > p.available);
+    if (!is_due && why_skipped(p, e, why_refused) == errc::ok && !is_planted(planted::forgets_recall))
+      recall(p, e);
+  };
+  if (!e.list.area)
+    std::ranges::for_each(lists_.pools_, reconsider_in);
+  else if (auto* own = lists_.change_pool(e.list))
+    reconsider_in(*own);
+}
+
+void waiting_lists::screened_pass::reconsider_skipped(errc why) {
+  auto& index = lists_.indexed();
+  for (const auto& id : std::exchange(index.transient[why], {}))
+    if (auto* p = lists_.change_pool(id); p->turns.transient_reasons.erase(why) > 0)
+      start_over(*p);
+  if (index.skipped[why].empty())
+    return;
+  for (auto& p : lists_.pools_)
+    if (!p.next && p.available > 0 && p.turns.cursors.empty()) // its last pass may have been below this level
+      begin(p);
+}
+
+void waiting_lists::screened_pass::refused(stock_pool& p, const waiting_entry& e, errc why) {
+  if (refuses_everybody(why))
+    recall(p, e);
+  else
+    note_transient(p, why);
+}
+
+errc waiting_lists::screened_pass::why_skipped(stock_pool& p, const waiting_entry& e, const screen& why_refused) {
+  auto buyer = lists_.standings_.find(e.user); // none: the user joined below this level, or a moment ago
+  auto why = buyer == lists_.standings_.end() ? std::nullopt : why_refused(e, p.id, buyer->second);
   if (why && !is_lasting(*why))
     note_transient(p, why->why);
   return why ? why->why : errc::ok;
 }
 
-void waiting_lists::note_transient(stock_pool& p, errc why) {
+void waiting_lists::screened_pass::note_transient(stock_pool& p, errc why) {
   if (p.turns.transient_reasons.insert(why).second)
-    indexed().transient[why].insert(p.id);
+    lists_.indexed().transient[why].insert(p.id);
 }
 
-void waiting_lists::recall(stock_pool& p, const waiting_entry& e) {
+void waiting_lists::screened_pass::recall(stock_pool& p, const waiting_entry& e) {
   bool fits = e.wish.quantity <= p.available;
   if (fits && p.turns.recalled.size() < pool_turns::recalled_max)
     p.turns.recalled.insert(e.number);
   else
     p.turns.set_cursor(e.wish.quantity, std::min(p.turns.cursor(e.wish.quantity), e.number));
   if (fits)
-    rewind(p, e.number);
+    lists_.rewind(p, e.number);
 }
 
-void waiting_lists::start_over(stock_pool& p) {
-  if (p.next && waiting() > rows_per_step) { // a pass of several steps might never end
+void waiting_lists::screened_pass::start_over(stock_pool& p) {
+  if (p.next && p.turns.is_long) { // otherwise it might never end
     p.turns.starts_over = true;
     return;
   }
   p.turns = {};
-  begin_pass(p);
-}
-
-void waiting_lists::start_over_for(errc why) {
-  for (const auto& id : std::exchange(indexed().transient[why], {}))
-    if (auto* p = change_pool(id); p->turns.transient_reasons.erase(why) > 0)
-      start_over(*p);
+  begin(p);
 }
 
 } // namespace sluice::domain

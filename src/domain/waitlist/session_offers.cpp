@@ -29,7 +29,7 @@ void session::on(const moment&, const join_waiting_list& c, effects& out) {
 
 void session::on(const moment& at, const try_offer& t, effects& out) {
   if (at.now.level >= screening_level && !asking_.empty())
-    state_.passed_over_with = 0; // that hold counts against the offer, but may fail
+    state_.standing.report_again(); // that hold counts against the offer, but may fail
   std::vector<priced_part> gives;
   if (t.wish.reservation) {
     auto divided = divide_for_exchange(exchange_for(t.wish, t.hold), t.wish.give);
@@ -71,8 +71,10 @@ void session::refuse_offer(const moment& at, entry_number entry, errc why, effec
   if (at.now.level < screening_level) {
     report_passed_over(out); // for the user's other entries
     state_.passed_over_with = digest_of_items();
-  } else if (!state_.passed_over_with || !asking_.empty()) {
-    state_.passed_over_with = 0; // a hold that caused the refusal may fail, and leave the standing as it was
+  } else if (asking_.empty()) {
+    state_.standing.watch();
+  } else {
+    state_.standing.report_again(); // a hold that caused the refusal may fail, and leave the standing as it was
   }
   out.push_back(tell{entity_ref::of_event(event_), offer_settled{entry, waiting_state::waiting, why}});
 }
@@ -97,11 +99,13 @@ void session::report_passed_over(effects& out) {
 }
 
 void session::on(const moment&, const watch_buyer&, effects&) {
-  state_.passed_over_with = 0;
+  state_.standing.report_again();
 }
 
 void session::report_standing(effects& out) {
-  if (!state_.passed_over_with || !asking_.empty())
+  if (std::exchange(state_.passed_over_with, std::nullopt)) // since before this level
+    state_.standing.watch();
+  if (!state_.standing.is_watched() || !asking_.empty())
     return;
   settle_shares();
   buyer_standing standing{
@@ -116,7 +120,7 @@ void session::report_standing(effects& out) {
     standing.items.push_back(
         {r.parts, is_exchangeable ? std::optional{id} : std::nullopt, r.tickets.would_void_used(r.parts, {})});
   }
-  if (auto digest = hash_of(wire::write(standing)); std::exchange(state_.passed_over_with, digest) != digest)
+  if (state_.standing.update(hash_of(wire::write(standing))))
     out.emplace_back(tell{entity_ref::of_event(event_), std::move(standing)});
 }
 

@@ -1,22 +1,12 @@
 #include "domain/waitlist/waiting_lists.hpp"
 
 #include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "domain/waitlist/passes.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
-
-namespace {
-
-constexpr entry_number first_entry{1};
-
-bool serves(const stock_pool& pool, const list_id& list) {
-  return std::find(pool.lists.begin(), pool.lists.end(), list) != pool.lists.end();
-}
-
-} // namespace
 
 hold_id waiting_entry::offer() const {
   constexpr std::size_t last_random_bytes = 12;
@@ -101,10 +91,7 @@ void waiting_lists::define(std::vector<stock_pool> pools) {
 }
 
 void waiting_lists::begin_pass(stock_pool& p) {
-  if (!p.turns.transient_reasons.empty())
-    p.turns = {};
-  if (screens_ ? bool{next_turn(p)} : is_awaited(p))
-    rewind(p, first_entry);
+  with_pass([&](auto pass) { pass.begin(p); });
 }
 
 void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
@@ -122,27 +109,9 @@ void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
 }
 
 void waiting_lists::reconsider(const std::string& user, const screen& why_refused) {
-  for (auto number : entries_of(user)) {
-    const auto& e = entries_.at(number);
-    if (e.state != waiting_state::waiting)
-      continue;
-    if (!screens_) {
-      rewind_for(e);
-      continue;
-    }
-    auto reconsider_in = [&](stock_pool& p) {
-      // Below this level the pool may have refused the entry, and left it ahead of the cursor.
-      bool is_due = e.number >= p.turns.cursor(e.wish.quantity) && (p.next || e.wish.quantity > p.available);
-      if (!is_due && why_skipped(p, e, why_refused) == errc::ok && !is_planted(planted::forgets_recall))
-        recall(p, e);
-    };
-    if (auto* own = e.list.area ? change_pool(e.list) : nullptr; own != nullptr && serves(*own, e.list))
-      reconsider_in(*own);
-    if (!e.list.area)
-      for (auto& p : pools_)
-        if (serves(p, e.list))
-          reconsider_in(p);
-  }
+  for (auto number : entries_of(user))
+    if (const auto& e = entries_.at(number); e.state == waiting_state::waiting)
+      with_pass([&](auto pass) { pass.reconsider(e, why_refused); });
 }
 
 void waiting_lists::set_standing(const buyer_standing& buyer, const screen& why_refused) {
@@ -158,26 +127,8 @@ bool waiting_lists::is_waiting(const std::string& user) const {
 }
 
 void waiting_lists::reconsider_skipped(errc why) {
-  if (!was_used())
-    return;
-  if (screens_)
-    return start_over_for(why);
-  constexpr std::size_t looked_at_max = 100;
-  const auto& skipped = indexed().skipped[why];
-  if (skipped.size() <= looked_at_max) {
-    for (auto number : skipped)
-      rewind_for(entries_.at(number));
-    return;
-  }
-  for (auto& p : pools_) // the passes find them, a bounded number at a time
-    if ((p.next || p.available > 0) && is_awaited(p))
-      rewind(p, *skipped.begin());
-}
-
-void waiting_lists::rewind_for(const waiting_entry& e) {
-  for (auto& p : pools_)
-    if (serves(p, e.list) && (p.next || p.available >= e.wish.quantity))
-      rewind(p, e.number);
+  if (was_used())
+    with_pass([why](auto pass) { pass.reconsider_skipped(why); });
 }
 
 void waiting_lists::rewind(stock_pool& p, entry_number to) {
@@ -210,7 +161,7 @@ bool waiting_lists::is_awaited(const stock_pool& p) const {
 
 bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity) const {
   return std::any_of(pools_.begin(), pools_.end(),
-                     [&](const stock_pool& p) { return !p.next && p.available >= quantity && serves(p, list); });
+                     [&](const stock_pool& p) { return !p.next && p.available >= quantity && p.serves(list); });
 }
 
 std::uint64_t waiting_lists::reserved() const {
@@ -305,48 +256,30 @@ waiting_lists::turns_taken waiting_lists::step(log_time now, const screen& why_r
   SLUICE_ASSERT(attempts_.empty(), "a step began before the last one was settled");
   next_step_ = now + step_interval;
   turns_taken taken;
-  std::set<std::string> users;
-  auto rows = rows_per_step;
-  const std::vector<list_id> passing(indexed().passing.begin(), indexed().passing.end());
-  auto pools_left = passing.size();
-  for (const auto& id : passing) {
-    if (!screens_) {
-      continue_pass(*change_pool(id), rows, users, taken.attempts);
-      continue;
-    }
-    auto share = std::max<std::size_t>(rows / pools_left--, 1); // so that a long list does not hold up the others
-    rows -= std::min(rows, share);
-    continue_screened_pass(*change_pool(id), share, users, why_refused, taken);
-    rows += share;
-  }
+  with_pass([&](auto pass) { pass.step(why_refused, taken); });
   return taken;
 }
 
-void waiting_lists::continue_pass(stock_pool& p, std::size_t& rows, std::set<std::string>& users,
-                                  std::vector<attempt>& made) {
-  if (p.available > std::exchange(p.considered, p.available))
-    p.next = first_entry;
-  if (p.next == first_entry && is_planted(planted::offer_skips_first))
-    p.next = {next_waiting(p, first_entry).value + 1};
-  auto left = p.available;
-  for (auto number = next_waiting(p, p.next); number && left > 0; number = next_waiting(p, p.next)) {
-    if (rows == 0 || made.size() == attempts_per_step)
-      return;
-    --rows;
-    auto& e = entries_.at(number);
-    if (e.wish.quantity <= p.available) {
-      // Whether it fits depends on how this step's attempts end, and nobody behind it may go first.
-      if (e.wish.quantity > left || !users.insert(e.user).second)
-        return;
-      left -= e.wish.quantity;
-      ++e.attempts;
-      attempts_.emplace(number, p.id);
-      made.push_back({number, p.id});
-    }
-    p.next = {number.value + 1};
-  }
-  if (left == p.available) // otherwise a refused attempt leaves stock for the next step
-    end_pass(p);
+std::vector<stock_pool*> waiting_lists::passing_pools() {
+  std::vector<stock_pool*> passing;
+  for (const auto& id : indexed().passing)
+    passing.push_back(change_pool(id));
+  return passing;
+}
+
+waiting_lists::attempt waiting_lists::begin_attempt(waiting_entry& e, const stock_pool& p) {
+  ++e.attempts;
+  attempts_.emplace(e.number, p.id);
+  return {e.number, p.id};
+}
+
+bool waiting_lists::set_skipped(waiting_entry& e, errc why) {
+  if (e.skipped_for == why)
+    return false;
+  auto& skipped = indexed().skipped;
+  skipped[std::exchange(e.skipped_for, why)].erase(e.number);
+  skipped[why].insert(e.number);
+  return true;
 }
 
 const waiting_entry& waiting_lists::settle(const offer_settled& outcome) {
@@ -355,15 +288,9 @@ const waiting_entry& waiting_lists::settle(const offer_settled& outcome) {
   auto& e = entries_.at(outcome.entry);
   auto* p = change_pool(attempted.mapped()); // null: a definition of this log entry has removed it
   if (outcome.state == waiting_state::waiting) {
-    auto& skipped = indexed().skipped;
-    skipped[std::exchange(e.skipped_for, outcome.why)].erase(e.number);
-    skipped[outcome.why].insert(e.number);
-    // These refuse everybody, so the entry has not had its turn.
-    bool refuses_all = outcome.why == errc::event_closed || outcome.why == errc::sale_stopped;
-    if (p != nullptr && refuses_all)
-      screens_ ? recall(*p, e) : rewind(*p, e.number);
-    else if (p != nullptr && screens_)
-      note_transient(*p, outcome.why);
+    set_skipped(e, outcome.why);
+    if (p != nullptr)
+      with_pass([&](auto pass) { pass.refused(*p, e, outcome.why); });
     return e;
   }
   if (p != nullptr && p->next && outcome.state == waiting_state::offered) // it counts as offered from here on

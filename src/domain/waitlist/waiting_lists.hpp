@@ -6,6 +6,7 @@
 #include "domain/waitlist/pool_turns.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -24,6 +25,8 @@ struct stock_pool {
   std::uint32_t considered = 0; // the entries before `next` could not use this much
   entry_number next = {};       // where the pass goes on; 0: there is none, and the stock is public
   pool_turns turns = {};        // from `screening_level` on, this has the pass's position
+
+  bool serves(const list_id& list) const { return std::ranges::find(lists, list) != lists.end(); }
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next).unless(pool_turns{}, 6, m.turns);
@@ -60,7 +63,7 @@ public:
       std::function<std::optional<refusal>(const waiting_entry&, const list_id& pool, const buyer_standing&)>;
 
   /// The feature level of the entry that is being executed. It is not part of the state.
-  void set_level(std::uint32_t level) { screens_ = level >= screening_level; }
+  void set_level(std::uint32_t level) { level_ = level; }
 
   /// Replaces the pools; only `id`, `lists` and `available` are read. Everybody is considered again.
   void define(std::vector<stock_pool> pools);
@@ -131,6 +134,11 @@ public:
   }
 
 private:
+  class unscreened_pass;
+  class screened_pass;
+
+  static constexpr entry_number first_entry{1};
+
   /// Derived from the entries and pools on first use.
   struct lookup {
     std::map<list_id, std::vector<entry_number>> waiting;                            // ascending, and never empty
@@ -157,28 +165,16 @@ private:
   bool is_waiting(const std::string& user) const;
   /// The first entry from `from` on that waits for the pool; 0: none.
   entry_number next_waiting(const stock_pool& pool, entry_number from) const;
-  void rewind(stock_pool& pool, entry_number to);
-  void rewind_for(const waiting_entry& e);
-  void end_pass(stock_pool& pool);
-  /// `rows`: how many more entries this step may look at. `users`: those whom it has attempted.
-  void continue_pass(stock_pool& pool, std::size_t& rows, std::set<std::string>& users, std::vector<attempt>& made);
-
-  /// Reserves stock that has grown, unless nobody is left to try.
+  /// Calls `action(pass)` with the kind of pass that the feature level has; see passes.hpp.
+  template <class Action>
+  void with_pass(Action action);
   void begin_pass(stock_pool& pool);
-
-  // passes from `screening_level` on (screened_pass.cpp)
-  /// The first entry whose turn is still to come, and for which there is enough stock; 0: none.
-  entry_number next_turn(const stock_pool& pool) const;
-  void continue_screened_pass(stock_pool& pool, std::size_t& rows, std::set<std::string>& users,
-                              const screen& why_refused, turns_taken& taken);
-  /// Screens the entry, and notes a reason that can end by itself. `errc::ok`: it is worth an attempt.
-  errc why_skipped(stock_pool& pool, const waiting_entry& e, const screen& why_refused);
-  void note_transient(stock_pool& pool, errc why);
-  /// Gives the entry another turn.
-  void recall(stock_pool& pool, const waiting_entry& e);
-  /// Gives every entry another turn.
-  void start_over(stock_pool& pool);
-  void start_over_for(errc why);
+  void rewind(stock_pool& pool, entry_number to);
+  void end_pass(stock_pool& pool);
+  std::vector<stock_pool*> passing_pools();
+  attempt begin_attempt(waiting_entry& e, const stock_pool& pool);
+  /// False: it had this reason already.
+  bool set_skipped(waiting_entry& e, errc why);
 
   std::map<entry_number, waiting_entry> entries_;
   std::map<std::string, buyer_standing> standings_; // of users with a waiting entry
@@ -186,7 +182,7 @@ private:
   entry_number last_;
   log_time next_step_{};
   std::map<entry_number, list_id> attempts_; // to their pools; empty between log entries
-  bool screens_ = false;
+  std::uint32_t level_ = 0;
   mutable std::optional<lookup> lookup_;
 };
 

@@ -126,6 +126,51 @@ TEST_CASE_METHOD(long_list, "screening: a quota that returns during a pass start
   CHECK(first_attempt([] {}) == 1);
 }
 
+TEST_CASE("screening: passes end when many pools share a step and a quota keeps returning", "[domain][waitlist]") {
+  constexpr list_id category{{}, 0};
+  constexpr std::uint32_t size = waiting_lists::rows_per_step / 2;
+  waiting_lists lists;
+  lists.set_level(screening_level);
+  std::vector<stock_pool> pools;
+  for (std::uint32_t area = 1; area <= 4; ++area)
+    pools.push_back({{block_number{area}}, {category}});
+  lists.define(pools);
+  waiting_lists::screen screen = [](const waiting_entry& e, const list_id&, const buyer_standing&) {
+    return e.number.value == size ? std::nullopt : std::optional{refusal{errc::ticket_type_sold_out, {}, {}}};
+  };
+  for (std::uint32_t i = 1; i <= size; ++i) {
+    waiting_entry entry;
+    entry.user = std::to_string(i);
+    entry.list = category;
+    lists.add(entry);
+    lists.set_standing({entry.user}, screen);
+  }
+  for (const auto& pool : pools)
+    lists.set_available(pool.id, 1);
+  REQUIRE(lists.step({}, screen).attempts.empty());
+  lists.reconsider_skipped(errc::ticket_type_sold_out);
+  auto attempts = lists.step({}, screen).attempts;
+  REQUIRE(attempts.size() == 1);
+  CHECK(attempts.front().entry.value == size);
+}
+
+TEST_CASE_METHOD(long_list, "screening: entries that were skipped below its level get a turn when the reason ends",
+                 "[domain][waitlist]") {
+  lists = {};
+  lists.set_level(waiting_list_level);
+  lists.define({{lab, {lab}}});
+  waiting_entry entry;
+  entry.list = lab;
+  auto number = lists.add(entry).number;
+  lists.set_available(lab, 1);
+  REQUIRE(first_attempt([] {}) == number.value);
+  lists.settle({number, waiting_state::waiting, errc::in_a_party});
+  REQUIRE(first_attempt([] {}) == 0);
+  lists.set_level(screening_level);
+  lists.reconsider_skipped(errc::in_a_party);
+  CHECK(first_attempt([] {}) == number.value);
+}
+
 TEST_CASE_METHOD(screened_sale, "screening: one step passes everybody whom a rule refuses", "[domain][waitlist]") {
   auto cho = lists("cho", {"lab"});
   auto dearer = buys("dan", {one(floor)});
