@@ -100,8 +100,10 @@ void answer_checker::on(const domain::request_hold& m, const domain::hold_reply&
 void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& r) {
   ++run_.counts[deed::extended];
   // It may have ended in this very entry, after it was extended.
+  auto is_ended_payment = [&](const auto& b) { return b.second.hold == m.hold && b.second.changed_at == at_.index; };
   bool may_be_gone = asked_.released(m.hold, to_->user) || lines_.visit_changed(to_->event, to_->user, at_.index) ||
-                     lines_.cancelled_at(to_->event) || stock_.has_reason_to_end(m.hold);
+                     lines_.cancelled_at(to_->event) || stock_.has_reason_to_end(m.hold) ||
+                     std::ranges::any_of(money_.bookings(), is_ended_payment);
   if (is_current_ && !may_be_gone && !stock_.stage_of(m.hold))
     return fail("hold " + to_text(m.hold) + " was extended, but is gone");
   auto& ends = extended_to_[m.hold];
@@ -192,7 +194,8 @@ void answer_checker::on(const domain::ask_hold& m, const domain::refusal&) {
   if (!is_current_)
     return;
   const auto* asked = asked_.hold(m.hold);
-  bool is_own = asked != nullptr && asked->user == to_->user && !lines_.removed(to_->event);
+  bool is_own =
+      asked != nullptr && asked->event == to_->event && asked->user == to_->user && !lines_.removed(to_->event);
   if (is_own && stock_.stage_of(m.hold) == hold_stage::held)
     fail("hold " + to_text(m.hold) + " is unknown to its own session");
 }
