@@ -66,13 +66,8 @@ class OpenOrder(Case):
         forged = joined[1]["receipt"].replace("2.", "3.", 1)
         self.assertIn("somebody else's", self.node.ctl("verify-order", "open", "--receipt", forged).stdout)
 
-    def renew_keys(self):
-        before = self.keys()
-        self.assertEqual(self.node.ctl("cluster", "renew-keys").returncode, 0)
-        wait_for(lambda: self.keys() != before, 10, "the node has new keys")
-
     def test_a_sale_stays_checkable_when_its_keys_are_retired(self):
-        self.renew_keys()
+        self.node.renew_keys()
         self.node.put_event(definition("past", receipts=True))
         ann = Customer(self.node, "past")
         receipt = ann.join()["receipt"]
@@ -80,7 +75,7 @@ class OpenOrder(Case):
         self.node.act("past", "close")
         self.said_of("past", lambda s: s.get("final"), "the sale's report is signed")
         for status in [200] + [401] * 9:
-            self.renew_keys()
+            self.node.renew_keys()
             self.assertEqual(ann.http.get(ann.base + "/queue", ann.token).status, status)
         self.assertEqual(len(self.keys()["keys"]), 3)  # current, previous and next
         checked = self.node.ctl("verify-order", "past", "--receipt", receipt)

@@ -83,7 +83,7 @@ class Tickets(Case):
         self.ctl("backup", "create")
         backup = shutil.copytree(next((self.node.data / "backups").iterdir()), self.folder / "backup")
         for _ in range(2):
-            self.node.admin("POST", "/cluster/actions/renew-keys", {})
+            self.node.renew_keys()
         lost_id = order("2", "A-2-2", "A-2-1")
         lost = self.open_link(self.await_mails(2))
 
