@@ -37,7 +37,7 @@ question::mentions::page partition_service::find(const question::mentions::searc
       found.users[event].insert(search.user);
     for (auto event : events_on(node_.store, storage::shelf_part::stretches))
       if (!found.users.contains(event) && node_.routes.partition_of(event) == search.partition &&
-          history_names(event, search.user))
+          history_names(node_.store, event, search.user))
         found.users[event].insert(search.user);
   }
   question::mentions::page page{{}, found.next};
@@ -53,17 +53,6 @@ std::set<event_number> partition_service::events_with_session(partition_id parti
       events.insert(entry.number);
   auto status = node_.statuses.of(partition).value_or(partition::status{});
   return find_sessions(node_.store, partition, status.checkpoint_index, status.applied, events, user);
-}
-
-bool partition_service::history_names(event_number event, const std::string& user) const {
-  constexpr std::size_t one_byte_lengths = 128;
-  auto encoded = user.size() < one_byte_lengths ? static_cast<char>(user.size()) + user : user;
-  bool is_named = false;
-  node_.store.scan(shelf_key(storage::shelf_part::stretch_data, event), {}, [&](auto, std::string_view bytes) {
-    is_named = bytes.find(encoded) != std::string_view::npos;
-    return !is_named;
-  });
-  return is_named;
 }
 
 void partition_service::log_step(const question::erasure_step::request& request,

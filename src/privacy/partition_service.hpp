@@ -18,8 +18,6 @@ public:
 private:
   node::question::mentions::page find(const node::question::mentions::search& search) const;
   std::set<event_number> events_with_session(partition_id partition, const std::string& user) const;
-  /// A history has refused commands too, which leave no feed record.
-  bool history_names(event_number event, const std::string& user) const;
   void log_step(const node::question::erasure_step::request& request,
                 node::questions::on_answer<node::question::erasure_step> done);
   /// Empty: this node does not lead the partition.

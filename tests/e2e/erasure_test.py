@@ -236,6 +236,18 @@ class OnOneNode(Case):
         self.assertIn("The customer cy has it", self.ctl(node, "customer", "erase", "ann@example.org", "--yes", exits=1))
         self.assertEqual(len(node.admin("GET", "/erasures")["erasures"]), 1)
 
+    def test_an_address_is_not_taken_for_a_user_id(self):
+        node = self.start()
+        node.put_event(definition("show", contact="optional", history="day"))
+        wait_for(lambda: "history.began" in node.log_text(), 30, "the history begins")
+        book(Customer(node, "show", "pat").enter(), "pat@example.org", "A-1-1")
+        node.put_event(definition("later", history="day"))  # the recorder copies the booking before it begins this history
+        wait_for(lambda: node.log_text().count("history.began") == 2, 30, "the booking is in the history")
+        for text in ("pat@example.org", " pat@example.org "):
+            self.assertIn("customer pat\n", self.ctl(node, "customer", "erase", text, "--dry-run"))
+        self.assertIn("not erased: 1", self.ctl(node, "customer", "erase", "pat@example.org", "--force", "--yes", exits=1))
+        self.assertEqual(node.admin("GET", "/erasures")["erasures"], [])
+
     def test_a_guest_whose_booking_was_refused(self):
         node = self.start()
         node.put_event(definition("show"))

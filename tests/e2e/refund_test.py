@@ -115,6 +115,8 @@ class Refunds(RefundCase):
         self.assertRegex(self.question_of("webhook", "delete", "shop"), "dead letters.*cannot be undone")
         self.assertRegex(self.question_of("consumer", "rewind", "shop", "--from", "now"), "sent again.*skipped")
         self.assertRegex(self.question_of("reconcile", "owed", "--repair"), "stop being valid.*cannot be undone")
+        self.assertRegex(self.question_of("key", "delete", "admin"), "is refused.*cannot be undone")
+        self.assertRegex(self.question_of("cluster", "renew-keys"), "(?s)revokes .* tokens.*cannot be undone")
         self.assertRegex(self.question_of("event", "delete", "owed"), "(?s)Nobody is refunded.*Notices .* are dropped")
         self.assertEqual(self.provider.calls("refund")["calls"], calls + 1)
 
@@ -145,6 +147,10 @@ class Refunds(RefundCase):
         ann = Customer(self.node, "club").enter()
         booking = ann.await_state(ann.pay(ann.hold_area("floor", 3)), "CONFIRMED")["reservationId"]
         self.assertIn("needs confirmation", self.ctl("refund", "create", booking, "--reason", "ill", expect=2))
+        self.assertIn("what is left, 150.00 EUR", self.question_of("refund", "create", booking, "--reason", "ill"))
+        self.assertIn("at most 150.00 EUR", self.question_of("refund", "create", booking, "--area", "floor", "--quantity", "3", "--reason", "ill"))
+        for places in (("--seat", "A-1-1"), ("--area", "floor", "--quantity", "4")):
+            self.assertIn("does not have", self.ctl("refund", "create", booking, *places, "--reason", "ill", expect=1))
         for amount in ("19.505", "-5", "19.50 USD", ""):
             self.assertIn("written like 19.50", self.refund(booking, "--amount", amount, expect=2))
         self.assertIn("REFUND_TOO_LARGE", self.refund(booking, "--amount", "150.01", expect=1))

@@ -3,7 +3,9 @@
 #include "cluster/partition/entry.hpp"
 #include "cluster/raft/types.hpp"
 #include "codec/fact.hpp"
+#include "codec/message.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "history/stretch.hpp"
 #include "privacy/feed_mentions.hpp"
 #include "privacy/feed_rewriter.hpp"
 #include "privacy/session_mentions.hpp"
@@ -282,6 +284,25 @@ TEST_CASE("mentions: a session is found in the checkpoint, or in the log after i
   CHECK(events_of("stored") == std::set{other});
   CHECK(events_of("erased").empty());
   CHECK(events_of("log").empty());
+}
+
+TEST_CASE("mentions: a history names only those texts that are user ids", "[privacy]") {
+  stored_feed feed;
+  history::stretch s;
+  s.event = show;
+  std::vector<partition::proposal> commands(2);
+  commands[0].to = entity_ref::of_event(show);
+  commands[0].body = codec::encode(join{"leader", false, {"member"}, "CODE"});
+  commands[1].to = entity_ref::of_session(show, "owner");
+  commands[1].body = codec::encode(assign_reservation{{}, "heir", "clerk", "pat@example.org"});
+  feed.store->put({{s.key(), wire::write(s)},
+                   {storage::with_number(s.entries(), 1), partition::encode_entry({}, commands)},
+                   {storage::with_number(s.pieces_of(entity_ref::of_session(show, "stored")), 0), "\5Floor"}});
+  for (const char* user : {"leader", "member", "owner", "heir", "stored"})
+    CHECK(privacy::history_names(*feed.store, show, user));
+  for (const char* text : {"CODE", "clerk", "pat@example.org", "Floor", "lead", "store"})
+    CHECK_FALSE(privacy::history_names(*feed.store, show, text));
+  CHECK_FALSE(privacy::history_names(*feed.store, other, "leader"));
 }
 
 TEST_CASE("purge: deleted data is in the files until it runs, and in none afterwards", "[privacy]") {

@@ -2,6 +2,7 @@
 #include "cluster_certs.hpp"
 #include "cluster_text.hpp"
 #include "commands.hpp"
+#include "confirmation.hpp"
 #include "fields.hpp"
 
 #include <algorithm>
@@ -183,7 +184,11 @@ void show_places(const settings& s, std::vector<std::string> events) {
     t.print();
 }
 
-void renew_keys(const settings& s) {
+void renew_keys(const settings& s, bool yes) {
+  confirm_on_terminal(
+      yes,
+      "This revokes all buyers' tokens and gate cookies from before the last renewal, if there was one. Their holders can no longer use them in a queue or for their reservations.\n"
+      "Newer ones stay valid until the next renewal. It cannot be undone.");
   admin_api{s}.send(verb::post, std::string{actions} + "renew-keys", "{}", "renewing the keys");
   tell(s, "cluster", {},
        "tokens are signed with new keys from now on; those of the previous keys stay good until the next renewal");

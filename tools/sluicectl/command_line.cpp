@@ -2,6 +2,7 @@
 
 #include "box_office/booking_command.hpp"
 #include "commands.hpp"
+#include "confirmation.hpp"
 #include "core/facts_seal.hpp"
 #include "core/letters.hpp"
 #include "core/text_id.hpp"
@@ -372,7 +373,8 @@ void add_node_commands(CLI::App& app, arguments& a) {
       ->type_name("ROLE");
   create->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
       ->type_name("FILE");
-  auto* remove = add(key, a, "delete", "Delete a key", [&a] { delete_key(a.common, a.name); });
+  auto* remove = add(key, a, "delete", "Delete a key", [&a] { delete_key(a.common, a.name, a.yes); });
+  remove->add_flag("--yes", a.yes, terminal_yes_help);
   remove->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
   auto* recover =
       add(key, a, "recover",
@@ -492,7 +494,8 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
       ->type_name("");
   add(cluster, a, "renew-keys",
       "Rotate the token signing keys; tokens signed with the previous keys stay valid until the next rotation",
-      [&a] { renew_keys(a.common); });
+      [&a] { renew_keys(a.common, a.yes); })
+      ->add_flag("--yes", a.yes, terminal_yes_help);
   add(cluster, a, "rebalance", "Distribute partition leaders evenly across nodes",
       [&a] { rebalance_cluster(a.common); });
   auto* feature = add(

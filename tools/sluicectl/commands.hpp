@@ -86,7 +86,7 @@ void show_audit(const settings& s, const std::string& event, const std::string& 
 void list_keys(const settings& s);
 void create_key(const settings& s, const std::string& name, const std::string& role,
                 const std::filesystem::path& output);
-void delete_key(const settings& s, const std::string& name);
+void delete_key(const settings& s, const std::string& name, bool yes);
 /// Needs no key, but write access to a node's data folder. `output` empty: prints the key.
 void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output);
 
@@ -110,7 +110,7 @@ void show_cluster_audit(const settings& s, const std::string& seal);
 /// `to` empty: the best replica becomes leader.
 void transfer_partition(const settings& s, std::uint32_t partition, const std::string& to);
 void rebalance_cluster(const settings& s);
-void renew_keys(const settings& s);
+void renew_keys(const settings& s, bool yes);
 /// No events: all of them.
 void show_places(const settings& s, std::vector<std::string> events);
 /// Waits up to `wait_seconds` for the event to arrive.

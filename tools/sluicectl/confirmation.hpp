@@ -15,6 +15,8 @@ inline constexpr const char* event_deletion_effects =
     "Sold tickets stop being valid. Nobody is refunded or told, and Sluice cannot refund them afterwards.\n"
     "Notices that have not been sent yet are dropped.";
 
+inline constexpr const char* terminal_yes_help = "Do not ask for confirmation (sluicectl asks only on a terminal)";
+
 inline bool is_interactive() {
   return isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
 }

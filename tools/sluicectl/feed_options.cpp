@@ -1,12 +1,13 @@
 #include "feed_options.hpp"
 
+#include "confirmation.hpp"
+
 namespace sluice::ctl {
 
 namespace {
 
 const std::string from_help = "Feed position: start, now, a time such as 2030-06-21T18:00 (UTC), or an offset";
 const std::string types_help = "Filter by record type (comma-separated), such as reservation.confirmed, hold or notice";
-const std::string terminal_yes_help = "Do not ask for confirmation (sluicectl asks only on a terminal)";
 
 } // namespace
 

@@ -1,5 +1,6 @@
 // key: lists, creates and deletes API keys, and replaces a lost admin key.
 #include "commands.hpp"
+#include "confirmation.hpp"
 #include "control/key_request.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
@@ -125,8 +126,11 @@ void recover_key(const settings& s, const std::filesystem::path& data, const std
   put_line(text);
 }
 
-void delete_key(const settings& s, const std::string& name) {
+void delete_key(const settings& s, const std::string& name, bool yes) {
   admin_api api{s};
+  confirm_on_terminal(yes,
+                      "This deletes the key '" + name +
+                          "'. Every person and program that uses it is refused from then on. It cannot be undone.");
   api.send(verb::delete_, "/admin/v1/keys/" + url_part(name));
   if (!s.json)
     return put_line(name + ": deleted");

@@ -135,6 +135,20 @@ std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const st
   return amount;
 }
 
+/// The first seat, or the area's places, that the command names and the reservation lacks. Empty: it has them all.
+std::string missing_tickets(const refund_arguments& a, const codec::document& reservation) {
+  for (const auto& seat : a.seats)
+    if (std::ranges::none_of(list_in(reservation, "seats"), [&](const auto& d) { return text_in(d, "id") == seat; }))
+      return "the seat " + printable(seat);
+  const auto& items = list_in(reservation, "items"); // left out if `seats` and `area` say everything
+  std::int64_t places =
+      items.empty() && text_in(reservation, "area") == a.area ? number_in(reservation, "quantity") : 0;
+  for (const auto& item : items)
+    if (text_in(item, "area") == a.area && (a.ticket_type.empty() || text_in(item, "ticketType") == a.ticket_type))
+      places += number_in(item, "quantity");
+  return a.area.empty() || places >= a.quantity ? "" : printable(a.area) + " × " + std::to_string(a.quantity);
+}
+
 } // namespace
 
 void print_reservation(const codec::document& r) {
@@ -287,19 +301,27 @@ void create_refund(const settings& s, const refund_arguments& a) {
     w.field("amount", *amount);
   w.end_object();
 
-  if (!a.yes)
-    confirm("refund create",
-            reservation_summary(before) +
-                (cancels           ? "This cancels it, puts its seats back on sale"
-                 : tickets.empty() ? "This keeps its seats"
-                                   : "This puts " + tickets + " back on sale") +
-                " and refunds " +
-                (amount    ? printable(money(*amount, currency))
-                 : cancels ? "what is left"
-                           : "their price") +
-                (cancels || !tickets.empty() ? ". The tickets for those seats stop being valid." : ".") +
-                refund_effects(before),
-            "yes");
+  if (!a.yes) {
+    auto left = amount_in(before, "refundableAmount", before);
+    auto effect = (cancels           ? "This cancels it, puts its seats back on sale"
+                   : tickets.empty() ? "This keeps its seats"
+                                     : "This puts " + tickets + " back on sale") +
+                  " and refunds " +
+                  (amount    ? printable(money(*amount, currency))
+                   : cancels ? "what is left, " + left
+                             : "their price, at most " + left) +
+                  (cancels || !tickets.empty() ? ". The tickets for those seats stop being valid." : ".") +
+                  refund_effects(before);
+    if (auto missing = missing_tickets(a, before); !missing.empty()) {
+      if (a.idempotency_key.empty())
+        throw failure{exit_code::refused, "the reservation does not have " + missing +
+                                              ", so nothing was refunded; see: sluicectl reservation show " +
+                                              a.subject};
+      effect =
+          "It does not have " + missing + ". This succeeds only as a repeat of a refund with the same idempotency key.";
+    }
+    confirm("refund create", reservation_summary(before) + effect, "yes");
+  }
   auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
   report_refund(s, api,

@@ -1,6 +1,7 @@
 // Erasing one customer, or everybody in an event. User ids travel in bodies, so that they stay out of access logs, and only
 // a dry run names the person.
 #include "codec/times.hpp"
+#include "core/edited_text.hpp"
 #include "core/text_id.hpp"
 #include "crypto/crypto.hpp"
 #include "domain/privacy/erasure_progress.hpp"
@@ -129,15 +130,18 @@ void search_for_customer(bridge& b, const call_ptr& c, const customer_erasure& w
     return b.fail(c, errc::not_found,
                   "no customer has exactly this user id, so nothing was erased; a dry run finds the user id by an "
                   "e-mail address or a reservation. Somebody who was erased earlier is not found");
-  auto on_found = [&b, c, wish](const std::string& json) {
-    auto user = erasure_subject(wish.user, json);
+  auto text = trimmed(wish.user);
+  if (text.empty())
+    return answer_traces(b, c, {});
+  auto on_found = [&b, c, text](const std::string& json) {
+    auto user = erasure_subject(text, json);
     if (user)
       return erase_customer(b, c, {*user, true, true});
     if (user.why().code == errc::not_found)
       return answer_traces(b, c, {});
     b.fail(c, user.why());
   };
-  b.services().node.customers->search({wish.user}, or_fail<std::string>(b, c, on_found));
+  b.services().node.customers->search({text}, or_fail<std::string>(b, c, on_found));
 }
 
 void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish) {

@@ -1,6 +1,7 @@
 #include "export/event_export.hpp"
 
 #include "confirmation.hpp"
+#include "core/facts_seal.hpp"
 #include "core/wall_clock.hpp"
 #include "export/export_file.hpp"
 #include "fields.hpp"
@@ -117,7 +118,8 @@ private:
     file.add("keys", codec::canonical_json(api_.get("/.well-known/jwks.json").body));
     auto verified = api_.get(path_ + "/verify", "verifying", true);
     seal_ = text_in(verified.body, "seal");
-    if (given_.deletes && seal_.starts_with('L')) // the node gives a lasting seal until its records are rewritten
+    // The node gives a lasting seal until its records are rewritten.
+    if (auto seal = facts_seal_from(seal_); given_.deletes && seal && seal->is_lasting)
       refuse_deletion("an erasure is still changing its records; wait until `sluicectl customer erasures` shows it as "
                       "finished");
     file.add("verification", verified.text);

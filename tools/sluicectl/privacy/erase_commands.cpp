@@ -50,12 +50,30 @@ std::string user_with_address(admin_api& api, const std::string& email) {
   return users.front();
 }
 
-void warn_of_other_matches(admin_api& api, const std::string& text, const std::string& user) {
+/// `is_unrecorded`: --force names a user id that no event has, so the operator has probably meant one of the others.
+void check_other_matches(admin_api& api, const erase_arguments& a, const std::string& text, bool is_unrecorded) {
   auto others = users_matching(api, text, false);
-  std::erase(others, user);
-  if (!others.empty())
-    say("sluicectl: other customers who match and are not erased: " + std::to_string(others.size()) +
-        "; list them with `sluicectl find`");
+  std::erase(others, a.user);
+  if (others.empty())
+    return;
+  auto warning = "other customers who match and are not erased: " + std::to_string(others.size()) +
+                 "; list them with `sluicectl find`";
+  if (is_unrecorded)
+    warning = "--force takes this text as a user id, and no event has that id; " + warning +
+              ", and erase them by their user ids";
+  if (is_unrecorded && a.is_confirmed && !a.is_dry_run)
+    throw failure{exit_code::refused,
+                  warning + ". Nothing was erased; to erase this id anyway, confirm it on a terminal without --yes"};
+  say("sluicectl: " + warning);
+}
+
+std::string erasure_question(const erase_arguments& a) {
+  return "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) +
+         "? This deletes user ids, names, addresses, the reasons on their bookings, and the error texts of all dead "
+         "letters.\nTheir places in queues and on waiting lists end, and mail that has not been sent to them is dropped." +
+         (a.event.empty() ? " If the customer is blocked, the block is lifted." : "") +
+         "\nThe events concerned lose their replay history, and their earlier digests can no longer be checked, except "
+         "for lasting ones. It cannot be undone.";
 }
 
 admin_api::answer post_erasure(admin_api& api, const erase_arguments& a, bool is_dry_run) {
@@ -111,7 +129,7 @@ void take_found_customer(admin_api& api, erase_arguments& a, const codec::docume
     throw failure{exit_code::refused, "no customer has exactly this user id, so nothing was erased. The customer " +
                                           printable(a.user) +
                                           " has it as an address; to erase them, give that user id or use --email"};
-  warn_of_other_matches(api, text, a.user);
+  check_other_matches(api, a, text, a.is_forced && list_in(plan, "events").empty());
 }
 
 void erase_people(const settings& s, erase_arguments a) {
@@ -132,12 +150,7 @@ void erase_people(const settings& s, erase_arguments a) {
                                         "ended, and payments, refunds and disputes are settled"};
   }
   if (!a.is_confirmed)
-    confirm("erase",
-            "Erase " + (a.event.empty() ? printable(a.user) : "everybody in " + a.event) +
-                "? This deletes user ids, names, addresses, the reasons on their bookings, the history of the events "
-                "concerned, and the error texts of all dead letters.\nTheir places in queues and on waiting lists end, "
-                "and mail that has not been sent to them is dropped. It cannot be undone.",
-            "erase");
+    confirm("erase", erasure_question(a), "erase");
   auto erasure = post_erasure(api, a, false);
   auto id = text_in(erasure.body, "id");
   auto until = std::chrono::steady_clock::now() + std::chrono::seconds{a.wait_seconds};

@@ -38,7 +38,8 @@ export async function erase({ users, address }, shared = []) {
     danger: true,
     fields: [
       address && el('p', { class: 'muted small', text: users.join(', ') }),
-      el('p', { text: t`Their places in queues and on waiting lists end, and mail that has not been sent to them is dropped. The reasons on their bookings, the history of the events concerned, and the error texts of all dead letters are deleted.` }),
+      el('p', { text: t`Their places in queues and on waiting lists end, any block on their user id is lifted, and mail that has not been sent to them is dropped. The reasons on their bookings and the error texts of all dead letters are deleted.` }),
+      el('p', { text: t`The events concerned lose their replay history, and their earlier digests can no longer be checked, except for lasting ones.` }),
       ...shared.map((group) => note(t`Other customers with the address ${group.address} are not erased: ${group.users.length - 1}.`, 'warn')),
       valid > 0 && note(t`Tickets for events that have not begun: ${valid}. They stay valid, but you can no longer contact their holder.`, 'warn'),
       field(t`I understand that this cannot be undone`, { name: 'understood', type: 'checkbox', required: true }),
