@@ -110,13 +110,14 @@ void session::on(const moment& at, const note_provider_change& c, effects& out) 
     out.push_back(fact{payment_noted{c.reservation, user_, dispute_note(r.dispute), {}, {}, r.pay.ref}});
     bool is_money_back = was_disputed && !r.is_disputed() && at.now.level >= appeals_level;
     for (auto& refund : r.refunds) {
-      if (r.dispute == dispute_state::lost && refund.is_owed() && refund.failure == disputed_failure) {
-        if (at.now.level >= appeals_level)
-          refund.failure = dispute_lost_failure; // the bank has returned what the cancellation could not
-        move_refund(c.reservation, r, refund.number, refund_state::resolved, out);
-      } else if (is_money_back && refund.state == refund_state::resolved && refund.failure == dispute_lost_failure) {
-        refund.failure = disputed_failure;
-        move_refund(c.reservation, r, refund.number, refund_state::failed, out);
+      if (at.now.level < appeals_level) { // from that level on, `advance_refunds` settles all that is owed
+        if (r.dispute == dispute_state::lost && refund.is_owed() && refund.failure == disputed_failure)
+          move_refund(c.reservation, r, refund.number, refund_state::resolved, out);
+      } else if (is_money_back && refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure)) {
+        bool is_uncertain = refund.failure == dispute_lost_uncertain_failure;
+        refund.failure = is_uncertain ? uncertain_failure : disputed_failure;
+        move_refund(c.reservation, r, refund.number, is_uncertain ? refund_state::uncertain : refund_state::failed,
+                    out);
       }
     }
     while (is_money_back && r.refunds_reviewed < r.refunds.size() && !is_planted(planted::keeps_withheld_refund)) {

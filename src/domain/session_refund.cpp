@@ -215,8 +215,9 @@ void session::on(const moment& at, const resolve_refund& c, effects& out) {
       return refuse(errc::action_not_allowed,
                     c.retry ? "the refund was resolved without a retry"
                             : "the refund was replaced by refund " + std::to_string(owed.replaced_by));
-    if (at.now.level >= appeals_level && !c.retry && owed.failure == dispute_lost_failure) {
-      owed.failure = disputed_failure; // the operator has paid it, so a won appeal must not make it owed again
+    if (at.now.level >= appeals_level && !c.retry && is_settled_by_dispute(owed.failure)) {
+      // The operator has paid it, so a won appeal must not make it owed again.
+      owed.failure = owed.failure == dispute_lost_failure ? disputed_failure : uncertain_failure;
       move_refund(c.reservation, r, c.number, refund_state::resolved, out, &c);
       advance_refunds(at, c.reservation, r, out);
     }
@@ -348,6 +349,14 @@ refund_moved session::fact_of(const reservation_id& id, const reservation& r, st
 // ---- the provider ---------------------------------------------------------------------------------------------------
 
 void session::advance_refunds(const moment& at, const reservation_id& id, reservation& r, effects& out) {
+  // The bank has repaid the buyer. A refund that was under way can also fail after that.
+  if (at.now.level >= appeals_level && r.dispute == dispute_state::lost)
+    for (auto& refund : r.refunds)
+      if (refund.is_owed()) {
+        refund.failure =
+            refund.state == refund_state::uncertain ? dispute_lost_uncertain_failure : dispute_lost_failure;
+        move_refund(id, r, refund.number, refund_state::resolved, out);
+      }
   if (const auto* next = r.pay.step ? nullptr : r.next_refund()) {
     auto before = r.refunded_at_provider();
     r.pay.refunding = refund_call{next->number, before, before + next->amount == r.amount, r.pay.refund_attempts};

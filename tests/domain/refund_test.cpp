@@ -188,6 +188,27 @@ TEST_CASE("refund: what a lost dispute withheld is owed once the appeal is won",
   CHECK(g.open_charge(charge_step::refund).amount == paid_sale::price);
 }
 
+TEST_CASE("refund: a lost dispute settles a refund that fails before or after it, until an appeal",
+          "[domain][refund]") {
+  disputed_booking g;
+  bool is_uncertain = GENERATE(false, true);
+  bool is_lost_first = GENERATE(false, true);
+  g.refund("all", {});
+  if (is_lost_first)
+    g.decide(dispute_state::lost);
+  if (is_uncertain)
+    g.fault(charge_step::refund, charge_outcome::unknown, call_fault::stored_error);
+  else
+    g.settle("alice", charge_step::refund, charge_outcome::refused, "CHARGE_DISPUTED");
+  CHECK(g.head().money_owed == (is_lost_first ? 0 : paid_sale::price));
+  CHECK(g.decide(dispute_state::lost).state == reservation_state::refunded);
+  CHECK(g.head().money_owed == 0);
+  auto refunds = g.decide(dispute_state::won).refunds;
+  REQUIRE(refunds.size() == 1);
+  CHECK(refunds[0].state == (is_uncertain ? refund_state::uncertain : refund_state::failed));
+  CHECK(g.head().money_owed == paid_sale::price);
+}
+
 TEST_CASE("refund: a won appeal owes nothing that an operator has settled or chosen to keep", "[domain][refund]") {
   disputed_booking g;
   g.decide(dispute_state::open);

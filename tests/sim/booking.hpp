@@ -48,8 +48,9 @@ struct booking {
   std::vector<domain::priced_part> parts; // like `seats`; empty below feature level 4
   std::vector<domain::refund_record> refunds;
   domain::dispute_state dispute{};
-  bool has_lost_dispute = false; // at any time
-  std::int64_t withheld = 0;     // from the refunds of a cancelled event or area, while the dispute was lost
+  std::uint32_t dispute_level = 0; // the feature level at which `dispute` last changed
+  bool has_lost_dispute = false;   // at any time
+  std::int64_t withheld = 0;       // from the refunds of a cancelled event or area, while the dispute was lost
   bool has_link = false;
   bool was_confirmed = false;
   bool is_cancelled = false; // by a refund record

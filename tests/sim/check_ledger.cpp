@@ -93,7 +93,9 @@ std::string money_checker::differs_paid(const booking& b, const payment& p) cons
   if (p.refunded() < paid_out || p.refunded() > claimed)
     return "the provider has refunded " + std::to_string(p.refunded()) + ", Sluice counts " + std::to_string(paid_out) +
            " as paid and " + std::to_string(claimed - paid_out) + " as owed or resolved";
-  auto is_settled_by_bank = [](const domain::refund_record& refund) { return refund.failure == "DISPUTE_LOST"; };
+  auto is_settled_by_bank = [](const domain::refund_record& refund) {
+    return refund.failure.starts_with("DISPUTE_LOST");
+  };
   if (b.dispute == domain::dispute_state::won &&
       (std::min(b.withheld, b.left()) > 0 || std::ranges::any_of(b.refunds, is_settled_by_bank)))
     return "its dispute is won, but what the lost one withheld is neither refunded nor owed";

@@ -222,6 +222,7 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
                                            : f.what == "dispute_inquiry" ? inquiry
                                            : f.what == "dispute_won"     ? won
                                                                          : lost);
+    b.dispute_level = at.level;
     b.has_lost_dispute = b.has_lost_dispute || b.dispute == lost;
     if (p == nullptr || b.dispute == before ||
         (std::ranges::count(p->dispute_history, b.dispute) == 0 && !p->is_tampered))

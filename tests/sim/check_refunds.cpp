@@ -130,7 +130,7 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
   auto& known = b.refunds[f.refund.number - 1];
   bool is_resolved = f.refund.state == refund_state::resolved;
   run_.counts[deed::refund_resolved] += is_resolved ? 1 : 0;
-  bool is_paid_by_hand = known.failure == "DISPUTE_LOST" && f.refund.failure == "DISPUTED";
+  bool is_paid_by_hand = known.failure.starts_with("DISPUTE_LOST") && !f.refund.failure.starts_with("DISPUTE_LOST");
   bool goes_back = (is_resolved && !known.is_owed() && !is_paid_by_hand) || known.replaced_by != 0 ||
                    (known.state == refund_state::succeeded && f.refund.state == refund_state::pending);
   if (f.is_new || goes_back || f.refund.amount > known.amount || f.refund.parts != known.parts)
@@ -143,6 +143,8 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
 void money_checker::check_refunds(const entry_stamp& at, const reservation_id& id, const booking& b) {
   if (b.left() < 0)
     return fail(at, id, "its refunds exceed its payment by " + std::to_string(-b.left()));
+  if (b.dispute == domain::dispute_state::lost && b.dispute_level >= domain::appeals_level && b.owes_money())
+    return fail(at, id, "it owes money that the buyer has got from a lost dispute");
   if (!b.is_cancelled)
     return;
   bool is_pending = b.has_refund(refund_state::pending);
