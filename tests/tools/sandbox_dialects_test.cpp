@@ -290,6 +290,13 @@ TEST_CASE("sandbox dialects: Stripe's refunds never exceed the capture", "[tools
   CHECK(a.ledger("state") == "REFUNDED");
 }
 
+TEST_CASE("sandbox dialects: a Stripe key that may not list payments still reads its sessions", "[tools][sandbox]") {
+  account a;
+  a.fault("list", "forbidden");
+  CHECK(a.get("/v1/checkout/sessions", "limit=1").status == 200);
+  CHECK(a.get("/v1/checkout/sessions", "expand[]=data.payment_intent").status == 403);
+}
+
 TEST_CASE("sandbox dialects: Stripe's lists are newest first, page both ways, and can lag", "[tools][sandbox]") {
   account a;
   std::vector<std::string> ids;

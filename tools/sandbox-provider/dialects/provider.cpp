@@ -43,10 +43,13 @@ api_reply run_handler(const api_route& route, const api_call& call) {
   }
 }
 
-/// A list that is filtered by one payment counts as a read of that payment.
+/// A list that is filtered by one payment counts as a read of that payment. A list of sessions that expands nothing is no
+/// `list` either: at Stripe, a key that may create sessions may always read them.
 api_step step_of(const api_route& route, const api_request& request) {
   if (route.step != api_step::list)
     return route.step;
+  if (route.path == "/v1/checkout/sessions" && request.query.find("expand") == std::string::npos)
+    return api_step::other;
   bool is_filtered =
       !form_value(request.query, "payment_intent").empty() || !form_value(request.query, "charge").empty();
   return is_filtered ? api_step::read : api_step::list;
