@@ -32,7 +32,10 @@ void check_account(const peer_observation& n, const account_observation& a, find
     report(code::payment_key_refused,
            account + ": key refused on node " + n.name + " since " + a.key_refused_since +
                ", so that node cannot take payments or make refunds",
-           "put a valid key into the account's secret file, which needs no restart; see: " + check, a.refusal);
+           "grant the key the permission that it lacks, or put a valid key into the account's secret file; neither "
+           "needs a restart. To see which, run: " +
+               check,
+           a.refusal);
   if (!a.refused_calls.empty() && a.key_refused_since.empty()) {
     std::vector<std::string> calls;
     std::string reasons;

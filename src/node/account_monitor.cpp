@@ -111,8 +111,8 @@ void account_monitor::log_changes(const payments::account_settings& account, pay
     spdlog::info("payments.provider-back provider={} away-since={} account={}", provider,
                  codec::to_text(*before.unreachable_since), label);
   if (state.key_refused_since && !before.key_refused_since)
-    spdlog::error("payments.key-refused account={}: nobody can pay until its secret file has a valid key ({})", label,
-                  state.refusal);
+    spdlog::error("payments.key-refused account={}: nobody can pay until its key is valid and has its permissions ({})",
+                  label, state.refusal);
   if (!state.key_refused_since && before.key_refused_since)
     spdlog::info("payments.key-accepted account={}", label);
   before = std::move(state);

@@ -137,7 +137,10 @@ check_item judge_page(const domain::provider_answer& opened, const std::optional
           expired ? "opened and expired a payment page" : "opened a payment page, which expires by itself"};
 }
 
-check_item judge_refusal(const refused_call& refused) {
+check_item judge_refusal(const refused_call& refused, const account_state& after) {
+  auto is_same = [&](const refused_call& r) { return r.calls == refused.calls && r.since == refused.since; };
+  if (std::ranges::none_of(after.refused_calls, is_same))
+    return {"calls", check_verdict::ok, refused.calls + " are accepted again"};
   return {"calls", check_verdict::warning,
           with_detail(refused.calls + " were refused since " + codec::to_text(refused.since) + " (" +
                           std::to_string(refused.count) + " in a row)",
@@ -230,7 +233,7 @@ std::vector<check_item> judge_account(const account_settings& account, const che
   if (evidence.page_opened)
     items.push_back(judge_page(*evidence.page_opened, evidence.page_expired));
   for (const auto& refused : evidence.refused_before)
-    items.push_back(judge_refusal(refused));
+    items.push_back(judge_refusal(refused, evidence.state));
   if (account.redirects()) {
     items.push_back(judge_public_url(account, evidence.public_url));
     items.push_back(judge_webhooks(account, evidence.state));

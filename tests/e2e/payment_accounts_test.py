@@ -179,7 +179,8 @@ class RefusedCalls(Case):
         self.assertEqual(begin_payment(buyer, buyer.hold("A-1-1"))["reason"], "PAYMENT_UNAVAILABLE")
         self.assertIn("new payments", await_finding(self.node, "PAYMENT_CALLS_REFUSED")["message"])
         self.assertEqual(account_of(self.node, "stripe")["state"], "CALLS_REFUSED")
-        self.assertIn("until it is activated", self.node.ctl("cluster", "status").stdout)
+        for command in (("status",), ("cluster", "status")):
+            self.assertIn("until it is activated", self.node.ctl(*command).stdout)
         for account, reason in (("stripe", "until it is activated"), ("toss", "is not registered")):
             checked = self.node.ctl("payment", "check", account)
             self.assertEqual(checked.returncode, 1, checked)

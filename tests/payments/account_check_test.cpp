@@ -118,7 +118,8 @@ TEST_CASE("account check: each fault is named once, with its fix", "[payments]")
     expected = "failed page: the provider opened a payment page, but did not expire it";
   }
   SECTION("refused refunds") {
-    c.evidence.refused_before = {{"refunds", "no permission"}};
+    c.evidence.refused_before = {{"refunds", "no permission"}, {"new payments", "ended by the check's page"}};
+    c.evidence.state.refused_calls = {c.evidence.refused_before.front()};
     expected = "warning calls: refunds were refused since";
   }
   SECTION("no list") {

@@ -47,6 +47,20 @@ std::string joined_parts(const std::vector<std::string>& parts) {
   return text;
 }
 
+/// What /readyz leaves out of its findings because it is public, such as a payment provider's reason.
+std::string details_of(const diagnosis::findings& shown, const codec::document& cluster) {
+  std::string text;
+  const auto* reported = cluster.find("findings");
+  if (reported == nullptr)
+    return text;
+  for (const auto& f : diagnosis::from_json(*reported)) {
+    auto is_same = [&f](const auto& o) { return o.code == f.code && o.node == f.node && o.subject == f.subject; };
+    if (!f.detail.empty() && std::ranges::any_of(shown, is_same))
+      text += "detail   " + printable((f.subject.empty() ? f.code : f.subject) + ": " + f.detail) + "\n";
+  }
+  return text;
+}
+
 /// As far as the key, the feature level and the cluster's health allow: the status itself has been told.
 void print_lags(settings s) {
   s.timeout_seconds = 2;
@@ -104,6 +118,7 @@ void show_status(const settings& s, unsigned wait_seconds) {
     for (const auto& warning : now.warnings)
       text += "warning  " + printable(warning) + "\n";
     if (cluster) {
+      text += details_of(now.findings, cluster->body);
       text += "cluster  " + printable(text_in(cluster->body, "clusterId")) + "\nversion  " +
               printable(text_in(cluster->body, "version")) + "\n";
       for (const auto& node : list_in(cluster->body, "nodes"))
