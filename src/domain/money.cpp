@@ -144,7 +144,7 @@ std::optional<std::int64_t> amount_from(std::string_view written, std::string_vi
   // What is left over are marks between thousands: all alike, each before three digits.
   if (auto at = digits.find_first_of(".,"); at != std::string::npos) {
     auto between = digits[at];
-    if (at == 0 || at > 3)
+    if (digits.front() == '0' || at > 3)
       return std::nullopt;
     for (; at < digits.size(); at += 4)
       if (digits[at] != between || (digits.size() - at) % 4 != 0)

@@ -40,6 +40,9 @@ TEST_CASE("money: amounts are read as people write them, and only if they can me
     CAPTURE(wrong);
     CHECK_FALSE(amount_from(wrong, "EUR"));
   }
+  CHECK(amount_from("1.000", "KRW") == 1'000);
+  for (const char* wrong : {"0.500", "1.50", "5000.000"})
+    CHECK_FALSE(amount_from(wrong, "KRW"));
 }
 
 TEST_CASE("money: what is written is read back, in every currency", "[domain][money]") {
