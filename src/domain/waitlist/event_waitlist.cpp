@@ -79,6 +79,17 @@ bool is_about_stock(errc why) {
          why == errc::seat_unknown;
 }
 
+/// Whether the buyer has booked as much of the area as one person may have. Such an entry could be served only after they have
+/// given a place back, and would hand it to them again.
+bool has_booked_limit(const event_definition& d, const waiting_entry& e, const buyer_standing& buyer) {
+  std::uint64_t booked = 0;
+  for (const auto& owned : buyer.items)
+    for (const auto& part : owned.parts)
+      booked += owned.exchangeable && part.block == e.list.area ? part.quantity : 0;
+  const auto* area = booked > 0 ? find_by_id(d.areas, e.wish.area) : nullptr;
+  return area != nullptr && area->limit_per_user != 0 && booked >= area->limit_per_user;
+}
+
 refusal reserved_for_list() {
   return {errc::reserved_for_waiting_list, "returned seats and places go to the waiting list first", {}};
 }
@@ -341,8 +352,13 @@ void event::on(const moment& at, const reconsider_user& t, effects&) {
   head_.lists.reconsider(t.user, screen_at(at));
 }
 
-void event::on(const moment& at, const buyer_standing& t, effects&) {
-  head_.lists.set_standing(t, screen_at(at));
+void event::on(const moment& at, const buyer_standing& t, effects& out) {
+  auto& lists = head_.lists;
+  for (auto number : lists.entries_of(t.user))
+    if (const auto& e = *lists.find(number);
+        e.state == waiting_state::waiting && !lists.is_attempted(number) && has_booked_limit(definition(), e, t))
+      end_entry(number, waiting_state::left, {}, out);
+  lists.set_standing(t, screen_at(at));
 }
 
 waiting_lists::screen event::screen_at(const moment& at) {

@@ -206,6 +206,22 @@ TEST_CASE_METHOD(screened_sale, "screening: an edit of the rules gives everybody
   CHECK(state(cho) == waiting_state::offered);
 }
 
+TEST_CASE_METHOD(screened_sale, "screening: an entry ends when its user gets the place by an exchange",
+                 "[domain][waitlist]") {
+  area_at(lab).limit_per_user = 1;
+  apply();
+  auto cho = lists("cho", {"lab"});
+  refund("ann", anns, {});
+  settles();
+  REQUIRE(state(cho) == waiting_state::waiting);
+  get<reservation_reply>(session_of("cho"), swap(chos, {one(art)}, {one(lab)}));
+  CHECK(state(cho) == waiting_state::left);
+  auto eve = lists("eve", {"lab"});
+  refund("cho", chos, {});
+  settles();
+  CHECK(state(eve) == waiting_state::offered);
+}
+
 TEST_CASE("screening: entries from below its level are attempted once", "[domain][waitlist]") {
   screened_sale g{waiting_list_level};
   auto cho = g.lists("cho", {"lab"});

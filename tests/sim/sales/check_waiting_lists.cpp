@@ -80,7 +80,13 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   bool may_follow = e.state == waiting ? !is_of_offer : e.state == offered && (is_of_offer || f.state >= removed);
   if (!may_follow || e.user != f.user || e.wish != f.wish)
     return fail(at, event, f.entry, "is " + std::string{word_of(f.state)} + " after " + std::string{word_of(e.state)});
-  if ((f.state == left && !asked_.unlisted(event, f.entry, f.user)) ||
+  auto has_limit = [&f](const auto* d) {
+    const auto* area = with_id(d->areas, f.wish.area);
+    return area != nullptr && area->limit_per_user != 0;
+  };
+  bool may_have_limit =
+      at.level >= domain::screening_level && std::ranges::any_of(lines_.in_force(event, at.index), has_limit);
+  if ((f.state == left && !asked_.unlisted(event, f.entry, f.user) && !may_have_limit) ||
       (f.state == removed && !asked_.unlisted(event, f.entry, {}) && !asked_.erased(event, f.user)))
     return fail(at, event, f.entry, "ended, which nobody asked for");
   e.state = f.state;
