@@ -1,6 +1,7 @@
 #include "support/history.hpp"
 
 #include "core/ascii.hpp"
+#include "domain/dispute_failures.hpp"
 #include "support/search_terms.hpp"
 #include "views/exchange_view.hpp"
 
@@ -31,6 +32,21 @@ const char* refund_code_of(domain::reservation_state state) {
   default:
     return nullptr;
   }
+}
+
+/// What a dispute's new state means depends on the one before it.
+std::string code_of_note(const domain::payment_noted& m, const std::vector<history_entry>& earlier) {
+  if (m.what == "assigned")
+    return "reservation.assigned";
+  auto last = std::find_if(earlier.rbegin(), earlier.rend(), [&m](const history_entry& entry) {
+    return entry.reservation == m.reservation && entry.code.starts_with("payment.");
+  });
+  auto follows = [&](std::string_view code) { return last != earlier.rend() && last->code == code; };
+  if (m.what == "dispute_won" && follows("payment.dispute_inquiry"))
+    return "payment.inquiry_closed";
+  if (m.what == "disputed" && follows("payment.dispute_lost"))
+    return "payment.dispute_reopened";
+  return "payment." + m.what;
 }
 
 } // namespace
@@ -245,7 +261,8 @@ void customer_history::tell(const domain::refund_moved& m) {
     add_entry("reservation.returned").parts = refund.parts;
   if (refund.amount == 0 || (m.before == refund.state && refund.state != domain::refund_state::resolved))
     return;
-  auto& added = add_entry("refund." + ascii_lower_case(word_of(refund.state)));
+  bool is_by_bank = refund.state == domain::refund_state::resolved && domain::is_settled_by_dispute(refund.failure);
+  auto& added = add_entry(is_by_bank ? "refund.charged_back" : "refund." + ascii_lower_case(word_of(refund.state)));
   added.amount = refund.amount;
   added.currency = m.currency;
   if (refund.is_owed())
@@ -257,7 +274,7 @@ void customer_history::tell(const domain::refund_moved& m) {
 }
 
 void customer_history::tell(const domain::payment_noted& m) {
-  auto& added = add((m.what == "assigned" ? "reservation." : "payment.") + m.what);
+  auto& added = add(code_of_note(m, entries_));
   added.reservation = m.reservation;
   added.reason = m.detail;
   added.by = m.by;

@@ -110,6 +110,22 @@ TEST_CASE("history: has the customer's own holds and no others", "[support]") {
   }
 }
 
+TEST_CASE("history: tells an inquiry's end, an appeal and a refund that the bank has settled", "[support]") {
+  auto hold = hold_of(77, 1);
+  log_entries log{{moved(hold, "ann", reservation_state::confirmed)}};
+  for (const char* what : {"dispute_inquiry", "dispute_won", "disputed", "dispute_lost", "disputed", "dispute_lost"})
+    log.push_back({payment_noted{{hold.bytes}, "ann", what, {}}});
+  refund_moved refund{{hold.bytes}, "ann", "EUR", {}, false, refund_state::failed};
+  refund.refund.number = 1;
+  refund.refund.amount = 60;
+  refund.refund.state = refund_state::resolved;
+  refund.refund.failure = "DISPUTE_LOST";
+  log.push_back({refund});
+  CHECK(codes_of("ann", log) ==
+        "reservation.confirmed payment.dispute_inquiry payment.inquiry_closed payment.disputed payment.dispute_lost "
+        "payment.dispute_reopened payment.dispute_lost refund.charged_back");
+}
+
 TEST_CASE("history: payments and refunds are told once, at every feature level", "[support]") {
   using enum reservation_state;
   auto first = hold_of(77, 1); // an older id, which names no queue entry

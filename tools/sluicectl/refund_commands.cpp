@@ -113,6 +113,12 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
     if (text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0)
       put_line("Sluice only records this refund: return the money at the box office");
   }
+  if (state == "FAILED" && text_in(refund, "failure").ends_with("DISPUTED"))
+    throw failure{
+        exit_code::refused,
+        "the refund failed, because the payment is disputed. Do not pay it in another way: if the dispute is lost, "
+        "the bank repays the buyer; if it is won, use `sluicectl refund retry " +
+            id + "`"};
   if (state == "FAILED" || state == "UNCERTAIN")
     throw failure{exit_code::refused,
                   (state == "FAILED" ? "the refund failed (" + text_in(refund, "failure") + "), and the money is owed"
@@ -121,7 +127,8 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
   if (wait_seconds > 0 && is_unanswered())
     throw failure{
         exit_code::not_ready,
-        "the payment provider has not answered yet, and Sluice keeps trying. Do not refund again; see: sluicectl reservation show " +
+        "the payment provider has not accepted the refund yet, and Sluice keeps trying. Do not refund again. `sluicectl status` "
+        "says if the provider is away or refuses refunds; see also: sluicectl reservation show " +
             text_in(told.body, "reservationId")};
 }
 

@@ -4,6 +4,8 @@
 #include "feed_commands.hpp"
 #include "fields.hpp"
 
+#include <algorithm>
+
 namespace sluice::ctl {
 
 namespace {
@@ -69,11 +71,17 @@ void run_check(const settings& s, const std::string& event, const std::string& a
   bool may_repeat = action == "reconcile" && (!f.lists.contains("accept") || f.lists.at("accept").empty());
   auto told = may_repeat ? outlasting_elections(request) : request();
   s.json ? put_line(told.text) : print(told.body);
-  if (!flag_in(told.body, "ok"))
-    throw failure{exit_code::refused,
-                  event + (text_in(told.body, "provider") == "AWAY" && list_in(told.body, "mismatches").empty()
-                               ? " is not reconciled; try again when the payment provider is reachable"
-                               : otherwise)};
+  if (flag_in(told.body, "ok"))
+    return;
+  const auto& mismatches = list_in(told.body, "mismatches");
+  auto text = event + otherwise;
+  if (std::ranges::any_of(mismatches, [](const auto& m) { return flag_in(m, "repairable"); }))
+    text += "; --repair applies the repairs listed above";
+  if (!mismatches.empty())
+    text += "; --accept ID --reason TEXT accepts a mismatch without repair";
+  else if (text_in(told.body, "provider") == "AWAY")
+    text += "; try again when the payment provider is reachable";
+  throw failure{exit_code::refused, text};
 }
 
 void print_reconciled(const codec::document& told) {
@@ -195,9 +203,7 @@ void reconcile_event(const settings& s, const std::string& event, const api_fiel
             "' again and applies every automatic repair, also for new mismatches.\n"
             "It books lost sales, and cancels bookings that the provider has refunded: their tickets stop being valid, their seats go "
             "back on sale, and their buyers may get a notice. It cannot be undone.");
-  run_check(s, event, "reconcile", f, print_reconciled,
-            " is not reconciled; --repair applies the repairs listed above, and --accept ID --reason TEXT accepts a "
-            "mismatch without repair");
+  run_check(s, event, "reconcile", f, print_reconciled, " is not reconciled");
 }
 
 void warm_up_event(const settings& s, const std::string& event) {
