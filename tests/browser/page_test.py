@@ -13,6 +13,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import webdriver  # noqa: E402
 from appearance_stories import Appearance  # noqa: E402,F401
+from cancellation_stories import Cancellation  # noqa: E402,F401
 from choice_stories import Choosing  # noqa: E402,F401
 from docs_stories import Docs  # noqa: E402,F401
 from edge_stories import Limit, Widget, Work  # noqa: E402,F401

@@ -48,8 +48,16 @@ export const event = (id, o) =>
   bodyOf('GET', at(id), 'categories', { hedge: true, ...o }).then((body) => {
     if (body.looksForRobots) device ??= deviceCode();
     eventListener(body);
+    if (o?.signal?.aborted) throw new DOMException('The view was replaced', 'AbortError'); // as it is for a cancelled event
     return body;
   });
+/**
+ * Only the event's description tells a cancellation from the end of a sale. If it is one, app.js replaces the view.
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @returns {Promise<import('./items.js').Sale | null>} null without an answer
+ */
+export const checkCancelled = (id, signal) => event(id, { signal, tries: 2 }).catch(() => null);
 export const availability = (id, o) => bodyOf('GET', `${at(id)}/availability`, 'categories', o);
 export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 

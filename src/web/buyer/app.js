@@ -11,6 +11,7 @@ import { takeReturn } from './pay_elsewhere.js';
 import { explain } from './problems.js';
 import { loadPurchase } from './purchase_loader.js';
 import * as store from './store.js';
+import * as viewCancelled from './view_cancelled.js';
 import * as viewEvents from './view_events.js';
 import * as viewInside from './view_inside.js';
 import * as viewJoin from './view_join.js';
@@ -31,6 +32,7 @@ const stepList = document.getElementById('steps');
 const fallback = document.getElementById('fallback'); // offers the line without JavaScript
 let dressedAs = null; // the event whose organiser the page looks like
 const freeEvents = new Set(); // they have no payment step
+const cancelledEvents = new Set();
 let stepShown = null;
 let shown = '';
 let shownFor = ''; // whose data the view shows
@@ -57,6 +59,9 @@ const purchaseView = (group, name) => ({
 function wanted() {
   const [, kind, id, ...rest] = place();
   const [asked] = rest;
+  // The receipt reports a cancellation itself, and a payment that was sent must show its outcome first.
+  const isReplaced = kind === 'waiting' || (kind === 'event' && store.stepOf(id) !== 'receipt' && !store.isUnpaid(id));
+  if (cancelledEvents.has(id) && isReplaced) return { view: viewCancelled, id, name: `cancelled:${id}` };
   if (kind === 'event' && id) {
     const step = store.stepOf(id);
     // Back from paying leads to the seats. Every other step is over once the next one has begun.
@@ -135,7 +140,7 @@ function show(known) {
   leaving = new AbortController();
   const root = el('div', { class: `view view-${next.name.split(':')[0]}`, 'data-loading': t`Loading…` });
   main.replaceChildren(root);
-  dressedAs = next.step || /^(order|waiting):/.test(next.name) ? next.id : null;
+  dressedAs = next.step || /^(order|waiting|cancelled):/.test(next.name) ? next.id : null;
   if (!dressedAs) wear(null);
   showSteps(next.step);
   const context = {
@@ -173,7 +178,10 @@ function show(known) {
 }
 
 onEvent((event) => {
+  if (event.cancelled) cancelledEvents.add(event.id);
+  else cancelledEvents.delete(event.id);
   if (event.id !== dressedAs) return;
+  if (event.cancelled && wanted().view === viewCancelled) show({ event });
   wear(event.organiser);
   if (isFree(event)) freeEvents.add(event.id);
   else freeEvents.delete(event.id);

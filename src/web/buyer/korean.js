@@ -175,6 +175,7 @@ export const korean = {
   'This booking can no longer be cancelled.': '이 예매는 더 이상 취소할 수 없습니다.',
   'This booking cannot be cancelled now.': '지금은 이 예매를 취소할 수 없습니다.',
   'This booking cannot be found.': '예매 내역을 찾을 수 없습니다.',
+  'This event is cancelled': '행사가 취소되었습니다',
   'This event no longer exists.': '더 이상 존재하지 않는 행사입니다.',
   'This name cannot be used.': '사용할 수 없는 이름입니다.',
   'This order was already sent with other details.': '이 주문은 이미 다른 내용으로 접수되었습니다.',

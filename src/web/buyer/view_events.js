@@ -68,7 +68,7 @@ function seriesCard(event) {
 
 function card(event) {
   const at = store.stepOf(event.id);
-  const isOver = event.phase === 'CLOSED' && at === 'line';
+  const isOver = event.cancelled ? at !== 'receipt' && !store.isUnpaid(event.id) : event.phase === 'CLOSED' && at === 'line';
   const step = isOver ? 'join' : store.isUnpaid(event.id) ? 'paying' : at;
   const p = phase(event.phase);
   const chip = el('span', { class: `chip phase-${event.phase.toLowerCase()}`, text: event.cancelled ? t`Cancelled` : p.name });
@@ -87,9 +87,9 @@ function card(event) {
       el('h2', {}, link),
       el('p', { class: 'muted', text: [event.venue, `${date(event)}, ${clock(event)}`].filter(Boolean).join(' · ') }),
       el('div', { class: 'figures' }, chip, price, left),
-      event.capacity ? bar : null,
+      event.capacity && !event.cancelled ? bar : null,
       onward ? el('p', { class: 'go-on' }, onward) : null,
-      store.listToken(event.id) && el('p', { class: 'go-on' }, el('a', { href: `#/waiting/${encodeURIComponent(event.id)}`, text: `${t`Your waiting lists`} →` })),
+      !event.cancelled && store.listToken(event.id) && el('p', { class: 'go-on' }, el('a', { href: `#/waiting/${encodeURIComponent(event.id)}`, text: `${t`Your waiting lists`} →` })),
     ),
   );
   return {
@@ -112,7 +112,7 @@ function card(event) {
       setText(price, prices(e));
     },
     stock(a) {
-      if (event.capacity) setText(left, a.available ? t`${count(a.available)} of ${count(a.capacity)} available` : t`sold out`);
+      if (event.capacity && !event.cancelled) setText(left, a.available ? t`${count(a.available)} of ${count(a.capacity)} available` : t`sold out`);
       bar.value = a.available;
       bar.max = Math.max(a.capacity, 1);
     },

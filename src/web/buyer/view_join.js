@@ -176,6 +176,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       api.availability(id, { signal, tries: 2 }),
     ]);
     if (s.opensAt && s.opensAt !== event.saleWindow?.opensAt) event.saleWindow = (await api.event(id, { signal, tries: 2 })).saleWindow;
+    if (s.phase === 'CLOSED') api.checkCancelled(id, signal);
     const p = phase(s.phase);
     const waiting = s.waitingUsers
       ? s.waitingUsers === 1
@@ -194,7 +195,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       s.phase === 'PREQUEUE'
         ? t`The opening is delayed. You can join the line already.`
         : t`The opening is delayed. You can join here as soon as the sale begins.`;
-    const notOpen = event.cancelled ? t`The organiser has cancelled this event.` : isLate ? delay : `${p.name}. ${outside}`;
+    const notOpen = isLate ? delay : `${p.name}. ${outside}`;
     const isAhead = !isLate && ['SCHEDULED', 'PREQUEUE'].includes(s.phase) && Boolean(event.saleWindow?.opensAt);
     opens.node.hidden = !isAhead;
     if (isAhead) opens.until(event.saleWindow.opensAt);

@@ -172,6 +172,10 @@ export async function mount(root, context) {
       ),
     );
     say(what, true);
+    if (closed) {
+      api.checkCancelled(id, signal);
+      every(stockEvery, () => isInView() && api.checkCancelled(id, signal), signal); // the first answer may come from a cache
+    }
     if (!unknown) adoptOrders(event, { signal, state }).then((moved) => moved && go());
   }
 
@@ -288,6 +292,7 @@ export async function mount(root, context) {
     } catch (problem) {
       if (signal.aborted) return;
       if (endsVisit(problem)) return end('EXPIRED', seen.phase);
+      if (problem.code === 'EVENT_CLOSED') api.checkCancelled(id, signal);
       if (problem.code === 'EVENT_NOT_OPEN') return; // postponed, as the next update shows
       box.show(problem);
     } finally {

@@ -69,7 +69,8 @@ export async function mount(root, { id, signal, title }) {
   const { token, admission } = store.journey(id);
   root.append(
     eventHead(event, t`The order of the line`),
-    token && !admission ? el('p', {}, el('a', { href: `#/event/${encodeURIComponent(id)}/line`, text: t`Back to your position in line` })) : '',
+    event.cancelled ? el('p', { class: 'message', text: t`The organiser has cancelled this event.` }) : '',
+    token && !admission && !event.cancelled ? el('p', {}, el('a', { href: `#/event/${encodeURIComponent(id)}/line`, text: t`Back to your position in line` })) : '',
     el(
       'section',
       { class: 'card' },

@@ -65,6 +65,7 @@ export async function mount(root, { id, signal, title }) {
       if (!problem.passing) save({ sent: undefined });
       if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
       else refused(problem);
+      if (!problem.passing) api.checkCancelled(event.id, signal).then((now) => now?.cancelled && location.replace(address));
     }
   }
 

@@ -132,11 +132,11 @@ function areaRow(selection, area) {
       const booked = selection.buyer().booked.find((item) => item.area === area.id);
       const broken = isChosen ? null : selection.brokenRule(oneOf(selection, area));
       const isDone = Boolean(booked && broken);
-      setText(left, available === undefined ? '…' : available ? t`${count(available)} available` : t`sold out`);
+      setText(left, area.cancelled ? t`Cancelled` : available === undefined ? '…' : available ? t`${count(available)} available` : t`sold out`);
       setText(why, isDone ? ownText(booked) : broken && broken.rule.kind !== 'event' ? ruleWords(event, broken).text : '');
       why.hidden = !why.textContent;
       choose.hidden = isDone || (available === 0 && !isChosen);
-      wait.hidden = !list || isDone || available !== 0 || !selection.mayWait;
+      wait.hidden = !list || area.cancelled || isDone || available !== 0 || !selection.mayWait;
       node.classList.toggle('picked', isChosen);
       controls.forEach((control) => control.show());
     },
@@ -182,7 +182,7 @@ function productRow(selection, { group, areas }) {
       const [chosen, available] = [choice.quantityOf(area.id), selection.available(area.id)];
       node.setAttribute('aria-pressed', String(chosen > 0 || (!isOne && open?.area === area)));
       node.classList.toggle('out', available === 0);
-      setText(note, chosen && !isOne ? ` × ${count(chosen)}` : available === 0 ? ` ${t`sold out`}` : available ? ` ${t`${count(available)} available`}` : '');
+      setText(note, chosen && !isOne ? ` × ${count(chosen)}` : available === 0 ? ` ${area.cancelled ? t`Cancelled` : t`sold out`}` : available ? ` ${t`${count(available)} available`}` : '');
     }
     const booked = isOne && selection.buyer().booked.find(isOwn);
     setText(why, booked ? ownText(booked) : '');

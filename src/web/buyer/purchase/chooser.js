@@ -1,6 +1,6 @@
 // Everything to choose from, and the selection: used at a buyer's turn, while they wait, and in an exchange.
 import * as api from '../api.js';
-import { button, el, say } from '../dom.js';
+import { button, el, say, sleep } from '../dom.js';
 import { count, seatName, t } from '../format.js';
 import { byId, nameOf, takesItems } from '../items.js';
 import { SeatMap } from '../seat_map.js';
@@ -58,6 +58,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   /** @type {ReturnType<typeof bestSeats> | null} */
   let best = null;
   let known = { booked: booked(), groups: groups() }; // read once per change, not once per seat or row
+  let isCheckingAreas = false;
   let dropped = 0; // when somebody else took what was chosen
 
   const isGiven = (/** @type {string} */ seat) => given.some((item) => item.seat === seat);
@@ -121,6 +122,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   /** @param {string} area */
   function shortOf(area) {
     const [name, left] = [nameOf(event.areas, area), selection.available(area)];
+    if (byId(event.areas, area)?.cancelled) return { text: t`${name} is cancelled.`, next: t`Choose something else.` };
     return left ? { text: t`${name}: only ${count(left)} available.`, next: t`Choose fewer.` } : { text: t`${name} is sold out.`, next: t`Choose something else.` };
   }
 
@@ -129,6 +131,27 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   function showStock() {
     areas?.showStock();
     showBasket();
+    checkAreas();
+  }
+
+  /** In the stock, a cancelled area has lost its capacity. The event's description, which may lag, tells whether that is why. */
+  async function checkAreas() {
+    const emptied = () => event.areas.filter((area) => !area.cancelled && area.capacity > 0 && stock.places.get(area.id)?.capacity === 0);
+    if (isCheckingAreas) return;
+    isCheckingAreas = true;
+    for (let tried = 0; tried < 3 && !signal.aborted && emptied().length; ++tried) {
+      const now = await api.checkCancelled(event.id, signal);
+      for (const area of emptied()) {
+        const { cancelled, capacity } = byId(now?.areas ?? [], area.id) ?? area;
+        Object.assign(area, { cancelled, capacity });
+        if (!cancelled || !choice.quantityOf(area.id)) continue;
+        selection.drop((item) => item.area === area.id);
+        box.show(shortOf(area.id));
+      }
+      areas?.showStock();
+      await sleep(2_000, signal);
+    }
+    isCheckingAreas = false;
   }
 
   function show() {

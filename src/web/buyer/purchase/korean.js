@@ -264,6 +264,7 @@ export const korean = {
   '{0} chosen.': '{0} 선택했습니다.',
   '{0} clashes with {1}.': '{0}: {1} 시간과 겹칩니다.',
   '{0} credits': '{0}학점',
+  '{0} is cancelled.': '{0}: 주최자가 취소했습니다.',
   '{0} is not available to you.': '{0}: 신청 자격이 없습니다.',
   '{0} is only for: {1}.': '{0}: {1} 전용입니다.',
   '{0} is sold out.': '{0}: 매진되었습니다.',

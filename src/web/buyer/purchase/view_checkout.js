@@ -181,12 +181,19 @@ export async function mount(root, context) {
     }
   }
 
+  /** The cancellation of an event ends its holds. */
+  async function checkSale() {
+    const status = await api.status(id, { signal, tries: 1 }).catch(() => {});
+    if (status?.phase === 'CLOSED') api.checkCancelled(id, signal);
+  }
+
   function unpaid(problem) {
     busy(pay, false);
     rest(false);
     pay.textContent = payText;
     if (!problem) return;
     if (!problem.passing) store.update(id, { paying: undefined });
+    checkSale();
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
     if (endsVisit(problem)) return lapsed(problem, true);
     if (email?.check(box, problem) !== false) box.show(problem);
@@ -259,6 +266,7 @@ export async function mount(root, context) {
   function lapsed(problem, visitOver) {
     if (store.journey(id).paying && problem.code === 'HOLD_LAPSED' && isBusy(pay)) return; // the payment decides
     busy(pay, true);
+    checkSale();
     if (problem.code === 'SALE_STOPPED') store.update(id, { choice: undefined }); // it would be refused again
     actions.hidden = true;
     left.node.hidden = true;
@@ -295,6 +303,7 @@ export async function mount(root, context) {
   async function catchUp() {
     const isSending = () => store.journey(id).paying && isBusy(pay);
     if (document.hidden || isSending()) return;
+    checkSale();
     const found = reservationOf(await api.reservations(own.token, { signal, tries: 1 }).catch(() => []), held.holdId);
     if (found && found.state !== 'FAILED' && !signal.aborted && !isSending()) taken(found);
   }

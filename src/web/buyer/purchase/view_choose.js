@@ -57,6 +57,7 @@ export async function mount(root, { id, signal, go, title }) {
       sending = false;
       busy(action, false);
       if (!problem.passing) store.update(id, { holding: undefined });
+      if (problem.code === 'EVENT_CLOSED') api.checkCancelled(id, signal);
       if (endsVisit(problem)) return gone(problem);
       chooser.refused(problem);
     }
@@ -102,8 +103,12 @@ export async function mount(root, { id, signal, go, title }) {
     if (state) chooser.show();
     if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
   };
-  const showMessage = async () => note.show((await api.status(id, { signal, tries: 1 })).message);
+  const showStatus = async () => {
+    const { message, phase } = await api.status(id, { signal, tries: 1 });
+    note.show(message);
+    if (phase === 'CLOSED') api.checkCancelled(id, signal);
+  };
   every(15_000, catchUp, signal);
   document.addEventListener('visibilitychange', catchUp, { signal });
-  every(8_000, () => document.hidden || showMessage().catch(() => {}), signal);
+  every(8_000, () => document.hidden || showStatus().catch(() => {}), signal);
 }
