@@ -49,6 +49,25 @@ TEST_CASE("long entry: holds wait for three edits, and one of them wins", "[doma
   CHECK(g.the_event().head().stock.at({1}).held == 1);
 }
 
+TEST_CASE("long entry: a seat that an edit puts back on sale has that edit's price", "[domain][supersteps]") {
+  ruled_sale g;
+  g.now.level = deferral_level;
+  g.area_at(g.floor).waiting_list = true; // so that the event prices the holds
+  g.file.categories.at(0).limit_per_user = 2;
+  g.apply();
+  auto& row = g.file.sections.at(0).blocks.at(0).rows.back().seats;
+  auto last = row.back();
+  row.pop_back();
+  g.apply();
+  g.enter("ann");
+  row.back() = last; // another seat goes, so the block is asked first
+  auto price = g.file.categories.at(last.category).price += 100;
+  auto replies =
+      g.run_entry({{g.queue, define_event{g.file, 42, "root"}}, {g.session_of("ann"), g.wish("ann", {seats(1, {9})})}});
+  REQUIRE(is_a<hold_reply>(replies[1]));
+  CHECK(std::get<hold_reply>(*replies[1]).amount == price);
+}
+
 TEST_CASE("long entry: a removal sees the holds of its entry, however long they take", "[domain][supersteps]") {
   rush g{deferral_level};
   g.entry.emplace(g.entry.begin(), g.queue, control_event{event_action::remove, {}, true, "root"});

@@ -67,7 +67,9 @@ void event::on(const moment& at, const route_hold& t, effects& out) {
   auto names_seats = [](const wanted_part& part) { return !part.area; };
   bool needs_seats = t.wish.best || (router_.has_waiting_lists() &&
                                      std::any_of(t.wish.parts.begin(), t.wish.parts.end(), names_seats));
-  if (needs_seats && !seats_ready(at, out)) {
+  // A block decides a hold under the pending definition, so it must not be priced under the old one.
+  bool awaits_definition = asked_ && at.now.level >= deferral_level;
+  if (awaits_definition || (needs_seats && !seats_ready(at, out))) {
     auto again = t;
     again.waits_since = t.waits_since.value_or(router_.granted_count());
     out.push_back(tell{entity_ref::of_event(number_), std::move(again)});
