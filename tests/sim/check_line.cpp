@@ -9,8 +9,8 @@ namespace sluice::simulation {
 using domain::ticket_state;
 
 std::string to_string(const entry_stamp& at) {
-  return "partition " + std::to_string(at.partition.value) + " index " + std::to_string(at.index) + " log time " +
-         std::to_string(to_ms(at.log));
+  return "level " + std::to_string(at.level) + " partition " + std::to_string(at.partition.value) + " index " +
+         std::to_string(at.index) + " log time " + std::to_string(to_ms(at.log));
 }
 
 void line_checker::fail(const entry_stamp& at, event_number event, const std::string& what, std::string_view checker) {

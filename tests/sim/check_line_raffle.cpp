@@ -13,7 +13,7 @@ using domain::ticket_state;
 void line_checker::time_raffle(const entry_stamp& at, line& l) {
   using raffle = raffle_stage;
   const auto& d = *l.definition;
-  bool has_opened = l.flags.opened || !d.sale_opens_at || at.wall >= *d.sale_opens_at;
+  bool has_opened = l.flags.opened || ((!d.sale_opens_at || at.wall >= *d.sale_opens_at) && !is_cold(l));
   if (!has_opened)
     l.raffle = l.raffle == raffle::drawn ? raffle::drawn : raffle::gathering;
   else if (l.raffle == raffle::awaits_draw && !d.raffle)

@@ -45,7 +45,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
-    bool is_forced = asked != nullptr && (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff);
+    bool is_forced = asked != nullptr &&
+                     (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff || asked->is_by_shop);
     if (known.stopped_at < at.index && sells && !is_restore && !is_forced)
       return fail(at, event, "block " + std::to_string(f.block.value) + " sells although it is stopped");
   } else if (sells && is_restore) {
@@ -133,7 +134,7 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   const auto* asked = asked_.hold(f.hold);
   if (asked == nullptr || asked->event != event)
     return fail(at, event, "hold " + to_text(f.hold) + " was made, but nobody asked for it");
-  if (!asked->is_restore && !asked->is_by_staff)
+  if (!asked->is_restore && !asked->is_by_staff && !(asked->is_by_shop && has_stopped_blocks(event)))
     check_sale(at, event);
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];
@@ -311,7 +312,8 @@ bool stock_checker::may_cost(const hold_id& hold, const std::string& currency) c
 
 void stock_checker::check_sale(const entry_stamp& at, event_number event) {
   // Closing and holding may meet in one entry: then their order there decides, which facts do not tell.
-  if (!lines_.sale_open(event, at.wall, true) && !lines_.sale_open(event, at.wall, false))
+  bool has_several_edits = lines_.in_force(event, at.index).size() > 2; // one between may have opened the sale
+  if (!has_several_edits && !lines_.sale_open(event, at.wall, true) && !lines_.sale_open(event, at.wall, false))
     fail(at, event, "seats were held or pinned outside the sale window");
 }
 
@@ -510,7 +512,7 @@ bool stock_checker::sold_out(event_number event, std::uint64_t reserved, std::ui
   std::uint64_t held = 0;
   for (const auto& [number, b] : s->second.blocks)
     held += b.held;
-  return held <= offered && available(event) <= reserved;
+  return available(event) <= reserved && held + available(event) <= offered + reserved;
 }
 
 const stock_checker::block* stock_checker::find(event_number event, block_number number) const {

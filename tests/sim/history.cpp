@@ -62,6 +62,7 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
                                                 hold_purpose::exchange,
                                                 c->best,
                                                 c->source == domain::refund_source::admin});
+    holds_.at(c->hold).is_by_shop = c->source == domain::refund_source::shop;
     exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(
         to.user + " " + c->key, *c); // a restored booking has had several owners
   }

@@ -23,6 +23,8 @@ struct asked_hold {
   std::optional<domain::best_wish> best = {};
   bool is_by_staff = false; // an operator's exchange, which neither a closed sale nor a stopped block refuses
   std::optional<domain::book_at_box_office> booking = {};
+  bool is_by_shop =
+      false; // a shop's exchange, which counts as by staff while the shop repeats its orders after a restore
 
   bool ignores_limits() const { return booking && booking->sale.ignores_limits; }
 

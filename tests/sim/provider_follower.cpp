@@ -40,7 +40,10 @@ void provider_follower::tell(const reservation_id& id) {
     domain::note_provider_change change{id, a.report, known, dispute};
     net_.call(
         entity_ref::of_session(id.event(), checkers_.money.find(id)->user), [change] { return change; },
-        [](const outcome&) {});
+        [this, id](const outcome&) {
+          if (!followed_.contains(id)) // it was late, and may have recorded an old state
+            provider_.on_change(id);
+        });
   });
 }
 

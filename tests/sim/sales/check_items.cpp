@@ -86,7 +86,9 @@ void item_checker::check_prices(const entry_stamp& at, event_number event, const
       return price && (!a.is_routed || (is_free ? 0 : *price) == i.price || std::ranges::any_of(a.gave, was_paid));
     });
   };
-  if (!std::ranges::any_of(model_.rules(at, event), is_priced_by))
+  // Below this level, an item that the entry puts back on sale could get its price from before.
+  bool may_be_old = at.level < domain::deferral_level && model_.is_redefined(at, event);
+  if (!may_be_old && !std::ranges::any_of(model_.rules(at, event), is_priced_by))
     fail_at(run_, "items", at, event,
             "hold " + to_text(a.hold) + " has a price or ticket type that the event does not have");
 }

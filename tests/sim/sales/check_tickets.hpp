@@ -25,8 +25,9 @@ private:
     domain::ticket_key key;
     std::string type;
     bool is_valid = true;
-    std::string used_by = {};         // the id of the scan
-    std::set<std::string> scans = {}; // that ever admitted it
+    std::string used_by = {};           // the id of the scan
+    std::set<std::string> scans = {};   // that ever admitted it
+    std::set<std::string> refused = {}; // scans; from feature level 6 such a refusal is final
     log_index changed_at = 0;
   };
 

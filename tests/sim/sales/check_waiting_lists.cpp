@@ -41,7 +41,8 @@ std::vector<waiting_list_checker::pool> waiting_list_checker::pools(event_number
     const auto& category = d->categories[area->category];
     auto free = stock_.is_stopped(event, block.number) ? 0 : stock_.available(event, block.number);
     if (area->waiting_list || category.waiting_list)
-      all.push_back({area->id, category.waiting_list ? category.id : "", items(free, item{block.number, true})});
+      all.push_back({area->id, category.waiting_list ? category.id : "", items(free, item{block.number, true}),
+                     area->waiting_list});
   }
   auto runs = seating_.free_runs(event);
   for (const auto& category : d->categories) {
@@ -89,6 +90,10 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   if ((f.state == left && !asked_.unlisted(event, f.entry, f.user) && !may_have_limit) ||
       (f.state == removed && !asked_.unlisted(event, f.entry, {}) && !asked_.erased(event, f.user)))
     return fail(at, event, f.entry, "ended, which nobody asked for");
+  if (f.state == waiting || f.state == exchanged) {
+    events_[event].attempted += e.wish.quantity;
+    events_[event].next_step = at.log + domain::waiting_lists::step_interval;
+  }
   e.state = f.state;
   if (f.state == waiting) {
     ++run_.counts[deed::offer_skipped];
@@ -189,6 +194,8 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
   if (known == events_.end())
     return;
   auto& l = known->second;
+  if (at.log > l.next_step)
+    l.attempted = 0;
   auto all = pools(event);
   bool is_settled = !model_.is_redefined(at, event);
   for (const auto& [number, why] : std::exchange(l.skipped, {})) {
@@ -282,10 +289,12 @@ std::uint64_t waiting_list_checker::offered(event_number event) const {
 }
 
 std::uint64_t waiting_list_checker::reserved_max(event_number event) const {
-  std::uint64_t sum = 0;
-  if (auto known = events_.find(event); known != events_.end() && !known->second.entries.empty())
-    for (const auto& p : pools(event))
-      sum += p.free.size();
+  auto known = events_.find(event);
+  if (known == events_.end() || known->second.entries.empty())
+    return 0;
+  auto sum = known->second.attempted;
+  for (const auto& p : pools(event))
+    sum += p.free.size();
   return sum;
 }
 

@@ -38,6 +38,7 @@ private:
     std::string area; // empty: seats
     std::string category;
     items free;
+    bool has_area_list = false;
 
     const std::string& name() const { return area.empty() ? category : area; }
   };
@@ -54,7 +55,7 @@ private:
 
     bool waits_for(const pool& p) const {
       return state == domain::waiting_state::waiting &&
-             (wish.area.empty() ? wish.category == p.category : wish.area == p.area);
+             (wish.area.empty() ? wish.category == p.category : wish.area == p.area && p.has_area_list);
     }
   };
 
@@ -65,6 +66,8 @@ private:
     std::uint64_t reserved = 0;                                 // by the event's own account, after the faults
     bool makes_offers = false;                                  // by the last board
     log_time last_entry{};
+    std::uint64_t attempted = 0; // stock of the last step's attempts, which can count as reserved until the next step
+    log_time next_step{};
   };
 
   /// Those that a list of the definition waits for. `category` is empty where only the area has a list.
