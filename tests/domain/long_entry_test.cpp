@@ -62,8 +62,8 @@ TEST_CASE("long entry: a seat that an edit puts back on sale has that edit's pri
   g.enter("ann");
   row.back() = last; // another seat goes, so the block is asked first
   auto price = g.file.categories.at(last.category).price += 100;
-  auto replies =
-      g.run_entry({{g.queue, define_event{g.file, 42, "root"}}, {g.session_of("ann"), g.wish("ann", {seats(1, {9})})}});
+  auto replies = g.run_entry(
+      {{g.queue, define_event{g.file, 42, "root"}}, {g.session_of("ann"), g.wish("ann", {group::seats(1, {9})})}});
   REQUIRE(is_a<hold_reply>(replies[1]));
   CHECK(std::get<hold_reply>(*replies[1]).amount == price);
 }
