@@ -37,7 +37,8 @@ class DemoSales(ClusterCase):
                          (DEMOS / "imported/opera-house.yaml").read_text().partition("timeZone")[2], "the demo is what the import writes")
 
         def repeat(kind):
-            return lambda records: records.append(first(records, kind))
+            """Repeats the record at once: later, its seat may have been returned."""
+            return lambda records: records.insert(records.index(first(records, kind)), first(records, kind))
         for fault, tamper in (("sold twice", repeat("hold.made")), ("admitted twice", repeat("checkin.admitted")),
                               ("off sale", lambda records: records.remove(first(records, "stock.released"))),
                               ("wrong price", lambda records: first(records, "reservation.confirmed")["data"]["items"][0].update(price=1))):
