@@ -198,6 +198,8 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
     l.attempted = 0;
   auto all = pools(event);
   bool is_settled = !model_.is_redefined(at, event);
+  if (!is_settled)
+    l.redefined_at = run_.time.now();
   for (const auto& [number, why] : std::exchange(l.skipped, {})) {
     auto& e = l.entries.at(number);
     bool is_by_rule = why == errc::limit_per_user || why == errc::credits_exceeded || why == errc::time_clash ||
@@ -210,7 +212,7 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
         e.refused.insert(p.name());
         is_unfounded = is_unfounded && (p.free.size() < e.wish.quantity || !may_be_refused(event, e, p));
       }
-    if (is_unfounded && has_pool)
+    if (is_unfounded && has_pool && l.redefined_at < run_.time.now())
       return fail(at, event, number, "is skipped with " + std::string{code_of(why)} + " for no reason");
   }
   for (const auto& a : acquired) {

@@ -68,6 +68,7 @@ private:
     log_time last_entry{};
     std::uint64_t attempted = 0; // stock of the last step's attempts, which can count as reserved until the next step
     log_time next_step{};
+    micros redefined_at = -1; // in virtual time: the new seats are published only after the whole batch of entries
   };
 
   /// Those that a list of the definition waits for. `category` is empty where only the area has a list.
