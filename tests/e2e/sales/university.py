@@ -85,7 +85,9 @@ class University(Sale):
         """Some swap a course, and some wait for a full one: beside their own, or in place of one."""
         given, *kept = self.courses_of(student)
         if self.random.random() < 0.5:
-            wanted = self.choose(student, kept, COURSES_EACH)[-1]
+            shuffled = self.random.sample(self.demand, len(self.demand))
+            fitting = (course for course in shuffled if course not in self.full and not self.broken_by(student, [*kept, course]))
+            wanted = next(fitting, given)  # every other course that fits may be full
             if wanted != given:
                 body = {"give": items([given]), "take": items([wanted])}
                 response = await http.call("POST", student.booking_path + "/exchange", student.token, body, (200, *FULL))
