@@ -4,8 +4,8 @@
 #include "actors/log_guard.hpp"
 #include "actors/request_scope.hpp"
 #include "cluster/partition/wire.hpp"
-#include "codec/message.hpp"
-#include "codec/reply.hpp"
+#include "formats/codec/message.hpp"
+#include "formats/codec/reply.hpp"
 #include "sluice/peer.pb.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "actors/exceptions.hpp"
 
-#include "core/at_work.hpp"
+#include "base/core/at_work.hpp"
 
 #include <exception>
 #include <string>

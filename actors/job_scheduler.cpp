@@ -1,7 +1,7 @@
 #include "actors/job_scheduler.hpp"
 
 #include "actors/exceptions.hpp"
-#include "core/at_work.hpp"
+#include "base/core/at_work.hpp"
 
 #include <caf/all.hpp>
 

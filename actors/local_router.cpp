@@ -1,6 +1,6 @@
 #include "actors/local_router.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <utility>
 

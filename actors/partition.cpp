@@ -4,7 +4,7 @@
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
-#include "core/at_work.hpp"
+#include "base/core/at_work.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -7,9 +7,9 @@
 #include "actors/messages.hpp"
 #include "actors/partition_status_table.hpp"
 #include "actors/router.hpp"
-#include "storage/checkpoint_writer.hpp"
-#include "storage/log_store.hpp"
-#include "storage/log_writer.hpp"
+#include "base/storage/checkpoint_writer.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/log_writer.hpp"
 
 #include <deque>
 #include <functional>

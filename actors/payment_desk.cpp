@@ -1,7 +1,7 @@
 #include "actors/payment_desk.hpp"
 
 #include "actors/exceptions.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 
 #include <algorithm>
 #include <utility>

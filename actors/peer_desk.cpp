@@ -7,8 +7,8 @@
 #include "actors/slot_source.hpp"
 #include "cluster/link/frame.hpp"
 #include "cluster/wire.hpp"
-#include "codec/publication.hpp"
-#include "core/packed_bytes.hpp"
+#include "formats/codec/publication.hpp"
+#include "base/core/wire/packed_bytes.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

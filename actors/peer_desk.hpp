@@ -6,7 +6,7 @@
 #include "actors/snapshot_transfer.hpp"
 #include "actors/worker.hpp"
 #include "cluster/link/links.hpp"
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,8 +1,8 @@
 // The payment dispatcher's interface to the payment providers. The HTTP client behind it is in src/payments.
 #pragma once
 
-#include "core/ids.hpp"
-#include "domain/charge_course.hpp"
+#include "base/core/ids.hpp"
+#include "domain/payment/charge_course.hpp"
 #include "domain/messages.hpp"
 #include "domain/replies.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/request_scope.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,7 +2,7 @@
 // of the request. Only requests that are logged have a scope. The ids never enter the replicated log.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <span>
 #include <string>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/partition/types.hpp"
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <cstddef>
 #include <string>

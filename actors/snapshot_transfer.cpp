@@ -1,7 +1,7 @@
 #include "actors/snapshot_transfer.hpp"
 
 #include "sluice/peer.pb.h"
-#include "storage/snapshot_sink.hpp"
+#include "base/storage/snapshot_sink.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -4,8 +4,8 @@
 
 #include "actors/worker.hpp"
 #include "cluster/partition/core.hpp"
-#include "storage/log_store.hpp"
-#include "storage/snapshot_source.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/snapshot_source.hpp"
 
 #include <functional>
 #include <map>

@@ -1,6 +1,6 @@
 #include "cluster/placement.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <map>

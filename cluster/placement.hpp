@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/raft/types.hpp"
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "cluster/link/exchange.hpp"
 
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 #include "sluice/peer.pb.h"
 
 #include <stdexcept>

@@ -1,6 +1,6 @@
 #include "cluster/link/frame.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 namespace sluice::link {
 

@@ -3,7 +3,7 @@
 #include "cluster/link/exchange.hpp"
 #include "cluster/link/incoming.hpp"
 #include "cluster/link/outgoing.hpp"
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

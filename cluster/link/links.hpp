@@ -4,7 +4,7 @@
 
 #include "cluster/link/channel.hpp"
 #include "cluster/link/refusal_log.hpp"
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <atomic>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "cluster/partition/checkpoints.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <charconv>

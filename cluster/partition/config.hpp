@@ -3,8 +3,8 @@
 
 #include "cluster/partition/entity_table.hpp"
 #include "cluster/raft/core.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <chrono>
 #include <cstddef>

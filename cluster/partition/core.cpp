@@ -1,7 +1,7 @@
 // Dispatch of inputs, and consensus. Execution is in execute.cpp.
 #include "cluster/partition/core.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <iterator>

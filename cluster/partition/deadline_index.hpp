@@ -2,8 +2,8 @@
 // them to be met.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/time.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <deque>

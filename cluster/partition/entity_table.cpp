@@ -1,7 +1,7 @@
 #include "cluster/partition/entity_table.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>

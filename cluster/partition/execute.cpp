@@ -1,8 +1,8 @@
 // Executes committed entries in supersteps. An entry's effects leave when the entry is complete.
 #include "cluster/partition/core.hpp"
 
-#include "core/hash.hpp"
-#include "core/planted.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/planted.hpp"
 #include "sluice/fact.pb.h"
 
 #include <utility>

@@ -1,7 +1,7 @@
 #include "cluster/partition/leadership.hpp"
 
-#include "core/planted.hpp"
-#include "core/wall_correction.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
 #include <iterator>

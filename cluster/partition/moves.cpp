@@ -1,9 +1,9 @@
 #include "cluster/partition/moves.hpp"
 
 #include "cluster/partition/wire.hpp"
-#include "core/hash.hpp"
-#include "core/planted.hpp"
-#include "core/wall_correction.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/partition/types.hpp"
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // How many commands a leader puts into an entry, and how long it waits before the next entry.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 #include "cluster/partition/core.hpp"
 
 #include "cluster/partition/wire.hpp"
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <utility>
 

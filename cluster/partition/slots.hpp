@@ -13,7 +13,7 @@
 #pragma once
 
 #include "cluster/partition/types.hpp"
-#include "core/slot.hpp"
+#include "base/core/slot.hpp"
 #include "sluice/log_entry.pb.h"
 
 #include <cstdint>

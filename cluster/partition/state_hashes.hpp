@@ -2,7 +2,7 @@
 // memory, disk or code failed on some node, and the majority of the voters is taken to be right.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <map>

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "cluster/raft/types.hpp"
-#include "core/entity.hpp"
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/record.hpp"
-#include "core/time.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/wire/record.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -3,8 +3,8 @@
 
 #include "cluster/partition/slots.hpp"
 #include "cluster/raft/types.hpp"
-#include "core/entity.hpp"
-#include "core/wire_format.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "sluice/log_entry.pb.h"
 
 #include <optional>

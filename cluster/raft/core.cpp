@@ -2,7 +2,7 @@
 
 #include "cluster/raft/impl.hpp"
 #include "cluster/raft/validate.hpp"
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // lists its fields as core/wire_format.hpp reads them, with the numbers of proto/sluice/raft.proto.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "cluster/raft/validate.hpp"
 
 #include "cluster/raft/sighting_table.hpp"
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 

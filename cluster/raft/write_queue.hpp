@@ -3,8 +3,8 @@
 // whose entries were cut off again never makes other entries at these places look durable.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <cstdint>

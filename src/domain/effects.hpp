@@ -2,7 +2,7 @@
 // reach the outside.
 #pragma once
 
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 #include "domain/facts.hpp"
 #include "domain/messages.hpp"
 #include "domain/publications.hpp"

@@ -1,13 +1,13 @@
 // What happened, for the feed: enough to recount every seat and every place in the line without the machines.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/exchange/exchange_facts.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/replies.hpp"
 #include "domain/rules/rule_facts.hpp"
-#include "domain/schedule_change.hpp"
+#include "domain/definition/schedule_change.hpp"
 #include "domain/seating/seating_messages.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/ticket_facts.hpp"

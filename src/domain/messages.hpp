@@ -2,13 +2,13 @@
 // are refused where they are decoded.
 #pragma once
 
-#include "core/entity.hpp"
-#include "domain/catalogue_messages.hpp"
-#include "domain/consumers_messages.hpp"
-#include "domain/event_messages.hpp"
-#include "domain/ranking_messages.hpp"
-#include "domain/session_messages.hpp"
-#include "domain/stock_messages.hpp"
+#include "base/core/entity.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/event/event_messages.hpp"
+#include "domain/catalogue/ranking_messages.hpp"
+#include "domain/session/session_messages.hpp"
+#include "domain/stock/stock_messages.hpp"
 
 #include <type_traits>
 #include <utility>

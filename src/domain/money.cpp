@@ -1,6 +1,6 @@
 #include "domain/money.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 #include <array>

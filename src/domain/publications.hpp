@@ -1,9 +1,9 @@
 // What the leader tells every bridge, so that reads need no actor: the serving board, seat maps, the ranking.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/event_definition.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/messages.hpp"
 #include "domain/replies.hpp"
 #include "domain/states.hpp"

@@ -1,13 +1,13 @@
 // What a command or query is answered with. The bridge turns these into HTTP.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/consumers_messages.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
 #include "domain/rules/broken_rule.hpp"
-#include "domain/session_messages.hpp"
+#include "domain/session/session_messages.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/ticket_replies.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"

@@ -1,13 +1,13 @@
 // sluiced: runs one node until it is told to stop.
-#include "control/backup.hpp"
-#include "control/folder_lock.hpp"
-#include "control/private_files.hpp"
-#include "core/assert.hpp"
-#include "core/wall_clock.hpp"
-#include "gate/gate.hpp"
-#include "node/certificate_watch.hpp"
-#include "node/config.hpp"
-#include "node/log_lines.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/private_files.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "api/gate/gate.hpp"
+#include "node/monitoring/certificate_watch.hpp"
+#include "node/config/config.hpp"
+#include "node/monitoring/log_lines.hpp"
 #include "node/node.hpp"
 
 #include <spdlog/spdlog.h>

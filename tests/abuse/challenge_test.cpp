@@ -1,6 +1,6 @@
-#include "abuse/challenge.hpp"
-#include "abuse/robot_signs.hpp"
-#include "core/sha256.hpp"
+#include "services/abuse/challenge.hpp"
+#include "services/abuse/robot_signs.hpp"
+#include "base/core/hash/sha256.hpp"
 
 #include <catch2/catch.hpp>
 

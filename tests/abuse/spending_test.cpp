@@ -1,5 +1,5 @@
 // What clients have used of their limits, with clocks handed in.
-#include "abuse/spending.hpp"
+#include "services/abuse/spending.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 #include "actors/entity_shell.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "admission/decisions.hpp"
+#include "services/admission/decisions.hpp"
 
 #include <catch2/catch.hpp>
 

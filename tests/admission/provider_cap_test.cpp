@@ -1,5 +1,5 @@
-#include "admission/provider_cap.hpp"
-#include "admission/steering.hpp"
+#include "services/admission/provider_cap.hpp"
+#include "services/admission/steering.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "admission/steering.hpp"
+#include "services/admission/steering.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
-#include "alerts/alert_format.hpp"
-#include "alerts/alert_sender.hpp"
-#include "core/ascii.hpp"
+#include "services/alerts/alert_format.hpp"
+#include "services/alerts/alert_sender.hpp"
+#include "base/core/text/ascii.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,5 +1,5 @@
 // One machine, and then clusters of them with crashes, splits and a failing receiver.
-#include "alerts/alert_machine.hpp"
+#include "services/alerts/alert_machine.hpp"
 #include "support/property.hpp"
 
 #include <catch2/catch.hpp>

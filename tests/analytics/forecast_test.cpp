@@ -1,6 +1,6 @@
 // The forecast in cases that can be worked out by hand.
-#include "analytics/analytics_json.hpp"
-#include "analytics/forecast_inputs.hpp"
+#include "services/analytics/analytics_json.hpp"
+#include "services/analytics/forecast_inputs.hpp"
 #include "analytics/recorded_timeline.hpp"
 
 namespace forecast_test {

@@ -1,8 +1,8 @@
 // One event's timeline on a shelf in memory, fed as the follower feeds it.
 #pragma once
 
-#include "analytics/timeline_projection.hpp"
-#include "analytics/timeline_reader.hpp"
+#include "services/analytics/timeline_projection.hpp"
+#include "services/analytics/timeline_reader.hpp"
 #include "support/group.hpp"
 #include "support/memory_shelf.hpp"
 

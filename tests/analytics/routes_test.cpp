@@ -1,7 +1,7 @@
 // The limiting factor in an event's statistics, and the parameters of the timeline and the forecast.
 #include "support/fake_services.hpp"
 #include "support/test_node.hpp"
-#include "views/limiting_factor.hpp"
+#include "platform/views/estimates/limiting_factor.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -2,7 +2,7 @@
 // second wave, patience and visits are not exponential, holds are abandoned, cards are declined, and late buyers are less keen.
 #pragma once
 
-#include "analytics/forecast.hpp"
+#include "services/analytics/forecast.hpp"
 #include "analytics/recorded_timeline.hpp"
 #include "domain/feature_level.hpp"
 #include "support/property.hpp"

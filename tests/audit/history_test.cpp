@@ -1,13 +1,13 @@
 // What a node keeps of sales that are over, on a real store: the shelf, archives, and facts that expire.
-#include "audit/archive.hpp"
-#include "audit/moment_finder.hpp"
-#include "codec/fact.hpp"
-#include "feed/expiry.hpp"
-#include "feed/page.hpp"
-#include "history/recorder.hpp"
-#include "history/replay.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "services/audit/archive/moment_finder.hpp"
+#include "formats/codec/fact.hpp"
+#include "platform/feed/expiry.hpp"
+#include "platform/feed/page.hpp"
+#include "platform/history/recorder.hpp"
+#include "platform/history/replay.hpp"
 #include "sluice/fact.pb.h"
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

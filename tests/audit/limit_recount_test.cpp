@@ -1,5 +1,5 @@
 // The recount of limits, on feeds of the machines and on feeds that break the limit.
-#include "audit/limit_recount.hpp"
+#include "services/audit/verify/limit_recount.hpp"
 #include "support/queue_sale.hpp"
 
 namespace limit_recount_test {

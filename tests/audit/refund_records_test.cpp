@@ -1,13 +1,13 @@
 // What the reports make of refunds: totals, recounts, the archive's indexes, lists and audit entries.
-#include "audit/payment_entry.hpp"
-#include "audit/sale_history.hpp"
-#include "audit/verify.hpp"
-#include "codec/event_file.hpp"
-#include "codec/fact.hpp"
-#include "core/text_id.hpp"
-#include "domain/placement.hpp"
+#include "services/audit/verify/payment_entry.hpp"
+#include "services/audit/archive/sale_history.hpp"
+#include "services/audit/verify/verify.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/definition/placement.hpp"
 #include "sluice/fact.pb.h"
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,5 +1,5 @@
 // The recount of rules and quotas, on the machines' feeds and on the same feeds under stricter rules.
-#include "audit/rule_recount.hpp"
+#include "services/audit/verify/rule_recount.hpp"
 #include "support/ruled_sale.hpp"
 
 #include <functional>

@@ -1,4 +1,4 @@
-#include "audit/sealer.hpp"
+#include "services/audit/verify/sealer.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "auth/claim_groups.hpp"
+#include "platform/auth/claim_groups.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
-#include "auth/gate_pass.hpp"
-#include "net/request.hpp"
-#include "net/way_back.hpp"
-#include "views/site_use.hpp"
+#include "platform/auth/gate_pass.hpp"
+#include "base/net/request.hpp"
+#include "base/net/way_back.hpp"
+#include "platform/views/site_use.hpp"
 
 #include <catch2/catch.hpp>
 

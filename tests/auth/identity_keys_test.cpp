@@ -1,5 +1,5 @@
 // A node's cache of an identity provider's keys, with downloads and time under the test's control.
-#include "auth/identity_keys.hpp"
+#include "platform/auth/identity_keys.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "auth/request_seal.hpp"
+#include "platform/auth/request_seal.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // The times of tokens and gate passes, with right and wrong clocks.
-#include "auth/token_rules.hpp"
+#include "platform/auth/token_rules.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
-#include "auth/tokens.hpp"
+#include "platform/auth/tokens.hpp"
 
-#include "auth/claim_reader.hpp"
-#include "core/text_id.hpp"
+#include "platform/auth/claim_reader.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <catch2/catch.hpp>
 

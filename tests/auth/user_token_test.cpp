@@ -1,5 +1,5 @@
-#include "auth/user_token.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/auth/user_token.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -5,9 +5,9 @@
 #include "actors/entity_shell.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/core.hpp"
-#include "codec/message.hpp"
-#include "core/slot.hpp"
-#include "domain/event_definition.hpp"
+#include "formats/codec/message.hpp"
+#include "base/core/slot.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "support/any_message.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 #include "domain/feature_level.hpp"
 #include "support/any_message.hpp"
 #include "support/damage.hpp"

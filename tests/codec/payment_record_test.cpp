@@ -1,8 +1,8 @@
 // Payments and an event's cancellation carry on from a checkpoint, as after a crash or a move to another partition.
-#include "codec/area.hpp"
-#include "codec/event.hpp"
-#include "codec/seat_block.hpp"
-#include "codec/session.hpp"
+#include "formats/codec/area.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/seat_block.hpp"
+#include "formats/codec/session.hpp"
 #include "support/paid_sale.hpp"
 
 namespace payment_record_test {

@@ -1,5 +1,5 @@
-#include "codec/event.hpp"
-#include "codec/publication.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/publication.hpp"
 #include "sluice/publication.pb.h"
 #include "support/damage.hpp"
 

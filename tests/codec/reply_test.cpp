@@ -1,4 +1,4 @@
-#include "codec/reply.hpp"
+#include "formats/codec/reply.hpp"
 #include "sluice/reply.pb.h"
 #include "support/damage.hpp"
 

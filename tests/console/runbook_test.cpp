@@ -1,5 +1,5 @@
 // Alerts link to the runbook that the node serves.
-#include "alerts/alert_format.hpp"
+#include "services/alerts/alert_format.hpp"
 #include "support/source_tree.hpp"
 #include "support/test_node.hpp"
 

@@ -1,5 +1,5 @@
 // Signing in to the console, and what its cookie can and cannot do.
-#include "auth/admin_session.hpp"
+#include "platform/auth/admin_session.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,5 +1,5 @@
 // The text of an event file becomes the JSON that the routes for events take.
-#include "http/admin/event_upload.hpp"
+#include "api/http/admin/event_upload.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>

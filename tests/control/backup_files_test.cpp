@@ -1,5 +1,5 @@
-#include "control/backup.hpp"
-#include "control/backup_files.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/backup_files.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

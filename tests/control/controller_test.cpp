@@ -1,5 +1,5 @@
 // The controller's timers and messages, in virtual time.
-#include "control/controller.hpp"
+#include "services/control/controller.hpp"
 #include "control/policy/fixture.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,6 +1,6 @@
 // How a node numbers its processes.
-#include "control/incarnation.hpp"
-#include "storage/rocks_store.hpp"
+#include "services/control/incarnation.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

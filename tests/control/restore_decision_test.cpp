@@ -1,5 +1,5 @@
 // Which starts restore a backup.
-#include "control/restore_decision.hpp"
+#include "services/control/restore_decision.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Only a holder of the cluster's key can make a claim.
-#include "control/signed_addresses.hpp"
+#include "services/control/signed_addresses.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "core/facts_seal.hpp"
+#include "base/core/hash/facts_seal.hpp"
 
 #include <catch2/catch.hpp>
 

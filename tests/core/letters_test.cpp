@@ -1,5 +1,5 @@
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Against the roots that RFC 6962's authors publish for their test entries, and against a plain recursion.
-#include "core/merkle_tree.hpp"
+#include "base/core/hash/merkle_tree.hpp"
 
 #include <catch2/catch.hpp>
 

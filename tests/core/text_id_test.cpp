@@ -1,4 +1,4 @@
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // The wire format on small records of its own. tests/codec checks the real records against libprotobuf.
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <catch2/catch.hpp>
 

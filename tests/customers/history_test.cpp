@@ -1,8 +1,8 @@
-#include "support/history.hpp"
+#include "services/support/history.hpp"
 
-#include "core/slot.hpp"
-#include "domain/refund_messages.hpp"
-#include "support/customer_view.hpp"
+#include "base/core/slot.hpp"
+#include "domain/payment/refund_messages.hpp"
+#include "services/support/customer_view.hpp"
 
 #include <catch2/catch.hpp>
 

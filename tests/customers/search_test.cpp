@@ -1,10 +1,10 @@
-#include "support/partition_search.hpp"
+#include "services/support/partition_search.hpp"
 
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
-#include "domain/refund_messages.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/refund_messages.hpp"
 #include "support/written_feed.hpp"
-#include "tickets/ticket_codes.hpp"
+#include "formats/tickets/ticket_codes.hpp"
 
 #include <catch2/catch.hpp>
 

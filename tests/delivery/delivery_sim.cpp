@@ -1,8 +1,8 @@
 #include "delivery_sim.hpp"
 
-#include "delivery/feed_text.hpp"
-#include "delivery/webhook_sender.hpp"
-#include "domain/consumers.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/webhook_sender.hpp"
+#include "domain/catalogue/consumers.hpp"
 #include "sim/chance.hpp"
 
 #include <algorithm>

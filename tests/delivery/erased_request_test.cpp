@@ -1,6 +1,6 @@
 // What a sender does with a request that is in progress during an erasure. delivery_sim covers the records that wait.
-#include "delivery/feed_text.hpp"
-#include "delivery/webhook_sender.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/webhook_sender.hpp"
 
 #include <catch2/catch.hpp>
 

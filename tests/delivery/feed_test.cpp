@@ -1,7 +1,7 @@
 // Offsets, ids, and what may go out to whom.
-#include "delivery/feed_text.hpp"
-#include "delivery/webhook.hpp"
-#include "net/client_address.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/webhook.hpp"
+#include "base/net/client_address.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 // Which notices ask for a buyer's address, and how much mail an address gets.
-#include "delivery/delivery_policy.hpp"
-#include "delivery/notice_recipient.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/notice_recipient.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 // How readers at the end of the feed learn of new records.
-#include "delivery/feed_version.hpp"
-#include "delivery/waiting_readers.hpp"
+#include "services/delivery/feed_version.hpp"
+#include "services/delivery/waiting_readers.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,10 +1,10 @@
 // What goes out to receivers, by which route, and what their answers mean.
-#include "delivery/delivery_policy.hpp"
-#include "delivery/progress_report.hpp"
-#include "delivery/receiver_breaker.hpp"
-#include "delivery/receiver_client.hpp"
-#include "delivery/webhook.hpp"
-#include "domain/consumers.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/progress_report.hpp"
+#include "services/delivery/receiver_breaker.hpp"
+#include "services/delivery/receiver_client.hpp"
+#include "services/delivery/webhook.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 #include <catch2/catch.hpp>
 

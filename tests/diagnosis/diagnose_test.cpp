@@ -1,7 +1,7 @@
 // Which findings follow from which observations. tests/tools/cluster_text_test.cpp covers the rules that sluicectl also
 // applies to older nodes.
-#include "diagnosis/diagnose.hpp"
-#include "diagnosis/finding_json.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/finding_json.hpp"
 #include "fixture.hpp"
 #include "support/source_tree.hpp"
 

@@ -1,4 +1,4 @@
-#include "diagnosis/diagnose.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 #include "fixture.hpp"
 
 #include <catch2/catch.hpp>

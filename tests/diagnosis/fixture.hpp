@@ -1,7 +1,7 @@
 // A healthy cluster of three nodes, as node a observes it.
 #pragma once
 
-#include "diagnosis/diagnose.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 
 #include <string>
 #include <vector>

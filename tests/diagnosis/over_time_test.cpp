@@ -1,7 +1,7 @@
 // Findings over time: what counts as transient, and when a replica has stalled.
-#include "diagnosis/debouncer.hpp"
-#include "diagnosis/finding_tracker.hpp"
-#include "diagnosis/progress_watch.hpp"
+#include "platform/diagnosis/debouncer.hpp"
+#include "platform/diagnosis/finding_tracker.hpp"
+#include "platform/diagnosis/progress_watch.hpp"
 #include "fixture.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-#include "diagnosis/queue_watch.hpp"
+#include "platform/diagnosis/queue_watch.hpp"
 #include "fixture.hpp"
 
 #include <catch2/catch.hpp>

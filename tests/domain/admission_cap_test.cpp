@@ -1,5 +1,5 @@
 // The payment account's cap on the admission rate, together with the other settings of the rate.
-#include "domain/waiting_room.hpp"
+#include "domain/queue/waiting_room.hpp"
 
 #include <catch2/catch.hpp>
 

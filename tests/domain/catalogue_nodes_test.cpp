@@ -1,4 +1,4 @@
-#include "domain/catalogue.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 #include <catch2/catch.hpp>
 

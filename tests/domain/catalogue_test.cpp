@@ -1,5 +1,5 @@
-#include "domain/catalogue.hpp"
-#include "domain/ranking.hpp"
+#include "domain/catalogue/catalogue.hpp"
+#include "domain/catalogue/ranking.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // The course of a charge: what the provider reports decides, and nothing else does.
-#include "domain/charge_course.hpp"
+#include "domain/payment/charge_course.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Groups, their leases and commits; webhooks, their retries and rests.
-#include "domain/consumers.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "support/group.hpp"
 
 namespace definition_test {

@@ -1,4 +1,4 @@
-#include "domain/hold_book.hpp"
+#include "domain/stock/hold_book.hpp"
 #include "support/property.hpp"
 
 #include <map>

@@ -1,4 +1,4 @@
-#include "domain/outflow.hpp"
+#include "domain/queue/outflow.hpp"
 #include "support/property.hpp"
 
 #include <deque>

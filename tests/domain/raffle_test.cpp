@@ -1,5 +1,5 @@
 // Places drawn by lot among those who joined before the sale.
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 #include "support/group.hpp"
 
 #include <set>

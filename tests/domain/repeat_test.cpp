@@ -1,6 +1,6 @@
 // After a change of leaders a bridge sends a command again, to the byte, though it may have been executed. Told twice,
 // at once or later, a command happens once and is answered alike.
-#include "domain/catalogue.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "support/group.hpp"
 #include "support/paid_sale.hpp"
 

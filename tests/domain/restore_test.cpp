@@ -1,5 +1,5 @@
 // Payments that are found after a restore from a backup.
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "support/paid_sale.hpp"
 
 namespace restore_test {

@@ -1,8 +1,8 @@
 // What the catalogue and an event keep, so that a restored cluster finds the payments of the lost one.
-#include "core/slot.hpp"
-#include "domain/catalogue.hpp"
-#include "domain/lost_event.hpp"
-#include "domain/restores.hpp"
+#include "base/core/slot.hpp"
+#include "domain/catalogue/catalogue.hpp"
+#include "domain/catalogue/lost_event.hpp"
+#include "domain/payment/restores.hpp"
 #include "support/group.hpp"
 
 namespace restores_test {

@@ -1,5 +1,5 @@
-#include "domain/area.hpp"
-#include "domain/seat_block.hpp"
+#include "domain/stock/area.hpp"
+#include "domain/stock/seat_block.hpp"
 #include "support/property.hpp"
 
 #include <map>

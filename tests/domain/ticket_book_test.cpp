@@ -1,4 +1,4 @@
-#include "domain/ticket_book.hpp"
+#include "domain/queue/ticket_book.hpp"
 #include "support/property.hpp"
 
 #include <map>

@@ -1,4 +1,4 @@
-#include "domain/waiting_room.hpp"
+#include "domain/queue/waiting_room.hpp"
 #include "support/property.hpp"
 
 #include <deque>

@@ -1,6 +1,6 @@
-#include "codec/event_file.hpp"
-#include "codec/times.hpp"
-#include "domain/event_messages.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/json/times.hpp"
+#include "domain/event/event_messages.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
 // What people write into files: times, seats, names, misspelt keys.
-#include "codec/event_file.hpp"
-#include "codec/made_id.hpp"
-#include "codec/seat_numbers.hpp"
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/made_id.hpp"
+#include "formats/event_file/seat_numbers.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <catch2/catch.hpp>
 

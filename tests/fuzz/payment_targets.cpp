@@ -1,7 +1,7 @@
 #include "fuzz/payment_targets.hpp"
 
-#include "core/assert.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/assert.hpp"
+#include "base/crypto/crypto.hpp"
 #include "payments/adapter_fixture.hpp"
 
 #include <array>

@@ -1,6 +1,6 @@
-#include "gate/access_check.hpp"
-#include "gate/node_replies.hpp"
-#include "gate/unreturned_tokens.hpp"
+#include "api/gate/access/access_check.hpp"
+#include "api/gate/access/node_replies.hpp"
+#include "api/gate/access/unreturned_tokens.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "gate/exemption.hpp"
+#include "api/gate/access/exemption.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
-#include "gate/line_rules.hpp"
-#include "gate/request_path.hpp"
+#include "api/gate/access/line_rules.hpp"
+#include "api/gate/access/request_path.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "gate/node_selector.hpp"
+#include "api/gate/access/node_selector.hpp"
 
 #include <catch2/catch.hpp>
 

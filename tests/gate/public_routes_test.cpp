@@ -1,4 +1,4 @@
-#include "gate/public_routes.hpp"
+#include "api/gate/access/public_routes.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
-#include "gate/verdict.hpp"
-#include "gate/visitor.hpp"
+#include "api/gate/access/verdict.hpp"
+#include "api/gate/access/visitor.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,8 +1,8 @@
 // The authenticator, the abuse filter, CORS and long polls, each on its own.
-#include "http/abuse_filter.hpp"
-#include "http/authenticator.hpp"
-#include "http/cors.hpp"
-#include "http/long_polls.hpp"
+#include "api/http/abuse_filter.hpp"
+#include "api/http/authenticator.hpp"
+#include "api/http/cors.hpp"
+#include "api/http/long_polls.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,5 +1,5 @@
 // What clients get from a node that has no news from an event's leader.
-#include "http/bridge_services.hpp"
+#include "api/http/bridge_services.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

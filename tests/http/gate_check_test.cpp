@@ -1,7 +1,7 @@
 // The gate check, as a proxy calls it.
 #include "support/test_node.hpp"
-#include "views/newcomers.hpp"
-#include "views/pass_users.hpp"
+#include "platform/views/newcomers.hpp"
+#include "platform/views/pass_users.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
 // openapi.json says what the route table does: no more, no less.
-#include "codec/document.hpp"
-#include "core/errc.hpp"
-#include "http/pages.hpp"
-#include "http/route.hpp"
-#include "net/response.hpp"
+#include "base/json/document.hpp"
+#include "base/core/errc.hpp"
+#include "api/http/pages.hpp"
+#include "api/http/route.hpp"
+#include "base/net/response.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

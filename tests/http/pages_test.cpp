@@ -1,5 +1,5 @@
 // The embedded pages: their codings, their policy, and the pings that their scripts rely on.
-#include "http/content_coding.hpp"
+#include "api/http/content_coding.hpp"
 #include "support/gunzip.hpp"
 #include "support/test_node.hpp"
 

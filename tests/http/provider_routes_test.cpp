@@ -1,5 +1,5 @@
 // The buyer's return from a provider's page, and the provider's webhooks.
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "support/redirect_sale.hpp"
 
 #include <array>

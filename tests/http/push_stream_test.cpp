@@ -1,5 +1,5 @@
 // Streams, and clients that do not read them.
-#include "http/push/push_stream.hpp"
+#include "api/http/push/push_stream.hpp"
 
 #include <boost/asio/buffer.hpp>
 

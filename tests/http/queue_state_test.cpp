@@ -1,5 +1,5 @@
 // What people in a queue are told, in JSON, in streams and on the page without JavaScript.
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

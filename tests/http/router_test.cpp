@@ -1,5 +1,5 @@
 // Matching requests to routes, and what the rows of the real table declare.
-#include "http/router.hpp"
+#include "api/http/router.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

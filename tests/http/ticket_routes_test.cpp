@@ -1,5 +1,5 @@
 // Tickets, links, addresses and the door, on real state machines.
-#include "http/route.hpp"
+#include "api/http/route.hpp"
 #include "support/fake_services.hpp"
 #include "support/test_node.hpp"
 

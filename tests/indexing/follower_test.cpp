@@ -1,6 +1,6 @@
-#include "indexing/follower.hpp"
+#include "platform/indexing/follower.hpp"
 
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 #include "support/memory_shelf.hpp"
 #include "support/written_feed.hpp"
 

@@ -1,4 +1,4 @@
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
-#include "net/client_address.hpp"
-#include "views/ban_list.hpp"
+#include "base/net/client_address.hpp"
+#include "platform/views/ban_list.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "net/http_client.hpp"
+#include "base/net/http_client.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "net/request_parser.hpp"
+#include "base/net/request_parser.hpp"
 
 #include <boost/beast/http/error.hpp>
 

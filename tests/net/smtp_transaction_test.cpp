@@ -1,4 +1,4 @@
-#include "net/smtp_transaction.hpp"
+#include "base/net/smtp_transaction.hpp"
 
 #include <catch2/catch.hpp>
 

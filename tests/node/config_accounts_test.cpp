@@ -1,6 +1,6 @@
 // Payment accounts in the configuration file and on the command line, and their secret files.
-#include "node/config_file.hpp"
-#include "node/shared_settings.hpp"
+#include "node/config/config_file.hpp"
+#include "node/config/shared_settings.hpp"
 
 #include <catch2/catch.hpp>
 

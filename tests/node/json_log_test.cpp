@@ -1,5 +1,5 @@
-#include "codec/document.hpp"
-#include "core/latency_histogram.hpp"
+#include "base/json/document.hpp"
+#include "base/core/latency_histogram.hpp"
 #include "node/monitoring/json_log.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
-#include "control/key_request.hpp"
+#include "services/control/key_request.hpp"
 #include "domain/request_memory.hpp"
-#include "node/key_recovery.hpp"
-#include "storage/rocks_store.hpp"
+#include "node/replicas/key_recovery.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/machine_host.hpp"
 #include "support/temp_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "node/memory_pressure.hpp"
+#include "node/monitoring/memory_pressure.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "node/news_rules.hpp"
+#include "node/monitoring/news_rules.hpp"
 
 #include <catch2/catch.hpp>
 

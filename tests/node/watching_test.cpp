@@ -1,7 +1,7 @@
 // What a node notices of its disk, its processor time and its certificates.
-#include "node/certificate_watch.hpp"
-#include "node/cpu_share.hpp"
-#include "node/disk_pressure.hpp"
+#include "node/monitoring/certificate_watch.hpp"
+#include "node/monitoring/cpu_share.hpp"
+#include "node/monitoring/disk_pressure.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
 // What operators are told about a payment account, and about an event file that uses one.
-#include "payments/account_check.hpp"
+#include "services/payments/account_check.hpp"
 
-#include "payments/curl_transport.hpp"
+#include "services/payments/curl_transport.hpp"
 #include "support/fake_accounts.hpp"
 
 #include <catch2/catch.hpp>

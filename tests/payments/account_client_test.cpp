@@ -1,5 +1,5 @@
 // One account's calls, with the real adapters and a scripted transport, gate and clock.
-#include "payments/account_client.hpp"
+#include "services/payments/account_client.hpp"
 
 #include <catch2/catch.hpp>
 

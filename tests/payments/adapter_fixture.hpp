@@ -1,8 +1,8 @@
 // Requests and accounts for the tests of the payment adapters.
 #pragma once
 
-#include "core/text_id.hpp"
-#include "payments/adapter.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/payments/adapter.hpp"
 
 #include <algorithm>
 

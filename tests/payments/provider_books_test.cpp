@@ -1,5 +1,5 @@
 // What reaches the payment provider from a node that has just started.
-#include "payments/provider_books.hpp"
+#include "services/payments/provider_books.hpp"
 
 #include <catch2/catch.hpp>
 

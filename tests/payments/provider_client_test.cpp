@@ -1,5 +1,5 @@
 // The transport for plain HTTP: responses as they come over the wire, and where the provider is found.
-#include "payments/provider_client.hpp"
+#include "services/payments/provider_client.hpp"
 
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/streambuf.hpp>

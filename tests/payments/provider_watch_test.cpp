@@ -1,5 +1,5 @@
 // When the provider counts as away, and when it is probed.
-#include "payments/provider_watch.hpp"
+#include "services/payments/provider_watch.hpp"
 
 #include <catch2/catch.hpp>
 

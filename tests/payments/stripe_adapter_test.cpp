@@ -1,9 +1,9 @@
 // Stripe's adapter: its requests, what Stripe's answers mean, and webhooks.
 #include "adapter_fixture.hpp"
 
-#include "codec/document.hpp"
-#include "crypto/crypto.hpp"
-#include "payments/adapters/request_writing.hpp"
+#include "base/json/document.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/payments/adapters/request_writing.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>

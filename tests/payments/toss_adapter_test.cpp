@@ -1,7 +1,7 @@
 // Toss Payments' adapter: its requests, what Toss's answers mean, returns and webhooks.
 #include "adapter_fixture.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <catch2/catch.hpp>
 

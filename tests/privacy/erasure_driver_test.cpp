@@ -1,8 +1,8 @@
 // The driver with a real catalogue, and events and partitions that only keep lists.
-#include "codec/fact.hpp"
-#include "domain/catalogue.hpp"
-#include "privacy/erasure_driver.hpp"
-#include "privacy/purge_timing.hpp"
+#include "formats/codec/fact.hpp"
+#include "domain/catalogue/catalogue.hpp"
+#include "services/privacy/erasure_driver.hpp"
+#include "services/privacy/purge_timing.hpp"
 
 #include <catch2/catch.hpp>
 

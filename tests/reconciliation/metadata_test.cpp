@@ -1,4 +1,4 @@
-#include "reconciliation/metadata.hpp"
+#include "services/reconciliation/metadata.hpp"
 
 #include <catch2/catch.hpp>
 

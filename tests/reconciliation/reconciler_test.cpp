@@ -1,6 +1,6 @@
 // Reconciliation of a running sale.
-#include "reconciliation/payment_rules.hpp"
-#include "reconciliation/verdict.hpp"
+#include "services/reconciliation/payment_rules.hpp"
+#include "services/reconciliation/verdict.hpp"
 #include "sale_world.hpp"
 
 namespace reconciler_test {

@@ -1,5 +1,5 @@
 // Reconciliation after a restore from an older backup.
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 #include "sale_world.hpp"
 
 #include <random>

@@ -2,10 +2,10 @@
 // Calls are answered in virtual time.
 #pragma once
 
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
-#include "reconciliation/metadata.hpp"
-#include "reconciliation/reconciler.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/reconciliation/metadata.hpp"
+#include "services/reconciliation/reconciler.hpp"
 #include "support/group.hpp"
 
 #include <deque>

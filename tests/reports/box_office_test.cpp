@@ -1,8 +1,8 @@
 // Bookings by an operator, alone and together with the other features of a sale.
-#include "audit/limit_recount.hpp"
-#include "audit/payment_entry.hpp"
-#include "audit/rule_recount.hpp"
-#include "reconciliation/payment_rules.hpp"
+#include "services/audit/verify/limit_recount.hpp"
+#include "services/audit/verify/payment_entry.hpp"
+#include "services/audit/verify/rule_recount.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 #include "reports/box_office_group.hpp"
 
 namespace box_office_test {

@@ -1,5 +1,5 @@
-#include "reports/csv.hpp"
-#include "reports/report_text.hpp"
+#include "services/reports/csv.hpp"
+#include "services/reports/report_text.hpp"
 
 #include <catch2/catch.hpp>
 

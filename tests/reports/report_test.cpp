@@ -1,12 +1,12 @@
 // Reports from the records of real state machines, through an archive on a real store.
-#include "audit/archive_reports.hpp"
-#include "codec/fact.hpp"
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "services/audit/archive/archive_reports.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "reports/box_office_group.hpp"
-#include "reports/report_builder.hpp"
+#include "services/reports/report_builder.hpp"
 #include "sluice/fact.pb.h"
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/property.hpp"
 #include "support/temp_folder.hpp"
 

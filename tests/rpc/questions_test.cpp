@@ -1,6 +1,6 @@
 // Questions between nodes keep the form that released versions read.
-#include "core/host_port.hpp"
-#include "rpc/questions.hpp"
+#include "base/core/text/host_port.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <catch2/catch.hpp>
 

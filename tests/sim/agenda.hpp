@@ -1,9 +1,9 @@
 // What happens next: one heap of events in virtual time, ties broken by the seed.
 #pragma once
 
-#include "chance.hpp"
+#include "sim/chance.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "clock_faults.hpp"
+#include "sim/clock_faults.hpp"
 
-#include "core/wall_correction.hpp"
+#include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Wall clocks that are wrong by minutes to years, in either direction, and are corrected later.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 namespace sluice::simulation {
 

@@ -1,8 +1,8 @@
-#include "plan.hpp"
+#include "sim/plan.hpp"
 
-#include "codec/message.hpp"
-#include "core/wall_correction.hpp"
-#include "domain/payment_types.hpp"
+#include "formats/codec/message.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "domain/payment/payment_types.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What a seed decides before the run begins: how large the world is, which limits are tiny, which faults strike how often.
 #pragma once
 
-#include "agenda.hpp"
-#include "tally.hpp"
+#include "sim/agenda.hpp"
+#include "sim/tally.hpp"
 
 #include "cluster/partition/core.hpp"
 

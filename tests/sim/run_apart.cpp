@@ -1,4 +1,4 @@
-#include "run_apart.hpp"
+#include "sim/run_apart.hpp"
 
 #include <algorithm>
 #include <csignal>

@@ -2,9 +2,9 @@
 // done with such runs: shrink a failure, hunt for a planted bug.
 #pragma once
 
-#include "simulation.hpp"
+#include "sim/simulation.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <functional>
 

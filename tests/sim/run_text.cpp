@@ -1,4 +1,4 @@
-#include "run_text.hpp"
+#include "sim/run_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,9 +1,9 @@
 // Runs as text: what the command line of sluice-sim and the files of the corpus say, and how to say it again.
 #pragma once
 
-#include "plan.hpp"
+#include "sim/plan.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <optional>
 #include <string>

@@ -1,14 +1,14 @@
 // What everything in one run shares: its plan, its dice, its clock, and the verdict on it.
 #pragma once
 
-#include "agenda.hpp"
-#include "plan.hpp"
-#include "tally.hpp"
+#include "sim/agenda.hpp"
+#include "sim/plan.hpp"
+#include "sim/tally.hpp"
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/feature_level.hpp"
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 
 #include <algorithm>
 #include <cstdio>

@@ -1,7 +1,7 @@
 // Seeds of the simulation as a test, and the proof that its checkers see: every planted bug is caught.
-#include "run_apart.hpp"
-#include "run_text.hpp"
-#include "simulation.hpp"
+#include "sim/run_apart.hpp"
+#include "sim/run_text.hpp"
+#include "sim/simulation.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>

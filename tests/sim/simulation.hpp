@@ -1,8 +1,8 @@
 // One seed, one run: nodes with their partitions under storm, then calm, then the reckoning.
 #pragma once
 
-#include "plan.hpp"
-#include "tally.hpp"
+#include "sim/plan.hpp"
+#include "sim/tally.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
-#include "stalled_move.hpp"
+#include "sim/stalled_move.hpp"
 
-#include "core/slot.hpp"
+#include "base/core/slot.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // The scenario `stalled_move`: an event is renamed, moved and renamed again while its first message to the catalogue is held up.
 #pragma once
 
-#include "operator_client.hpp"
-#include "scene.hpp"
-#include "sim_cluster.hpp"
+#include "sim/clients/operator_client.hpp"
+#include "sim/scene.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 namespace sluice::simulation {
 

@@ -1,6 +1,6 @@
-#include "storms.hpp"
+#include "sim/storms.hpp"
 
-#include "core/slot.hpp"
+#include "base/core/slot.hpp"
 
 #include <algorithm>
 #include <iterator>

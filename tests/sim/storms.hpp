@@ -1,9 +1,9 @@
 // What goes wrong with nodes and links, and who moves replicas meanwhile.
 #pragma once
 
-#include "checkers.hpp"
-#include "scene.hpp"
-#include "sim_cluster.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/scene.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 #include <functional>
 

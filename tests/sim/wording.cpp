@@ -1,9 +1,9 @@
-#include "wording.hpp"
+#include "sim/wording.hpp"
 
-#include "sales/sale_wording.hpp"
+#include "sim/sales/sale_wording.hpp"
 
-#include "core/overloaded.hpp"
-#include "domain/charge_course.hpp"
+#include "base/core/overloaded.hpp"
+#include "domain/payment/charge_course.hpp"
 
 namespace sluice::simulation {
 

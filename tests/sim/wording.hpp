@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/raft/types.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/facts.hpp"
 #include "domain/replies.hpp"
 #include "support/any_message.hpp"

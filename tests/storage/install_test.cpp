@@ -1,10 +1,10 @@
 // A fetched image takes the place of everything, and what is left of the old is swept away.
 #include "store_fixture.hpp"
 
-#include "storage/checkpoint_writer.hpp"
-#include "storage/log_writer.hpp"
-#include "storage/rejoin.hpp"
-#include "storage/stored_bytes.hpp"
+#include "base/storage/checkpoint_writer.hpp"
+#include "base/storage/log_writer.hpp"
+#include "base/storage/rejoin.hpp"
+#include "base/storage/stored_bytes.hpp"
 
 #include <atomic>
 #include <future>

@@ -1,9 +1,9 @@
 #include "store_fixture.hpp"
 
-#include "storage/checkpoint_writer.hpp"
-#include "storage/log_writer.hpp"
-#include "storage/recent_max.hpp"
-#include "storage/rejoin.hpp"
+#include "base/storage/checkpoint_writer.hpp"
+#include "base/storage/log_writer.hpp"
+#include "base/storage/recent_max.hpp"
+#include "base/storage/rejoin.hpp"
 
 #include <fstream>
 #include <future>

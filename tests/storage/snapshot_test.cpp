@@ -1,9 +1,9 @@
 // A checkpoint goes to another replica in chunks, and arrives as exactly what it was when it was pinned.
 #include "store_fixture.hpp"
 
-#include "core/packed_bytes.hpp"
-#include "storage/snapshot_sink.hpp"
-#include "storage/snapshot_source.hpp"
+#include "base/core/wire/packed_bytes.hpp"
+#include "base/storage/snapshot_sink.hpp"
+#include "base/storage/snapshot_source.hpp"
 #include "support/property.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // What the stories about the store share: one on a file system that forgets, and a look at the raw keys behind it.
 #pragma once
 
-#include "storage/key_layout.hpp"
-#include "storage/rocks_options.hpp"
-#include "storage/rocks_store.hpp"
+#include "base/storage/key_layout.hpp"
+#include "base/storage/rocks_options.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "support/faulty_fs.hpp"
 #include "support/in_child.hpp"
 #include "support/temp_folder.hpp"

@@ -2,7 +2,7 @@
 // does not.
 #pragma once
 
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 #include "domain/messages.hpp"
 
 #include <boost/mp11.hpp>

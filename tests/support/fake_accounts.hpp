@@ -2,7 +2,7 @@
 // public members, and every callback runs at once.
 #pragma once
 
-#include "payments/account_directory.hpp"
+#include "services/payments/account_directory.hpp"
 
 #include <map>
 #include <set>

@@ -1,9 +1,9 @@
 // Stands for the payment dispatcher and the provider behind it: every charge succeeds, unless a test says otherwise.
 #pragma once
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/effects.hpp"
-#include "domain/session_messages.hpp"
+#include "domain/session/session_messages.hpp"
 
 #include <algorithm>
 #include <functional>

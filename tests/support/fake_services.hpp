@@ -1,8 +1,8 @@
 // Fakes of the services that routes call. A test sets their public members, and every callback runs at once.
 #pragma once
 
-#include "http/node_services.hpp"
-#include "rpc/customers.hpp"
+#include "api/http/node_services.hpp"
+#include "platform/rpc/customers.hpp"
 #include "support/fake_accounts.hpp"
 
 namespace sluice::test {

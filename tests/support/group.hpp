@@ -1,11 +1,11 @@
 // One placement group in a test: the machines of an event, told things and telling each other, without a log around them.
 #pragma once
 
-#include "core/overloaded.hpp"
-#include "domain/area.hpp"
-#include "domain/event.hpp"
-#include "domain/seat_block.hpp"
-#include "domain/session.hpp"
+#include "base/core/overloaded.hpp"
+#include "domain/stock/area.hpp"
+#include "domain/event/event.hpp"
+#include "domain/stock/seat_block.hpp"
+#include "domain/session/session.hpp"
 #include "support/any_message.hpp"
 
 #include <catch2/catch.hpp>

@@ -3,8 +3,8 @@
 
 #include "actors/entity_shell.hpp"
 #include "actors/router.hpp"
-#include "codec/message.hpp"
-#include "core/clock_source.hpp"
+#include "formats/codec/message.hpp"
+#include "base/core/time/clock_source.hpp"
 #include "domain/feature_level.hpp"
 
 #include <deque>

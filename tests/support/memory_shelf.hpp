@@ -1,7 +1,7 @@
 // A shelf in memory whose last calls can be undone, as a crash does.
 #pragma once
 
-#include "storage/shelf.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <map>
 

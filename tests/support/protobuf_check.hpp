@@ -1,7 +1,7 @@
 // The property test of records against libprotobuf. Catch's `--rng-seed` chooses the content.
 #pragma once
 
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "support/random_record.hpp"
 #include "support/record_mirror.hpp"
 #include "support/record_sources.hpp"

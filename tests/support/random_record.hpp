@@ -1,7 +1,7 @@
 // Random content for any record of core/wire_format.hpp, taken from its list of fields.
 #pragma once
 
-#include "core/wire_types.hpp"
+#include "base/core/wire/wire_types.hpp"
 
 #include <algorithm>
 #include <array>

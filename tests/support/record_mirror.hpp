@@ -1,7 +1,7 @@
 // Copies a record of core/wire_format.hpp into a libprotobuf message by reflection, without any bytes in between.
 #pragma once
 
-#include "core/wire_types.hpp"
+#include "base/core/wire/wire_types.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

@@ -1,9 +1,9 @@
 #include "support/test_node.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "domain/feature_level.hpp"
-#include "http/bridge.hpp"
-#include "http/push/push_hub.hpp"
+#include "api/http/bridge.hpp"
+#include "api/http/push/push_hub.hpp"
 #include "support/fake_provider.hpp"
 #include "support/fake_services.hpp"
 #include "support/machine_host.hpp"

@@ -1,9 +1,9 @@
 // Codes, short codes, booking keys and calendar files. tests/browser/ticket_stories.py reads the QR code with zbarimg.
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "tickets/calendar.hpp"
-#include "tickets/qr_code.hpp"
-#include "tickets/ticket_codes.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "formats/tickets/calendar.hpp"
+#include "formats/tickets/qr_code.hpp"
+#include "formats/tickets/ticket_codes.hpp"
 
 #include <catch2/catch.hpp>
 

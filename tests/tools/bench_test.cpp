@@ -1,10 +1,10 @@
 // The load client's own arithmetic: a wrong ruler makes every figure wrong.
-#include "sluice-bench/answer.hpp"
-#include "sluice-bench/engine.hpp"
-#include "sluice-bench/histogram.hpp"
-#include "sluice-bench/schedule.hpp"
-#include "sluice-bench/seat_book.hpp"
-#include "sluice-bench/server_figures.hpp"
+#include "sluice-bench/load/answer.hpp"
+#include "sluice-bench/load/engine.hpp"
+#include "sluice-bench/results/histogram.hpp"
+#include "sluice-bench/load/schedule.hpp"
+#include "sluice-bench/results/seat_book.hpp"
+#include "sluice-bench/results/server_figures.hpp"
 #include "tools/bench_stalling_server.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
 // The certificates sluicectl makes, judged by OpenSSL as the nodes will.
-#include "cluster_certs.hpp"
+#include "sluicectl/cluster/cluster_certs.hpp"
 
-#include "failure.hpp"
+#include "sluicectl/cli/failure.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

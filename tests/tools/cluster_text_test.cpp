@@ -1,5 +1,5 @@
 // What sluicectl makes of a node's account of its cluster.
-#include "cluster_text.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,11 +1,11 @@
 // What sluicectl makes of files, names and figures before a node hears of it.
-#include "admin_api.hpp"
-#include "codec/event_file.hpp"
-#include "codec/yaml.hpp"
-#include "event_summary.hpp"
-#include "event_text.hpp"
-#include "http_client.hpp"
-#include "output.hpp"
+#include "sluicectl/cli/admin_api.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/json/yaml.hpp"
+#include "sluicectl/events/event_summary.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/cli/http_client.hpp"
+#include "sluicectl/cli/output.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
 // Event files in a temporary folder, read as sluicectl reads them.
 #pragma once
 
-#include "event_text.hpp"
+#include "sluicectl/events/event_text.hpp"
 #include "support/temp_folder.hpp"
 
 #include <fstream>

@@ -1,5 +1,5 @@
 // How sluicectl words a forecast and a limiting factor.
-#include "forecast/forecast_text.hpp"
+#include "sluicectl/events/forecast_text.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,10 +1,10 @@
 // A second import renames and moves nothing.
-#include "codec/event_file.hpp"
-#include "earlier_event.hpp"
-#include "event_text.hpp"
-#include "import/event_builder.hpp"
-#include "import/ids.hpp"
-#include "import/seat_list.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "sluicectl/events/earlier_event.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/event_builder.hpp"
+#include "sluicectl/import/ids.hpp"
+#include "sluicectl/import/seat_list.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
 // event import-plan: pretix seating plans, as the schema has them and as exporters write them.
-#include "codec/event_file.hpp"
-#include "codec/yaml.hpp"
-#include "event_text.hpp"
-#include "import/event_builder.hpp"
-#include "import/pretix_plan.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/json/yaml.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/event_builder.hpp"
+#include "sluicectl/import/pretix_plan.hpp"
 
 #include <catch2/catch.hpp>
 

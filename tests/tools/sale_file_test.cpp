@@ -1,10 +1,10 @@
 // Ticket types, rules and special seats in event files.
-#include "codec/event_file.hpp"
-#include "core/wire_format.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/event_messages.hpp"
-#include "event_summary.hpp"
+#include "domain/event/event_messages.hpp"
+#include "sluicectl/events/event_summary.hpp"
 #include "tools/event_files.hpp"
 
 #include <catch2/catch.hpp>

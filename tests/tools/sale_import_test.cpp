@@ -1,12 +1,12 @@
 // Imports of courses, products and special seats.
-#include "earlier_event.hpp"
-#include "event_rule_summary.hpp"
-#include "event_text.hpp"
-#include "import/area_builder.hpp"
-#include "import/encoding.hpp"
-#include "import/pretix_plan.hpp"
-#include "import/seat_list.hpp"
-#include "import/seat_marks.hpp"
+#include "sluicectl/events/earlier_event.hpp"
+#include "sluicectl/events/event_rule_summary.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/area_builder.hpp"
+#include "sluicectl/import/encoding.hpp"
+#include "sluicectl/import/pretix_plan.hpp"
+#include "sluicectl/import/seat_list.hpp"
+#include "sluicectl/import/seat_marks.hpp"
 
 #include <catch2/catch.hpp>
 

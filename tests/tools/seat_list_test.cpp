@@ -1,7 +1,7 @@
 // Lists of seats as spreadsheets save them.
-#include "import/encoding.hpp"
-#include "import/event_builder.hpp"
-#include "import/seat_list.hpp"
+#include "sluicectl/import/encoding.hpp"
+#include "sluicectl/import/event_builder.hpp"
+#include "sluicectl/import/seat_list.hpp"
 
 #include <catch2/catch.hpp>
 

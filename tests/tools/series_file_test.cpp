@@ -1,5 +1,5 @@
 // Series files, and files that include others.
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "tools/event_files.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-#include "views/leader_news.hpp"
+#include "platform/views/leader_news.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
-#include "views/newcomers.hpp"
-#include "views/pass_users.hpp"
+#include "platform/views/newcomers.hpp"
+#include "platform/views/pass_users.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // What a node shows of an event whose publications arrive one by one.
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include "actors/entity_shell.hpp"
 

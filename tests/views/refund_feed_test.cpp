@@ -1,11 +1,11 @@
 // Refunds and payment notes in the feed: their types and fields, and the notices that buyers get.
-#include "codec/event_file.hpp"
-#include "core/text_id.hpp"
-#include "domain/placement.hpp"
-#include "domain/refund_messages.hpp"
-#include "views/fact_view.hpp"
-#include "views/notice.hpp"
-#include "views/viewer_redaction.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/definition/placement.hpp"
+#include "domain/payment/refund_messages.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "services/delivery/notice.hpp"
+#include "platform/views/json/viewer_redaction.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "views/notice.hpp"
+#include "services/delivery/notice.hpp"
 
 #include <catch2/catch.hpp>
 

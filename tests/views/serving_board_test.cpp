@@ -1,6 +1,6 @@
 #include "support/property.hpp"
-#include "views/serving_board.hpp"
-#include "views/views.hpp"
+#include "platform/views/serving_board.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <set>
 

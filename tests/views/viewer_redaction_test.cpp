@@ -1,5 +1,5 @@
-#include "codec/event_file.hpp"
-#include "views/viewer_redaction.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "platform/views/json/viewer_redaction.hpp"
 
 #include <catch2/catch.hpp>
 

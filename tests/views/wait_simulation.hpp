@@ -4,7 +4,7 @@
 #include "domain/feature_level.hpp"
 #include "support/group.hpp"
 #include "support/property.hpp"
-#include "views/serving_board.hpp"
+#include "platform/views/serving_board.hpp"
 
 #include <cmath>
 #include <functional>

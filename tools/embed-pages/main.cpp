@@ -1,5 +1,5 @@
 // embed-pages FOLDER OUTPUT: a build step that writes the files of a folder as the C++ definition of http/pages.hpp.
-#include "http/pages.hpp"
+#include "api/http/pages.hpp"
 
 #include <brotli/encode.h>
 #include <openssl/evp.h>

@@ -1,7 +1,7 @@
 // What the sandbox was told to do by control calls. Kept in memory only: a restarted provider behaves again.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "sandbox-provider/behaviour.hpp"
 
 #include <chrono>

@@ -2,8 +2,8 @@
 // webhooks. Runs on the service's I/O thread.
 #pragma once
 
-#include "net/http_client.hpp"
-#include "net/io_thread.hpp"
+#include "base/net/http_client.hpp"
+#include "base/net/io_thread.hpp"
 #include "sandbox-provider/dialects/provider.hpp"
 #include "sandbox-provider/dialects/webhooks.hpp"
 #include "sandbox-provider/durable_queue.hpp"

@@ -1,7 +1,7 @@
 #include "sandbox-provider/ledger.hpp"
 
-#include "codec/document.hpp"
-#include "core/hash.hpp"
+#include "base/json/document.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <array>

@@ -6,7 +6,7 @@
 // Owned by the service's I/O thread.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "sandbox-provider/ledger_file.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <cerrno>
 #include <cstdio>

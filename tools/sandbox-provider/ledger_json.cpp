@@ -1,6 +1,6 @@
 #include "sandbox-provider/ledger_json.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <algorithm>
 #include <cstdlib>

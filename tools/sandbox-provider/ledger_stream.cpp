@@ -1,6 +1,6 @@
 #include "sandbox-provider/ledger_stream.hpp"
 
-#include "net/response.hpp"
+#include "base/net/response.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -1,7 +1,7 @@
 // Sends the ledger file over a connection, a piece at a time, while calls go on.
 #pragma once
 
-#include "net/connection.hpp"
+#include "base/net/connection.hpp"
 
 #include <cstdint>
 #include <filesystem>

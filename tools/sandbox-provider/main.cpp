@@ -1,8 +1,8 @@
 // sandbox-provider: a payment provider to test against. A process of its own, so that tests and demos meet real sockets.
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 #include "sandbox-provider/dialects/words.hpp"
 #include "sandbox-provider/service.hpp"
-#include "version/version.hpp"
+#include "platform/version/version.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,9 +1,9 @@
 #include "sandbox-provider/service.hpp"
 
-#include "codec/times.hpp"
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/times.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sandbox-provider/ledger_json.hpp"
 #include "sandbox-provider/ledger_stream.hpp"
 

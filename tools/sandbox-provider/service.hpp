@@ -2,7 +2,7 @@
 // everything but the file's writer.
 #pragma once
 
-#include "net/io_thread.hpp"
+#include "base/net/io_thread.hpp"
 #include "sandbox-provider/card_tokens.hpp"
 #include "sandbox-provider/control.hpp"
 #include "sandbox-provider/dialect_service.hpp"

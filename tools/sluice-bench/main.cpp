@@ -1,6 +1,6 @@
 // sluice-bench: puts load on a node and says what came of it.
-#include "net/descriptor_limit.hpp"
-#include "sluice-bench/scenarios.hpp"
+#include "base/net/descriptor_limit.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // What every scenario can be told, and its defaults.
 #pragma once
 
-#include "sluice-bench/schedule.hpp"
+#include "sluice-bench/load/schedule.hpp"
 
 #include <cstdint>
 #include <filesystem>

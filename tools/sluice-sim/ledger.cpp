@@ -1,4 +1,4 @@
-#include "ledger.hpp"
+#include "sluice-sim/ledger.hpp"
 
 #include <cstdio>
 #include <cstdlib>

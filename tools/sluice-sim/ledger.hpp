@@ -1,7 +1,7 @@
 // What was simulated so far, for good: a file with one line of JSON per finished range of seeds.
 #pragma once
 
-#include "tally.hpp"
+#include "sim/tally.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,5 +1,5 @@
 // sluicectl: the command line for operators.
-#include "command_line.hpp"
+#include "sluicectl/cli/command_line.hpp"
 
 #include <csignal>
 

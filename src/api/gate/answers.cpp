@@ -1,8 +1,8 @@
-#include "gate/answers.hpp"
+#include "api/gate/answers.hpp"
 
-#include "codec/document.hpp"
-#include "gate/settings.hpp"
-#include "net/way_back.hpp"
+#include "base/json/document.hpp"
+#include "api/gate/settings.hpp"
+#include "base/net/way_back.hpp"
 
 #include <iterator>
 #include <optional>

@@ -1,7 +1,7 @@
 // What a gate says itself: to browsers as a page in their language, to programs as problems.
 #pragma once
 
-#include "gate/head_rules.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <chrono>
 #include <string>

@@ -1,6 +1,6 @@
-#include "gate/gate.hpp"
+#include "api/gate/gate.hpp"
 
-#include "gate/session.hpp"
+#include "api/gate/proxy/session.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>

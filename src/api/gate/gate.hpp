@@ -1,7 +1,7 @@
 // A reverse proxy that puts a queue in front of a site. It is a process of its own, so a slow site costs the nodes nothing.
 #pragma once
 
-#include "gate/settings.hpp"
+#include "api/gate/settings.hpp"
 
 #include <cstddef>
 #include <memory>

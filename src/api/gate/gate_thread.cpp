@@ -1,4 +1,4 @@
-#include "gate/gate_thread.hpp"
+#include "api/gate/gate_thread.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>

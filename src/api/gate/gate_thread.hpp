@@ -1,11 +1,11 @@
 // The state of a gate: what its threads share, and what each thread owns.
 #pragma once
 
-#include "gate/breaker.hpp"
-#include "gate/doorkeeper.hpp"
-#include "gate/interrupts.hpp"
-#include "gate/settings.hpp"
-#include "gate/site_trust.hpp"
+#include "api/gate/proxy/breaker.hpp"
+#include "api/gate/access/doorkeeper.hpp"
+#include "api/gate/proxy/interrupts.hpp"
+#include "api/gate/settings.hpp"
+#include "api/gate/proxy/site_trust.hpp"
 
 #include <atomic>
 #include <chrono>

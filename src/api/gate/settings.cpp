@@ -1,4 +1,4 @@
-#include "gate/settings.hpp"
+#include "api/gate/settings.hpp"
 
 #include <filesystem>
 #include <fstream>

@@ -1,8 +1,8 @@
 // What a gate is told on its command line.
 #pragma once
 
-#include "gate/line_rules.hpp"
-#include "net/client_address.hpp"
+#include "api/gate/access/line_rules.hpp"
+#include "base/net/client_address.hpp"
 
 #include <chrono>
 #include <cstddef>

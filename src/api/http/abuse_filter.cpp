@@ -1,8 +1,8 @@
-#include "http/abuse_filter.hpp"
+#include "api/http/abuse_filter.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,11 +1,11 @@
 // Applies the block list, an event's rate limits and its bot challenges to calls.
 #pragma once
 
-#include "abuse/call_limits.hpp"
-#include "abuse/challenge.hpp"
-#include "abuse/robot_signs.hpp"
-#include "http/bridge_services.hpp"
-#include "http/call.hpp"
+#include "services/abuse/call_limits.hpp"
+#include "services/abuse/challenge.hpp"
+#include "services/abuse/robot_signs.hpp"
+#include "api/http/bridge_services.hpp"
+#include "api/http/call.hpp"
 
 #include <functional>
 #include <optional>

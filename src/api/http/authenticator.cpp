@@ -1,8 +1,8 @@
-#include "http/authenticator.hpp"
+#include "api/http/authenticator.hpp"
 
-#include "domain/catalogue.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/lookups.hpp"
-#include "http/request_parsing.hpp"
+#include "api/http/request_parsing.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,14 +1,14 @@
 // Establishes who sends a request: an operator or server by API key, a visitor by token.
 #pragma once
 
-#include "auth/admin_session.hpp"
-#include "auth/gate_pass.hpp"
-#include "auth/order_proof.hpp"
-#include "auth/request_seal.hpp"
+#include "platform/auth/admin_session.hpp"
+#include "platform/auth/gate_pass.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "platform/auth/request_seal.hpp"
 #include "domain/replies.hpp"
-#include "http/bridge_services.hpp"
-#include "http/call.hpp"
-#include "http/route.hpp"
+#include "api/http/bridge_services.hpp"
+#include "api/http/call.hpp"
+#include "api/http/route.hpp"
 
 #include <memory>
 #include <optional>

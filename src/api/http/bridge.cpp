@@ -1,10 +1,10 @@
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 #include "actors/request_scope.hpp"
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "http/cors.hpp"
-#include "views/item_view.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/cors.hpp"
+#include "platform/views/json/item_view.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "domain/replies.hpp"
-#include "http/abuse_filter.hpp"
-#include "http/authenticator.hpp"
-#include "http/bridge_services.hpp"
-#include "http/call.hpp"
-#include "http/long_polls.hpp"
-#include "http/request_parsing.hpp"
-#include "http/request_recorder.hpp"
-#include "http/router.hpp"
-#include "rpc/requester.hpp"
+#include "api/http/abuse_filter.hpp"
+#include "api/http/authenticator.hpp"
+#include "api/http/bridge_services.hpp"
+#include "api/http/call.hpp"
+#include "api/http/long_polls.hpp"
+#include "api/http/request_parsing.hpp"
+#include "api/http/request_recorder.hpp"
+#include "api/http/router.hpp"
+#include "platform/rpc/requester.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "http/bridge_services.hpp"
+#include "api/http/bridge_services.hpp"
 
 namespace sluice::http {
 

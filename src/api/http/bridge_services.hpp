@@ -1,16 +1,16 @@
 // The state that all bridges of a node share.
 #pragma once
 
-#include "abuse/state.hpp"
+#include "services/abuse/state.hpp"
 #include "actors/router.hpp"
-#include "auth/credentials.hpp"
-#include "auth/identity_keys.hpp"
-#include "auth/tokens.hpp"
-#include "core/clock_source.hpp"
-#include "http/node_services.hpp"
-#include "http/response_cache.hpp"
-#include "net/io_thread.hpp"
-#include "views/read_models.hpp"
+#include "platform/auth/credentials.hpp"
+#include "platform/auth/identity_keys.hpp"
+#include "platform/auth/tokens.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "api/http/node_services.hpp"
+#include "api/http/response_cache.hpp"
+#include "base/net/io_thread.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <atomic>
 #include <memory>

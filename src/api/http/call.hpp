@@ -1,10 +1,10 @@
 // One HTTP request on its way through a route.
 #pragma once
 
-#include "auth/tokens.hpp"
-#include "core/clock_source.hpp"
-#include "net/connection.hpp"
-#include "views/read_models.hpp"
+#include "platform/auth/tokens.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/net/connection.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <memory>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "http/content_coding.hpp"
+#include "api/http/content_coding.hpp"
 
 #include <algorithm>
 #include <cctype>

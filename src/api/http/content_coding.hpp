@@ -1,7 +1,7 @@
 // Compressed responses for the embedded files. Nothing is compressed while a request waits. Pure functions.
 #pragma once
 
-#include "http/pages.hpp"
+#include "api/http/pages.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
-#include "http/cors.hpp"
+#include "api/http/cors.hpp"
 
-#include "http/router.hpp"
+#include "api/http/router.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // Cross-origin resource sharing: pages of the origins that an event's file lists may call the public API.
 #pragma once
 
-#include "net/request.hpp"
-#include "net/response.hpp"
-#include "views/read_models.hpp"
+#include "base/net/request.hpp"
+#include "base/net/response.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <optional>
 #include <string>

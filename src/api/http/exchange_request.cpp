@@ -1,8 +1,8 @@
-#include "http/exchange_request.hpp"
+#include "api/http/exchange_request.hpp"
 
-#include "core/letters.hpp"
-#include "crypto/crypto.hpp"
-#include "views/exchange_view.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/crypto/crypto.hpp"
+#include "platform/views/json/exchange_view.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
-#include "http/feed_calls.hpp"
+#include "api/http/feed_calls.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,9 +1,9 @@
 // What the routes of the feed, its consumers, dead letters and reports share.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "delivery/feed_text.hpp"
-#include "http/routes.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "api/http/routes.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,7 +1,7 @@
 // Gives a visitor the cookie that opens the gate.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 namespace sluice::http {
 

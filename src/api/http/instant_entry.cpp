@@ -1,12 +1,12 @@
-#include "http/instant_entry.hpp"
+#include "api/http/instant_entry.hpp"
 
-#include "core/gate_cookies.hpp"
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "http/routes.hpp"
-#include "http/ticket_calls.hpp"
-#include "views/site_access.hpp"
+#include "base/core/gate_cookies.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/ticket_calls.hpp"
+#include "platform/views/site_access.hpp"
 
 #include <memory>
 #include <utility>

@@ -1,7 +1,7 @@
 // Begins a visit for a request that comes to the gate without one, while there is room and nobody waits.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 #include <functional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "http/long_polls.hpp"
+#include "api/http/long_polls.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,7 +1,7 @@
 // The calls of one I/O thread that wait: for a change of a read model, for a reservation's outcome, or for a delay.
 #pragma once
 
-#include "http/call.hpp"
+#include "api/http/call.hpp"
 
 #include <boost/asio/io_context.hpp>
 

@@ -1,14 +1,14 @@
 // What the routes need from the node that hosts them.
 #pragma once
 
-#include "rpc/backups.hpp"
-#include "rpc/cluster_admin.hpp"
-#include "rpc/erasures.hpp"
-#include "rpc/health.hpp"
-#include "rpc/inspection.hpp"
-#include "rpc/monitoring.hpp"
-#include "rpc/sale_analytics.hpp"
-#include "rpc/sale_reports.hpp"
+#include "platform/rpc/backups.hpp"
+#include "platform/rpc/cluster_admin.hpp"
+#include "platform/rpc/erasures.hpp"
+#include "platform/rpc/health.hpp"
+#include "platform/rpc/inspection.hpp"
+#include "platform/rpc/monitoring.hpp"
+#include "platform/rpc/sale_analytics.hpp"
+#include "platform/rpc/sale_reports.hpp"
 
 #include <string>
 #include <vector>

@@ -1,9 +1,9 @@
 // A sign of life of somebody in a line.
 #pragma once
 
-#include "auth/tokens.hpp"
-#include "rpc/requester.hpp"
-#include "views/read_models.hpp"
+#include "platform/auth/tokens.hpp"
+#include "platform/rpc/requester.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::http {
 

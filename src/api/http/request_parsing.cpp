@@ -1,4 +1,4 @@
-#include "http/request_parsing.hpp"
+#include "api/http/request_parsing.hpp"
 
 #include <boost/beast/core/string.hpp>
 

@@ -1,11 +1,11 @@
 // Reads bodies, query parameters and header fields of a request. Pure functions.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/result.hpp"
-#include "net/limits.hpp"
-#include "net/request.hpp"
-#include "net/response.hpp"
+#include "base/json/document.hpp"
+#include "base/core/result.hpp"
+#include "base/net/limits.hpp"
+#include "base/net/request.hpp"
+#include "base/net/response.hpp"
 
 #include <chrono>
 #include <cstdint>

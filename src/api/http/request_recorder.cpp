@@ -1,4 +1,4 @@
-#include "http/request_recorder.hpp"
+#include "api/http/request_recorder.hpp"
 
 #include <spdlog/spdlog.h>
 

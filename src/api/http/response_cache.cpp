@@ -1,7 +1,7 @@
-#include "http/response_cache.hpp"
+#include "api/http/response_cache.hpp"
 
-#include "core/hash.hpp"
-#include "views/gzip.hpp"
+#include "base/core/hash/hash.hpp"
+#include "platform/views/gzip.hpp"
 
 #include <iterator>
 #include <utility>

@@ -1,9 +1,9 @@
 // A row of the route table.
 #pragma once
 
-#include "domain/catalogue_messages.hpp"
-#include "domain/event_definition.hpp"
-#include "net/request.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "base/net/request.hpp"
 
 #include <cstdint>
 #include <memory>

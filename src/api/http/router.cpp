@@ -1,4 +1,4 @@
-#include "http/router.hpp"
+#include "api/http/router.hpp"
 
 #include <utility>
 

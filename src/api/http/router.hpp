@@ -1,7 +1,7 @@
 // Matches a request's method and path against the route table.
 #pragma once
 
-#include "http/route.hpp"
+#include "api/http/route.hpp"
 
 #include <span>
 #include <string>

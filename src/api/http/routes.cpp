@@ -1,5 +1,5 @@
 // The route table: each routes_*.cpp lists its own rows beside their handlers.
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http {
 

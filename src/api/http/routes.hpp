@@ -2,7 +2,7 @@
 // later. Key roles are set for admin routes only.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 namespace sluice::http::routes {
 

@@ -1,7 +1,7 @@
 // Finds the session that has a hold or a reservation, for callers without the buyer's token.
 #pragma once
 
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http::routes {
 

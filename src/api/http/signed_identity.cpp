@@ -1,4 +1,4 @@
-#include "http/signed_identity.hpp"
+#include "api/http/signed_identity.hpp"
 
 #include <boost/asio/post.hpp>
 

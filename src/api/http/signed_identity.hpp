@@ -1,8 +1,8 @@
 // Who sends a request to an event with `identity: signed`.
 #pragma once
 
-#include "auth/user_token.hpp"
-#include "http/bridge.hpp"
+#include "platform/auth/user_token.hpp"
+#include "api/http/bridge.hpp"
 
 #include <functional>
 

@@ -1,6 +1,6 @@
-#include "http/ticket_calls.hpp"
+#include "api/http/ticket_calls.hpp"
 
-#include "http/presence.hpp"
+#include "api/http/presence.hpp"
 
 #include <utility>
 

@@ -1,9 +1,9 @@
 // Calls about one's own ticket that wait: for any change, or for the turn.
 #pragma once
 
-#include "http/bridge.hpp"
-#include "http/presence.hpp"
-#include "views/views.hpp"
+#include "api/http/bridge.hpp"
+#include "api/http/presence.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,7 +1,7 @@
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
-#include "core/at_work.hpp"
-#include "core/letters.hpp"
+#include "base/core/at_work.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <cstdio>
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // What a thread works on, for the line it prints if it has to stop the process.
 #pragma once
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <exception>
 #include <string>

@@ -1,4 +1,4 @@
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 
 namespace sluice {
 

@@ -1,8 +1,8 @@
 // The address of an entity: one event, one seat block or area, one user session, or one of the catalogue's own.
 #pragma once
 
-#include "core/hash.hpp"
-#include "core/ids.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/ids.hpp"
 
 #include <compare>
 #include <cstdint>

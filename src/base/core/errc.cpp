@@ -1,4 +1,4 @@
-#include "core/errc.hpp"
+#include "base/core/errc.hpp"
 
 #include <array>
 #include <utility>

@@ -1,8 +1,8 @@
 // How far a reader has come in the feed of facts.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // Counts durations in fixed buckets, without locks or atomic read-modify-write instructions.
 #pragma once
 
-#include "core/metrics.hpp"
+#include "base/core/metrics.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // How components report their metrics, independent of the exposition format.
 #pragma once
 
-#include "core/event_filter.hpp"
+#include "base/core/event_filter.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,7 +1,7 @@
 // A value or the reason there is none.
 #pragma once
 
-#include "core/errc.hpp"
+#include "base/core/errc.hpp"
 
 #include <string>
 #include <utility>

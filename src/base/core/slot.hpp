@@ -1,8 +1,8 @@
 // Which slot an event falls into.
 #pragma once
 
-#include "core/hash.hpp"
-#include "core/ids.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/ids.hpp"
 
 namespace sluice {
 

@@ -1,4 +1,4 @@
-#include "crypto/certificates.hpp"
+#include "base/crypto/certificates.hpp"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>

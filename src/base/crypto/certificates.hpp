@@ -1,7 +1,7 @@
 // Reads what a node needs to know about X.509 certificates in order to warn before they expire.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <string>
 #include <vector>

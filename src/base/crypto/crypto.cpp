@@ -1,7 +1,7 @@
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 
-#include "core/assert.hpp"
-#include "core/text_id.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/crypto.h>

@@ -1,7 +1,7 @@
 // Cryptographic primitives for tokens and keys, on OpenSSL's EVP interfaces and libsodium.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
-#include "core/near_word.hpp"
+#include "base/core/text/near_word.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -2,8 +2,8 @@
 // stay integers, keys are unique, depth and size are bounded.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/result.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/result.hpp"
 
 #include <array>
 #include <concepts>

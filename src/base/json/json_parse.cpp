@@ -1,5 +1,5 @@
 // JSON text to document, on Boost.JSON's streaming parser.
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <boost/json/basic_parser_impl.hpp>
 

@@ -1,4 +1,4 @@
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>

@@ -1,7 +1,7 @@
 // Times as people write them.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 #include <string>

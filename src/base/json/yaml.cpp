@@ -1,4 +1,4 @@
-#include "codec/yaml.hpp"
+#include "base/json/yaml.hpp"
 
 #include <boost/json/stream_parser.hpp>
 #include <yaml-cpp/eventhandler.h>

@@ -1,7 +1,7 @@
 // Parses YAML (1.2 core schema, strictly) and JSON into documents whose values know their lines.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <optional>
 #include <string>

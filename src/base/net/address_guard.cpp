@@ -1,4 +1,4 @@
-#include "net/address_guard.hpp"
+#include "base/net/address_guard.hpp"
 
 #include <array>
 

@@ -1,8 +1,8 @@
 // Restricts a transfer to the addresses that a filter accepts. Include it from source files only.
 #pragma once
 
-#include "net/curl_loop.hpp"
-#include "net/http_client.hpp"
+#include "base/net/curl_loop.hpp"
+#include "base/net/http_client.hpp"
 
 namespace sluice::net {
 

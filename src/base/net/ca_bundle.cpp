@@ -1,6 +1,6 @@
-#include "net/ca_bundle.hpp"
+#include "base/net/ca_bundle.hpp"
 
-#include "net/curl_handle.hpp"
+#include "base/net/curl_handle.hpp"
 
 #include <algorithm>
 #include <atomic>

@@ -1,4 +1,4 @@
-#include "net/client_socket.hpp"
+#include "base/net/client_socket.hpp"
 
 #include <boost/asio/error.hpp>
 

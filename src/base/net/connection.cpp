@@ -1,4 +1,4 @@
-#include "net/connection.hpp"
+#include "base/net/connection.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>

@@ -2,10 +2,10 @@
 // Handles one request at a time; pipelined requests wait in the buffer or the socket.
 #pragma once
 
-#include "net/client_socket.hpp"
-#include "net/limits.hpp"
-#include "net/request_parser.hpp"
-#include "net/response.hpp"
+#include "base/net/client_socket.hpp"
+#include "base/net/limits.hpp"
+#include "base/net/request_parser.hpp"
+#include "base/net/response.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -1,7 +1,7 @@
-#include "net/curl_handle.hpp"
+#include "base/net/curl_handle.hpp"
 
-#include "core/assert.hpp"
-#include "net/ca_bundle.hpp"
+#include "base/core/assert.hpp"
+#include "base/net/ca_bundle.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,6 +1,6 @@
-#include "net/curl_loop.hpp"
+#include "base/net/curl_loop.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <algorithm>
 

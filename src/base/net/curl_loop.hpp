@@ -1,7 +1,7 @@
 // Runs tasks on one libcurl multi handle, which also keeps their idle connections. Include it from source files only.
 #pragma once
 
-#include "net/curl_handle.hpp"
+#include "base/net/curl_handle.hpp"
 
 #include <cstdint>
 #include <map>

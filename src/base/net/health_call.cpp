@@ -1,6 +1,6 @@
-#include "net/health_call.hpp"
+#include "base/net/health_call.hpp"
 
-#include "net/http_client.hpp"
+#include "base/net/http_client.hpp"
 
 namespace sluice::node {
 

@@ -1,7 +1,7 @@
 // Asks a system of the organiser's whether it is well: a shop behind the line, say, that has to keep up with those let in.
 #pragma once
 
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <chrono>
 

@@ -1,7 +1,7 @@
-#include "net/http_client.hpp"
+#include "base/net/http_client.hpp"
 
-#include "net/address_guard.hpp"
-#include "net/smtp_session.hpp"
+#include "base/net/address_guard.hpp"
+#include "base/net/smtp_session.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 // certificates, follow no redirects and ignore proxy settings in the environment.
 #pragma once
 
-#include "net/mail.hpp"
+#include "base/net/mail.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -2,8 +2,8 @@
 // only the `edge`: settings, flags and counters.
 #pragma once
 
-#include "net/connection.hpp"
-#include "net/limits.hpp"
+#include "base/net/connection.hpp"
+#include "base/net/limits.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

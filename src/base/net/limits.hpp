@@ -1,7 +1,7 @@
 // Every limit of the HTTP edge, with its default.
 #pragma once
 
-#include "net/client_address.hpp"
+#include "base/net/client_address.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 // One mail for an SMTP server, and the server's answer. async_http_client sends it.
 #pragma once
 
-#include "net/client_address.hpp"
+#include "base/net/client_address.hpp"
 
 #include <cstdint>
 #include <string>

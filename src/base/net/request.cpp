@@ -1,6 +1,6 @@
-#include "net/request.hpp"
+#include "base/net/request.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::http {
 

@@ -1,8 +1,8 @@
 // One HTTP request as the routes see it.
 #pragma once
 
-#include "core/errc.hpp"
-#include "net/client_address.hpp"
+#include "base/core/errc.hpp"
+#include "base/net/client_address.hpp"
 
 #include <ostream> // for Boost's string_view
 

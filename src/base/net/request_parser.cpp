@@ -1,4 +1,4 @@
-#include "net/request_parser.hpp"
+#include "base/net/request_parser.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>

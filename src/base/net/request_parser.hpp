@@ -1,8 +1,8 @@
 // Boost.Beast's HTTP parser, made strict: it refuses every request that two implementations could read differently.
 #pragma once
 
-#include "net/limits.hpp"
-#include "net/request.hpp"
+#include "base/net/limits.hpp"
+#include "base/net/request.hpp"
 
 #include <boost/beast/http/basic_parser.hpp>
 

@@ -1,7 +1,7 @@
-#include "net/response.hpp"
+#include "base/net/response.hpp"
 
-#include "codec/document.hpp"
-#include "core/wall_clock.hpp"
+#include "base/json/document.hpp"
+#include "base/core/time/wall_clock.hpp"
 
 #include <ostream> // for Boost's string_view
 

@@ -1,7 +1,7 @@
 // An HTTP response, its serialisation, and the mapping from error codes to responses.
 #pragma once
 
-#include "core/errc.hpp"
+#include "base/core/errc.hpp"
 
 #include <chrono>
 #include <cstdint>

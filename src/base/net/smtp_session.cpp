@@ -1,8 +1,8 @@
-#include "net/smtp_session.hpp"
+#include "base/net/smtp_session.hpp"
 
-#include "core/letters.hpp"
-#include "net/address_guard.hpp"
-#include "net/smtp_transaction.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/net/address_guard.hpp"
+#include "base/net/smtp_transaction.hpp"
 
 #include <array>
 #include <utility>

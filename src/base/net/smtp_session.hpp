@@ -4,8 +4,8 @@
 // multi handle while it waits for the reply to a mail's text or to QUIT (curl issues 8555 and 4015).
 #pragma once
 
-#include "net/curl_loop.hpp"
-#include "net/mail.hpp"
+#include "base/net/curl_loop.hpp"
+#include "base/net/mail.hpp"
 
 #include <functional>
 

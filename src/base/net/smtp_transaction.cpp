@@ -1,6 +1,6 @@
-#include "net/smtp_transaction.hpp"
+#include "base/net/smtp_transaction.hpp"
 
-#include "core/letters.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <algorithm>
 #include <charconv>

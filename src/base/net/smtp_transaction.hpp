@@ -1,7 +1,7 @@
 // The client's side of one SMTP mail transaction (RFC 5321), from MAIL FROM to the reply that follows the text.
 #pragma once
 
-#include "net/mail.hpp"
+#include "base/net/mail.hpp"
 
 #include <chrono>
 #include <optional>

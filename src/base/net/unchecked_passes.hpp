@@ -1,7 +1,7 @@
 // Whom the gate let pass while nobody knew who was inside, until that stands in the audit.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <mutex>

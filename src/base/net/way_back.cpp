@@ -1,6 +1,6 @@
-#include "net/way_back.hpp"
+#include "base/net/way_back.hpp"
 
-#include "net/request.hpp"
+#include "base/net/request.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "net/web_socket.hpp"
+#include "base/net/web_socket.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "storage/checkpoint_writer.hpp"
+#include "base/storage/checkpoint_writer.hpp"
 
 #include <algorithm>
 #include <chrono>

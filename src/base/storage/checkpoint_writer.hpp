@@ -1,8 +1,8 @@
 // The background thread that encodes and writes checkpoints, away from the log's path.
 #pragma once
 
-#include "storage/log_store.hpp"
-#include "storage/log_writer.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/log_writer.hpp"
 
 #include <condition_variable>
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "storage/durable_mark.hpp"
+#include "base/storage/durable_mark.hpp"
 
-#include "core/assert.hpp"
-#include "core/hash.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <chrono>
 #include <cstring>

@@ -1,7 +1,7 @@
 // How far each partition's log was durable, kept beside the store.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -1,8 +1,8 @@
 // Where everything lies in RocksDB. Integers are big endian, so that byte order is number order.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/ids.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <string>

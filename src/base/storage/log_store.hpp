@@ -2,9 +2,9 @@
 // The interface is what the rest of Sluice sees; RocksDB is behind it (rocks_store.hpp).
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/ids.hpp"
-#include "core/record.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/wire/record.hpp"
 
 #include <cstdint>
 #include <functional>

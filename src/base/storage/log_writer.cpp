@@ -1,4 +1,4 @@
-#include "storage/log_writer.hpp"
+#include "base/storage/log_writer.hpp"
 
 #include <chrono>
 #include <utility>

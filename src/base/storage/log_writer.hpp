@@ -1,8 +1,8 @@
 // The one thread that writes the log of all partitions: whatever gathered while the last sync ran goes into the next.
 #pragma once
 
-#include "storage/log_store.hpp"
-#include "storage/recent_max.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/recent_max.hpp"
 
 #include <atomic>
 #include <condition_variable>

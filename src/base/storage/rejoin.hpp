@@ -2,7 +2,7 @@
 // the simulator, since the order of these writes is what keeps them safe.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 namespace sluice::storage {
 

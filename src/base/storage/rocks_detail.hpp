@@ -1,7 +1,7 @@
 // What the parts of the store on RocksDB share. Not for others.
 #pragma once
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <rocksdb/options.h>
 #include <rocksdb/slice.h>

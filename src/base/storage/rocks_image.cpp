@@ -1,8 +1,8 @@
-#include "storage/rocks_image.hpp"
+#include "base/storage/rocks_image.hpp"
 
-#include "storage/key_layout.hpp"
-#include "storage/rocks_detail.hpp"
-#include "storage/stored_bytes.hpp"
+#include "base/storage/key_layout.hpp"
+#include "base/storage/rocks_detail.hpp"
+#include "base/storage/stored_bytes.hpp"
 
 #include <rocksdb/db.h>
 

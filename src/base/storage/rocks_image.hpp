@@ -1,8 +1,8 @@
 // A checkpoint in force, held still by a RocksDB snapshot.
 #pragma once
 
-#include "storage/log_store.hpp"
-#include "storage/piece_versions.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/piece_versions.hpp"
 
 #include <filesystem>
 #include <memory>

@@ -1,8 +1,8 @@
-#include "storage/rocks_options.hpp"
+#include "base/storage/rocks_options.hpp"
 
-#include "core/assert.hpp"
-#include "storage/key_layout.hpp"
-#include "storage/rocks_detail.hpp"
+#include "base/core/assert.hpp"
+#include "base/storage/key_layout.hpp"
+#include "base/storage/rocks_detail.hpp"
 
 #include <rocksdb/cache.h>
 #include <rocksdb/filter_policy.h>

@@ -1,7 +1,7 @@
 // How RocksDB is set up for us, and why.
 #pragma once
 
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
 #include <rocksdb/db.h>
 

@@ -1,10 +1,10 @@
 // The part of the store on RocksDB that keeps checkpoints: pieces under their numbers, and which of them count.
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
-#include "storage/key_layout.hpp"
-#include "storage/rocks_detail.hpp"
-#include "storage/rocks_image.hpp"
-#include "storage/stored_bytes.hpp"
+#include "base/storage/key_layout.hpp"
+#include "base/storage/rocks_detail.hpp"
+#include "base/storage/rocks_image.hpp"
+#include "base/storage/stored_bytes.hpp"
 
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>

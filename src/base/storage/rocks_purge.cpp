@@ -1,7 +1,7 @@
 // The part of the store on RocksDB that removes deleted and overwritten data from the disk for good.
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
-#include "storage/rocks_detail.hpp"
+#include "base/storage/rocks_detail.hpp"
 
 #include <rocksdb/db.h>
 

@@ -1,7 +1,7 @@
 // The part of the store on RocksDB that background work uses: the shelf, and deleting facts that have expired.
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
-#include "storage/rocks_detail.hpp"
+#include "base/storage/rocks_detail.hpp"
 
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>

@@ -1,10 +1,10 @@
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
-#include "core/assert.hpp"
-#include "storage/key_layout.hpp"
-#include "storage/rocks_detail.hpp"
-#include "storage/rocks_options.hpp"
-#include "storage/stored_bytes.hpp"
+#include "base/core/assert.hpp"
+#include "base/storage/key_layout.hpp"
+#include "base/storage/rocks_detail.hpp"
+#include "base/storage/rocks_options.hpp"
+#include "base/storage/stored_bytes.hpp"
 
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/checkpoint.h>

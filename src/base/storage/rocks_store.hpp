@@ -1,10 +1,10 @@
 // The store on RocksDB.
 #pragma once
 
-#include "storage/durable_mark.hpp"
-#include "storage/log_store.hpp"
-#include "storage/piece_versions.hpp"
-#include "storage/shelf.hpp"
+#include "base/storage/durable_mark.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/piece_versions.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <atomic>
 #include <filesystem>

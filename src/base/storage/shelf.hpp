@@ -1,7 +1,7 @@
 // Sorted keys and values that a node derives from its replicas and keeps for itself: history, archives and indexes. No sale depends on them.
 #pragma once
 
-#include "storage/key_layout.hpp"
+#include "base/storage/key_layout.hpp"
 
 #include <functional>
 #include <optional>

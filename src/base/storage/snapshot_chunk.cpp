@@ -1,7 +1,7 @@
-#include "storage/snapshot_chunk.hpp"
+#include "base/storage/snapshot_chunk.hpp"
 
-#include "core/hash.hpp"
-#include "storage/key_layout.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/storage/key_layout.hpp"
 
 #include <tuple>
 

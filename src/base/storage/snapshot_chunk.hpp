@@ -7,7 +7,7 @@
 // Integers are big endian. Pieces come first, by entity and number; then facts, by index.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <cstdint>
 #include <optional>

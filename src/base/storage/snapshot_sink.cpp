@@ -1,6 +1,6 @@
-#include "storage/snapshot_sink.hpp"
+#include "base/storage/snapshot_sink.hpp"
 
-#include "core/packed_bytes.hpp"
+#include "base/core/wire/packed_bytes.hpp"
 
 namespace sluice::storage {
 

@@ -1,8 +1,8 @@
 // The receiving end of a checkpoint's way from another replica.
 #pragma once
 
-#include "storage/log_store.hpp"
-#include "storage/snapshot_chunk.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/snapshot_chunk.hpp"
 
 namespace sluice::storage {
 

@@ -1,6 +1,6 @@
-#include "storage/snapshot_source.hpp"
+#include "base/storage/snapshot_source.hpp"
 
-#include "core/packed_bytes.hpp"
+#include "base/core/wire/packed_bytes.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // The giving end of a checkpoint's way to another replica: pins it, and reads it out in chunks as the peer asks for them.
 #pragma once
 
-#include "core/time.hpp"
-#include "storage/log_store.hpp"
-#include "storage/snapshot_chunk.hpp"
+#include "base/core/time/time.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/snapshot_chunk.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,7 +1,7 @@
-#include "storage/stored_bytes.hpp"
+#include "base/storage/stored_bytes.hpp"
 
-#include "core/hash.hpp"
-#include "storage/key_layout.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/storage/key_layout.hpp"
 
 namespace sluice::storage {
 

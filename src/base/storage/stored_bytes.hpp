@@ -1,7 +1,7 @@
 // The values in RocksDB as bytes. Integers are big endian, as in keys.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <optional>
 #include <set>

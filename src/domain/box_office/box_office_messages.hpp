@@ -1,9 +1,9 @@
 // The command by which an operator books for somebody. Feature level 5.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 #include "domain/box_office/box_office_sale.hpp"
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/tickets/contact.hpp"
 

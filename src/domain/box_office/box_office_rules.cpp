@@ -1,9 +1,9 @@
 #include "domain/box_office/box_office_rules.hpp"
 
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 #include "domain/money.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 

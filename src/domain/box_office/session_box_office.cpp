@@ -1,8 +1,8 @@
 // A box office booking is a routed hold that the blocks pin at once, and that the session confirms in the same log entry.
 // It leaves the guest's own visit alone, and calls no payment provider.
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/idempotency/request_keys.hpp"
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,11 +1,11 @@
-#include "domain/catalogue.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
-#include "core/sha256.hpp"
-#include "core/slot.hpp"
-#include "domain/lost_event.hpp"
-#include "domain/restores.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/core/slot.hpp"
+#include "domain/catalogue/lost_event.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 

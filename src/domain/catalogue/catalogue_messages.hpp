@@ -1,8 +1,8 @@
 // What the catalogue (placement group 0) can be told.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
 

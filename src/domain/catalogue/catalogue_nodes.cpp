@@ -1,7 +1,7 @@
 // The catalogue's list of nodes: who may join, who is who, who leaves. A name belongs to one disk at a time, and an id
 // to one node for ever; a disk that lost its place never gets it back.
-#include "core/text_id.hpp"
-#include "domain/catalogue.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "domain/consumers.hpp"
+#include "domain/catalogue/consumers.hpp"
 
-#include "core/overloaded.hpp"
-#include "core/planted.hpp"
-#include "core/wall_correction.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/time/wall_correction.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 

@@ -1,7 +1,7 @@
 // What the consumers of the feed can be told and asked, and what is kept of each. Feature level 4, unless noted.
 #pragma once
 
-#include "core/feed_offset.hpp"
+#include "base/core/feed_offset.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 

@@ -1,6 +1,6 @@
-#include "domain/ranking.hpp"
+#include "domain/catalogue/ranking.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <algorithm>
 #include <utility>

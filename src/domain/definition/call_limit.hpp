@@ -1,7 +1,7 @@
 // How often clients may call for one event. Bridges keep to it; machines know nothing of it.
 #pragma once
 
-#include "domain/settings.hpp"
+#include "domain/definition/settings.hpp"
 
 #include <cstdint>
 #include <string>

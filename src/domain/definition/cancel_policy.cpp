@@ -1,6 +1,6 @@
-#include "domain/cancel_policy.hpp"
+#include "domain/definition/cancel_policy.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 #include <array>

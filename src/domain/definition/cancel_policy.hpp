@@ -1,7 +1,7 @@
 // Until when buyers can cancel their own reservations: the `cancelUntil` setting of an event.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,8 +1,8 @@
 // Collects the mistakes in a definition.
 #pragma once
 
-#include "core/text_id.hpp"
-#include "domain/event_definition.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string>
 #include <unordered_set>

@@ -1,10 +1,10 @@
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
-#include "core/sha256.hpp"
-#include "core/text_id.hpp"
-#include "core/web_address.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/text/web_address.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/json_pointer.hpp"
+#include "domain/definition/json_pointer.hpp"
 #include "domain/privacy/retention.hpp"
 
 #include <algorithm>

@@ -2,15 +2,15 @@
 // admin API and the machine alike.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/call_limit.hpp"
-#include "domain/cancel_policy.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/definition/call_limit.hpp"
+#include "domain/definition/cancel_policy.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/definition/time_slot.hpp"
-#include "domain/identity_provider.hpp"
-#include "domain/payment_types.hpp"
-#include "domain/settings.hpp"
+#include "domain/definition/identity_provider.hpp"
+#include "domain/payment/payment_types.hpp"
+#include "domain/definition/settings.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "domain/kept_places.hpp"
+#include "domain/definition/kept_places.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "domain/kept_seats.hpp"
+#include "domain/definition/kept_seats.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // What a new definition means for seats that are held or sold. Part of `placement`.
 #pragma once
 
-#include "domain/placement.hpp"
+#include "domain/definition/placement.hpp"
 
 #include <map>
 #include <optional>

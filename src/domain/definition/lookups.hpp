@@ -2,7 +2,7 @@
 // results once per definition where speed matters.
 #pragma once
 
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,8 +1,8 @@
-#include "domain/placement.hpp"
+#include "domain/definition/placement.hpp"
 
-#include "core/planted.hpp"
-#include "domain/kept_places.hpp"
-#include "domain/kept_seats.hpp"
+#include "base/core/planted.hpp"
+#include "domain/definition/kept_places.hpp"
+#include "domain/definition/kept_seats.hpp"
 #include "domain/seating/off_sale.hpp"
 
 #include <algorithm>

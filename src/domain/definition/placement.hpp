@@ -2,7 +2,7 @@
 // seat which is somebody's stays theirs, whatever the next definition says.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 #include "domain/publications.hpp"
 
 #include <map>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/definition/definition_checker.hpp"
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <cstdint>
 #include <map>

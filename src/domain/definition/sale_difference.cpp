@@ -1,5 +1,5 @@
 // The settings of sale_settings.hpp as lines of a dry run.
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 #include "domain/definition/sale_checks.hpp"
 
 namespace sluice::domain {

@@ -1,7 +1,7 @@
 // Warnings about the settings of sale_settings.hpp: what is valid but probably not meant.
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/json_pointer.hpp"
+#include "domain/definition/json_pointer.hpp"
 #include "domain/money.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 // A change of an event's start or of its sale's opening.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 

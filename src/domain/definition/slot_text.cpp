@@ -1,7 +1,7 @@
 #include "domain/definition/slot_text.hpp"
 
-#include "core/ascii.hpp"
-#include "core/edited_text.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "domain/definition/sale_settings.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Reads time slots as timetables write them.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 #include "domain/definition/time_slot.hpp"
 
 #include <string_view>

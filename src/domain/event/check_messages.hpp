@@ -1,7 +1,7 @@
 // What an event is told of the checks that nodes run on it: the warm-up before its sale, and reconciliation. Feature level 4.
 #pragma once
 
-#include "domain/session_messages.hpp"
+#include "domain/session/session_messages.hpp"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
-#include "core/assert.hpp"
-#include "core/overloaded.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -4,12 +4,12 @@
 #include "domain/effects.hpp"
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
-#include "domain/owner_index.hpp"
-#include "domain/placement.hpp"
+#include "domain/event/owner_index.hpp"
+#include "domain/definition/placement.hpp"
 #include "domain/request_memory.hpp"
 #include "domain/rules/hold_router.hpp"
 #include "domain/seating/seat_tracker.hpp"
-#include "domain/waiting_room.hpp"
+#include "domain/queue/waiting_room.hpp"
 #include "domain/waitlist/waiting_lists.hpp"
 
 #include <map>

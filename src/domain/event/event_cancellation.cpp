@@ -1,8 +1,8 @@
 // Cancelling an event. The command closes it for good; pulses then tell the sessions, a bounded number at a time. The
 // position is in the checkpoint, so any leader carries on.
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <utility>
 

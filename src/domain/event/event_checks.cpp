@@ -1,9 +1,9 @@
 // The event's part that acts on what nodes found: it opens after its warm-up, and stops blocks whose counts are in doubt.
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
-#include "core/planted.hpp"
-#include "core/sha256.hpp"
-#include "domain/restores.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 

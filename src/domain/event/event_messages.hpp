@@ -7,10 +7,10 @@
 // logged, see feature_level.hpp.
 #pragma once
 
-#include "core/ids.hpp"
-#include "domain/check_messages.hpp"
+#include "base/core/ids.hpp"
+#include "domain/event/check_messages.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"

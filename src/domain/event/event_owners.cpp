@@ -1,6 +1,6 @@
 // Which session has a hold or a reservation. A buyer's ids name their queue entry; the event lists those that were restored or
 // made at the box office.
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // What a late opening, a pause or a new date means for the people of an event: their timeouts run only while they could
 // enter, and they are told when the schedule changes.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 #include <utility>

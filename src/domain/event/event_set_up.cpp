@@ -1,9 +1,9 @@
 // An event's definition, the first and every later one. Where it would take seats away or sell in another currency, the
 // blocks are asked first what is somebody's; the answer, the decision and its effects are supersteps of one entry.
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/exchange/exchange_rules.hpp"

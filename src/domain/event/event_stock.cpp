@@ -1,6 +1,6 @@
 // Admission by stock: how many more people the free seats can serve, after those who are already admitted.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 #include <utility>

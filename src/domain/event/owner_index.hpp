@@ -1,7 +1,7 @@
 // Which people of an event's queue have held or booked anything, so that a cancellation wakes only their sessions.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <vector>

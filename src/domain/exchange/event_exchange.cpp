@@ -1,7 +1,7 @@
 // The event's part in exchanges and returns, and the cancellation of single areas. Like that of a whole event, it tells the
 // sessions on pulses, a bounded number at a time, and its position is in the checkpoint.
 #include "domain/definition/lookups.hpp"
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // The feed record of an exchange. Feature level 5.
 #pragma once
 
-#include "core/ids.hpp"
-#include "domain/parts.hpp"
-#include "domain/payment_types.hpp"
+#include "base/core/ids.hpp"
+#include "domain/stock/parts.hpp"
+#include "domain/payment/payment_types.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,11 +1,11 @@
 // Commands that change what a hold or a booking contains: exchanges, and the cancellation of an area. Feature level 5.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/parts.hpp"
-#include "domain/payment_types.hpp"
-#include "domain/refund_messages.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/stock/parts.hpp"
+#include "domain/payment/payment_types.hpp"
+#include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "domain/exchange/exchange_rules.hpp"
 
 #include "domain/definition/lookups.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,10 +1,10 @@
 // Exchanges. The new items are held under a temporary id like any routed hold. Only when all of them are there do they
 // replace the old ones, in the same log entry, so a hold or booking keeps its id and its fence.
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/hold_in_payment.hpp"
 #include "domain/idempotency/request_keys.hpp"
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // The part of an exchange in a seat block or an area. The feed gets the hold's whole part again, as if it had ended and begun
 // anew, so that a consumer needs no knowledge of exchanges to count the stock.
-#include "core/assert.hpp"
-#include "domain/area.hpp"
-#include "domain/seat_block.hpp"
+#include "base/core/assert.hpp"
+#include "domain/stock/area.hpp"
+#include "domain/stock/seat_block.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // meanwhile: that refusal would be remembered as the key's outcome.
 #pragma once
 
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "domain/idempotency/request_keys.hpp"
 
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "core/wire_format.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 namespace sluice::domain {
 

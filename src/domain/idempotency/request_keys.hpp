@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/replies.hpp"
-#include "domain/session_messages.hpp"
+#include "domain/session/session_messages.hpp"
 
 #include <cstdint>
 #include <optional>

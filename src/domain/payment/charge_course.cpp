@@ -1,7 +1,7 @@
-#include "domain/charge_course.hpp"
+#include "domain/payment/charge_course.hpp"
 
-#include "core/hash.hpp"
-#include "core/planted.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <array>

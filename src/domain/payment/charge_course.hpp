@@ -2,7 +2,7 @@
 // a node's payment dispatcher and the simulator's follow the same rules.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/effects.hpp"
 #include "domain/messages.hpp"
 

@@ -2,7 +2,7 @@
 // with the reservation, unless it says otherwise.
 #pragma once
 
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 #include "domain/tickets/contact.hpp"
 
 namespace sluice::domain {

@@ -1,7 +1,7 @@
 // A provider's list of payments, page by page, as reconciliation reads it.
 #pragma once
 
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 
 namespace sluice::domain {
 

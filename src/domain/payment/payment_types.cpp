@@ -1,6 +1,6 @@
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <initializer_list>
 

@@ -2,10 +2,10 @@
 // logs and checkpoints: never reuse one.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/letters.hpp"
-#include "core/time.hpp"
-#include "domain/parts.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -2,7 +2,7 @@
 // answered with the reservation.
 #pragma once
 
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 
 namespace sluice::domain {
 

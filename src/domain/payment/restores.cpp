@@ -1,6 +1,6 @@
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // The time that a buyer spends on the provider's page or in the shop's checkout. The seats stay pinned, and no call is open
 // unless the payment is being read. A hold never has two pages on which it can be paid.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. No provider is called.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
 // The saga from a held seat to a paid one: pin the hold, authorise, confirm the seats, capture, and book. Until the capture
 // every step can be undone, in reverse order; from then on it is retried until it succeeds.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
-#include "domain/charge_course.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
+#include "domain/payment/charge_course.hpp"
 #include "domain/idempotency/request_keys.hpp"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // What happened to a payment at the provider: refunds that completed or failed later, refunds made in its dashboard, and
 // disputes. Reports can be old, repeated or incomplete, so a refund's state only moves forward, and a dispute's changes
 // only from the state that the reader knew.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/planted.hpp"
-#include "domain/dispute_failures.hpp"
+#include "base/core/planted.hpp"
+#include "domain/payment/dispute_failures.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,10 @@
 // Cancellations and refunds. From feature level 5 on, each refund is a record. Its seats go back on sale and its amount is
 // taken from what is left at once; the provider then gets one refund at a time, in order.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/planted.hpp"
-#include "domain/cancel_policy.hpp"
-#include "domain/dispute_failures.hpp"
+#include "base/core/planted.hpp"
+#include "domain/definition/cancel_policy.hpp"
+#include "domain/payment/dispute_failures.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"

@@ -1,9 +1,9 @@
 // Payments that a cluster restored from a backup does not know. Each gets a session of its own, until an operator assigns it
 // to its buyer. The event keeps the list of their owners.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "domain/privacy/alias.hpp"
 
-#include "core/sha256.hpp"
-#include "core/text_id.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The name that takes the place of an erased user id.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,6 +1,6 @@
 // The catalogue's side of erasures: it keeps each request until every event has applied it, and counts the nodes' purges.
-#include "core/text_id.hpp"
-#include "domain/catalogue.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
 

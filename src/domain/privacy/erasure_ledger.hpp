@@ -1,8 +1,8 @@
 // The catalogue's list of erasures, and its commands. Feature level 5.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 // Erasing people from one event: commands, tells, replies and the feed record. Feature level 5.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <cstdint>

@@ -6,11 +6,11 @@
 //   n + 3         the aliases' sessions take over the states, and party partners learn the aliases
 //
 // From superstep n on only names change, so no chain of messages begins there.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/retention.hpp"
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 #include "domain/privacy/free_text.hpp"
 
-#include "core/overloaded.hpp"
-#include "domain/session.hpp"
+#include "base/core/overloaded.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <utility>

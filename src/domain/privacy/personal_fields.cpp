@@ -1,8 +1,8 @@
 #include "domain/privacy/personal_fields.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 

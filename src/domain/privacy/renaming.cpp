@@ -1,6 +1,6 @@
 // Replaces user ids in the event's tables. Nothing else in them changes.
 #include "domain/privacy/alias.hpp"
-#include "domain/waiting_room.hpp"
+#include "domain/queue/waiting_room.hpp"
 #include "domain/waitlist/waiting_lists.hpp"
 
 #include <algorithm>

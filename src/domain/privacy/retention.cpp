@@ -1,6 +1,6 @@
 #include "domain/privacy/retention.hpp"
 
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <algorithm>
 #include <array>

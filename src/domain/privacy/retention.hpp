@@ -1,7 +1,7 @@
 // The `retention` setting of an event: how long after it everybody in it is erased.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,8 +1,8 @@
 // The session's side of an erasure: its state leaves through the event, and arrives under the alias two supersteps later.
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
 #include <memory>
 #include <utility>

@@ -1,6 +1,6 @@
-#include "domain/absences.hpp"
+#include "domain/queue/absences.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 namespace sluice::domain {
 

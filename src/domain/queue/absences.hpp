@@ -2,8 +2,8 @@
 // let in first.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
 // The event's part that deals with the people in its line.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // The event's part that gives places in the line by lot: whoever joined before the sale opened has the same chance. People then get
 // new tickets behind all that there were, so that the line itself stays first come, first served.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // Lines of their own for people with an access code. All lanes share the turns, by weights that are whole numbers.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/planted.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,7 +1,7 @@
-#include "domain/outflow.hpp"
+#include "domain/queue/outflow.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The leaky bucket between the line and the sale: how many may pass, as an integer, never as a float.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 

@@ -1,7 +1,7 @@
 // People who came together and share one ticket.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,7 +1,7 @@
-#include "domain/ticket_book.hpp"
+#include "domain/queue/ticket_book.hpp"
 
-#include "core/assert.hpp"
-#include "core/hash.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/hash/hash.hpp"
 #include "domain/unshared.hpp"
 
 #include <algorithm>

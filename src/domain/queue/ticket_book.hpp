@@ -1,11 +1,11 @@
 // Every ticket of one line, compactly: a million people waiting are a million rows here, not a million actors.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/privacy/alias.hpp"
 #include "domain/states.hpp"
-#include "domain/user_index.hpp"
+#include "domain/queue/user_index.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
 // Whether so many people join a line that all of them have to queue.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <cstdint>

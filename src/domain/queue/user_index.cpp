@@ -1,6 +1,6 @@
-#include "domain/user_index.hpp"
+#include "domain/queue/user_index.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 // ever waits for a rehash of millions.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <array>
 #include <cstdint>

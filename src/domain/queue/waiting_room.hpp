@@ -2,16 +2,16 @@
 // keep both honest. Says what happened; the event machine says what follows.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/absences.hpp"
-#include "domain/event_definition.hpp"
-#include "domain/lanes.hpp"
-#include "domain/outflow.hpp"
-#include "domain/parties.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/queue/absences.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "domain/queue/lanes.hpp"
+#include "domain/queue/outflow.hpp"
+#include "domain/queue/parties.hpp"
 #include "domain/states.hpp"
-#include "domain/ticket_book.hpp"
-#include "domain/traffic.hpp"
+#include "domain/queue/ticket_book.hpp"
+#include "domain/queue/traffic.hpp"
 
 #include <cstdint>
 #include <limits>

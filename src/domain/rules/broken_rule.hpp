@@ -1,7 +1,7 @@
 // Which rule refused a hold, and because of which items.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <optional>

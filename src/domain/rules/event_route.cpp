@@ -1,7 +1,7 @@
 // The event's step of a routed hold, and what it keeps for it: the counts of ticket types and the buyers' groups.
 #include "domain/box_office/box_office_rules.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 #include <functional>

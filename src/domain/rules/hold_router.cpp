@@ -1,8 +1,8 @@
 #include "domain/rules/hold_router.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/seating/seat_request.hpp"
 
 #include <algorithm>

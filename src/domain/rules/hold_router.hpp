@@ -3,7 +3,7 @@
 
 #include "domain/publications.hpp"
 #include "domain/rules/price_list.hpp"
-#include "domain/stock_messages.hpp"
+#include "domain/stock/stock_messages.hpp"
 
 #include <map>
 #include <memory>

@@ -1,5 +1,5 @@
 // Converts between parts, which name each block once, and line items.
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <algorithm>
 #include <tuple>

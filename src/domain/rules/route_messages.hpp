@@ -2,11 +2,11 @@
 // so it checks the rules, chooses seats and sets prices. Feature level 5.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_sale.hpp"
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/rules/type_counts.hpp"
 
 #include <cstdint>

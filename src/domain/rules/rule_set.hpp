@@ -2,7 +2,7 @@
 // recounted without the event file.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 #include "domain/definition/time_slot.hpp"
 
 #include <cstdint>

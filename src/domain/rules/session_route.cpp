@@ -1,7 +1,7 @@
 // The session's steps of a routed hold, and its share of the event's counts of ticket types.
-#include "core/assert.hpp"
-#include "core/planted.hpp"
-#include "domain/session.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // Numbers of tickets by ticket type, for quotas.
 #pragma once
 
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
 // The event's hooks for best available and for seats kept off sale.
-#include "core/planted.hpp"
-#include "domain/event.hpp"
+#include "base/core/planted.hpp"
+#include "domain/event/event.hpp"
 #include "domain/seating/off_sale.hpp"
 
 #include <algorithm>

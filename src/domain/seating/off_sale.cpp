@@ -1,6 +1,6 @@
 #include "domain/seating/off_sale.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 // Which seats are kept off sale: the event file sets them, and operators change them during the sale.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 #include "domain/publications.hpp"
 #include "domain/seating/seating_messages.hpp"
 

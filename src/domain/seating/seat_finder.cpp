@@ -1,6 +1,6 @@
 #include "domain/seating/seat_finder.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -1,8 +1,8 @@
 // A request for the best available seats, and its result.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
 
 #include <compare>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "domain/party_shares.hpp"
+#include "domain/session/party_shares.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // person of the party. Each member's session learns its share, which outlives the visit.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <map>

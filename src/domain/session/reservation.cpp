@@ -1,6 +1,6 @@
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/box_office/box_office_sale.hpp"
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/contact.hpp"
 #include "domain/tickets/ticket_ledger.hpp"

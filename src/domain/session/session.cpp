@@ -1,9 +1,9 @@
 // The visit itself, idempotency, and reads. Holds are in session_hold.cpp, the saga in session_payment.cpp and the files beside it.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/assert.hpp"
-#include "core/overloaded.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/planted.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/privacy/personal_fields.hpp"
 

@@ -5,8 +5,8 @@
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
-#include "domain/party_shares.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/party_shares.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/waitlist/standing_watch.hpp"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 // Holds: asked for in one superstep, whole or not at all.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 #include "domain/idempotency/hold_in_payment.hpp"
 
 #include <algorithm>

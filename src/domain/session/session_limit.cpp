@@ -1,7 +1,7 @@
 // What counts against a user's limit, alone or in a party, and how much stock the event must still reserve for the visit.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>

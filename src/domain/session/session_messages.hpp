@@ -1,19 +1,19 @@
 // What a session can be told and asked.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_messages.hpp"
-#include "domain/checkout_messages.hpp"
+#include "domain/payment/checkout_messages.hpp"
 #include "domain/exchange/exchange_messages.hpp"
-#include "domain/parts.hpp"
-#include "domain/payment_types.hpp"
+#include "domain/stock/parts.hpp"
+#include "domain/payment/payment_types.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
-#include "domain/refund_messages.hpp"
+#include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
-#include "domain/schedule_change.hpp"
+#include "domain/definition/schedule_change.hpp"
 #include "domain/tickets/ticket_messages.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 

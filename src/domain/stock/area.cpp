@@ -1,7 +1,7 @@
-#include "domain/area.hpp"
+#include "domain/stock/area.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 
 #include <utility>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "domain/effects.hpp"
-#include "domain/hold_book.hpp"
-#include "domain/hold_deadlines.hpp"
+#include "domain/stock/hold_book.hpp"
+#include "domain/stock/hold_deadlines.hpp"
 
 #include <optional>
 

@@ -1,6 +1,6 @@
-#include "domain/hold_book.hpp"
+#include "domain/stock/hold_book.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 #include "domain/unshared.hpp"
 
 #include <algorithm>

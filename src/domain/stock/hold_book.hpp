@@ -1,8 +1,8 @@
 // Every hold on one area, by id: tens of thousands while a sale begins, saved without standing still.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // When which hold lapses, the earliest first.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 // The seats and places of a hold or a reservation, by block.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <optional>

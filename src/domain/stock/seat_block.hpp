@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/effects.hpp"
-#include "domain/hold_deadlines.hpp"
+#include "domain/stock/hold_deadlines.hpp"
 
 #include <map>
 #include <optional>

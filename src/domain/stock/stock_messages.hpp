@@ -1,11 +1,11 @@
 // What a seat block and an area can be told: all of it by the event or a session of the same placement group.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/exchange/exchange_messages.hpp"
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 #include "domain/pulse.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/seating/seating_messages.hpp"

@@ -1,6 +1,6 @@
 #include "domain/tickets/check_in.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Decides scans at the door.
 #pragma once
 
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/tickets/ticket_replies.hpp"
 
 #include <optional>

@@ -1,5 +1,5 @@
 // The event's side of tickets: it counts check-ins, and finds the session for a short code.
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
 #include <algorithm>
 

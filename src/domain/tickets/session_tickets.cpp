@@ -1,5 +1,5 @@
 // The session's side of tickets and contact addresses.
-#include "domain/session.hpp"
+#include "domain/session/session.hpp"
 #include "domain/tickets/check_in.hpp"
 
 #include <algorithm>

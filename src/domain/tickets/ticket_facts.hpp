@@ -1,7 +1,7 @@
 // Feed records about tickets and contact addresses. Feature level 5.
 #pragma once
 
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 
 #include <optional>

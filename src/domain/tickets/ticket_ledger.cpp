@@ -1,6 +1,6 @@
 #include "domain/tickets/ticket_ledger.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <map>

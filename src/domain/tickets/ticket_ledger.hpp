@@ -1,9 +1,9 @@
 // The tickets of one booking: one for each seat or place that it has or had.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "domain/parts.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <compare>
 #include <cstdint>

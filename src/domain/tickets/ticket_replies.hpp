@@ -1,7 +1,7 @@
 // Answers to the messages of ticket_messages.hpp. `tickets_reply` contains a reservation, and is therefore in replies.hpp.
 #pragma once
 
-#include "core/errc.hpp"
+#include "base/core/errc.hpp"
 #include "domain/tickets/contact.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 

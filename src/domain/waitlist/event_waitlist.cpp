@@ -1,8 +1,8 @@
 // The event's hooks for waiting lists: it feeds them the stock, keeps public holds away from what they reserve, and asks
 // sessions to make the offers. Offers begin on pulses, so nobody waits for an answer.
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 

@@ -1,7 +1,7 @@
 // A session's part in waiting lists. An offer is an ordinary hold that needs no visit; the event hears how it ends.
-#include "core/hash.hpp"
-#include "core/wire_format.hpp"
-#include "domain/session.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "domain/session/session.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 #include "domain/waitlist/passes.hpp"
 

@@ -1,6 +1,6 @@
 #include "domain/waitlist/waiting_lists.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 #include "domain/waitlist/passes.hpp"
 
 #include <algorithm>

@@ -2,11 +2,11 @@
 // Feature level 5.
 #pragma once
 
-#include "core/errc.hpp"
-#include "core/ids.hpp"
-#include "core/result.hpp"
-#include "core/time.hpp"
-#include "domain/parts.hpp"
+#include "base/core/errc.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/result.hpp"
+#include "base/core/time/time.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <optional>

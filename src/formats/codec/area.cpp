@@ -1,8 +1,8 @@
-#include "codec/area.hpp"
+#include "formats/codec/area.hpp"
 
-#include "codec/json_of.hpp"
-#include "codec/pieces.hpp"
-#include "codec/written_area.hpp"
+#include "formats/codec/json_of.hpp"
+#include "formats/codec/pieces.hpp"
+#include "formats/codec/written_area.hpp"
 #include "sluice/area.pb.h"
 
 namespace sluice::codec {

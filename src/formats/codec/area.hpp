@@ -1,9 +1,9 @@
 // An area's checkpoint: one piece.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/area.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/stock/area.hpp"
 
 namespace sluice::codec {
 

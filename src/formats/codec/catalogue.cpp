@@ -1,8 +1,8 @@
-#include "codec/catalogue.hpp"
+#include "formats/codec/catalogue.hpp"
 
-#include "codec/json_of.hpp"
-#include "codec/pieces.hpp"
-#include "codec/reply.hpp"
+#include "formats/codec/json_of.hpp"
+#include "formats/codec/pieces.hpp"
+#include "formats/codec/reply.hpp"
 #include "sluice/catalogue.pb.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // The catalogue's checkpoint: one piece.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/catalogue.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 namespace sluice::codec {
 

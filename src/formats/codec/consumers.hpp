@@ -1,9 +1,9 @@
 // The consumers' checkpoint: one piece.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/consumers.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 namespace sluice::codec {
 

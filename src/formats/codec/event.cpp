@@ -1,10 +1,10 @@
-#include "codec/event.hpp"
+#include "formats/codec/event.hpp"
 
-#include "codec/json_of.hpp"
-#include "codec/pieces.hpp"
-#include "codec/reply.hpp"
-#include "codec/written_event.hpp"
-#include "core/planted.hpp"
+#include "formats/codec/json_of.hpp"
+#include "formats/codec/pieces.hpp"
+#include "formats/codec/reply.hpp"
+#include "formats/codec/written_event.hpp"
+#include "base/core/planted.hpp"
 #include "sluice/event.pb.h"
 
 #include <map>

@@ -2,9 +2,9 @@
 // the tickets and a piece 3 + 2k with the visits.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/event.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/event/event.hpp"
 
 namespace sluice::codec {
 

@@ -1,7 +1,7 @@
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 
-#include "codec/written_seats.hpp"
-#include "core/wire_format.hpp"
+#include "formats/codec/written_seats.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 namespace sluice::codec {
 

@@ -1,4 +1,4 @@
-#include "codec/json_of.hpp"
+#include "formats/codec/json_of.hpp"
 
 #include <google/protobuf/util/json_util.h>
 

@@ -1,6 +1,6 @@
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 
-#include "codec/json_of.hpp"
+#include "formats/codec/json_of.hpp"
 #include "domain/feature_level.hpp"
 #include "sluice/message.pb.h"
 

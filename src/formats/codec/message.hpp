@@ -1,7 +1,7 @@
 // Commands, queries and notes as bytes: what is in logs, in outboxes and on the way between nodes.
 #pragma once
 
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "domain/effects.hpp"
 #include "domain/messages.hpp"
 

@@ -1,9 +1,9 @@
 // What the checkpoints of this room share. A record that cannot be read is a bug: checkpoints carry checksums.
 #pragma once
 
-#include "core/assert.hpp"
-#include "core/record.hpp"
-#include "core/wire_format.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/wire/record.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <string>
 #include <utility>

@@ -1,10 +1,10 @@
-#include "codec/publication.hpp"
+#include "formats/codec/publication.hpp"
 
-#include "codec/event.hpp"
-#include "codec/reply.hpp"
-#include "codec/written_block_update.hpp"
-#include "core/wire_format.hpp"
-#include "domain/catalogue.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/reply.hpp"
+#include "formats/codec/written_block_update.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
 

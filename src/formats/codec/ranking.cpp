@@ -1,7 +1,7 @@
-#include "codec/ranking.hpp"
+#include "formats/codec/ranking.hpp"
 
-#include "codec/json_of.hpp"
-#include "codec/pieces.hpp"
+#include "formats/codec/json_of.hpp"
+#include "formats/codec/pieces.hpp"
 #include "sluice/ranking.pb.h"
 
 namespace sluice::codec {

@@ -1,9 +1,9 @@
 // The ranking's checkpoint: one piece.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/ranking.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/catalogue/ranking.hpp"
 
 namespace sluice::codec {
 

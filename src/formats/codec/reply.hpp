@@ -1,7 +1,7 @@
 // Replies as bytes: what a leader's node sends to the bridge that asked.
 #pragma once
 
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "domain/replies.hpp"
 
 #include <optional>

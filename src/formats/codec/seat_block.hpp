@@ -1,9 +1,9 @@
 // A seat block's checkpoint: one piece.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/seat_block.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/stock/seat_block.hpp"
 
 namespace sluice::codec {
 

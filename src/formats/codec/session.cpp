@@ -1,8 +1,8 @@
-#include "codec/session.hpp"
+#include "formats/codec/session.hpp"
 
-#include "codec/json_of.hpp"
-#include "codec/pieces.hpp"
-#include "codec/reply.hpp"
+#include "formats/codec/json_of.hpp"
+#include "formats/codec/pieces.hpp"
+#include "formats/codec/reply.hpp"
 #include "sluice/session.pb.h"
 
 namespace sluice::codec {

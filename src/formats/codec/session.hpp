@@ -1,9 +1,9 @@
 // A session's checkpoint: one piece, gone once the session holds nothing.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/record.hpp"
-#include "domain/session.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/wire/record.hpp"
+#include "domain/session/session.hpp"
 
 namespace sluice::codec {
 

@@ -1,7 +1,7 @@
 // The records of an area's checkpoint.
 #pragma once
 
-#include "domain/area.hpp"
+#include "domain/stock/area.hpp"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 // The wire form of `domain::block_update`.
 #pragma once
 
-#include "core/wire_types.hpp"
+#include "base/core/wire/wire_types.hpp"
 #include "domain/publications.hpp"
 
 #include <vector>

@@ -1,7 +1,7 @@
 // The record of a seat block's checkpoint.
 #pragma once
 
-#include "domain/seat_block.hpp"
+#include "domain/stock/seat_block.hpp"
 
 #include <cstdint>
 #include <map>

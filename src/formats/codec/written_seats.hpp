@@ -1,7 +1,7 @@
 // The wire form of `domain::seats_named`.
 #pragma once
 
-#include "core/wire_types.hpp"
+#include "base/core/wire/wire_types.hpp"
 #include "domain/facts.hpp"
 
 #include <string>

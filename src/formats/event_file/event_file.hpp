@@ -1,8 +1,8 @@
 // The event file: what an operator writes as YAML, and what the admin API takes and gives as JSON. One shape for both.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <cstdint>
 #include <string>

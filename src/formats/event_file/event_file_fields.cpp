@@ -1,7 +1,7 @@
-#include "codec/event_file_fields.hpp"
+#include "formats/event_file/event_file_fields.hpp"
 
-#include "codec/event_file.hpp"
-#include "codec/made_id.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/made_id.hpp"
 #include "domain/money.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // Reads the kinds of field that several parts of an event file have: names, access codes, prices and points.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <cstdint>
 #include <optional>

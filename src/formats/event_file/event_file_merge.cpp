@@ -1,6 +1,6 @@
-#include "codec/event_file_merge.hpp"
+#include "formats/event_file/event_file_merge.hpp"
 
-#include "codec/event_file_fields.hpp"
+#include "formats/event_file/event_file_fields.hpp"
 
 #include <algorithm>
 #include <array>

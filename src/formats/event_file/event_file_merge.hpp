@@ -1,7 +1,7 @@
 // Lays one event file over another: a date over its series, or a file over one that it includes.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <string_view>
 

@@ -1,10 +1,10 @@
-#include "codec/event_file_rules.hpp"
+#include "formats/event_file/event_file_rules.hpp"
 
-#include "codec/made_id.hpp"
-#include "core/ascii.hpp"
-#include "core/edited_text.hpp"
+#include "formats/event_file/made_id.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "domain/definition/slot_text.hpp"
-#include "domain/json_pointer.hpp"
+#include "domain/definition/json_pointer.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,8 +1,8 @@
 // Reads the ticket types, the rules per buyer and the series link of an event file.
 #pragma once
 
-#include "codec/event_file.hpp"
-#include "codec/event_file_fields.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_fields.hpp"
 
 namespace sluice::codec {
 

@@ -1,6 +1,6 @@
-#include "codec/event_file_sale_writer.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 
-#include "codec/event_file_rules.hpp"
+#include "formats/event_file/event_file_rules.hpp"
 
 namespace sluice::codec {
 

@@ -2,7 +2,7 @@
 // programs reject fields that they do not know.
 #pragma once
 
-#include "codec/event_file.hpp"
+#include "formats/event_file/event_file.hpp"
 
 #include <span>
 #include <string>

@@ -1,9 +1,9 @@
-#include "codec/event_file_seats.hpp"
+#include "formats/event_file/event_file_seats.hpp"
 
-#include "codec/event_file_fields.hpp"
-#include "codec/seat_numbers.hpp"
-#include "core/edited_text.hpp"
-#include "domain/json_pointer.hpp"
+#include "formats/event_file/event_file_fields.hpp"
+#include "formats/event_file/seat_numbers.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "domain/definition/json_pointer.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,8 +1,8 @@
 // Reads what an event file says about single seats: aisles, accessible seats, and seats that are kept off sale.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <vector>
 

@@ -1,11 +1,11 @@
-#include "codec/event_file_series.hpp"
+#include "formats/event_file/event_file_series.hpp"
 
-#include "codec/event_file.hpp"
-#include "codec/event_file_fields.hpp"
-#include "codec/event_file_merge.hpp"
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
-#include "domain/json_pointer.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_fields.hpp"
+#include "formats/event_file/event_file_merge.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/definition/json_pointer.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,8 +1,8 @@
 // A series file: an event file with `dates`, which stands for one event per date.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <functional>
 #include <vector>

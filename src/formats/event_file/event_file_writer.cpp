@@ -1,7 +1,7 @@
 // Writes an event's definition as the JSON that read_event_file reads.
-#include "codec/event_file.hpp"
-#include "codec/event_file_sale_writer.hpp"
-#include "codec/times.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
+#include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
 
 #include <span>

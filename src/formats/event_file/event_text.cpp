@@ -1,6 +1,6 @@
-#include "codec/event_text.hpp"
+#include "formats/event_file/event_text.hpp"
 
-#include "core/edited_text.hpp"
+#include "base/core/text/edited_text.hpp"
 
 #include <algorithm>
 #include <charconv>

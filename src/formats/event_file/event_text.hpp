@@ -1,8 +1,8 @@
 // The text of an event file, as sluicectl and the console's upload both read it.
 #pragma once
 
-#include "codec/yaml.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/yaml.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string_view>
 #include <vector>

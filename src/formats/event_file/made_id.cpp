@@ -1,7 +1,7 @@
-#include "codec/made_id.hpp"
+#include "formats/event_file/made_id.hpp"
 
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "codec/seat_numbers.hpp"
+#include "formats/event_file/seat_numbers.hpp"
 
-#include "core/edited_text.hpp"
+#include "base/core/text/edited_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
-#include "tickets/calendar.hpp"
+#include "formats/tickets/calendar.hpp"
 
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>

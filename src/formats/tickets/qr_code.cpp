@@ -1,4 +1,4 @@
-#include "tickets/qr_code.hpp"
+#include "formats/tickets/qr_code.hpp"
 
 #include <qrencode.h>
 

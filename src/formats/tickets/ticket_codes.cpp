@@ -1,7 +1,7 @@
-#include "tickets/ticket_codes.hpp"
+#include "formats/tickets/ticket_codes.hpp"
 
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <span>
 

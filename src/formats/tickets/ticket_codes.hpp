@@ -1,7 +1,7 @@
 // The texts that prove a ticket or open a booking. None contains a user id.
 #pragma once
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 
 #include <optional>

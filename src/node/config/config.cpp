@@ -1,11 +1,11 @@
-#include "node/config.hpp"
+#include "node/config/config.hpp"
 
-#include "core/edited_text.hpp"
-#include "core/host_port.hpp"
-#include "net/health_call.hpp"
-#include "node/config_file.hpp"
-#include "node/config_monitoring.hpp"
-#include "version/version.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/host_port.hpp"
+#include "base/net/health_call.hpp"
+#include "node/config/config_file.hpp"
+#include "node/config/config_monitoring.hpp"
+#include "platform/version/version.hpp"
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>

@@ -1,13 +1,13 @@
 // The settings of a node and their defaults. Read once, from the command line.
 #pragma once
 
-#include "abuse/challenge_provider.hpp"
-#include "alerts/alert_settings.hpp"
-#include "control/cluster_options.hpp"
-#include "delivery/receiver_address.hpp"
-#include "gate/settings.hpp"
-#include "net/limits.hpp"
-#include "node/config_accounts.hpp"
+#include "services/abuse/challenge_provider.hpp"
+#include "services/alerts/alert_settings.hpp"
+#include "services/control/cluster_options.hpp"
+#include "services/delivery/receiver_address.hpp"
+#include "api/gate/settings.hpp"
+#include "base/net/limits.hpp"
+#include "node/config/config_accounts.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -1,10 +1,10 @@
-#include "node/config_accounts.hpp"
+#include "node/config/config_accounts.hpp"
 
-#include "core/ascii.hpp"
-#include "core/edited_text.hpp"
-#include "core/near_word.hpp"
-#include "core/web_address.hpp"
-#include "net/client_address.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/near_word.hpp"
+#include "base/core/text/web_address.hpp"
+#include "base/net/client_address.hpp"
 
 #include <algorithm>
 #include <charconv>

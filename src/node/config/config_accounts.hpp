@@ -1,7 +1,7 @@
 // Turns the payment options, as written in the configuration file or on the command line, into account settings.
 #pragma once
 
-#include "node/config_secrets.hpp"
+#include "node/config/config_secrets.hpp"
 
 #include <array>
 #include <map>

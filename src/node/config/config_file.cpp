@@ -1,7 +1,7 @@
-#include "node/config_file.hpp"
+#include "node/config/config_file.hpp"
 
-#include "core/edited_text.hpp"
-#include "core/near_word.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/near_word.hpp"
 
 #include <CLI/Error.hpp>
 

@@ -1,7 +1,7 @@
 // The file given with --config, as people and word processors leave it.
 #pragma once
 
-#include "node/config_accounts.hpp"
+#include "node/config/config_accounts.hpp"
 
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>

@@ -1,7 +1,7 @@
-#include "node/config_monitoring.hpp"
+#include "node/config/config_monitoring.hpp"
 
-#include "core/edited_text.hpp"
-#include "delivery/webhook.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "services/delivery/webhook.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // The options for alerts and scheduled backups.
 #pragma once
 
-#include "node/config.hpp"
+#include "node/config/config.hpp"
 
 #include <CLI/App.hpp>
 

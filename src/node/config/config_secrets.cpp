@@ -1,6 +1,6 @@
-#include "node/config_secrets.hpp"
+#include "node/config/config_secrets.hpp"
 
-#include "core/edited_text.hpp"
+#include "base/core/text/edited_text.hpp"
 
 #include <algorithm>
 #include <cerrno>

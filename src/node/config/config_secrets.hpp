@@ -1,8 +1,8 @@
 // Reads a payment account's secret files, at the start and at every reload. No error repeats a secret.
 #pragma once
 
-#include "core/result.hpp"
-#include "payments/account.hpp"
+#include "base/core/result.hpp"
+#include "services/payments/account.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
-#include "node/shared_settings.hpp"
+#include "node/config/shared_settings.hpp"
 
-#include "core/account_setting.hpp"
-#include "core/ascii.hpp"
-#include "core/web_address.hpp"
-#include "diagnosis/observation.hpp"
+#include "base/core/account_setting.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/web_address.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <set>
 

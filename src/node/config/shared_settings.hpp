@@ -1,7 +1,7 @@
 // The settings that must be the same on all nodes, because any node may do the work that depends on them.
 #pragma once
 
-#include "node/config.hpp"
+#include "node/config/config.hpp"
 
 #include <map>
 #include <string>

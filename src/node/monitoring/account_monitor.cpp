@@ -1,9 +1,9 @@
-#include "node/account_monitor.hpp"
+#include "node/monitoring/account_monitor.hpp"
 
-#include "codec/times.hpp"
-#include "core/account_setting.hpp"
-#include "diagnosis/wording.hpp"
-#include "payments/account_check.hpp"
+#include "base/json/times.hpp"
+#include "base/core/account_setting.hpp"
+#include "platform/diagnosis/wording.hpp"
+#include "services/payments/account_check.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "control/published_state.hpp"
-#include "core/metrics.hpp"
-#include "node/config.hpp"
-#include "payments/gateway.hpp"
+#include "services/control/published_state.hpp"
+#include "base/core/metrics.hpp"
+#include "node/config/config.hpp"
+#include "services/payments/gateway.hpp"
 #include "sluice/peer.pb.h"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <map>
 #include <mutex>

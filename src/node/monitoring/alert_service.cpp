@@ -1,9 +1,9 @@
 #include "node/monitoring/alert_service.hpp"
 
-#include "codec/times.hpp"
-#include "control/cluster_observer.hpp"
-#include "core/letters.hpp"
-#include "core/wall_clock.hpp"
+#include "base/json/times.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/time/wall_clock.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "alerts/alert_sender.hpp"
-#include "control/cluster.hpp"
-#include "core/metrics.hpp"
-#include "diagnosis/observation.hpp"
-#include "node/config.hpp"
-#include "rpc/monitoring.hpp"
+#include "services/alerts/alert_sender.hpp"
+#include "services/control/cluster.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "node/config/config.hpp"
+#include "platform/rpc/monitoring.hpp"
 
 #include <mutex>
 

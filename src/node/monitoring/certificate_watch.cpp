@@ -1,8 +1,8 @@
-#include "node/certificate_watch.hpp"
+#include "node/monitoring/certificate_watch.hpp"
 
-#include "codec/times.hpp"
-#include "crypto/certificates.hpp"
-#include "diagnosis/diagnose.hpp"
+#include "base/json/times.hpp"
+#include "base/crypto/certificates.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 
 #include <spdlog/spdlog.h>
 

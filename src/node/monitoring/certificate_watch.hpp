@@ -1,8 +1,8 @@
 // Reloads certificates, CA bundles and keys when one of their files changes, and knows when those in use expire.
 #pragma once
 
-#include "core/time.hpp"
-#include "diagnosis/observation.hpp"
+#include "base/core/time/time.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <cstdint>
 #include <functional>

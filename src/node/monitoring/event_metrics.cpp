@@ -1,4 +1,4 @@
-#include "node/event_metrics.hpp"
+#include "node/monitoring/event_metrics.hpp"
 
 #include <limits>
 #include <vector>

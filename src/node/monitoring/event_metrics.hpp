@@ -1,8 +1,8 @@
 // The metrics of one event's queue, stock and payments.
 #pragma once
 
-#include "core/metrics.hpp"
-#include "views/read_models.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

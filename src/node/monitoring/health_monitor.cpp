@@ -1,15 +1,15 @@
-#include "node/health_monitor.hpp"
+#include "node/monitoring/health_monitor.hpp"
 
-#include "control/policy/connectivity.hpp"
-#include "control/policy/fitness.hpp"
-#include "core/wall_clock.hpp"
-#include "core/wall_correction.hpp"
+#include "services/control/policy/connectivity.hpp"
+#include "services/control/policy/fitness.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/core/time/wall_correction.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_progress.hpp"
-#include "node/health_observation.hpp"
-#include "node/prometheus_text.hpp"
-#include "node/shared_settings.hpp"
-#include "version/version.hpp"
+#include "node/monitoring/health_observation.hpp"
+#include "node/monitoring/prometheus_text.hpp"
+#include "node/config/shared_settings.hpp"
+#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 

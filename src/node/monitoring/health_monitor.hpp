@@ -2,22 +2,22 @@
 // sends to the others.
 #pragma once
 
-#include "control/cluster.hpp"
-#include "delivery/consumer_watch.hpp"
-#include "diagnosis/debouncer.hpp"
-#include "diagnosis/diagnose.hpp"
-#include "diagnosis/finding_tracker.hpp"
-#include "diagnosis/progress_watch.hpp"
-#include "diagnosis/queue_watch.hpp"
-#include "node/burst_cache.hpp"
-#include "node/clock_service.hpp"
-#include "node/data_folder.hpp"
-#include "node/http_server.hpp"
+#include "services/control/cluster.hpp"
+#include "services/delivery/consumer_watch.hpp"
+#include "platform/diagnosis/debouncer.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/finding_tracker.hpp"
+#include "platform/diagnosis/progress_watch.hpp"
+#include "platform/diagnosis/queue_watch.hpp"
+#include "node/monitoring/burst_cache.hpp"
+#include "node/services/clock_service.hpp"
+#include "node/replicas/data_folder.hpp"
+#include "node/services/http_server.hpp"
 #include "node/monitoring/alert_service.hpp"
-#include "node/news_monitor.hpp"
-#include "node/payment_service.hpp"
-#include "node/resource_monitor.hpp"
-#include "rpc/health.hpp"
+#include "node/monitoring/news_monitor.hpp"
+#include "node/services/payment_service.hpp"
+#include "node/monitoring/resource_monitor.hpp"
+#include "platform/rpc/health.hpp"
 
 #include <atomic>
 #include <map>

@@ -1,8 +1,8 @@
-#include "node/health_observation.hpp"
+#include "node/monitoring/health_observation.hpp"
 
-#include "codec/times.hpp"
-#include "control/partition_summary.hpp"
-#include "node/disk_pressure.hpp"
+#include "base/json/times.hpp"
+#include "services/control/partition_summary.hpp"
+#include "node/monitoring/disk_pressure.hpp"
 
 namespace sluice::node {
 

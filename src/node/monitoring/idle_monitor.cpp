@@ -1,4 +1,4 @@
-#include "node/idle_monitor.hpp"
+#include "node/monitoring/idle_monitor.hpp"
 
 #include <cstddef>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

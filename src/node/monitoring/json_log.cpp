@@ -1,8 +1,8 @@
 #include "node/monitoring/json_log.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/letters.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 // The log as one JSON object per line.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <string>
 #include <string_view>

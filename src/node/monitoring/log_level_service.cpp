@@ -1,8 +1,8 @@
 #include "node/monitoring/log_level_service.hpp"
 
-#include "codec/document.hpp"
-#include "control/cluster_observer.hpp"
-#include "rpc/monitoring_calls.hpp"
+#include "base/json/document.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "platform/rpc/monitoring_calls.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "control/cluster.hpp"
-#include "rpc/monitoring.hpp"
-#include "rpc/questions.hpp"
+#include "services/control/cluster.hpp"
+#include "platform/rpc/monitoring.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <mutex>
 

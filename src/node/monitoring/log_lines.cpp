@@ -1,7 +1,7 @@
-#include "node/log_lines.hpp"
+#include "node/monitoring/log_lines.hpp"
 
 #include "actors/request_scope.hpp"
-#include "core/letters.hpp"
+#include "base/core/text/letters.hpp"
 #include "node/monitoring/json_log.hpp"
 
 #include <spdlog/pattern_formatter.h>

@@ -1,7 +1,7 @@
-#include "node/news_monitor.hpp"
+#include "node/monitoring/news_monitor.hpp"
 
-#include "control/policy/observation.hpp"
-#include "node/news_rules.hpp"
+#include "services/control/policy/observation.hpp"
+#include "node/monitoring/news_rules.hpp"
 #include "sluice/peer.pb.h"
 
 #include <utility>

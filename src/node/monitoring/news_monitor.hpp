@@ -4,7 +4,7 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/partition_status_table.hpp"
 #include "actors/peer_desk.hpp"
-#include "views/leader_news.hpp"
+#include "platform/views/leader_news.hpp"
 
 #include <mutex>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "node/prometheus_text.hpp"
+#include "node/monitoring/prometheus_text.hpp"
 
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>

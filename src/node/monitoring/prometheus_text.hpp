@@ -1,7 +1,7 @@
 // The body of GET /metrics.
 #pragma once
 
-#include "core/metrics.hpp"
+#include "base/core/metrics.hpp"
 
 #include <string>
 

@@ -1,9 +1,9 @@
-#include "node/resource_monitor.hpp"
+#include "node/monitoring/resource_monitor.hpp"
 
-#include "core/wall_clock.hpp"
-#include "net/ca_bundle.hpp"
-#include "net/health_call.hpp"
-#include "node/memory_pressure.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/net/ca_bundle.hpp"
+#include "base/net/health_call.hpp"
+#include "node/monitoring/memory_pressure.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,14 +2,14 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "control/cluster.hpp"
-#include "core/metrics.hpp"
-#include "net/io_thread.hpp"
-#include "node/certificate_watch.hpp"
-#include "node/config.hpp"
-#include "node/cpu_share.hpp"
-#include "node/disk_pressure.hpp"
-#include "node/replica_host.hpp"
+#include "services/control/cluster.hpp"
+#include "base/core/metrics.hpp"
+#include "base/net/io_thread.hpp"
+#include "node/monitoring/certificate_watch.hpp"
+#include "node/config/config.hpp"
+#include "node/monitoring/cpu_share.hpp"
+#include "node/monitoring/disk_pressure.hpp"
+#include "node/replicas/replica_host.hpp"
 
 #include <cstdint>
 #include <mutex>

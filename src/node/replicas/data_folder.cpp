@@ -1,9 +1,9 @@
-#include "node/data_folder.hpp"
+#include "node/replicas/data_folder.hpp"
 
-#include "control/backup.hpp"
-#include "control/private_files.hpp"
-#include "control/restore_decision.hpp"
-#include "node/replica_recovery.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/private_files.hpp"
+#include "services/control/restore_decision.hpp"
+#include "node/replicas/replica_recovery.hpp"
 
 #include <spdlog/spdlog.h>
 

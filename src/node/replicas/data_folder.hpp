@@ -1,12 +1,12 @@
 // A node's data folder: its locks, its store, and the checks and restores that precede a start.
 #pragma once
 
-#include "control/cluster.hpp"
-#include "control/folder_lock.hpp"
-#include "control/identity.hpp"
-#include "control/twin.hpp"
-#include "node/config.hpp"
-#include "storage/rocks_store.hpp"
+#include "services/control/cluster.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/twin.hpp"
+#include "node/config/config.hpp"
+#include "base/storage/rocks_store.hpp"
 
 #include <atomic>
 #include <filesystem>

@@ -1,7 +1,7 @@
-#include "node/key_recovery.hpp"
+#include "node/replicas/key_recovery.hpp"
 
-#include "control/key_request.hpp"
-#include "core/result.hpp"
+#include "services/control/key_request.hpp"
+#include "base/core/result.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,9 +1,9 @@
 // Adds the admin key that the owner of the data folder has requested with `sluicectl key recover`.
 #pragma once
 
-#include "rpc/catalogue_port.hpp"
-#include "storage/log_store.hpp"
-#include "views/read_models.hpp"
+#include "platform/rpc/catalogue_port.hpp"
+#include "base/storage/log_store.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <filesystem>
 #include <future>

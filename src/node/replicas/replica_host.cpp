@@ -1,9 +1,9 @@
-#include "node/replica_host.hpp"
+#include "node/replicas/replica_host.hpp"
 
-#include "codec/message.hpp"
-#include "control/incarnation.hpp"
-#include "core/wall_clock.hpp"
-#include "node/replica_recovery.hpp"
+#include "formats/codec/message.hpp"
+#include "services/control/incarnation.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "node/replicas/replica_recovery.hpp"
 
 #include <spdlog/spdlog.h>
 

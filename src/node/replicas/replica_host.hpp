@@ -4,11 +4,11 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/partition.hpp"
 #include "actors/partition_status_table.hpp"
-#include "control/cluster.hpp"
-#include "core/metrics.hpp"
-#include "node/clock_service.hpp"
-#include "node/config.hpp"
-#include "node/data_folder.hpp"
+#include "services/control/cluster.hpp"
+#include "base/core/metrics.hpp"
+#include "node/services/clock_service.hpp"
+#include "node/config/config.hpp"
+#include "node/replicas/data_folder.hpp"
 
 #include <atomic>
 #include <cstdint>

@@ -1,8 +1,8 @@
-#include "node/replica_recovery.hpp"
+#include "node/replicas/replica_recovery.hpp"
 
 #include "actors/partition.hpp"
-#include "control/folder_lock.hpp"
-#include "storage/rejoin.hpp"
+#include "services/control/folder_lock.hpp"
+#include "base/storage/rejoin.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/partition/core.hpp"
-#include "control/identity.hpp"
-#include "storage/rocks_store.hpp"
+#include "services/control/identity.hpp"
+#include "base/storage/rocks_store.hpp"
 
 #include <filesystem>
 

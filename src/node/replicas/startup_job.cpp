@@ -1,7 +1,7 @@
-#include "node/startup_job.hpp"
+#include "node/replicas/startup_job.hpp"
 
-#include "core/assert.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/assert.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "audit/audit_jobs.hpp"
-#include "node/health_monitor.hpp"
-#include "node/key_recovery.hpp"
+#include "services/audit/audit_jobs.hpp"
+#include "node/monitoring/health_monitor.hpp"
+#include "node/replicas/key_recovery.hpp"
 
 #include <optional>
 #include <string>

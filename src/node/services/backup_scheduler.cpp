@@ -1,10 +1,10 @@
-#include "node/backups/backup_scheduler.hpp"
+#include "node/services/backup_scheduler.hpp"
 
-#include "codec/document.hpp"
-#include "control/backup.hpp"
-#include "control/backup_files.hpp"
-#include "core/wall_clock.hpp"
-#include "node/data_folder.hpp"
+#include "base/json/document.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/backup_files.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "node/replicas/data_folder.hpp"
 
 #include <spdlog/spdlog.h>
 

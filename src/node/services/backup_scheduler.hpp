@@ -2,11 +2,11 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "control/policy/backup_schedule.hpp"
-#include "core/metrics.hpp"
-#include "diagnosis/observation.hpp"
-#include "node/backups/backup_service.hpp"
-#include "node/config.hpp"
+#include "services/control/policy/backup_schedule.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "node/services/backup_service.hpp"
+#include "node/config/config.hpp"
 
 #include <mutex>
 

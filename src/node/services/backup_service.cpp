@@ -1,8 +1,8 @@
-#include "node/backups/backup_service.hpp"
+#include "node/services/backup_service.hpp"
 
-#include "control/backup.hpp"
-#include "control/backup_files.hpp"
-#include "version/version.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/backup_files.hpp"
+#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -3,9 +3,9 @@
 
 #include "actors/partition_status_table.hpp"
 #include "actors/read_pools.hpp"
-#include "control/cluster.hpp"
-#include "rpc/backups.hpp"
-#include "rpc/questions.hpp"
+#include "services/control/cluster.hpp"
+#include "platform/rpc/backups.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <atomic>
 #include <filesystem>

@@ -1,7 +1,7 @@
-#include "node/clock_service.hpp"
+#include "node/services/clock_service.hpp"
 
-#include "core/wall_clock.hpp"
-#include "rpc/clock_calls.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "platform/rpc/clock_calls.hpp"
 
 #include <spdlog/spdlog.h>
 

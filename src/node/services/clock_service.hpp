@@ -3,11 +3,11 @@
 
 #include "actors/job_scheduler.hpp"
 #include "cluster/link/links.hpp"
-#include "control/identity.hpp"
-#include "control/policy/clock_agreement.hpp"
-#include "core/metrics.hpp"
-#include "rpc/questions.hpp"
-#include "views/read_models.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/policy/clock_agreement.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <atomic>
 #include <mutex>

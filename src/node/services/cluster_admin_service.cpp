@@ -1,8 +1,8 @@
-#include "node/cluster_admin_service.hpp"
+#include "node/services/cluster_admin_service.hpp"
 
-#include "auth/tokens.hpp"
-#include "crypto/crypto.hpp"
-#include "diagnosis/finding_json.hpp"
+#include "platform/auth/tokens.hpp"
+#include "base/crypto/crypto.hpp"
+#include "platform/diagnosis/finding_json.hpp"
 
 namespace sluice::node {
 

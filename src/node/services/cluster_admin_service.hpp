@@ -1,11 +1,11 @@
 // Operators' actions on the cluster, and the metrics of the connections to other nodes.
 #pragma once
 
-#include "control/cluster.hpp"
-#include "core/metrics.hpp"
-#include "rpc/backups.hpp"
-#include "rpc/cluster_admin.hpp"
-#include "rpc/health.hpp"
+#include "services/control/cluster.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/rpc/backups.hpp"
+#include "platform/rpc/cluster_admin.hpp"
+#include "platform/rpc/health.hpp"
 
 namespace sluice::node {
 

@@ -1,8 +1,8 @@
-#include "node/http_server.hpp"
+#include "node/services/http_server.hpp"
 
-#include "control/folder_lock.hpp"
-#include "net/descriptor_limit.hpp"
-#include "node/payment_service.hpp"
+#include "services/control/folder_lock.hpp"
+#include "base/net/descriptor_limit.hpp"
+#include "node/services/payment_service.hpp"
 
 #include <spdlog/spdlog.h>
 

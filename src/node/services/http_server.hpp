@@ -1,13 +1,13 @@
 // The HTTP side of a node: the listening sockets, their threads, and one bridge per thread.
 #pragma once
 
-#include "core/metrics.hpp"
-#include "diagnosis/observation.hpp"
-#include "http/bridge.hpp"
-#include "http/push/push_hub.hpp"
-#include "net/io_thread.hpp"
-#include "node/config.hpp"
-#include "node/key_set_client.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "api/http/bridge.hpp"
+#include "api/http/push/push_hub.hpp"
+#include "base/net/io_thread.hpp"
+#include "node/config/config.hpp"
+#include "node/services/key_set_client.hpp"
 
 #include <memory>
 #include <string>

@@ -1,9 +1,9 @@
-#include "node/inspection_service.hpp"
+#include "node/services/inspection_service.hpp"
 
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
-#include "codec/document.hpp"
-#include "codec/message.hpp"
+#include "base/json/document.hpp"
+#include "formats/codec/message.hpp"
 
 #include <algorithm>
 #include <memory>

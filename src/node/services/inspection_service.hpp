@@ -1,12 +1,12 @@
 // Shows operators the entities, log entries and abuse statistics of a node.
 #pragma once
 
-#include "abuse/edge_watch.hpp"
+#include "services/abuse/edge_watch.hpp"
 #include "actors/partition_status_table.hpp"
-#include "control/cluster.hpp"
-#include "rpc/inspection.hpp"
-#include "rpc/questions.hpp"
-#include "storage/log_store.hpp"
+#include "services/control/cluster.hpp"
+#include "platform/rpc/inspection.hpp"
+#include "platform/rpc/questions.hpp"
+#include "base/storage/log_store.hpp"
 
 namespace sluice::node {
 

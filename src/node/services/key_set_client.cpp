@@ -1,4 +1,4 @@
-#include "node/key_set_client.hpp"
+#include "node/services/key_set_client.hpp"
 
 #include <spdlog/spdlog.h>
 

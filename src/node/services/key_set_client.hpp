@@ -1,9 +1,9 @@
 // Downloads the key sets of identity providers, by the same routes and with the same address check as webhooks.
 #pragma once
 
-#include "auth/identity_keys.hpp"
-#include "delivery/receiver_address.hpp"
-#include "net/http_client.hpp"
+#include "platform/auth/identity_keys.hpp"
+#include "services/delivery/receiver_address.hpp"
+#include "base/net/http_client.hpp"
 
 namespace sluice::node {
 

@@ -1,4 +1,4 @@
-#include "node/payment_service.hpp"
+#include "node/services/payment_service.hpp"
 
 #include <algorithm>
 

@@ -5,12 +5,12 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/payment_desk.hpp"
 #include "actors/settlement.hpp"
-#include "control/published_state.hpp"
-#include "core/metrics.hpp"
-#include "node/account_monitor.hpp"
-#include "payments/gateway.hpp"
-#include "payments/provider_books.hpp"
-#include "rpc/questions.hpp"
+#include "services/control/published_state.hpp"
+#include "base/core/metrics.hpp"
+#include "node/monitoring/account_monitor.hpp"
+#include "services/payments/gateway.hpp"
+#include "services/payments/provider_books.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <optional>
 #include <string>

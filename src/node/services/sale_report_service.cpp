@@ -1,9 +1,9 @@
-#include "node/sale_report_service.hpp"
+#include "node/services/sale_report_service.hpp"
 
-#include "audit/fairness.hpp"
-#include "audit/order_log.hpp"
-#include "audit/verify.hpp"
-#include "node/event_metrics.hpp"
+#include "services/audit/verify/fairness.hpp"
+#include "services/audit/verify/order_log.hpp"
+#include "services/audit/verify/verify.hpp"
+#include "node/monitoring/event_metrics.hpp"
 
 namespace sluice::node {
 

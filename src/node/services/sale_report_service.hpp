@@ -1,11 +1,11 @@
 // Routes each request for a report to the node that leads the event, and computes the reports of the events led here.
 #pragma once
 
-#include "admission/order_watch.hpp"
-#include "audit/audit_jobs.hpp"
-#include "core/metrics.hpp"
-#include "rpc/questions.hpp"
-#include "rpc/sale_reports.hpp"
+#include "services/admission/order_watch.hpp"
+#include "services/audit/audit_jobs.hpp"
+#include "base/core/metrics.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/rpc/sale_reports.hpp"
 
 namespace sluice::node {
 

@@ -1,6 +1,6 @@
-#include "auth/admin_session.hpp"
+#include "platform/auth/admin_session.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <algorithm>
 #include <charconv>

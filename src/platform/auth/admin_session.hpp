@@ -1,9 +1,9 @@
 // The console's sessions: a signed cookie that stands for an API key. No node stores anything about them.
 #pragma once
 
-#include "auth/credentials.hpp"
-#include "core/time.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/auth/credentials.hpp"
+#include "base/core/time/time.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/publications.hpp"
 
 #include <optional>

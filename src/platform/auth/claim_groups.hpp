@@ -1,7 +1,7 @@
 // Buyer groups by the claims of a signed identity.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/definition/sale_settings.hpp"
 
 #include <span>

@@ -1,6 +1,6 @@
-#include "auth/claim_reader.hpp"
+#include "platform/auth/claim_reader.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <charconv>
 #include <utility>

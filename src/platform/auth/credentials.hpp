@@ -1,6 +1,6 @@
 #pragma once
 
-#include "auth/tokens.hpp"
+#include "platform/auth/tokens.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,6 +1,6 @@
-#include "auth/gate_pass.hpp"
+#include "platform/auth/gate_pass.hpp"
 
-#include "core/gate_cookies.hpp"
+#include "base/core/gate_cookies.hpp"
 
 #include <charconv>
 

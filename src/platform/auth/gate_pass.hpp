@@ -1,7 +1,7 @@
 // The cookie that opens the gate in front of another site. It says whose visit it is, and is good for nothing else.
 #pragma once
 
-#include "auth/tokens.hpp"
+#include "platform/auth/tokens.hpp"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "auth/identity_keys.hpp"
+#include "platform/auth/identity_keys.hpp"
 
 #include <utility>
 

@@ -1,9 +1,9 @@
 // The keys that verify user tokens on this node: those of the event files, parsed once, and those that identity providers publish.
 #pragma once
 
-#include "auth/key_set_schedule.hpp"
-#include "auth/verification_key.hpp"
-#include "domain/event_definition.hpp"
+#include "platform/auth/key_set_schedule.hpp"
+#include "platform/auth/verification_key.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <functional>
 #include <map>

@@ -1,8 +1,8 @@
-#include "auth/order_proof.hpp"
+#include "platform/auth/order_proof.hpp"
 
-#include "codec/document.hpp"
-#include "core/sha256.hpp"
-#include "core/text_id.hpp"
+#include "base/json/document.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/facts.hpp"
 
 #include <charconv>

@@ -1,7 +1,7 @@
 // What proves the order of a line to people outside: receipts, what stands for a ticket in public, and signed statements.
 #pragma once
 
-#include "auth/tokens.hpp"
+#include "platform/auth/tokens.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
-#include "auth/request_seal.hpp"
+#include "platform/auth/request_seal.hpp"
 
-#include "core/assert.hpp"
-#include "core/hash.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <array>
 #include <cstring>

@@ -2,8 +2,8 @@
 // secret: the body may hold a card number, and a plain hash would reveal it to anyone who tries all possible numbers.
 #pragma once
 
-#include "crypto/crypto.hpp"
-#include "domain/session_messages.hpp"
+#include "base/crypto/crypto.hpp"
+#include "domain/session/session_messages.hpp"
 
 #include <cstdint>
 #include <string>

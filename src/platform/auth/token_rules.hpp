@@ -5,8 +5,8 @@
 // token offline.
 #pragma once
 
-#include "core/planted.hpp"
-#include "core/time.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 

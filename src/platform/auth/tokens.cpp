@@ -1,9 +1,9 @@
-#include "auth/tokens.hpp"
+#include "platform/auth/tokens.hpp"
 
-#include "auth/claim_reader.hpp"
-#include "codec/document.hpp"
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
+#include "platform/auth/claim_reader.hpp"
+#include "base/json/document.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,11 +2,11 @@
 // offline, unless the event has `internalTokens`).
 #pragma once
 
-#include "auth/token_rules.hpp"
-#include "core/ids.hpp"
-#include "core/result.hpp"
-#include "core/time.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/auth/token_rules.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/result.hpp"
+#include "base/core/time/time.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <atomic>
 #include <cstdint>

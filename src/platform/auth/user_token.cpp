@@ -1,9 +1,9 @@
-#include "auth/user_token.hpp"
+#include "platform/auth/user_token.hpp"
 
-#include "auth/claim_groups.hpp"
-#include "codec/document.hpp"
-#include "core/ascii.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/auth/claim_groups.hpp"
+#include "base/json/document.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,10 +1,10 @@
 // The JWT with which the organiser's site or identity provider names a user.
 #pragma once
 
-#include "auth/verification_key.hpp"
-#include "core/time.hpp"
+#include "platform/auth/verification_key.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/definition/sale_settings.hpp"
-#include "domain/identity_provider.hpp"
+#include "domain/definition/identity_provider.hpp"
 
 #include <span>
 #include <string>

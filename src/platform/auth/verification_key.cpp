@@ -1,7 +1,7 @@
-#include "auth/verification_key.hpp"
+#include "platform/auth/verification_key.hpp"
 
-#include "codec/document.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Public keys that verify the signatures of other people's JWTs, read from PEM or from a JSON Web Key Set.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <memory>
 #include <string>

@@ -1,7 +1,7 @@
 // Ignores a condition until it has held without interruption for some time.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 

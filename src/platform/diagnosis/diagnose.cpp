@@ -1,8 +1,8 @@
 // The rules for the node itself and for sales. Those for the cluster are in cluster_rules.cpp.
-#include "diagnosis/diagnose.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 
-#include "codec/times.hpp"
-#include "diagnosis/wording.hpp"
+#include "base/json/times.hpp"
+#include "platform/diagnosis/wording.hpp"
 
 #include <algorithm>
 #include <iterator>

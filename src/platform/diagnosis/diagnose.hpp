@@ -1,8 +1,8 @@
 // From observations to findings, as pure functions.
 #pragma once
 
-#include "diagnosis/finding.hpp"
-#include "diagnosis/observation.hpp"
+#include "platform/diagnosis/finding.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // The rule for erasures that have missed their deadline.
-#include "codec/times.hpp"
-#include "diagnosis/diagnose.hpp"
-#include "diagnosis/wording.hpp"
+#include "base/json/times.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/wording.hpp"
 
 namespace sluice::diagnosis {
 

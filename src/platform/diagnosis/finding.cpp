@@ -1,4 +1,4 @@
-#include "diagnosis/finding.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 // a section in docs/runbook.md.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <span>

@@ -1,4 +1,4 @@
-#include "diagnosis/finding_json.hpp"
+#include "platform/diagnosis/finding_json.hpp"
 
 #include <array>
 #include <utility>

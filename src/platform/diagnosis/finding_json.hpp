@@ -1,8 +1,8 @@
 // Findings as JSON, for /readyz, GET /admin/v1/cluster and sluicectl.
 #pragma once
 
-#include "codec/document.hpp"
-#include "diagnosis/finding.hpp"
+#include "base/json/document.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <string>
 

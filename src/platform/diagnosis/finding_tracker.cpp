@@ -1,4 +1,4 @@
-#include "diagnosis/finding_tracker.hpp"
+#include "platform/diagnosis/finding_tracker.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Follows findings over time, so that a failover or a restart raises no alarm and a lasting fault is logged only twice.
 #pragma once
 
-#include "diagnosis/finding.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <map>
 #include <string>

@@ -1,7 +1,7 @@
 // The input of the diagnosis: what one node knows at one moment, as plain data.
 #pragma once
 
-#include "diagnosis/finding.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <cstdint>
 #include <map>

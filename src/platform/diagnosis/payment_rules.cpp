@@ -1,7 +1,7 @@
 // The rules for payment accounts, which follow from the statuses of all nodes.
-#include "core/account_setting.hpp"
-#include "diagnosis/diagnose.hpp"
-#include "diagnosis/wording.hpp"
+#include "base/core/account_setting.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/wording.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "diagnosis/progress_watch.hpp"
+#include "platform/diagnosis/progress_watch.hpp"
 
 namespace sluice::diagnosis {
 

@@ -1,7 +1,7 @@
 // Measures for how long each replica has had entries to apply without applying one.
 #pragma once
 
-#include "diagnosis/observation.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <map>
 #include <utility>

@@ -1,7 +1,7 @@
 // Measures for how long each queue has admitted nobody although people wait.
 #pragma once
 
-#include "diagnosis/observation.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
-#include "feed/expiry.hpp"
+#include "platform/feed/expiry.hpp"
 
-#include "core/wall_correction.hpp"
+#include "base/core/time/wall_correction.hpp"
 #include "sluice/fact.pb.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // before it learns that something is gone.
 #pragma once
 
-#include "core/time.hpp"
-#include "storage/log_store.hpp"
+#include "base/core/time/time.hpp"
+#include "base/storage/log_store.hpp"
 
 namespace sluice::feed {
 

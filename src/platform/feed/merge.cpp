@@ -1,7 +1,7 @@
-#include "feed/merge.hpp"
+#include "platform/feed/merge.hpp"
 
-#include "core/planted.hpp"
-#include "core/slot.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/slot.hpp"
 #include "sluice/fact.pb.h"
 
 #include <algorithm>

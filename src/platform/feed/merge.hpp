@@ -1,7 +1,7 @@
 // Makes one feed of the partitions' pages: each event's facts in order, also where the event moved between them.
 #pragma once
 
-#include "feed/page.hpp"
+#include "platform/feed/page.hpp"
 
 #include <functional>
 #include <map>

@@ -1,7 +1,7 @@
-#include "feed/page.hpp"
+#include "platform/feed/page.hpp"
 
-#include "core/planted.hpp"
-#include "core/wire_format.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <algorithm>
 #include <optional>

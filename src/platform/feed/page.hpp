@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/partition/slots.hpp"
-#include "core/feed_offset.hpp"
-#include "storage/log_store.hpp"
+#include "base/core/feed_offset.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <map>
 #include <string>

@@ -1,10 +1,10 @@
-#include "history/recorder.hpp"
+#include "platform/history/recorder.hpp"
 
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/state.hpp"
-#include "core/planted.hpp"
-#include "core/wall_correction.hpp"
-#include "core/wire_format.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "history/replay.hpp"
+#include "platform/history/replay.hpp"
 
 #include "cluster/partition/superstep.hpp"
 

@@ -3,7 +3,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "cluster/partition/entry.hpp"
-#include "history/stretch.hpp"
+#include "platform/history/stretch.hpp"
 
 #include <deque>
 

@@ -1,8 +1,8 @@
 // A part of an event's history without a gap: its pieces of one checkpoint, and its commands after that.
 #pragma once
 
-#include "core/time.hpp"
-#include "storage/shelf.hpp"
+#include "base/core/time/time.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <map>
 

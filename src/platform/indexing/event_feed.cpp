@@ -1,6 +1,6 @@
-#include "audit/event_feed.hpp"
+#include "platform/indexing/event_feed.hpp"
 
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
 
 #include <stdexcept>

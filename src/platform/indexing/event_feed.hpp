@@ -2,11 +2,11 @@
 #pragma once
 
 #include "cluster/partition/slots.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/facts.hpp"
-#include "rpc/sale_reports_calls.hpp"
-#include "storage/log_store.hpp"
+#include "platform/rpc/sale_reports_calls.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <functional>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "audit/event_feed_source.hpp"
+#include "platform/indexing/event_feed_source.hpp"
 
 #include <spdlog/spdlog.h>
 

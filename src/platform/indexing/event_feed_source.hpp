@@ -3,10 +3,10 @@
 
 #include "actors/partition_status_table.hpp"
 #include "actors/read_pools.hpp"
-#include "audit/event_feed.hpp"
-#include "rpc/on_text.hpp"
-#include "rpc/questions.hpp"
-#include "storage/log_writer.hpp"
+#include "platform/indexing/event_feed.hpp"
+#include "platform/rpc/on_text.hpp"
+#include "platform/rpc/questions.hpp"
+#include "base/storage/log_writer.hpp"
 
 namespace sluice::audit {
 

@@ -1,7 +1,7 @@
-#include "indexing/feed_records.hpp"
+#include "platform/indexing/feed_records.hpp"
 
-#include "codec/fact.hpp"
-#include "core/entity.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/core/entity.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::indexing {

@@ -1,7 +1,7 @@
-#include "indexing/follower.hpp"
+#include "platform/indexing/follower.hpp"
 
-#include "core/assert.hpp"
-#include "indexing/feed_records.hpp"
+#include "base/core/assert.hpp"
+#include "platform/indexing/feed_records.hpp"
 
 #include <algorithm>
 #include <set>

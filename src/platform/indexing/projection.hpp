@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/facts.hpp"
-#include "storage/shelf.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,8 +1,8 @@
 // What a client asks of a sale's timeline or forecast, and what one node asks another about an earlier sale.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <optional>

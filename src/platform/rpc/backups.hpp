@@ -1,7 +1,7 @@
 // Backups of the whole cluster, stored on this node.
 #pragma once
 
-#include "rpc/on_text.hpp"
+#include "platform/rpc/on_text.hpp"
 
 namespace sluice::rpc {
 

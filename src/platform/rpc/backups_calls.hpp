@@ -1,7 +1,7 @@
 // The calls between nodes behind rpc::backups.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
 namespace sluice::node::question {

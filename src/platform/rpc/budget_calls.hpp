@@ -1,7 +1,7 @@
 // The call with which nodes share the payment accounts' rate limits.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 
 #include <vector>
 

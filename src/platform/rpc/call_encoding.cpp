@@ -1,4 +1,4 @@
-#include "rpc/call_encoding.hpp"
+#include "platform/rpc/call_encoding.hpp"
 
 #include <string_view>
 

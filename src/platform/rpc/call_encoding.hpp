@@ -4,14 +4,14 @@
 // reply stands for any error, so an answer that could be empty needs a marker. No other code knows these conventions.
 #pragma once
 
-#include "core/wire_format.hpp"
-#include "core/words.hpp"
-#include "rpc/backups_calls.hpp"
-#include "rpc/cluster_admin_calls.hpp"
-#include "rpc/delivery_calls.hpp"
-#include "rpc/inspection_calls.hpp"
-#include "rpc/sale_reports_calls.hpp"
-#include "rpc/visitor_calls.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "base/core/wire/words.hpp"
+#include "platform/rpc/backups_calls.hpp"
+#include "platform/rpc/cluster_admin_calls.hpp"
+#include "platform/rpc/delivery_calls.hpp"
+#include "platform/rpc/inspection_calls.hpp"
+#include "platform/rpc/sale_reports_calls.hpp"
+#include "platform/rpc/visitor_calls.hpp"
 
 #include <optional>
 #include <string>

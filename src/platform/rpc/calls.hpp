@@ -2,8 +2,8 @@
 // wire, its `timeout` and the type of its `answer`. Each service declares its calls in <service>_calls.hpp.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/result.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/result.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "rpc/catalogue_port.hpp"
+#include "platform/rpc/catalogue_port.hpp"
 
 #include "actors/entity_shell.hpp"
 

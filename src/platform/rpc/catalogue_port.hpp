@@ -3,7 +3,7 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 #include "domain/replies.hpp"
 
 #include <chrono>

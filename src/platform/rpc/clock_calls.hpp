@@ -1,7 +1,7 @@
 // The call with which nodes compare their clocks.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 
 namespace sluice::node::question {
 

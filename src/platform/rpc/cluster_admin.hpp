@@ -1,7 +1,7 @@
 // An operator's actions on the cluster. Each callback is called once, from any thread.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <functional>

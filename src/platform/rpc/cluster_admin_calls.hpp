@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/partition/moves.hpp"
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 
 namespace sluice::node::question {
 

@@ -1,4 +1,4 @@
-#include "rpc/command_port.hpp"
+#include "platform/rpc/command_port.hpp"
 
 #include <pthread.h>
 

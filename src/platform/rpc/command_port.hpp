@@ -1,9 +1,9 @@
 // Sends commands and queries of this node's background work to any entity, with a bridge's retries.
 #pragma once
 
-#include "rpc/awaited.hpp"
-#include "rpc/read_barriers.hpp"
-#include "rpc/requester.hpp"
+#include "platform/rpc/awaited.hpp"
+#include "platform/rpc/read_barriers.hpp"
+#include "platform/rpc/requester.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>

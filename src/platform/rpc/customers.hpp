@@ -1,8 +1,8 @@
 // Finds customers across all events, and tells what happened to them.
 #pragma once
 
-#include "core/ids.hpp"
-#include "rpc/on_text.hpp"
+#include "base/core/ids.hpp"
+#include "platform/rpc/on_text.hpp"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 // The calls between nodes behind rpc::customers. Nodes of feature level 4 and below do not answer them.
 #pragma once
 
-#include "core/time.hpp"
-#include "rpc/calls.hpp"
+#include "base/core/time/time.hpp"
+#include "platform/rpc/calls.hpp"
 
 #include <optional>
 #include <vector>

@@ -1,8 +1,8 @@
 // The calls between nodes for reading and delivering the feed.
 #pragma once
 
-#include "feed/page.hpp"
-#include "rpc/calls.hpp"
+#include "platform/feed/page.hpp"
+#include "platform/rpc/calls.hpp"
 
 #include <optional>
 #include <vector>

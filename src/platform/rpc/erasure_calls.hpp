@@ -1,7 +1,7 @@
 // The calls between nodes that erasures need. All go to a partition's leader.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // Requests to erase personal data. Their progress is in the catalogue.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/router.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 
 #include <atomic>
 #include <vector>

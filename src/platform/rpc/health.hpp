@@ -1,10 +1,10 @@
 // A node's readiness, findings and metrics.
 #pragma once
 
-#include "core/event_filter.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "diagnosis/finding.hpp"
+#include "base/core/event_filter.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,9 +1,9 @@
 // Read-only views of a node's internals, for operators.
 #pragma once
 
-#include "core/entity.hpp"
-#include "core/ids.hpp"
-#include "rpc/on_text.hpp"
+#include "base/core/entity.hpp"
+#include "base/core/ids.hpp"
+#include "platform/rpc/on_text.hpp"
 
 #include <cstddef>
 #include <functional>

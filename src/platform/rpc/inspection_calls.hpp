@@ -1,7 +1,7 @@
 // The calls between nodes behind rpc::inspection.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::node::question {

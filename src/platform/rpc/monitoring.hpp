@@ -1,7 +1,7 @@
 // Alerts and the log level. Neither needs a leader.
 #pragma once
 
-#include "rpc/on_text.hpp"
+#include "platform/rpc/on_text.hpp"
 
 #include <algorithm>
 #include <array>

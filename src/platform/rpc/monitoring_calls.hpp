@@ -1,7 +1,7 @@
 // The call between nodes behind rpc::log_levels.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
 namespace sluice::node::question {

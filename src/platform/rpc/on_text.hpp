@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <functional>
 #include <string>

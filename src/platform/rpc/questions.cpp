@@ -1,4 +1,4 @@
-#include "rpc/questions.hpp"
+#include "platform/rpc/questions.hpp"
 
 namespace sluice::node {
 

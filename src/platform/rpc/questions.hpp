@@ -3,7 +3,7 @@
 
 #include "actors/cluster_router.hpp"
 #include "actors/peer_desk.hpp"
-#include "rpc/call_encoding.hpp"
+#include "platform/rpc/call_encoding.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "rpc/read_barriers.hpp"
+#include "platform/rpc/read_barriers.hpp"
 
 namespace sluice::rpc {
 

@@ -1,7 +1,7 @@
-#include "rpc/request_id.hpp"
+#include "platform/rpc/request_id.hpp"
 
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 
 namespace sluice::rpc {
 

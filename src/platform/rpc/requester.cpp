@@ -1,4 +1,4 @@
-#include "rpc/requester.hpp"
+#include "platform/rpc/requester.hpp"
 
 #include "actors/entity_shell.hpp"
 #include "actors/request_scope.hpp"

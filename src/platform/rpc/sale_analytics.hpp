@@ -1,8 +1,8 @@
 // A sale's timeline and forecast, from the counters of the node that leads the event.
 #pragma once
 
-#include "rpc/analytics_requests.hpp"
-#include "rpc/on_text.hpp"
+#include "platform/rpc/analytics_requests.hpp"
+#include "platform/rpc/on_text.hpp"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 // The calls between nodes behind rpc::sale_analytics. They go to the leader of the event's partition.
 #pragma once
 
-#include "rpc/analytics_requests.hpp"
-#include "rpc/calls.hpp"
+#include "platform/rpc/analytics_requests.hpp"
+#include "platform/rpc/calls.hpp"
 
 namespace sluice::node::question {
 

@@ -1,10 +1,10 @@
 // Reports on a sale, computed from its feed records by the node that leads the event.
 #pragma once
 
-#include "core/facts_seal.hpp"
-#include "core/ids.hpp"
-#include "rpc/on_text.hpp"
-#include "rpc/sale_request.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "base/core/ids.hpp"
+#include "platform/rpc/on_text.hpp"
+#include "platform/rpc/sale_request.hpp"
 
 #include <optional>
 

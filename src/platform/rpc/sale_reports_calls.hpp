@@ -1,8 +1,8 @@
 // The calls between nodes behind rpc::sale_reports. Unless noted, they go to the leader of the event's partition.
 #pragma once
 
-#include "rpc/calls.hpp"
-#include "rpc/sale_request.hpp"
+#include "platform/rpc/calls.hpp"
+#include "platform/rpc/sale_request.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::node::question {

@@ -1,8 +1,8 @@
 // What an operator wants of the node that leads an event: a report from its facts, or a check of it.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // The calls between nodes about visitors, whose requests may arrive at any node.
 #pragma once
 
-#include "rpc/calls.hpp"
+#include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
 namespace sluice::node::question {

@@ -1,4 +1,4 @@
-#include "version/version.hpp"
+#include "platform/version/version.hpp"
 
 #include "domain/feature_level.hpp"
 

@@ -1,6 +1,6 @@
-#include "views/ban_list.hpp"
+#include "platform/views/ban_list.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::http {
 

@@ -1,8 +1,8 @@
 // Who is blocked, in a form that every call can be held against.
 #pragma once
 
-#include "domain/catalogue_messages.hpp"
-#include "net/client_address.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
+#include "base/net/client_address.hpp"
 
 #include <map>
 #include <optional>

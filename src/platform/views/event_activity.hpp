@@ -1,8 +1,8 @@
 // Which events are in use, so that periodic jobs need not look at the others.
 #pragma once
 
-#include "core/clock_source.hpp"
-#include "core/ids.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/core/ids.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,6 +1,6 @@
-#include "views/gzip.hpp"
+#include "platform/views/gzip.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <zlib.h>
 

@@ -1,8 +1,8 @@
 // Decides whether this node's read models of a partition are stale, from how long it has had no news from the leader.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <array>

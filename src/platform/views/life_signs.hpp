@@ -1,7 +1,7 @@
 // When this node last heard of the people in one line: by polls, streams, heartbeats and joins.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <algorithm>
 #include <chrono>

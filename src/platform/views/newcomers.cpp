@@ -1,4 +1,4 @@
-#include "views/newcomers.hpp"
+#include "platform/views/newcomers.hpp"
 
 #include <algorithm>
 

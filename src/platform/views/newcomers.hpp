@@ -5,8 +5,8 @@
 // whoever returns that is somebody who keeps cookies, and begins a visit of their own. No two clients get the same pass.
 #pragma once
 
-#include "core/ids.hpp"
-#include "net/client_address.hpp"
+#include "base/core/ids.hpp"
+#include "base/net/client_address.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // Which clients use each visit, so that a published pass does not admit everybody.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
-#include "views/plan_cache.hpp"
+#include "platform/views/plan_cache.hpp"
 
-#include "core/assert.hpp"
-#include "core/wire_format.hpp"
-#include "views/read_models.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <zlib.h>
 

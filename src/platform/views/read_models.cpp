@@ -1,9 +1,9 @@
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 #include "domain/definition/lookups.hpp"
-#include "views/hall_view.hpp"
+#include "platform/views/json/hall_view.hpp"
 
 #include <algorithm>
 #include <chrono>

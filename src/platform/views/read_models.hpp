@@ -2,19 +2,19 @@
 #pragma once
 
 #include "actors/messages.hpp"
-#include "core/clock_source.hpp"
+#include "base/core/time/clock_source.hpp"
 #include "domain/publications.hpp"
-#include "views/ban_list.hpp"
-#include "views/event_activity.hpp"
-#include "views/leader_news.hpp"
-#include "views/life_signs.hpp"
-#include "views/newcomers.hpp"
-#include "views/pass_users.hpp"
-#include "views/plan_cache.hpp"
-#include "views/seat_finder.hpp"
-#include "views/serving_board.hpp"
-#include "views/site_use.hpp"
-#include "views/unchecked_passes.hpp"
+#include "platform/views/ban_list.hpp"
+#include "platform/views/event_activity.hpp"
+#include "platform/views/leader_news.hpp"
+#include "platform/views/life_signs.hpp"
+#include "platform/views/newcomers.hpp"
+#include "platform/views/pass_users.hpp"
+#include "platform/views/plan_cache.hpp"
+#include "platform/views/seat_finder.hpp"
+#include "platform/views/serving_board.hpp"
+#include "platform/views/site_use.hpp"
+#include "base/net/unchecked_passes.hpp"
 
 #include <array>
 #include <atomic>

@@ -1,4 +1,4 @@
-#include "views/serving_board.hpp"
+#include "platform/views/serving_board.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -2,10 +2,10 @@
 // tickets that are gone. Bridges compute queue positions from it without asking an actor.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/publications.hpp"
-#include "views/wait_estimator.hpp"
+#include "platform/views/estimates/wait_estimator.hpp"
 
 #include <array>
 #include <chrono>

@@ -1,7 +1,7 @@
 // Who used the site behind an event's gate, until the event is told.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <algorithm>
 #include <bit>

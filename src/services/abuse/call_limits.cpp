@@ -1,7 +1,7 @@
-#include "abuse/call_limits.hpp"
+#include "services/abuse/call_limits.hpp"
 
-#include "core/text_id.hpp"
-#include "views/read_models.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <array>
 #include <charconv>

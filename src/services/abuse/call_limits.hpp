@@ -1,12 +1,12 @@
 // Keeps clients within the limits of an event's file.
 #pragma once
 
-#include "abuse/edge_book.hpp"
-#include "abuse/spending.hpp"
-#include "core/clock_source.hpp"
-#include "core/ids.hpp"
-#include "crypto/crypto.hpp"
-#include "net/client_address.hpp"
+#include "services/abuse/edge_book.hpp"
+#include "services/abuse/spending.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/core/ids.hpp"
+#include "base/crypto/crypto.hpp"
+#include "base/net/client_address.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
-#include "abuse/challenge.hpp"
+#include "services/abuse/challenge.hpp"
 
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 
 #include <charconv>
 #include <optional>

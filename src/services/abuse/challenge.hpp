@@ -2,9 +2,9 @@
 // remember nothing of it; a task is signed, and for one person at one event.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
-#include "abuse/challenge_provider.hpp"
+#include "services/abuse/challenge_provider.hpp"
 
-#include "codec/document.hpp"
-#include "core/ascii.hpp"
-#include "net/http_client.hpp"
-#include "net/way_back.hpp"
+#include "base/json/document.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/net/http_client.hpp"
+#include "base/net/way_back.hpp"
 
 #include <algorithm>
 

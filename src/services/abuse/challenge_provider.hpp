@@ -1,7 +1,7 @@
 // Asks a provider of challenges (Turnstile, hCaptcha, or who speaks as they do) whether somebody has solved one.
 #pragma once
 
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <atomic>
 #include <chrono>

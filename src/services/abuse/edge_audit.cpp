@@ -1,6 +1,6 @@
-#include "abuse/edge_audit.hpp"
+#include "services/abuse/edge_audit.hpp"
 
-#include "core/letters.hpp"
+#include "base/core/text/letters.hpp"
 
 namespace sluice::node {
 

@@ -1,4 +1,4 @@
-#include "abuse/edge_book.hpp"
+#include "services/abuse/edge_book.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Whom this node limited, challenged or blocked lately, and why: for operators.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,8 +1,8 @@
-#include "abuse/edge_report.hpp"
+#include "services/abuse/edge_report.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/wall_clock.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/time/wall_clock.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What a node tells of its edge: whom it limited, challenged and blocked, and why.
 #pragma once
 
-#include "abuse/state.hpp"
-#include "views/read_models.hpp"
+#include "services/abuse/state.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,8 +1,8 @@
-#include "abuse/edge_watch.hpp"
+#include "services/abuse/edge_watch.hpp"
 
-#include "abuse/edge_report.hpp"
-#include "core/wall_clock.hpp"
-#include "rpc/request_id.hpp"
+#include "services/abuse/edge_report.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,10 +1,10 @@
 // Nodes tell each other how much of their limits busy clients have used, and what they did at their edges.
 #pragma once
 
-#include "abuse/edge_audit.hpp"
-#include "abuse/state.hpp"
-#include "rpc/questions.hpp"
-#include "views/read_models.hpp"
+#include "services/abuse/edge_audit.hpp"
+#include "services/abuse/state.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <chrono>
 #include <functional>

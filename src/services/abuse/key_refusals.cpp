@@ -1,6 +1,6 @@
-#include "abuse/key_refusals.hpp"
+#include "services/abuse/key_refusals.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // Counts the API keys that a node refuses, and decides which refusals are logged and rate-limited.
 #pragma once
 
-#include "abuse/spending.hpp"
-#include "net/client_address.hpp"
+#include "services/abuse/spending.hpp"
+#include "base/net/client_address.hpp"
 
 #include <array>
 #include <chrono>

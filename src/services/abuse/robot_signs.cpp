@@ -1,4 +1,4 @@
-#include "abuse/robot_signs.hpp"
+#include "services/abuse/robot_signs.hpp"
 
 #include <algorithm>
 

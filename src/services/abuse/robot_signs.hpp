@@ -1,8 +1,8 @@
 // Signs that a caller is a robot. None proves it: together they decide who has to show that they are none, and how much work that is.
 #pragma once
 
-#include "abuse/call_limits.hpp"
-#include "net/request.hpp"
+#include "services/abuse/call_limits.hpp"
+#include "base/net/request.hpp"
 
 #include <array>
 #include <chrono>

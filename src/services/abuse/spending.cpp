@@ -1,6 +1,6 @@
-#include "abuse/spending.hpp"
+#include "services/abuse/spending.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <algorithm>
 #include <new>

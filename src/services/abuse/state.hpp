@@ -1,11 +1,11 @@
 // What a node knows about abusive clients. Shared by all its bridges; every member is thread-safe.
 #pragma once
 
-#include "abuse/challenge_provider.hpp"
-#include "abuse/edge_book.hpp"
-#include "abuse/key_refusals.hpp"
-#include "abuse/robot_signs.hpp"
-#include "abuse/spending.hpp"
+#include "services/abuse/challenge_provider.hpp"
+#include "services/abuse/edge_book.hpp"
+#include "services/abuse/key_refusals.hpp"
+#include "services/abuse/robot_signs.hpp"
+#include "services/abuse/spending.hpp"
 
 #include <atomic>
 #include <memory>

@@ -1,7 +1,7 @@
-#include "admission/admission_job.hpp"
+#include "services/admission/admission_job.hpp"
 
-#include "codec/times.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/times.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <spdlog/spdlog.h>
 

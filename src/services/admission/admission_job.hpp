@@ -3,12 +3,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "admission/cap_controller.hpp"
-#include "admission/decisions.hpp"
-#include "admission/order_watch.hpp"
-#include "admission/outflow_watch.hpp"
-#include "admission/presence_watch.hpp"
-#include "admission/visit_watch.hpp"
+#include "services/admission/cap_controller.hpp"
+#include "services/admission/decisions.hpp"
+#include "services/admission/order_watch.hpp"
+#include "services/admission/outflow_watch.hpp"
+#include "services/admission/presence_watch.hpp"
+#include "services/admission/visit_watch.hpp"
 
 namespace sluice::admission {
 

@@ -1,6 +1,6 @@
-#include "admission/cap_controller.hpp"
+#include "services/admission/cap_controller.hpp"
 
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // Caps the admission rate of the events that this node leads at what their payment accounts can serve; provider_cap.hpp decides.
 #pragma once
 
-#include "admission/payment_budget.hpp"
-#include "admission/provider_cap.hpp"
-#include "payments/account_directory.hpp"
-#include "rpc/event_port.hpp"
-#include "views/read_models.hpp"
+#include "services/admission/payment_budget.hpp"
+#include "services/admission/provider_cap.hpp"
+#include "services/payments/account_directory.hpp"
+#include "platform/rpc/event_port.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::admission {
 

@@ -1,6 +1,6 @@
-#include "admission/decisions.hpp"
+#include "services/admission/decisions.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // The decisions of the admission job, apart from the admission rate (steering.hpp). All of them are pure.
 #pragma once
 
-#include "core/ids.hpp"
-#include "views/unchecked_passes.hpp"
+#include "base/core/ids.hpp"
+#include "base/net/unchecked_passes.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,12 +1,12 @@
-#include "admission/order_watch.hpp"
+#include "services/admission/order_watch.hpp"
 
-#include "admission/decisions.hpp"
-#include "audit/fairness.hpp"
-#include "auth/credentials.hpp"
-#include "auth/order_proof.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/wall_clock.hpp"
+#include "services/admission/decisions.hpp"
+#include "services/audit/verify/fairness.hpp"
+#include "platform/auth/credentials.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/time/wall_clock.hpp"
 
 #include <algorithm>
 

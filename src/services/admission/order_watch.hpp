@@ -1,11 +1,11 @@
 // Signs the order of the queues led by this node, and draws their raffles.
 #pragma once
 
-#include "audit/event_feed_source.hpp"
-#include "auth/credentials.hpp"
-#include "core/merkle_tree.hpp"
-#include "rpc/event_port.hpp"
-#include "views/read_models.hpp"
+#include "platform/indexing/event_feed_source.hpp"
+#include "platform/auth/credentials.hpp"
+#include "base/core/hash/merkle_tree.hpp"
+#include "platform/rpc/event_port.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <chrono>
 #include <functional>

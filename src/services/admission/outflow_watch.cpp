@@ -1,6 +1,6 @@
-#include "admission/outflow_watch.hpp"
+#include "services/admission/outflow_watch.hpp"
 
-#include "views/views.hpp"
+#include "platform/views/json/views.hpp"
 
 namespace sluice::node {
 

@@ -1,9 +1,9 @@
 // Adjusts the admission rate of the adaptive queues that this node leads.
 #pragma once
 
-#include "admission/steering.hpp"
-#include "rpc/event_port.hpp"
-#include "views/read_models.hpp"
+#include "services/admission/steering.hpp"
+#include "platform/rpc/event_port.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,4 +1,4 @@
-#include "admission/payment_budget.hpp"
+#include "services/admission/payment_budget.hpp"
 
 namespace sluice::admission {
 

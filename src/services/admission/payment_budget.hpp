@@ -3,10 +3,10 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "core/metrics.hpp"
-#include "payments/call_scheduler.hpp"
-#include "rpc/budget_calls.hpp"
-#include "rpc/questions.hpp"
+#include "base/core/metrics.hpp"
+#include "services/payments/call_scheduler.hpp"
+#include "platform/rpc/budget_calls.hpp"
+#include "platform/rpc/questions.hpp"
 
 namespace sluice::admission {
 

@@ -1,7 +1,7 @@
-#include "admission/presence_watch.hpp"
+#include "services/admission/presence_watch.hpp"
 
-#include "admission/decisions.hpp"
-#include "views/views.hpp"
+#include "services/admission/decisions.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <mutex>

@@ -1,9 +1,9 @@
 // Finds visitors in the queues led by this node who have stopped polling, and has their entries marked as away.
 #pragma once
 
-#include "rpc/event_port.hpp"
-#include "rpc/questions.hpp"
-#include "views/read_models.hpp"
+#include "platform/rpc/event_port.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <memory>
 #include <optional>

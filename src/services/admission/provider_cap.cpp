@@ -1,4 +1,4 @@
-#include "admission/provider_cap.hpp"
+#include "services/admission/provider_cap.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "admission/visit_watch.hpp"
+#include "services/admission/visit_watch.hpp"
 
-#include "admission/decisions.hpp"
+#include "services/admission/decisions.hpp"
 
 #include <algorithm>
 

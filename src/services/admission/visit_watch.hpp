@@ -1,8 +1,8 @@
 // Renews the visits whose requests this node has let through the gate.
 #pragma once
 
-#include "rpc/event_port.hpp"
-#include "views/read_models.hpp"
+#include "platform/rpc/event_port.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <chrono>
 #include <map>

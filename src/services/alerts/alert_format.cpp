@@ -1,10 +1,10 @@
-#include "alerts/alert_format.hpp"
+#include "services/alerts/alert_format.hpp"
 
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
-#include "core/host_port.hpp"
-#include "core/letters.hpp"
-#include "diagnosis/finding_json.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/host_port.hpp"
+#include "base/core/text/letters.hpp"
+#include "platform/diagnosis/finding_json.hpp"
 
 #include <algorithm>
 #include <charconv>

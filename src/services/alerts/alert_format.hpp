@@ -1,8 +1,8 @@
 // Alerts as JSON and as text. Pure functions.
 #pragma once
 
-#include "alerts/alert_settings.hpp"
-#include "codec/document.hpp"
+#include "services/alerts/alert_settings.hpp"
+#include "base/json/document.hpp"
 
 #include <string>
 #include <vector>

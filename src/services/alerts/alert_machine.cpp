@@ -1,7 +1,7 @@
-#include "alerts/alert_machine.hpp"
+#include "services/alerts/alert_machine.hpp"
 
-#include "alerts/visibility.hpp"
-#include "core/hash.hpp"
+#include "services/alerts/visibility.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // Decides when findings become alerts, and when this node tells a destination about them. Reads no clock and does no I/O.
 #pragma once
 
-#include "diagnosis/finding.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,12 +1,12 @@
-#include "alerts/alert_sender.hpp"
+#include "services/alerts/alert_sender.hpp"
 
-#include "core/hash.hpp"
-#include "core/wall_clock.hpp"
-#include "delivery/receiver_client.hpp"
-#include "delivery/webhook.hpp"
-#include "net/response.hpp"
-#include "rpc/request_id.hpp"
-#include "version/version.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/delivery/receiver_client.hpp"
+#include "services/delivery/webhook.hpp"
+#include "base/net/response.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/version/version.hpp"
 
 namespace sluice::alerts {
 

@@ -1,8 +1,8 @@
 // Where a node sends its alerts, as read from its configuration.
 #pragma once
 
-#include "alerts/alert_machine.hpp"
-#include "alerts/alert_texts.hpp"
+#include "services/alerts/alert_machine.hpp"
+#include "services/alerts/alert_texts.hpp"
 
 #include <string>
 #include <vector>

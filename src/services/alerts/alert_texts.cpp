@@ -1,4 +1,4 @@
-#include "alerts/alert_texts.hpp"
+#include "services/alerts/alert_texts.hpp"
 
 #include <array>
 

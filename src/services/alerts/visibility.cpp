@@ -1,4 +1,4 @@
-#include "alerts/visibility.hpp"
+#include "services/alerts/visibility.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // A finding also disappears when its source does: a dead node reports no full disk. That must not resolve its alert.
 #pragma once
 
-#include "diagnosis/finding.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 namespace sluice::alerts {
 

@@ -1,7 +1,7 @@
-#include "analytics/analytics_json.hpp"
+#include "services/analytics/analytics_json.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 
 #include <cmath>
 #include <utility>

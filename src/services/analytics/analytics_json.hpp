@@ -1,8 +1,8 @@
 // The responses of `GET …/timeline` and `GET …/forecast`.
 #pragma once
 
-#include "analytics/forecast.hpp"
-#include "domain/event_definition.hpp"
+#include "services/analytics/forecast.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string>
 

@@ -1,9 +1,9 @@
-#include "analytics/analytics_service.hpp"
+#include "services/analytics/analytics_service.hpp"
 
-#include "analytics/analytics_json.hpp"
-#include "analytics/earlier_sales.hpp"
-#include "analytics/timeline_writer.hpp"
-#include "core/wire_format.hpp"
+#include "services/analytics/analytics_json.hpp"
+#include "services/analytics/earlier_sales.hpp"
+#include "services/analytics/timeline_writer.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,14 +2,14 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "analytics/sale_profile.hpp"
-#include "analytics/timeline_projection.hpp"
-#include "audit/event_feed_source.hpp"
-#include "indexing/follower.hpp"
-#include "rpc/sale_analytics.hpp"
-#include "rpc/sale_analytics_calls.hpp"
-#include "views/limiting_factor.hpp"
-#include "views/read_models.hpp"
+#include "services/analytics/sale_profile.hpp"
+#include "services/analytics/timeline_projection.hpp"
+#include "platform/indexing/event_feed_source.hpp"
+#include "platform/indexing/follower.hpp"
+#include "platform/rpc/sale_analytics.hpp"
+#include "platform/rpc/sale_analytics_calls.hpp"
+#include "platform/views/estimates/limiting_factor.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::analytics {
 

@@ -1,6 +1,6 @@
-#include "analytics/earlier_sales.hpp"
+#include "services/analytics/earlier_sales.hpp"
 
-#include "analytics/forecast.hpp"
+#include "services/analytics/forecast.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -1,7 +1,7 @@
 // Chooses the earlier sales that a forecast learns from.
 #pragma once
 
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <vector>
 

@@ -1,7 +1,7 @@
-#include "analytics/forecast.hpp"
+#include "services/analytics/forecast.hpp"
 
-#include "analytics/forecast_inputs.hpp"
-#include "views/vacancy_forecast.hpp"
+#include "services/analytics/forecast_inputs.hpp"
+#include "platform/views/estimates/vacancy_forecast.hpp"
 
 #include <cmath>
 #include <limits>

@@ -2,9 +2,9 @@
 // Reads no clock. It is not replicated and decides nothing in a sale, so it may use floating point.
 #pragma once
 
-#include "analytics/sale_profile.hpp"
-#include "rpc/analytics_requests.hpp"
-#include "views/limiting_factor.hpp"
+#include "services/analytics/sale_profile.hpp"
+#include "platform/rpc/analytics_requests.hpp"
+#include "platform/views/estimates/limiting_factor.hpp"
 
 #include <optional>
 #include <span>

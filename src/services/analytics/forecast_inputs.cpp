@@ -1,4 +1,4 @@
-#include "analytics/forecast_inputs.hpp"
+#include "services/analytics/forecast_inputs.hpp"
 
 #include <cmath>
 

@@ -1,8 +1,8 @@
 // The estimates that a forecast rests on, each with the range in which the true value probably lies.
 #pragma once
 
-#include "analytics/sale_profile.hpp"
-#include "views/visit_lengths.hpp"
+#include "services/analytics/sale_profile.hpp"
+#include "platform/views/estimates/visit_lengths.hpp"
 
 #include <span>
 

@@ -1,4 +1,4 @@
-#include "analytics/sale_profile.hpp"
+#include "services/analytics/sale_profile.hpp"
 
 #include <cmath>
 

@@ -1,7 +1,7 @@
 // What a timeline says about a sale's buyers and its demand. Earlier sales send theirs to the node that forecasts.
 #pragma once
 
-#include "analytics/timeline_reader.hpp"
+#include "services/analytics/timeline_reader.hpp"
 
 namespace sluice::analytics {
 

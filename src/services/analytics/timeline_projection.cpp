@@ -1,6 +1,6 @@
-#include "analytics/timeline_projection.hpp"
+#include "services/analytics/timeline_projection.hpp"
 
-#include "analytics/timeline_writer.hpp"
+#include "services/analytics/timeline_writer.hpp"
 
 namespace sluice::analytics {
 

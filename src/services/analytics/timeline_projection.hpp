@@ -1,7 +1,7 @@
 // Keeps the timelines of a partition's events.
 #pragma once
 
-#include "indexing/projection.hpp"
+#include "platform/indexing/projection.hpp"
 
 namespace sluice::analytics {
 

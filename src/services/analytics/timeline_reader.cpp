@@ -1,6 +1,6 @@
-#include "analytics/timeline_reader.hpp"
+#include "services/analytics/timeline_reader.hpp"
 
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 
 #include <utility>
 

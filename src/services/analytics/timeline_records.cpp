@@ -1,6 +1,6 @@
-#include "analytics/timeline_records.hpp"
+#include "services/analytics/timeline_records.hpp"
 
-#include "storage/key_layout.hpp"
+#include "base/storage/key_layout.hpp"
 
 namespace sluice::analytics {
 

@@ -1,8 +1,8 @@
 // What a replica stores of an event's timeline. Keys are relative to the projection's section.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <array>

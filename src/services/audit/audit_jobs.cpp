@@ -1,7 +1,7 @@
-#include "audit/audit_jobs.hpp"
+#include "services/audit/audit_jobs.hpp"
 
-#include "audit/archive_reports.hpp"
-#include "audit/sale_history.hpp"
+#include "services/audit/archive/archive_reports.hpp"
+#include "services/audit/archive/sale_history.hpp"
 
 namespace sluice::audit {
 

@@ -1,11 +1,11 @@
 // The background work on sales: reconciliation, warm-up, rehearsals, history and housekeeping. Each has its own thread.
 #pragma once
 
-#include "audit/history_watch.hpp"
-#include "audit/housekeeping.hpp"
-#include "audit/reconciler.hpp"
-#include "audit/rehearsal.hpp"
-#include "audit/warm_up.hpp"
+#include "services/audit/archive/history_watch.hpp"
+#include "services/audit/archive/housekeeping.hpp"
+#include "services/audit/reconciler/reconciler.hpp"
+#include "services/audit/rehearsal.hpp"
+#include "services/audit/warm_up.hpp"
 
 namespace sluice::audit {
 

@@ -1,7 +1,7 @@
-#include "audit/deletion_check.hpp"
+#include "services/audit/deletion_check.hpp"
 
-#include "core/facts_seal.hpp"
-#include "core/text_id.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::audit {
 

@@ -1,7 +1,7 @@
 // Whether an event can be deleted without harm to its buyers or to the accounts. Each function returns why not.
 #pragma once
 
-#include "audit/reconciler_reports.hpp"
+#include "services/audit/reconciler/reconciler_reports.hpp"
 
 namespace sluice::audit {
 

@@ -1,11 +1,11 @@
-#include "audit/rehearsal.hpp"
+#include "services/audit/rehearsal.hpp"
 
-#include "codec/document.hpp"
-#include "core/slot.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
-#include "domain/placement.hpp"
-#include "rpc/request_id.hpp"
+#include "base/json/document.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
+#include "domain/definition/placement.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
 

@@ -1,13 +1,13 @@
-#include "audit/warm_up.hpp"
+#include "services/audit/warm_up.hpp"
 
-#include "codec/document.hpp"
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/exchange/exchange_rules.hpp"
-#include "domain/restores.hpp"
-#include "rpc/request_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <spdlog/spdlog.h>
 

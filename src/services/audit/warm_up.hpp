@@ -3,12 +3,12 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "payments/account_directory.hpp"
-#include "rpc/command_port.hpp"
-#include "rpc/on_text.hpp"
-#include "rpc/questions.hpp"
-#include "rpc/sale_request.hpp"
-#include "views/read_models.hpp"
+#include "services/payments/account_directory.hpp"
+#include "platform/rpc/command_port.hpp"
+#include "platform/rpc/on_text.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/rpc/sale_request.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

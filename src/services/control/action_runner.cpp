@@ -1,13 +1,13 @@
-#include "control/action_runner.hpp"
+#include "services/control/action_runner.hpp"
 
-#include "auth/tokens.hpp"
-#include "control/local_partitions.hpp"
-#include "core/assert.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/auth/tokens.hpp"
+#include "services/control/local_partitions.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
-#include "domain/lost_event.hpp"
-#include "version/version.hpp"
+#include "domain/catalogue/lost_event.hpp"
+#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 

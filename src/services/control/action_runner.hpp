@@ -1,14 +1,14 @@
 // Connects the controller to a real node: observes it, and carries out the policies' actions.
 #pragma once
 
-#include "control/cluster_observer.hpp"
-#include "control/cluster_options.hpp"
-#include "control/controller.hpp"
-#include "control/event_locator.hpp"
-#include "control/identity.hpp"
-#include "control/peer_network.hpp"
-#include "control/published_state.hpp"
-#include "rpc/catalogue_port.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "services/control/cluster_options.hpp"
+#include "services/control/controller.hpp"
+#include "services/control/event_locator.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/peer_network.hpp"
+#include "services/control/published_state.hpp"
+#include "platform/rpc/catalogue_port.hpp"
 
 #include <functional>
 #include <string>

@@ -1,6 +1,6 @@
-#include "control/address_exchange.hpp"
+#include "services/control/address_exchange.hpp"
 
-#include "control/signed_addresses.hpp"
+#include "services/control/signed_addresses.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

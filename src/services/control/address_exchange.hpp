@@ -2,9 +2,9 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
-#include "control/identity.hpp"
-#include "control/policy/address_book.hpp"
-#include "storage/log_store.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/policy/address_book.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <chrono>
 #include <mutex>

@@ -1,4 +1,4 @@
-#include "control/age_process.hpp"
+#include "services/control/age_process.hpp"
 
 #include <array>
 #include <cerrno>

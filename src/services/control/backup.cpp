@@ -1,12 +1,12 @@
-#include "control/backup.hpp"
+#include "services/control/backup.hpp"
 
 #include "cluster/partition/slots.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "control/backup_files.hpp"
-#include "core/text_id.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "services/control/backup_files.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

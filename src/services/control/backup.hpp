@@ -2,10 +2,10 @@
 // from its leader into files with checksums. A restore fills an empty data folder, which then founds a new cluster.
 #pragma once
 
-#include "control/policy/backup_schedule.hpp"
-#include "core/ids.hpp"
-#include "rpc/questions.hpp"
-#include "storage/log_store.hpp"
+#include "services/control/policy/backup_schedule.hpp"
+#include "base/core/ids.hpp"
+#include "platform/rpc/questions.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <filesystem>
 #include <functional>

@@ -1,4 +1,4 @@
-#include "control/backup_files.hpp"
+#include "services/control/backup_files.hpp"
 
 #include <cerrno>
 #include <utility>

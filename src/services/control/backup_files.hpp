@@ -1,7 +1,7 @@
 // Writes and reads the files of a backup, and explains the failures that a retry cannot fix.
 #pragma once
 
-#include "control/age_process.hpp"
+#include "services/control/age_process.hpp"
 
 #include <filesystem>
 #include <optional>

@@ -1,12 +1,12 @@
-#include "control/cluster.hpp"
+#include "services/control/cluster.hpp"
 
-#include "control/action_runner.hpp"
-#include "control/cluster_observer.hpp"
-#include "control/controller.hpp"
-#include "control/event_locator.hpp"
-#include "control/join_requests.hpp"
-#include "control/local_partitions.hpp"
-#include "control/policy/capacity.hpp"
+#include "services/control/action_runner.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "services/control/controller.hpp"
+#include "services/control/event_locator.hpp"
+#include "services/control/join_requests.hpp"
+#include "services/control/local_partitions.hpp"
+#include "services/control/policy/capacity.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "control/cluster_observer.hpp"
+#include "services/control/cluster_observer.hpp"
 
 #include <utility>
 

@@ -4,10 +4,10 @@
 #include "actors/cluster_router.hpp"
 #include "actors/peer_desk.hpp"
 #include "cluster/partition/core.hpp"
-#include "control/peer_network.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/peer_network.hpp"
+#include "services/control/policy/observation.hpp"
 #include "sluice/peer.pb.h"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <map>
 #include <memory>

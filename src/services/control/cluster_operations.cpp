@@ -1,11 +1,11 @@
 // Operators' requests. Those that take a moment are answered when the work is done or has timed out.
-#include "control/cluster.hpp"
+#include "services/control/cluster.hpp"
 
-#include "control/cluster_observer.hpp"
-#include "control/controller.hpp"
-#include "control/event_locator.hpp"
-#include "control/local_partitions.hpp"
-#include "control/policy/fitness.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "services/control/controller.hpp"
+#include "services/control/event_locator.hpp"
+#include "services/control/local_partitions.hpp"
+#include "services/control/policy/fitness.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,10 +1,10 @@
 // The cluster as JSON, from what this node sees and the latest statuses of the others.
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "control/cluster.hpp"
-#include "control/cluster_observer.hpp"
-#include "control/partition_summary.hpp"
-#include "version/version.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "services/control/cluster.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "services/control/partition_summary.hpp"
+#include "platform/version/version.hpp"
 
 namespace sluice::node {
 

@@ -1,4 +1,4 @@
-#include "control/controller.hpp"
+#include "services/control/controller.hpp"
 
 #include "actors/exceptions.hpp"
 

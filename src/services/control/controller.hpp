@@ -1,15 +1,15 @@
 // The actor that runs the cluster policies of control/policy on timers. It decides nothing itself.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/heartbeat.hpp"
-#include "control/policy/leader_balancer.hpp"
-#include "control/policy/leader_monitor.hpp"
-#include "control/policy/lost_event_sweeper.hpp"
-#include "control/policy/membership.hpp"
-#include "control/policy/observation.hpp"
-#include "control/policy/provider_guard.hpp"
-#include "control/policy/replica_placer.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/heartbeat.hpp"
+#include "services/control/policy/leader_balancer.hpp"
+#include "services/control/policy/leader_monitor.hpp"
+#include "services/control/policy/lost_event_sweeper.hpp"
+#include "services/control/policy/membership.hpp"
+#include "services/control/policy/observation.hpp"
+#include "services/control/policy/provider_guard.hpp"
+#include "services/control/policy/replica_placer.hpp"
 
 #include <caf/all.hpp>
 

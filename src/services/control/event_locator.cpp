@@ -1,8 +1,8 @@
-#include "control/event_locator.hpp"
+#include "services/control/event_locator.hpp"
 
-#include "control/cluster_observer.hpp"
-#include "control/local_partitions.hpp"
-#include "core/slot.hpp"
+#include "services/control/cluster_observer.hpp"
+#include "services/control/local_partitions.hpp"
+#include "base/core/slot.hpp"
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/cluster_router.hpp"
-#include "control/policy/event_mover.hpp"
-#include "rpc/questions.hpp"
+#include "services/control/policy/event_mover.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <functional>
 

@@ -1,4 +1,4 @@
-#include "control/folder_lock.hpp"
+#include "services/control/folder_lock.hpp"
 
 #include <cerrno>
 #include <cstring>

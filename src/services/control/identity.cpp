@@ -1,13 +1,13 @@
-#include "control/identity.hpp"
+#include "services/control/identity.hpp"
 
-#include "codec/message.hpp"
-#include "control/folder_lock.hpp"
-#include "control/incarnation.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "formats/codec/message.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/incarnation.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
 #include "sluice/peer.pb.h"
-#include "version/version.hpp"
+#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 

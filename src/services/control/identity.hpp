@@ -2,9 +2,9 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
-#include "control/cluster_options.hpp"
-#include "core/ids.hpp"
-#include "storage/log_store.hpp"
+#include "services/control/cluster_options.hpp"
+#include "base/core/ids.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <cstdint>
 #include <filesystem>

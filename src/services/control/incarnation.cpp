@@ -1,6 +1,6 @@
-#include "control/incarnation.hpp"
+#include "services/control/incarnation.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 // that disk (32), and random bits (16), which tell two processes apart if a rolled-back disk repeats a count.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <cstdint>
 

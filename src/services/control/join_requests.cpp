@@ -1,8 +1,8 @@
-#include "control/join_requests.hpp"
+#include "services/control/join_requests.hpp"
 
-#include "codec/message.hpp"
-#include "control/policy/peer_address.hpp"
-#include "crypto/crypto.hpp"
+#include "formats/codec/message.hpp"
+#include "services/control/policy/peer_address.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
-#include "control/identity.hpp"
-#include "control/peer_network.hpp"
-#include "rpc/catalogue_port.hpp"
-#include "views/read_models.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/peer_network.hpp"
+#include "platform/rpc/catalogue_port.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::control {
 

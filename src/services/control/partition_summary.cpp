@@ -1,4 +1,4 @@
-#include "control/partition_summary.hpp"
+#include "services/control/partition_summary.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 // Merges the statuses of all nodes into one view of each partition.
 #pragma once
 
-#include "control/cluster_observer.hpp"
+#include "services/control/cluster_observer.hpp"
 
 #include <vector>
 

@@ -1,8 +1,8 @@
-#include "control/peer_network.hpp"
+#include "services/control/peer_network.hpp"
 
-#include "control/folder_lock.hpp"
-#include "control/policy/peer_address.hpp"
-#include "core/assert.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/policy/peer_address.hpp"
+#include "base/core/assert.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
-#include "control/address_exchange.hpp"
-#include "control/cluster_options.hpp"
-#include "control/identity.hpp"
-#include "control/twin.hpp"
-#include "storage/log_store.hpp"
+#include "services/control/address_exchange.hpp"
+#include "services/control/cluster_options.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/twin.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <atomic>
 #include <chrono>

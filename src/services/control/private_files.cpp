@@ -1,4 +1,4 @@
-#include "control/private_files.hpp"
+#include "services/control/private_files.hpp"
 
 #include <spdlog/spdlog.h>
 

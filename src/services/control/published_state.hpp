@@ -1,7 +1,7 @@
 // The results of the controller's work that other threads of the node read.
 #pragma once
 
-#include "control/policy/actions.hpp"
+#include "services/control/policy/actions.hpp"
 
 #include <algorithm>
 #include <atomic>

@@ -1,9 +1,9 @@
 #include "actors/partition.hpp"
 #include "cluster/partition/wire.hpp"
-#include "control/backup.hpp"
-#include "control/folder_lock.hpp"
-#include "control/identity.hpp"
-#include "control/twin.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/twin.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,12 +1,12 @@
 #include "cluster/partition/wire.hpp"
-#include "codec/document.hpp"
-#include "control/backup.hpp"
-#include "control/backup_files.hpp"
-#include "control/identity.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "services/control/backup.hpp"
+#include "services/control/backup_files.hpp"
+#include "services/control/identity.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
-#include "storage/snapshot_sink.hpp"
+#include "base/storage/snapshot_sink.hpp"
 
 #include <algorithm>
 #include <fstream>

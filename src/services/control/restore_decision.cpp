@@ -1,4 +1,4 @@
-#include "control/restore_decision.hpp"
+#include "services/control/restore_decision.hpp"
 
 namespace sluice::node {
 

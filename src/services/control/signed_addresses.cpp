@@ -1,6 +1,6 @@
-#include "control/signed_addresses.hpp"
+#include "services/control/signed_addresses.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
 namespace sluice::control {

@@ -2,7 +2,7 @@
 // in every backup, so claims carry a signature that needs cluster.key.
 #pragma once
 
-#include "control/policy/address_book.hpp"
+#include "services/control/policy/address_book.hpp"
 
 #include <optional>
 #include <string>

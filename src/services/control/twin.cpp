@@ -1,6 +1,6 @@
-#include "control/twin.hpp"
+#include "services/control/twin.hpp"
 
-#include "control/folder_lock.hpp"
+#include "services/control/folder_lock.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,7 +1,7 @@
 // Keeps two processes from running as the same node on copies of its data folder: they would sell the same seats twice.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <cstdint>
 #include <filesystem>

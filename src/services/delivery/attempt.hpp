@@ -1,7 +1,7 @@
 // The result of one request or mail, in terms that do not depend on the protocol.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <string>

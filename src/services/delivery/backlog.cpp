@@ -1,6 +1,6 @@
-#include "delivery/backlog.hpp"
+#include "services/delivery/backlog.hpp"
 
-#include "delivery/feed_text.hpp"
+#include "services/delivery/feed_text.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // The records that one webhook's sender holds in memory, and which of them may be sent next.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "domain/consumers_messages.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
 
 #include <map>
 #include <memory>

@@ -1,9 +1,9 @@
-#include "delivery/consumer_watch.hpp"
+#include "services/delivery/consumer_watch.hpp"
 
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
-#include "diagnosis/observation.hpp"
-#include "domain/consumers.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 #include <spdlog/spdlog.h>
 

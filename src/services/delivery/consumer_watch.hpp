@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "core/metrics.hpp"
-#include "delivery/webhook_dispatcher.hpp"
-#include "rpc/questions.hpp"
+#include "base/core/metrics.hpp"
+#include "services/delivery/webhook_dispatcher.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <mutex>
 

@@ -1,7 +1,7 @@
-#include "delivery/delivery_policy.hpp"
+#include "services/delivery/delivery_policy.hpp"
 
-#include "delivery/webhook.hpp"
-#include "views/fact_view.hpp"
+#include "services/delivery/webhook.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What a webhook's terms mean for its records: how many go out at a time, in which order, and which are not sent.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "domain/consumers_messages.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
 
 #include <cstdint>
 #include <string_view>

@@ -1,12 +1,12 @@
-#include "delivery/feed_lines.hpp"
+#include "services/delivery/feed_lines.hpp"
 
-#include "codec/document.hpp"
-#include "codec/fact.hpp"
-#include "codec/times.hpp"
-#include "core/wall_clock.hpp"
-#include "delivery/feed_text.hpp"
-#include "tickets/ticket_codes.hpp"
-#include "views/fact_view.hpp"
+#include "base/json/document.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/json/times.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "formats/tickets/ticket_codes.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 

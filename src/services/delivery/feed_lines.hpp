@@ -1,8 +1,8 @@
 // Turns the facts that one read finds into lines: filters them, and gives events, blocks and seats their names.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "views/read_models.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <map>
 

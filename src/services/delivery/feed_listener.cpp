@@ -1,7 +1,7 @@
-#include "delivery/feed_listener.hpp"
+#include "services/delivery/feed_listener.hpp"
 
 #include "actors/exceptions.hpp"
-#include "delivery/waiting_readers.hpp"
+#include "services/delivery/waiting_readers.hpp"
 
 #include <caf/all.hpp>
 

@@ -1,7 +1,7 @@
 // Wakes readers of the feed when a leading node has written records. An actor hosts the decisions of waiting_readers.
 #pragma once
 
-#include "rpc/questions.hpp"
+#include "platform/rpc/questions.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -1,9 +1,9 @@
 // How bridges and webhooks read the feed. The node has the body, see feed_reader.
 #pragma once
 
-#include "core/result.hpp"
-#include "feed/merge.hpp"
-#include "views/notice.hpp"
+#include "base/core/result.hpp"
+#include "platform/feed/merge.hpp"
+#include "services/delivery/notice.hpp"
 
 #include <functional>
 #include <optional>

@@ -1,7 +1,7 @@
-#include "delivery/feed_reader.hpp"
+#include "services/delivery/feed_reader.hpp"
 
-#include "core/wall_clock.hpp"
-#include "delivery/feed_lines.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/delivery/feed_lines.hpp"
 
 #include <algorithm>
 #include <mutex>

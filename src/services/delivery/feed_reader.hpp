@@ -3,10 +3,10 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "delivery/feed_listener.hpp"
-#include "delivery/feed_port.hpp"
-#include "rpc/questions.hpp"
-#include "views/read_models.hpp"
+#include "services/delivery/feed_listener.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "delivery/feed_server.hpp"
+#include "services/delivery/feed_server.hpp"
 
 namespace sluice::delivery {
 

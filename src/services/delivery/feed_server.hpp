@@ -3,10 +3,10 @@
 
 #include "actors/job_scheduler.hpp"
 #include "actors/read_pools.hpp"
-#include "delivery/feed_version.hpp"
-#include "rpc/questions.hpp"
-#include "storage/log_store.hpp"
-#include "storage/log_writer.hpp"
+#include "services/delivery/feed_version.hpp"
+#include "platform/rpc/questions.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/log_writer.hpp"
 
 namespace sluice::delivery {
 

@@ -1,8 +1,8 @@
-#include "delivery/feed_text.hpp"
+#include "services/delivery/feed_text.hpp"
 
-#include "core/hash.hpp"
-#include "core/wire_format.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <charconv>
 

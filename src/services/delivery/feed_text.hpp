@@ -1,8 +1,8 @@
 // Offsets and ids of facts, as clients see them.
 #pragma once
 
-#include "core/result.hpp"
-#include "feed/merge.hpp"
+#include "base/core/result.hpp"
+#include "platform/feed/merge.hpp"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "delivery/feed_version.hpp"
+#include "services/delivery/feed_version.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
-#include "delivery/mail_budget.hpp"
+#include "services/delivery/mail_budget.hpp"
 
-#include "core/ascii.hpp"
-#include "core/hash.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <iterator>
 #include <string>

@@ -2,8 +2,8 @@
 // start again when another node takes over.
 #pragma once
 
-#include "core/time.hpp"
-#include "views/notice.hpp"
+#include "base/core/time/time.hpp"
+#include "services/delivery/notice.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,10 +1,10 @@
-#include "views/notice.hpp"
+#include "services/delivery/notice.hpp"
 
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
-#include "domain/refund_messages.hpp"
+#include "domain/payment/refund_messages.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
-#include "delivery/notice_recipient.hpp"
+#include "services/delivery/notice_recipient.hpp"
 
-#include "codec/document.hpp"
-#include "delivery/delivery_policy.hpp"
-#include "delivery/feed_text.hpp"
-#include "delivery/webhook.hpp"
+#include "base/json/document.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/webhook.hpp"
 
 namespace sluice::delivery {
 

@@ -1,9 +1,9 @@
 // Decides where a notice goes, once the buyer's session has said which address they gave. No I/O.
 #pragma once
 
-#include "delivery/attempt.hpp"
-#include "delivery/feed_port.hpp"
-#include "delivery/mail_budget.hpp"
+#include "services/delivery/attempt.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "services/delivery/mail_budget.hpp"
 #include "domain/replies.hpp"
 
 #include <variant>

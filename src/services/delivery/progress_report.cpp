@@ -1,6 +1,6 @@
-#include "delivery/progress_report.hpp"
+#include "services/delivery/progress_report.hpp"
 
-#include "domain/consumers.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Turns the finished part of a backlog into the command that commits it.
 #pragma once
 
-#include "delivery/backlog.hpp"
+#include "services/delivery/backlog.hpp"
 
 namespace sluice::delivery {
 

@@ -1,7 +1,7 @@
-#include "delivery/receiver_address.hpp"
+#include "services/delivery/receiver_address.hpp"
 
-#include "core/ascii.hpp"
-#include "core/letters.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <curl/curl.h>
 

@@ -1,7 +1,7 @@
 // Which receivers may be called, and by which route.
 #pragma once
 
-#include "net/client_address.hpp"
+#include "base/net/client_address.hpp"
 
 #include <string>
 #include <vector>

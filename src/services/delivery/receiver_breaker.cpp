@@ -1,6 +1,6 @@
-#include "delivery/receiver_breaker.hpp"
+#include "services/delivery/receiver_breaker.hpp"
 
-#include "domain/consumers.hpp"
+#include "domain/catalogue/consumers.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // A circuit breaker for one webhook's receiver. It tells a receiver that is down from recipients whose records fail.
 #pragma once
 
-#include "delivery/attempt.hpp"
+#include "services/delivery/attempt.hpp"
 
 #include <array>
 #include <set>

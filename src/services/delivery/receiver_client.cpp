@@ -1,13 +1,13 @@
-#include "delivery/receiver_client.hpp"
+#include "services/delivery/receiver_client.hpp"
 
-#include "core/ascii.hpp"
-#include "core/letters.hpp"
-#include "core/wall_clock.hpp"
-#include "delivery/feed_text.hpp"
-#include "delivery/webhook.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/webhook.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "net/response.hpp"
-#include "version/version.hpp"
+#include "base/net/response.hpp"
+#include "platform/version/version.hpp"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // Sends one record to a webhook's receiver, as a signed request or as mail, and interprets the answer.
 #pragma once
 
-#include "delivery/attempt.hpp"
-#include "delivery/feed_port.hpp"
-#include "delivery/receiver_address.hpp"
-#include "domain/consumers_messages.hpp"
-#include "net/http_client.hpp"
+#include "services/delivery/attempt.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "services/delivery/receiver_address.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
+#include "base/net/http_client.hpp"
 
 namespace sluice::delivery {
 

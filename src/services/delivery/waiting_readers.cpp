@@ -1,4 +1,4 @@
-#include "delivery/waiting_readers.hpp"
+#include "services/delivery/waiting_readers.hpp"
 
 #include <algorithm>
 #include <utility>

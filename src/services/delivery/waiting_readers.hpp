@@ -1,7 +1,7 @@
 // Decides when readers that have reached the end of the feed read again, and which nodes to ask for notifications.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <chrono>
 #include <cstdint>

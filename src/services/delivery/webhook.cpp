@@ -1,6 +1,6 @@
-#include "delivery/webhook.hpp"
+#include "services/delivery/webhook.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What goes out to receivers: requests by the Standard Webhooks convention, and mail.
 #pragma once
 
-#include "views/notice.hpp"
+#include "services/delivery/notice.hpp"
 
 #include <optional>
 #include <string>

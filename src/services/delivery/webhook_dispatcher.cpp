@@ -1,14 +1,14 @@
-#include "delivery/webhook_dispatcher.hpp"
+#include "services/delivery/webhook_dispatcher.hpp"
 
 #include "actors/exceptions.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
-#include "delivery/feed_text.hpp"
-#include "delivery/notice_recipient.hpp"
-#include "delivery/receiver_client.hpp"
-#include "delivery/webhook_sender.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "services/delivery/notice_recipient.hpp"
+#include "services/delivery/receiver_client.hpp"
+#include "services/delivery/webhook_sender.hpp"
 #include "domain/privacy/erasure_progress.hpp"
-#include "rpc/request_id.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <caf/all.hpp>
 #include <spdlog/spdlog.h>

@@ -2,10 +2,10 @@
 // the receivers, and never blocks.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "delivery/receiver_address.hpp"
-#include "rpc/command_port.hpp"
-#include "views/read_models.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "services/delivery/receiver_address.hpp"
+#include "platform/rpc/command_port.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -1,7 +1,7 @@
-#include "delivery/webhook_sender.hpp"
+#include "services/delivery/webhook_sender.hpp"
 
-#include "delivery/feed_text.hpp"
-#include "domain/consumers.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "domain/catalogue/consumers.hpp"
 #include "domain/privacy/free_text.hpp"
 
 #include <algorithm>

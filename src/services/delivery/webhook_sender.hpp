@@ -1,9 +1,9 @@
 // Decides what one webhook reads, sends and commits. A pure state machine: webhook_dispatcher carries out its actions.
 #pragma once
 
-#include "delivery/delivery_policy.hpp"
-#include "delivery/progress_report.hpp"
-#include "delivery/receiver_breaker.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/progress_report.hpp"
+#include "services/delivery/receiver_breaker.hpp"
 #include "domain/replies.hpp"
 
 #include <deque>

@@ -1,11 +1,11 @@
-#include "payments/account_check.hpp"
+#include "services/payments/account_check.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/near_word.hpp"
-#include "core/text_id.hpp"
-#include "domain/restores.hpp"
-#include "payments/call_budget.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/near_word.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "services/payments/call_budget.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // Explains what is wrong with a payment account, for `sluicectl payment` and for event files that use it. Pure.
 #pragma once
 
-#include "domain/event_definition.hpp"
-#include "payments/account_directory.hpp"
-#include "payments/transport.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "services/payments/account_directory.hpp"
+#include "services/payments/transport.hpp"
 
 #include <array>
 #include <optional>

@@ -1,9 +1,9 @@
-#include "payments/account_client.hpp"
+#include "services/payments/account_client.hpp"
 
-#include "codec/document.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "payments/account_check.hpp"
+#include "base/json/document.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/payments/account_check.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,11 +2,11 @@
 // sends it, and the account's watch learns from its outcome.
 #pragma once
 
-#include "core/latency_histogram.hpp"
-#include "payments/account_directory.hpp"
-#include "payments/account_watch.hpp"
-#include "payments/call_gate.hpp"
-#include "payments/transport.hpp"
+#include "base/core/latency_histogram.hpp"
+#include "services/payments/account_directory.hpp"
+#include "services/payments/account_watch.hpp"
+#include "services/payments/call_gate.hpp"
+#include "services/payments/transport.hpp"
 
 #include <atomic>
 #include <deque>

@@ -1,8 +1,8 @@
 // The node's payment accounts, as routes and background jobs use them.
 #pragma once
 
-#include "payments/account_state.hpp"
-#include "payments/adapter.hpp"
+#include "services/payments/account_state.hpp"
+#include "services/payments/adapter.hpp"
 
 namespace sluice::payments {
 

@@ -1,7 +1,7 @@
 // What one node has observed of a payment account.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "payments/account_watch.hpp"
+#include "services/payments/account_watch.hpp"
 
 namespace sluice::payments {
 

@@ -1,11 +1,11 @@
 // Concludes the state of one payment account from the outcomes of this node's calls, and says when to probe it. Pure.
 #pragma once
 
-#include "payments/account.hpp"
-#include "payments/account_state.hpp"
-#include "payments/provider_watch.hpp"
-#include "payments/refusal_watch.hpp"
-#include "payments/transport.hpp"
+#include "services/payments/account.hpp"
+#include "services/payments/account_state.hpp"
+#include "services/payments/provider_watch.hpp"
+#include "services/payments/refusal_watch.hpp"
+#include "services/payments/transport.hpp"
 
 #include <optional>
 #include <string>

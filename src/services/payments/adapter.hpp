@@ -3,10 +3,10 @@
 #pragma once
 
 #include "actors/provider_port.hpp"
-#include "core/result.hpp"
-#include "domain/checkout_messages.hpp"
-#include "domain/payment_list.hpp"
-#include "payments/account.hpp"
+#include "base/core/result.hpp"
+#include "domain/payment/checkout_messages.hpp"
+#include "domain/payment/payment_list.hpp"
+#include "services/payments/account.hpp"
 
 #include <functional>
 #include <map>

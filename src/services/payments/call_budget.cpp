@@ -1,4 +1,4 @@
-#include "payments/call_budget.hpp"
+#include "services/payments/call_budget.hpp"
 
 #include <algorithm>
 

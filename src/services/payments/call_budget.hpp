@@ -4,7 +4,7 @@
 // They need no consensus: a fifth of the limit stays unused, and the provider's 429 corrects what that does not cover.
 #pragma once
 
-#include "payments/call_gate.hpp"
+#include "services/payments/call_gate.hpp"
 
 #include <cstdint>
 #include <map>

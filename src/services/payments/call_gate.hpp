@@ -1,8 +1,8 @@
 // Every call to a provider passes here, so that all nodes together stay within the account's rate limits.
 #pragma once
 
-#include "core/time.hpp"
-#include "payments/account.hpp"
+#include "base/core/time/time.hpp"
+#include "services/payments/account.hpp"
 
 #include <cstdint>
 #include <functional>

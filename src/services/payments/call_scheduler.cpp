@@ -1,4 +1,4 @@
-#include "payments/call_scheduler.hpp"
+#include "services/payments/call_scheduler.hpp"
 
 #include <chrono>
 

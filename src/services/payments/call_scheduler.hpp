@@ -1,7 +1,7 @@
 // Hosts the node's call budget for the threads that call providers.
 #pragma once
 
-#include "payments/call_budget.hpp"
+#include "services/payments/call_budget.hpp"
 
 #include <mutex>
 

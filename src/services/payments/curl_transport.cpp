@@ -1,4 +1,4 @@
-#include "payments/curl_transport.hpp"
+#include "services/payments/curl_transport.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Sends a provider's calls with libcurl: verified TLS, keep-alive connections, and the account's proxy and CA file.
 #pragma once
 
-#include "net/http_client.hpp"
-#include "payments/transport.hpp"
+#include "base/net/http_client.hpp"
+#include "services/payments/transport.hpp"
 
 #include <atomic>
 

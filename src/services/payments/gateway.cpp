@@ -1,9 +1,9 @@
-#include "payments/gateway.hpp"
+#include "services/payments/gateway.hpp"
 
-#include "core/wall_clock.hpp"
-#include "core/web_address.hpp"
-#include "payments/curl_transport.hpp"
-#include "payments/provider_client.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/core/text/web_address.hpp"
+#include "services/payments/curl_transport.hpp"
+#include "services/payments/provider_client.hpp"
 
 namespace sluice::payments {
 

@@ -1,7 +1,7 @@
 // The node's only way to its payment providers: it passes each call to the client of the account that the call names.
 #pragma once
 
-#include "payments/account_client.hpp"
+#include "services/payments/account_client.hpp"
 
 #include <map>
 

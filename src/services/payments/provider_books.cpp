@@ -1,6 +1,6 @@
-#include "payments/provider_books.hpp"
+#include "services/payments/provider_books.hpp"
 
-#include "reconciliation/metadata.hpp"
+#include "services/reconciliation/metadata.hpp"
 
 namespace sluice::node {
 

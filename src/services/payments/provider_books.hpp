@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/provider_port.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

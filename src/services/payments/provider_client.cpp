@@ -1,6 +1,6 @@
-#include "payments/provider_client.hpp"
+#include "services/payments/provider_client.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>

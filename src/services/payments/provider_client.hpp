@@ -2,9 +2,9 @@
 // less CPU per call than libcurl.
 #pragma once
 
-#include "core/host_port.hpp"
-#include "net/client_socket.hpp"
-#include "payments/transport.hpp"
+#include "base/core/text/host_port.hpp"
+#include "base/net/client_socket.hpp"
+#include "services/payments/transport.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

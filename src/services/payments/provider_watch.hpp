@@ -1,7 +1,7 @@
 // Concludes from the outcomes of calls whether the payment provider answers this node, and says when to probe it. Pure.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 

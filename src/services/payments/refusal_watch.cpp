@@ -1,4 +1,4 @@
-#include "payments/refusal_watch.hpp"
+#include "services/payments/refusal_watch.hpp"
 
 namespace sluice::payments {
 

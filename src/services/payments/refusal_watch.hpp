@@ -1,8 +1,8 @@
 // Remembers which kinds of call the provider refuses although it accepts the key, and why. Pure.
 #pragma once
 
-#include "domain/charge_course.hpp"
-#include "payments/account_state.hpp"
+#include "domain/payment/charge_course.hpp"
+#include "services/payments/account_state.hpp"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 // Carries an adapter's HTTP calls to one provider.
 #pragma once
 
-#include "payments/adapter.hpp"
+#include "services/payments/adapter.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,4 +1,4 @@
-#include "privacy/context.hpp"
+#include "services/privacy/context.hpp"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "actors/read_pools.hpp"
-#include "audit/history_watch.hpp"
-#include "auth/credentials.hpp"
-#include "indexing/follower.hpp"
-#include "rpc/command_port.hpp"
-#include "rpc/questions.hpp"
-#include "storage/log_writer.hpp"
+#include "services/audit/archive/history_watch.hpp"
+#include "platform/auth/credentials.hpp"
+#include "platform/indexing/follower.hpp"
+#include "platform/rpc/command_port.hpp"
+#include "platform/rpc/questions.hpp"
+#include "base/storage/log_writer.hpp"
 
 namespace sluice::privacy {
 

@@ -1,8 +1,8 @@
-#include "privacy/erasure_driver.hpp"
+#include "services/privacy/erasure_driver.hpp"
 
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "privacy/purge_timing.hpp"
+#include "services/privacy/purge_timing.hpp"
 
 #include <algorithm>
 

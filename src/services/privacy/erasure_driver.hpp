@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/publications.hpp"
-#include "rpc/erasure_calls.hpp"
+#include "platform/rpc/erasure_calls.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,8 +1,8 @@
-#include "privacy/erasure_service.hpp"
+#include "services/privacy/erasure_service.hpp"
 
-#include "core/text_id.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/privacy/retention.hpp"
 
 #include <spdlog/spdlog.h>

@@ -1,11 +1,11 @@
 // Hosts this module in a node: the driver, the purges, and the calls of routes and other nodes.
 #pragma once
 
-#include "privacy/erasure_driver.hpp"
-#include "privacy/partition_service.hpp"
-#include "privacy/purge_job.hpp"
-#include "privacy/purge_timing.hpp"
-#include "rpc/erasures.hpp"
+#include "services/privacy/erasure_driver.hpp"
+#include "services/privacy/partition_service.hpp"
+#include "services/privacy/purge_job.hpp"
+#include "services/privacy/purge_timing.hpp"
+#include "platform/rpc/erasures.hpp"
 
 namespace sluice::privacy {
 

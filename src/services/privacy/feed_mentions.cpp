@@ -1,6 +1,6 @@
-#include "privacy/feed_mentions.hpp"
+#include "services/privacy/feed_mentions.hpp"
 
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "sluice/fact.pb.h"
 

@@ -1,7 +1,7 @@
 // Finds the people whom a partition's feed names.
 #pragma once
 
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <map>
 #include <set>

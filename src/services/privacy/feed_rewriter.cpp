@@ -1,6 +1,6 @@
-#include "privacy/feed_rewriter.hpp"
+#include "services/privacy/feed_rewriter.hpp"
 
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "sluice/fact.pb.h"

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "domain/facts.hpp"
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <functional>
 #include <map>

@@ -1,9 +1,9 @@
-#include "privacy/partition_service.hpp"
+#include "services/privacy/partition_service.hpp"
 
-#include "codec/fact.hpp"
-#include "crypto/crypto.hpp"
-#include "privacy/feed_mentions.hpp"
-#include "privacy/session_mentions.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/privacy/feed_mentions.hpp"
+#include "services/privacy/session_mentions.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::privacy {

@@ -1,9 +1,9 @@
 // Answers the calls of rpc/erasure_calls.hpp for the partitions that this node leads.
 #pragma once
 
-#include "privacy/context.hpp"
-#include "privacy/purge_job.hpp"
-#include "rpc/erasure_calls.hpp"
+#include "services/privacy/context.hpp"
+#include "services/privacy/purge_job.hpp"
+#include "platform/rpc/erasure_calls.hpp"
 
 #include <set>
 

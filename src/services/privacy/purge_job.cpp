@@ -1,11 +1,11 @@
-#include "privacy/purge_job.hpp"
+#include "services/privacy/purge_job.hpp"
 
-#include "auth/order_proof.hpp"
-#include "core/wall_clock.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "privacy/feed_rewriter.hpp"
-#include "privacy/purge_timing.hpp"
-#include "rpc/erasure_calls.hpp"
+#include "services/privacy/feed_rewriter.hpp"
+#include "services/privacy/purge_timing.hpp"
+#include "platform/rpc/erasure_calls.hpp"
 
 #include <spdlog/spdlog.h>
 

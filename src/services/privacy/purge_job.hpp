@@ -1,7 +1,7 @@
 // Removes erased data from this node's data folder, whenever the catalogue begins a round of purges.
 #pragma once
 
-#include "privacy/context.hpp"
+#include "services/privacy/context.hpp"
 
 #include <atomic>
 #include <chrono>

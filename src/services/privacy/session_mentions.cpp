@@ -1,9 +1,9 @@
-#include "privacy/session_mentions.hpp"
+#include "services/privacy/session_mentions.hpp"
 
 #include "cluster/partition/entry.hpp"
 #include "cluster/raft/types.hpp"
-#include "codec/message.hpp"
-#include "history/stretch.hpp"
+#include "formats/codec/message.hpp"
+#include "platform/history/stretch.hpp"
 
 #include <algorithm>
 #include <limits>

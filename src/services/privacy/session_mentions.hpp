@@ -1,8 +1,8 @@
 // Finds a user without the feed. A refused request leaves no feed record, but can leave a session or a command in a history.
 #pragma once
 
-#include "storage/log_store.hpp"
-#include "storage/shelf.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <set>
 #include <string>

@@ -1,4 +1,4 @@
-#include "reconciliation/account_follower.hpp"
+#include "services/reconciliation/account_follower.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // each day, and follows the changes in between. Providers limit reads, so it asks less often while nothing happens.
 #pragma once
 
-#include "reconciliation/messages.hpp"
+#include "services/reconciliation/messages.hpp"
 
 #include <functional>
 #include <set>

@@ -1,11 +1,11 @@
-#include "reconciliation/comparison.hpp"
+#include "services/reconciliation/comparison.hpp"
 
-#include "core/hash.hpp"
-#include "core/planted.hpp"
-#include "core/text_id.hpp"
-#include "core/wall_correction.hpp"
-#include "reconciliation/metadata.hpp"
-#include "reconciliation/payment_rules.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "services/reconciliation/metadata.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 
 #include <algorithm>
 #include <array>

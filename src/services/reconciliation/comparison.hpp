@@ -2,10 +2,10 @@
 // nothing.
 #pragma once
 
-#include "reconciliation/mismatch.hpp"
-#include "reconciliation/paged_list.hpp"
-#include "reconciliation/provider_payment.hpp"
-#include "reconciliation/sale_snapshot.hpp"
+#include "services/reconciliation/mismatch.hpp"
+#include "services/reconciliation/paged_list.hpp"
+#include "services/reconciliation/provider_payment.hpp"
+#include "services/reconciliation/sale_snapshot.hpp"
 
 namespace sluice::reconciliation {
 

@@ -1,9 +1,9 @@
-#include "reconciliation/comparison_round.hpp"
+#include "services/reconciliation/comparison_round.hpp"
 
-#include "core/slot.hpp"
-#include "domain/restores.hpp"
-#include "reconciliation/metadata.hpp"
-#include "reconciliation/payment_rules.hpp"
+#include "base/core/slot.hpp"
+#include "domain/payment/restores.hpp"
+#include "services/reconciliation/metadata.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 
 #include <algorithm>
 

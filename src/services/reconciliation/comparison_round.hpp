@@ -2,7 +2,7 @@
 // first: whatever they have was in the log before, and whatever was settled before they began is in them.
 #pragma once
 
-#include "reconciliation/context.hpp"
+#include "services/reconciliation/context.hpp"
 
 namespace sluice::reconciliation {
 

@@ -1,6 +1,6 @@
-#include "reconciliation/context.hpp"
+#include "services/reconciliation/context.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // What the parts of the reconciler share.
 #pragma once
 
-#include "reconciliation/account_follower.hpp"
+#include "services/reconciliation/account_follower.hpp"
 
 #include <deque>
 

@@ -1,4 +1,4 @@
-#include "reconciliation/hint_sender.hpp"
+#include "services/reconciliation/hint_sender.hpp"
 
 namespace sluice::reconciliation {
 

@@ -2,7 +2,7 @@
 // gets a hint: finding that out takes two queries, while a hint takes a log entry.
 #pragma once
 
-#include "reconciliation/messages.hpp"
+#include "services/reconciliation/messages.hpp"
 
 #include <set>
 

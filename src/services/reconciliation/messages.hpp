@@ -1,10 +1,10 @@
 // The reconciler's inputs and outputs. The host makes each call once, and passes its result back once.
 #pragma once
 
-#include "core/result.hpp"
-#include "domain/event_messages.hpp"
+#include "base/core/result.hpp"
+#include "domain/event/event_messages.hpp"
 #include "domain/replies.hpp"
-#include "reconciliation/comparison.hpp"
+#include "services/reconciliation/comparison.hpp"
 
 #include <variant>
 

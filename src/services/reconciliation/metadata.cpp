@@ -1,6 +1,6 @@
-#include "reconciliation/metadata.hpp"
+#include "services/reconciliation/metadata.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <array>

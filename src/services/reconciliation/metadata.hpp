@@ -1,7 +1,7 @@
 // The text that Sluice stores with each payment at the provider, by which a restored cluster finds its seats.
 #pragma once
 
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/publications.hpp"
 
 #include <map>

@@ -1,7 +1,7 @@
 // A difference between a sale's live state, its records and its payments.
 #pragma once
 
-#include "domain/refund_messages.hpp"
+#include "domain/payment/refund_messages.hpp"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
-#include "reconciliation/paged_list.hpp"
+#include "services/reconciliation/paged_list.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 

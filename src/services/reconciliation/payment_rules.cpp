@@ -1,6 +1,6 @@
-#include "reconciliation/payment_rules.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/money.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // Compares one reservation with its payment. Amounts are net: what was paid, less what went back.
 #pragma once
 
-#include "reconciliation/mismatch.hpp"
-#include "reconciliation/provider_payment.hpp"
-#include "reconciliation/sale_snapshot.hpp"
+#include "services/reconciliation/mismatch.hpp"
+#include "services/reconciliation/provider_payment.hpp"
+#include "services/reconciliation/sale_snapshot.hpp"
 
 namespace sluice::reconciliation {
 

@@ -1,4 +1,4 @@
-#include "reconciliation/provider_payment.hpp"
+#include "services/reconciliation/provider_payment.hpp"
 
 namespace sluice::reconciliation {
 

@@ -1,8 +1,8 @@
 // What is known of a payment at its provider, from lists and from reads.
 #pragma once
 
-#include "domain/charge_course.hpp"
-#include "domain/payment_list.hpp"
+#include "domain/payment/charge_course.hpp"
+#include "domain/payment/payment_list.hpp"
 
 #include <map>
 #include <optional>

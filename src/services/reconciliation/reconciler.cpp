@@ -1,6 +1,6 @@
-#include "reconciliation/reconciler.hpp"
+#include "services/reconciliation/reconciler.hpp"
 
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 // operator's command.
 #pragma once
 
-#include "reconciliation/hint_sender.hpp"
-#include "reconciliation/restore_guard.hpp"
-#include "reconciliation/sale_job.hpp"
+#include "services/reconciliation/hint_sender.hpp"
+#include "services/reconciliation/restore_guard.hpp"
+#include "services/reconciliation/sale_job.hpp"
 
 #include <array>
 

@@ -1,6 +1,6 @@
-#include "reconciliation/restore_guard.hpp"
+#include "services/reconciliation/restore_guard.hpp"
 
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
 namespace sluice::reconciliation {
 

@@ -2,7 +2,7 @@
 // restart or a new leader changes nothing.
 #pragma once
 
-#include "reconciliation/messages.hpp"
+#include "services/reconciliation/messages.hpp"
 
 #include <set>
 

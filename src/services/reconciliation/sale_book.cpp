@@ -1,6 +1,6 @@
-#include "reconciliation/sale_book.hpp"
+#include "services/reconciliation/sale_book.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
-#include "reconciliation/sale_check.hpp"
+#include "services/reconciliation/sale_check.hpp"
 
-#include "reconciliation/verdict.hpp"
+#include "services/reconciliation/verdict.hpp"
 
 #include <algorithm>
 

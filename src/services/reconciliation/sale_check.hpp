@@ -4,7 +4,7 @@
 // twice. A leader that was paused could compare twice before it learns of its successor, so a read barrier lies in between.
 #pragma once
 
-#include "reconciliation/comparison_round.hpp"
+#include "services/reconciliation/comparison_round.hpp"
 
 namespace sluice::reconciliation {
 

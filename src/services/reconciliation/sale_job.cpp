@@ -1,4 +1,4 @@
-#include "reconciliation/sale_job.hpp"
+#include "services/reconciliation/sale_job.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // A check of a sale and, if an operator asks for them, the repairs and acceptances that follow from it.
 #pragma once
 
-#include "reconciliation/sale_check.hpp"
+#include "services/reconciliation/sale_check.hpp"
 
 namespace sluice::reconciliation {
 

@@ -1,4 +1,4 @@
-#include "reconciliation/sale_snapshot.hpp"
+#include "services/reconciliation/sale_snapshot.hpp"
 
 namespace sluice::reconciliation {
 

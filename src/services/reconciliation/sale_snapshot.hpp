@@ -1,9 +1,9 @@
 // One sale at one moment, as the cluster knows it: the host reads it from the feed and from the published state.
 #pragma once
 
-#include "core/facts_seal.hpp"
+#include "base/core/hash/facts_seal.hpp"
 #include "domain/publications.hpp"
-#include "reconciliation/sale_book.hpp"
+#include "services/reconciliation/sale_book.hpp"
 
 #include <map>
 #include <memory>

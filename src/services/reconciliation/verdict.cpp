@@ -1,6 +1,6 @@
-#include "reconciliation/verdict.hpp"
+#include "services/reconciliation/verdict.hpp"
 
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 #include <array>

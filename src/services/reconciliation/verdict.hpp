@@ -1,7 +1,7 @@
 // What follows from comparisons: what the event is told, and what an operator sees.
 #pragma once
 
-#include "reconciliation/comparison.hpp"
+#include "services/reconciliation/comparison.hpp"
 
 namespace sluice::reconciliation {
 

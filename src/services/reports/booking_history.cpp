@@ -1,6 +1,6 @@
-#include "reports/booking_history.hpp"
+#include "services/reports/booking_history.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 

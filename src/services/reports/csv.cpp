@@ -1,6 +1,6 @@
-#include "reports/csv.hpp"
+#include "services/reports/csv.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
-#include "reports/event_report.hpp"
+#include "services/reports/event_report.hpp"
 
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 #include <charconv>

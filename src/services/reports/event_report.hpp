@@ -1,8 +1,8 @@
 // One page of one event's report.
 #pragma once
 
-#include "reports/booking_history.hpp"
-#include "reports/report_query.hpp"
+#include "services/reports/booking_history.hpp"
+#include "services/reports/report_query.hpp"
 
 #include <functional>
 

@@ -1,4 +1,4 @@
-#include "reports/report_builder.hpp"
+#include "services/reports/report_builder.hpp"
 
 #include <algorithm>
 #include <utility>

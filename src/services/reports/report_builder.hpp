@@ -1,8 +1,8 @@
 // Joins the pages of one event, or of all dates of a series, into one answer.
 #pragma once
 
-#include "core/ids.hpp"
-#include "reports/report_query.hpp"
+#include "base/core/ids.hpp"
+#include "services/reports/report_query.hpp"
 
 #include <map>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "reports/report_query.hpp"
+#include "services/reports/report_query.hpp"
 
 #include <algorithm>
 #include <array>

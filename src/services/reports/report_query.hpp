@@ -1,7 +1,7 @@
 // Which report is wanted, and its columns.
 #pragma once
 
-#include "reports/table.hpp"
+#include "services/reports/table.hpp"
 
 namespace sluice::reports {
 

@@ -1,8 +1,8 @@
-#include "reports/report_text.hpp"
+#include "services/reports/report_text.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/money.hpp"
-#include "reports/csv.hpp"
+#include "services/reports/csv.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // A report as JSON or CSV.
 #pragma once
 
-#include "reports/report_builder.hpp"
+#include "services/reports/report_builder.hpp"
 
 namespace sluice::reports {
 

@@ -1,6 +1,6 @@
-#include "reports/table.hpp"
+#include "services/reports/table.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 namespace sluice::reports {
 

@@ -1,7 +1,7 @@
 // The rows of a report.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,10 +1,10 @@
-#include "support/customer_index.hpp"
+#include "services/support/customer_index.hpp"
 
-#include "core/ascii.hpp"
-#include "core/hash.hpp"
-#include "core/sha256.hpp"
-#include "reconciliation/sale_book.hpp"
-#include "support/search_terms.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "services/reconciliation/sale_book.hpp"
+#include "services/support/search_terms.hpp"
 
 #include <algorithm>
 

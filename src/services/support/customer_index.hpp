@@ -1,8 +1,8 @@
 // The projection that points from what a customer can tell support to the feed records that have it.
 #pragma once
 
-#include "indexing/projection.hpp"
-#include "rpc/customers_calls.hpp"
+#include "platform/indexing/projection.hpp"
+#include "platform/rpc/customers_calls.hpp"
 
 #include <map>
 

@@ -1,12 +1,12 @@
-#include "support/customer_service.hpp"
+#include "services/support/customer_service.hpp"
 
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "core/wall_clock.hpp"
-#include "crypto/crypto.hpp"
-#include "indexing/feed_records.hpp"
-#include "support/search_terms.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
+#include "platform/indexing/feed_records.hpp"
+#include "services/support/search_terms.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "audit/event_feed_source.hpp"
-#include "rpc/customers.hpp"
-#include "support/customer_view.hpp"
-#include "support/partition_search.hpp"
+#include "platform/indexing/event_feed_source.hpp"
+#include "platform/rpc/customers.hpp"
+#include "services/support/customer_view.hpp"
+#include "services/support/partition_search.hpp"
 
 namespace sluice::support {
 

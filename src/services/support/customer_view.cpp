@@ -1,10 +1,10 @@
-#include "support/customer_view.hpp"
+#include "services/support/customer_view.hpp"
 
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
-#include "views/fact_view.hpp"
-#include "views/item_view.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "platform/views/json/item_view.hpp"
 
 #include <algorithm>
 

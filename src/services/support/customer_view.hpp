@@ -1,10 +1,10 @@
 // Search results and histories as JSON.
 #pragma once
 
-#include "codec/document.hpp"
-#include "rpc/customers_calls.hpp"
-#include "support/history.hpp"
-#include "views/read_models.hpp"
+#include "base/json/document.hpp"
+#include "platform/rpc/customers_calls.hpp"
+#include "services/support/history.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::support {
 

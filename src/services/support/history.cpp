@@ -1,9 +1,9 @@
-#include "support/history.hpp"
+#include "services/support/history.hpp"
 
-#include "core/ascii.hpp"
-#include "domain/dispute_failures.hpp"
-#include "support/search_terms.hpp"
-#include "views/exchange_view.hpp"
+#include "base/core/text/ascii.hpp"
+#include "domain/payment/dispute_failures.hpp"
+#include "services/support/search_terms.hpp"
+#include "platform/views/json/exchange_view.hpp"
 
 #include <algorithm>
 

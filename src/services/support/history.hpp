@@ -1,7 +1,7 @@
 // One customer's history in one event, rebuilt from the event's feed records. Pure.
 #pragma once
 
-#include "reconciliation/sale_book.hpp"
+#include "services/reconciliation/sale_book.hpp"
 
 #include <set>
 #include <string>

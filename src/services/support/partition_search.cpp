@@ -1,11 +1,11 @@
-#include "support/partition_search.hpp"
+#include "services/support/partition_search.hpp"
 
-#include "core/ascii.hpp"
-#include "indexing/feed_records.hpp"
-#include "reconciliation/sale_book.hpp"
-#include "support/search_terms.hpp"
-#include "tickets/ticket_codes.hpp"
-#include "views/fact_view.hpp"
+#include "base/core/text/ascii.hpp"
+#include "platform/indexing/feed_records.hpp"
+#include "services/reconciliation/sale_book.hpp"
+#include "services/support/search_terms.hpp"
+#include "formats/tickets/ticket_codes.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 #include <cstring>

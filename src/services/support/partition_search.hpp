@@ -1,9 +1,9 @@
 // Finds customers in one partition of this node.
 #pragma once
 
-#include "indexing/follower.hpp"
-#include "rpc/customers_calls.hpp"
-#include "support/customer_index.hpp"
+#include "platform/indexing/follower.hpp"
+#include "platform/rpc/customers_calls.hpp"
+#include "services/support/customer_index.hpp"
 
 namespace sluice::support {
 

@@ -1,9 +1,9 @@
-#include "support/search_terms.hpp"
+#include "services/support/search_terms.hpp"
 
-#include "core/ascii.hpp"
-#include "core/overloaded.hpp"
-#include "core/text_id.hpp"
-#include "domain/refund_messages.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/refund_messages.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // Which address a peer is dialled at.
-#include "control/policy/address_book.hpp"
+#include "services/control/policy/address_book.hpp"
 
 #include <catch2/catch.hpp>
 

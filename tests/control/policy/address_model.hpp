@@ -2,7 +2,7 @@
 // and copied folders. Its handshake follows cluster/link. It has no catalogue: nothing here may need a quorum.
 #pragma once
 
-#include "control/policy/address_book.hpp"
+#include "services/control/policy/address_book.hpp"
 
 #include <algorithm>
 #include <cstdint>

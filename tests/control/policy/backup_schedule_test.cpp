@@ -1,4 +1,4 @@
-#include "control/policy/backup_schedule.hpp"
+#include "services/control/policy/backup_schedule.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Which partitions reject joins.
-#include "control/policy/capacity.hpp"
+#include "services/control/policy/capacity.hpp"
 #include "control/policy/fixture.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
 // Nodes that compare their clocks over a network with delays, in virtual time.
 #pragma once
 
-#include "control/policy/clock_agreement.hpp"
+#include "services/control/policy/clock_agreement.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Locating and moving an event from the replies of partition leaders.
-#include "control/policy/event_mover.hpp"
+#include "services/control/policy/event_mover.hpp"
 #include "control/policy/fixture.hpp"
 
 #include <catch2/catch.hpp>

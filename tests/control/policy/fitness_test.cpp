@@ -1,6 +1,6 @@
 // Which nodes may lead, and which cannot serve because of a broken link.
-#include "control/policy/connectivity.hpp"
-#include "control/policy/fitness.hpp"
+#include "services/control/policy/connectivity.hpp"
+#include "services/control/policy/fitness.hpp"
 #include "control/policy/fixture.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,8 +1,8 @@
 // Builds observations for the tests of the cluster policies and of the controller.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <cstdint>
 #include <initializer_list>

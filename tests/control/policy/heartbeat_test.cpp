@@ -1,6 +1,6 @@
 // When a node sends its status.
 #include "control/policy/fixture.hpp"
-#include "control/policy/heartbeat.hpp"
+#include "services/control/policy/heartbeat.hpp"
 
 #include <catch2/catch.hpp>
 

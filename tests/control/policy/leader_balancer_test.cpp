@@ -1,6 +1,6 @@
 // When leadership is transferred, and to whom.
 #include "control/policy/fixture.hpp"
-#include "control/policy/leader_balancer.hpp"
+#include "services/control/policy/leader_balancer.hpp"
 
 #include <catch2/catch.hpp>
 

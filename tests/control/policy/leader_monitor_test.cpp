@@ -1,6 +1,6 @@
 // Reports about partitions that lose, regain or change their leader.
 #include "control/policy/fixture.hpp"
-#include "control/policy/leader_monitor.hpp"
+#include "services/control/policy/leader_monitor.hpp"
 
 #include <catch2/catch.hpp>
 

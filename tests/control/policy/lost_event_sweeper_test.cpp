@@ -1,6 +1,6 @@
 // Removing events from the catalogue whose data did not survive a recovery or restore.
 #include "control/policy/fixture.hpp"
-#include "control/policy/lost_event_sweeper.hpp"
+#include "services/control/policy/lost_event_sweeper.hpp"
 
 #include <catch2/catch.hpp>
 

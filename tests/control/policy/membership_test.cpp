@@ -1,6 +1,6 @@
 // Bootstrap, announcement, following the catalogue, and removal.
 #include "control/policy/fixture.hpp"
-#include "control/policy/membership.hpp"
+#include "services/control/policy/membership.hpp"
 
 #include <catch2/catch.hpp>
 

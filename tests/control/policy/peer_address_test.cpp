@@ -1,5 +1,5 @@
 // Which peer addresses are refused, and for which nodes.
-#include "control/policy/peer_address.hpp"
+#include "services/control/policy/peer_address.hpp"
 
 #include <catch2/catch.hpp>
 

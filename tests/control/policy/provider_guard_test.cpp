@@ -1,8 +1,8 @@
 // The comparison of settings, and when a node may call or must probe its payment provider.
-#include "control/policy/fitness.hpp"
+#include "services/control/policy/fitness.hpp"
 #include "control/policy/fixture.hpp"
-#include "control/policy/provider_guard.hpp"
-#include "control/policy/shared_settings.hpp"
+#include "services/control/policy/provider_guard.hpp"
+#include "services/control/policy/shared_settings.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
 // Where replicas go, and when those left behind are deleted.
 #include "cluster/placement.hpp"
 #include "control/policy/fixture.hpp"
-#include "control/policy/replica_placer.hpp"
+#include "services/control/policy/replica_placer.hpp"
 
 #include <catch2/catch.hpp>
 

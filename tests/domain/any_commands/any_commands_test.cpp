@@ -1,6 +1,6 @@
 // No sequence of commands may stop a state machine, since every replica would stop, and again at each restart.
 // SLUICE_COMMAND_SEEDS=FIRST:COUNT runs other seeds; SLUICE_COMMAND_TRACE=1 prints the commands.
-#include "core/at_work.hpp"
+#include "base/core/at_work.hpp"
 #include "domain/any_commands/cluster_clients.hpp"
 #include "domain/any_commands/sale_clients.hpp"
 

@@ -1,7 +1,7 @@
 #include "domain/any_commands/entry_host.hpp"
 
-#include "codec/fact.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/fact.hpp"
+#include "formats/codec/message.hpp"
 
 #include <stdexcept>
 

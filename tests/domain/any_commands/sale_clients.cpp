@@ -2,7 +2,7 @@
 
 #include "domain/any_commands/random_definition.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/restores.hpp"
+#include "domain/payment/restores.hpp"
 
 #include <algorithm>
 

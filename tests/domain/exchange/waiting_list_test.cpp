@@ -1,5 +1,5 @@
 // Waiting lists: who gets returned stock, and what an offer is.
-#include "codec/event.hpp"
+#include "formats/codec/event.hpp"
 #include "support/listed_sale.hpp"
 
 namespace waiting_list_test {

@@ -1,7 +1,7 @@
 // Halls for tests, drawn as text.
 #pragma once
 
-#include "domain/placement.hpp"
+#include "domain/definition/placement.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 // Best available and seats kept off sale, through the machines of an event.
-#include "codec/event.hpp"
-#include "codec/seat_block.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/seat_block.hpp"
 #include "domain/seating/drawn_hall.hpp"
 #include "support/group.hpp"
 

@@ -1,5 +1,5 @@
 // Scans, contact addresses and the tickets' secret, on real sessions, blocks and events.
-#include "domain/catalogue.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "support/paid_sale.hpp"
 #include "support/property.hpp"
 

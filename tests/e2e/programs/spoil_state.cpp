@@ -2,7 +2,7 @@
 // another's no more. Or what somebody might have done who would like the past to be another: a text in its facts is another
 // of the same length.   spoil-state STORE-FOLDER PARTITION [TEXT OTHER-TEXT]
 #include "sluice/log_entry.pb.h"
-#include "storage/rocks_store.hpp"
+#include "base/storage/rocks_store.hpp"
 
 #include <cstdio>
 #include <cstdlib>

@@ -1,6 +1,6 @@
 // Every record of a stopped node's store as plain bytes, one after the other: whatever compression does to its files, a text that was
 // stored is found in them.   store-text DATA-FOLDER
-#include "storage/rocks_options.hpp"
+#include "base/storage/rocks_options.hpp"
 
 #include <cstdio>
 

@@ -1,5 +1,5 @@
 // Refused API keys are counted, logged and rate-limited, and a valid key is never locked out.
-#include "http/bridge_services.hpp"
+#include "api/http/bridge_services.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

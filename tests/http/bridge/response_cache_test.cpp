@@ -1,5 +1,5 @@
 // Shared responses are built once for each revision, are compressed, and never outlive their content.
-#include "http/response_cache.hpp"
+#include "api/http/response_cache.hpp"
 #include "support/gunzip.hpp"
 #include "support/test_node.hpp"
 

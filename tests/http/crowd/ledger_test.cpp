@@ -1,5 +1,5 @@
 // The checks of `sluice-bench onsale` find each kind of fault.
-#include "sluice-bench/onsale_ledger.hpp"
+#include "sluice-bench/scenarios/onsale_ledger.hpp"
 
 #include <catch2/catch.hpp>
 

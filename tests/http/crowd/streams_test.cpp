@@ -1,7 +1,7 @@
 // What streams and polls do for a crowd: shared encodings, the pace of positions, and the limits.
-#include "http/push/position_pace.hpp"
-#include "net/limits.hpp"
-#include "node/burst_cache.hpp"
+#include "api/http/push/position_pace.hpp"
+#include "base/net/limits.hpp"
+#include "node/monitoring/burst_cache.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,6 +1,6 @@
 // Idle events: what they keep in memory, what wakes them, and that nobody can tell the difference.
-#include "core/event_filter.hpp"
-#include "http/bridge_services.hpp"
+#include "base/core/event_filter.hpp"
+#include "api/http/bridge_services.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

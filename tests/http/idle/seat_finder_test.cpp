@@ -1,5 +1,5 @@
 // The index of seats by id, against a search through all of them.
-#include "views/seat_finder.hpp"
+#include "platform/views/seat_finder.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // A join that claims the turn.
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,9 +1,9 @@
 // A reservation as the feed describes it.
 #pragma once
 
-#include "agenda.hpp"
+#include "sim/agenda.hpp"
 
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 #include "domain/states.hpp"
 
 #include <algorithm>

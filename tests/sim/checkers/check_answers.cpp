@@ -1,6 +1,6 @@
-#include "check_answers.hpp"
+#include "sim/checkers/check_answers.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 
 #include <algorithm>

@@ -2,11 +2,11 @@
 // the same answer.
 #pragma once
 
-#include "check_line.hpp"
-#include "check_money.hpp"
-#include "check_stock.hpp"
-#include "history.hpp"
-#include "scene.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/checkers/check_money.hpp"
+#include "sim/checkers/check_stock.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/replies.hpp"
 

@@ -1,6 +1,6 @@
-#include "check_cancellation.hpp"
+#include "sim/checkers/check_cancellation.hpp"
 
-#include "domain/owner_index.hpp"
+#include "domain/event/owner_index.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // The work of cancelling an event or an area depends on its holds and bookings, not on its queue.
 #pragma once
 
-#include "history.hpp"
-#include "scene.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 

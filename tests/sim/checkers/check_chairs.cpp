@@ -1,4 +1,4 @@
-#include "check_chairs.hpp"
+#include "sim/checkers/check_chairs.hpp"
 
 #include <algorithm>
 #include <utility>

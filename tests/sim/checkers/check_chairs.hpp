@@ -1,9 +1,9 @@
 // One owner a chair, whatever happens to the event file: by the seat's id and by its printed place, over all blocks.
 #pragma once
 
-#include "check_line.hpp"
-#include "sales/exchange_reader.hpp"
-#include "scene.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/sales/exchange_reader.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 

@@ -1,4 +1,4 @@
-#include "check_cluster.hpp"
+#include "sim/checkers/check_cluster.hpp"
 
 namespace sluice::simulation {
 

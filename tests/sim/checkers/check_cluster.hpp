@@ -1,7 +1,7 @@
 // Who leads and who is a member, as the logs have it.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/raft/types.hpp"
 

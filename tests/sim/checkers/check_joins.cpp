@@ -1,4 +1,4 @@
-#include "check_joins.hpp"
+#include "sim/checkers/check_joins.hpp"
 
 #include <algorithm>
 

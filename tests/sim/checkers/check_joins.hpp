@@ -2,10 +2,10 @@
 // refused for having one, and a newcomer never passes people who wait.
 #pragma once
 
-#include "check_line.hpp"
-#include "scene.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/scene.hpp"
 
-#include "domain/event_messages.hpp"
+#include "domain/event/event_messages.hpp"
 #include "domain/replies.hpp"
 
 namespace sluice::simulation {

@@ -1,7 +1,7 @@
 // The end of a run: every reservation is settled, and agrees with the provider's ledger to the cent.
-#include "check_money.hpp"
+#include "sim/checkers/check_money.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 

@@ -2,11 +2,11 @@
 // so this checker searches for any assignment of seats to people that keeps every limit.
 #pragma once
 
-#include "check_chairs.hpp"
-#include "check_line.hpp"
-#include "check_stock.hpp"
-#include "history.hpp"
-#include "scene.hpp"
+#include "sim/checkers/check_chairs.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/checkers/check_stock.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 

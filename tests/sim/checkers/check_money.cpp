@@ -1,10 +1,10 @@
-#include "check_money.hpp"
+#include "sim/checkers/check_money.hpp"
 
-#include "sales/items.hpp"
+#include "sim/sales/items.hpp"
 
-#include "core/text_id.hpp"
-#include "core/wall_correction.hpp"
-#include "domain/session.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -4,11 +4,11 @@
 //   check_ledger.cpp   the comparison with the provider at the end
 #pragma once
 
-#include "booking.hpp"
-#include "check_stock.hpp"
-#include "history.hpp"
-#include "scene.hpp"
-#include "sim_provider.hpp"
+#include "sim/checkers/booking.hpp"
+#include "sim/checkers/check_stock.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/scene.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"

@@ -1,7 +1,7 @@
 // Every refund has a cause, returns only seats that its reservation has, and takes no more than is left.
-#include "check_money.hpp"
+#include "sim/checkers/check_money.hpp"
 
-#include "sales/items.hpp"
+#include "sim/sales/items.hpp"
 
 #include <algorithm>
 #include <utility>

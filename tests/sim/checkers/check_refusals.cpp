@@ -1,7 +1,7 @@
-#include "check_refusals.hpp"
+#include "sim/checkers/check_refusals.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 
 #include <set>

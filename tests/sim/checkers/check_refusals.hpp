@@ -1,7 +1,7 @@
 // From feature level 6, a request that was refused under its idempotency key never succeeds later.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 #include "support/any_message.hpp"

@@ -1,10 +1,10 @@
-#include "check_replay.hpp"
+#include "sim/checkers/check_replay.hpp"
 
-#include "core/wall_correction.hpp"
+#include "base/core/time/wall_correction.hpp"
 
-#include "sim_disk.hpp"
+#include "sim/hosts/sim_disk.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 namespace sluice::simulation {
 

@@ -2,12 +2,12 @@
 // left a leader must be in it for ever.
 #pragma once
 
-#include "check_line.hpp"
-#include "digest.hpp"
-#include "scene.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/checkers/digest.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/raft/types.hpp"
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 #include <map>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "check_standby.hpp"
+#include "sim/checkers/check_standby.hpp"
 
 #include <algorithm>
 

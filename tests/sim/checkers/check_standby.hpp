@@ -2,10 +2,10 @@
 // The feed gives a lower and an upper bound of that reservation. Nobody may enter below the first, or stand by above the second.
 #pragma once
 
-#include "check_limits.hpp"
-#include "check_line.hpp"
-#include "check_stock.hpp"
-#include "scene.hpp"
+#include "sim/checkers/check_limits.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/checkers/check_stock.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"

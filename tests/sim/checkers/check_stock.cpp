@@ -1,8 +1,8 @@
-#include "check_stock.hpp"
+#include "sim/checkers/check_stock.hpp"
 
-#include "sales/items.hpp"
+#include "sim/sales/items.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <utility>

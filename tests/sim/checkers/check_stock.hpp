@@ -2,12 +2,12 @@
 // it is paid for, every index adds up.
 #pragma once
 
-#include "check_chairs.hpp"
-#include "check_cluster.hpp"
-#include "check_line.hpp"
-#include "history.hpp"
-#include "sales/exchange_reader.hpp"
-#include "scene.hpp"
+#include "sim/checkers/check_chairs.hpp"
+#include "sim/checkers/check_cluster.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/sales/exchange_reader.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"

@@ -1,4 +1,4 @@
-#include "check_supersteps.hpp"
+#include "sim/checkers/check_supersteps.hpp"
 
 #include "cluster/partition/superstep.hpp"
 #include "domain/messages.hpp"

@@ -2,7 +2,7 @@
 // partition's limit. Below feature level 6, every entry also stays within the limit of version 0.3.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 

@@ -1,4 +1,4 @@
-#include "check_tokens.hpp"
+#include "sim/checkers/check_tokens.hpp"
 
 namespace sluice::simulation {
 

@@ -1,11 +1,11 @@
 // Issues and checks tokens by the bridge's own rules, each time with the clock of the node that the client asked.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
-#include "auth/token_rules.hpp"
-#include "core/entity.hpp"
-#include "domain/event_definition.hpp"
+#include "platform/auth/token_rules.hpp"
+#include "base/core/entity.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/replies.hpp"
 
 #include "support/any_message.hpp"

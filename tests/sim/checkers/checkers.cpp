@@ -1,9 +1,9 @@
-#include "checkers.hpp"
+#include "sim/checkers/checkers.hpp"
 
-#include "wording.hpp"
+#include "sim/wording.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::simulation {

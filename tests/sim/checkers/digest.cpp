@@ -1,6 +1,6 @@
-#include "digest.hpp"
+#include "sim/checkers/digest.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 namespace sluice::simulation {
 

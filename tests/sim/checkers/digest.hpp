@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/entity_shell.hpp"
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 
 #include <cstdint>
 #include <map>

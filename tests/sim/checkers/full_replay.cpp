@@ -1,6 +1,6 @@
-#include "full_replay.hpp"
+#include "sim/checkers/full_replay.hpp"
 
-#include "digest.hpp"
+#include "sim/checkers/digest.hpp"
 
 #include "actors/entity_shell.hpp"
 #include "cluster/partition/activation.hpp"

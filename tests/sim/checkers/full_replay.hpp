@@ -2,8 +2,8 @@
 // index must come out as it did the first time.
 #pragma once
 
-#include "check_replay.hpp"
-#include "scene.hpp"
+#include "sim/checkers/check_replay.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/core.hpp"
 

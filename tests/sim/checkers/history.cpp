@@ -1,6 +1,6 @@
-#include "history.hpp"
+#include "sim/checkers/history.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 

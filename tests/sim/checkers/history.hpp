@@ -1,7 +1,7 @@
 // What clients and operators asked for, whatever became of it. Nothing may happen that is not in here.
 #pragma once
 
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 #include "support/any_message.hpp"
 
 #include <map>

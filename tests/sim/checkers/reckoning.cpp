@@ -1,9 +1,9 @@
-#include "reckoning.hpp"
+#include "sim/checkers/reckoning.hpp"
 
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
-#include "core/wall_correction.hpp"
-#include "domain/ranking.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "domain/catalogue/ranking.hpp"
 
 #include <algorithm>
 

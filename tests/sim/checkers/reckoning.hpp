@@ -1,14 +1,14 @@
 // After the storm: everything ended, the books agree, nothing that was acknowledged is missing, and the engine still sells.
 #pragma once
 
-#include "checkers.hpp"
-#include "client.hpp"
-#include "definitions.hpp"
-#include "page_buyers.hpp"
-#include "scene.hpp"
-#include "shop.hpp"
-#include "sim_cluster.hpp"
-#include "user_client.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/definitions.hpp"
+#include "sim/clients/page_buyers.hpp"
+#include "sim/scene.hpp"
+#include "sim/clients/shop.hpp"
+#include "sim/hosts/sim_cluster.hpp"
+#include "sim/clients/user_client.hpp"
 
 #include "support/any_message.hpp"
 

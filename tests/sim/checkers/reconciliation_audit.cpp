@@ -1,11 +1,11 @@
-#include "reconciliation_audit.hpp"
+#include "sim/checkers/reconciliation_audit.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
-#include "core/text_id.hpp"
-#include "domain/restores.hpp"
-#include "reconciliation/metadata.hpp"
-#include "reconciliation/payment_rules.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "services/reconciliation/metadata.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 // back, and an operator who accepts what is left.
 #pragma once
 
-#include "reconciler_host.hpp"
+#include "sim/hosts/reconciler_host.hpp"
 
 namespace sluice::simulation {
 

@@ -1,9 +1,9 @@
-#include "auditor.hpp"
+#include "sim/clients/auditor.hpp"
 
-#include "reconciliation_audit.hpp"
+#include "sim/checkers/reconciliation_audit.hpp"
 
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::simulation {
 

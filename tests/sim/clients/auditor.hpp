@@ -2,7 +2,7 @@
 // random, and books lost sales as that level does, on seats that may have been taken since.
 #pragma once
 
-#include "operator_client.hpp"
+#include "sim/clients/operator_client.hpp"
 
 namespace sluice::simulation {
 

@@ -1,4 +1,4 @@
-#include "ban_operator.hpp"
+#include "sim/clients/ban_operator.hpp"
 
 #include <algorithm>
 

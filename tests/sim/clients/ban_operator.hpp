@@ -1,8 +1,8 @@
 // An operator who blocks people and lets them go on again, and remembers whom.
 #pragma once
 
-#include "client.hpp"
-#include "scene.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/scene.hpp"
 
 #include <map>
 #include <string>

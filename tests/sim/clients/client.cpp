@@ -1,4 +1,4 @@
-#include "client.hpp"
+#include "sim/clients/client.hpp"
 
 namespace sluice::simulation {
 

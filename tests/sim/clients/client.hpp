@@ -2,9 +2,9 @@
 // the same ids.
 #pragma once
 
-#include "checkers.hpp"
-#include "scene.hpp"
-#include "sim_cluster.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/scene.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 #include "support/any_message.hpp"
 

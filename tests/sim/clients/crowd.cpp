@@ -1,4 +1,4 @@
-#include "crowd.hpp"
+#include "sim/clients/crowd.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Thousands who come to one event at once: hundreds of commands an entry, where the users' clients send one by one.
 #pragma once
 
-#include "client.hpp"
-#include "definitions.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/definitions.hpp"
 
 #include "support/any_message.hpp"
 

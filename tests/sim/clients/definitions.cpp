@@ -1,6 +1,6 @@
-#include "definitions.hpp"
+#include "sim/clients/definitions.hpp"
 
-#include "provider_ledger.hpp"
+#include "sim/provider/provider_ledger.hpp"
 
 #include <array>
 

@@ -1,12 +1,12 @@
 // Event definitions as operators write them, drawn and changed at random, always small.
 #pragma once
 
-#include "queue_settings.hpp"
-#include "sales/sale_definitions.hpp"
-#include "scene.hpp"
+#include "sim/clients/queue_settings.hpp"
+#include "sim/sales/sale_definitions.hpp"
+#include "sim/scene.hpp"
 
-#include "core/hash.hpp"
-#include "domain/event_definition.hpp"
+#include "base/core/hash/hash.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <optional>
 #include <set>

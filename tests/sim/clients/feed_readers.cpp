@@ -1,4 +1,4 @@
-#include "feed_readers.hpp"
+#include "sim/clients/feed_readers.hpp"
 
 #include "sluice/fact.pb.h"
 

@@ -1,4 +1,4 @@
-#include "operator_client.hpp"
+#include "sim/clients/operator_client.hpp"
 
 namespace sluice::simulation {
 

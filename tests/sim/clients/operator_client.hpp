@@ -1,9 +1,9 @@
 // Operators: register, define and redefine events, open and close them, change their rates, remove them.
 #pragma once
 
-#include "client.hpp"
-#include "definitions.hpp"
-#include "scene.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/definitions.hpp"
+#include "sim/scene.hpp"
 
 #include <functional>
 #include <memory>

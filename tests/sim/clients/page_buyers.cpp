@@ -1,6 +1,6 @@
-#include "page_buyers.hpp"
+#include "sim/clients/page_buyers.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 namespace sluice::simulation {
 

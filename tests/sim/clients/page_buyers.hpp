@@ -2,8 +2,8 @@
 // The provider's webhooks about those pages arrive here too, since Sluice treats both as hints.
 #pragma once
 
-#include "client.hpp"
-#include "sim_provider.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include <set>
 #include <string>

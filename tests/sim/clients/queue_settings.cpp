@@ -1,4 +1,4 @@
-#include "queue_settings.hpp"
+#include "sim/clients/queue_settings.hpp"
 
 #include <array>
 

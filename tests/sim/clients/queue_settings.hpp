@@ -1,9 +1,9 @@
 // The queue's settings in an event definition, each drawn independently of the others, at the start and during the sale.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 namespace sluice::simulation {
 

@@ -1,6 +1,6 @@
-#include "refund_operator.hpp"
+#include "sim/clients/refund_operator.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 #include <utility>
 

@@ -2,9 +2,9 @@
 // restores and assigns bookings, and cancels events. It also caps admission, as the node with the call budget does.
 #pragma once
 
-#include "client.hpp"
-#include "operator_client.hpp"
-#include "sim_provider.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/operator_client.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 #include <utility>
 

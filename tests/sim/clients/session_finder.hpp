@@ -1,9 +1,9 @@
 // Sends a command to the session of a hold or a reservation, as a node does for a caller who has only the id.
 #pragma once
 
-#include "client.hpp"
+#include "sim/clients/client.hpp"
 
-#include "core/slot.hpp"
+#include "base/core/slot.hpp"
 
 #include <array>
 #include <string>

@@ -1,6 +1,6 @@
-#include "shop.hpp"
+#include "sim/clients/shop.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 // wrong amount, gives up, and comes too late.
 #pragma once
 
-#include "client.hpp"
+#include "sim/clients/client.hpp"
 
 #include <string>
 

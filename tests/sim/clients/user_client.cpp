@@ -1,8 +1,8 @@
-#include "user_client.hpp"
+#include "sim/clients/user_client.hpp"
 
-#include "core/hash.hpp"
-#include "core/slot.hpp"
-#include "core/text_id.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/slot.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 // not.
 #pragma once
 
-#include "client.hpp"
-#include "operator_client.hpp"
-#include "page_buyers.hpp"
-#include "sales/sale_wishes.hpp"
-#include "scene.hpp"
-#include "shop.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/operator_client.hpp"
+#include "sim/clients/page_buyers.hpp"
+#include "sim/sales/sale_wishes.hpp"
+#include "sim/scene.hpp"
+#include "sim/clients/shop.hpp"
 
 #include "support/any_message.hpp"
 

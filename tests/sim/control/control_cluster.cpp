@@ -1,4 +1,4 @@
-#include "sim/control_cluster.hpp"
+#include "sim/control/control_cluster.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "sim/chance.hpp"
-#include "sim/control_node.hpp"
+#include "sim/control/control_node.hpp"
 
 #include <cstdint>
 #include <map>

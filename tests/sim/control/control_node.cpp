@@ -1,8 +1,8 @@
-#include "sim/control_node.hpp"
+#include "sim/control/control_node.hpp"
 
 #include "cluster/placement.hpp"
-#include "control/policy/connectivity.hpp"
-#include "control/policy/shared_settings.hpp"
+#include "services/control/policy/connectivity.hpp"
+#include "services/control/policy/shared_settings.hpp"
 
 #include <algorithm>
 

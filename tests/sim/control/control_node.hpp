@@ -2,11 +2,11 @@
 // provider_watch as the provider's client does.
 #pragma once
 
-#include "control/policy/heartbeat.hpp"
-#include "control/policy/leader_balancer.hpp"
-#include "control/policy/provider_guard.hpp"
-#include "control/policy/replica_placer.hpp"
-#include "payments/provider_watch.hpp"
+#include "services/control/policy/heartbeat.hpp"
+#include "services/control/policy/leader_balancer.hpp"
+#include "services/control/policy/provider_guard.hpp"
+#include "services/control/policy/replica_placer.hpp"
+#include "services/payments/provider_watch.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
-#include "sim/control_sim.hpp"
+#include "sim/control/control_sim.hpp"
 
 #include "cluster/placement.hpp"
-#include "sim/control_cluster.hpp"
+#include "sim/control/control_cluster.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // A seeded simulation of the control plane: placement, leadership and the guard of the payment provider. See README.md.
 #pragma once
 
-#include "sim/control_node.hpp"
+#include "sim/control/control_node.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,5 +1,5 @@
 // The control plane under seeded faults. SLUICE_CONTROL_SEEDS=FIRST..LAST chooses other seeds.
-#include "sim/control_sim.hpp"
+#include "sim/control/control_sim.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
-#include "bridge.hpp"
+#include "sim/hosts/bridge.hpp"
 
-#include "sim_cluster.hpp"
-#include "wording.hpp"
+#include "sim/hosts/sim_cluster.hpp"
+#include "sim/wording.hpp"
 
-#include "codec/message.hpp"
+#include "formats/codec/message.hpp"
 
 #include <algorithm>
 

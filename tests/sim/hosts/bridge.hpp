@@ -2,8 +2,8 @@
 // the same bytes until there is an answer or the client has long given up.
 #pragma once
 
-#include "node_clock.hpp"
-#include "scene.hpp"
+#include "sim/hosts/node_clock.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 #include "cluster/partition_map.hpp"

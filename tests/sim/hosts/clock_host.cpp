@@ -1,6 +1,6 @@
-#include "clock_host.hpp"
+#include "sim/hosts/clock_host.hpp"
 
-#include "sim_cluster.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 namespace sluice::simulation {
 

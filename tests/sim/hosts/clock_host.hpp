@@ -1,9 +1,9 @@
 // Hosts a node's control::clock_agreement, in place of production's clock service.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
-#include "control/policy/clock_agreement.hpp"
+#include "services/control/policy/clock_agreement.hpp"
 
 namespace sluice::simulation {
 

@@ -1,7 +1,7 @@
-#include "disk_writer.hpp"
+#include "sim/hosts/disk_writer.hpp"
 
-#include "core/planted.hpp"
-#include "storage/snapshot_sink.hpp"
+#include "base/core/planted.hpp"
+#include "base/storage/snapshot_sink.hpp"
 
 namespace sluice::simulation {
 

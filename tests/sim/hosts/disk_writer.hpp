@@ -2,11 +2,11 @@
 // write, and the checkpoints', which waits for the attempt to be durable, writes pieces, and flushes.
 #pragma once
 
-#include "node_clock.hpp"
-#include "sim_disk.hpp"
+#include "sim/hosts/node_clock.hpp"
+#include "sim/hosts/sim_disk.hpp"
 
-#include "core/record.hpp"
-#include "storage/snapshot_chunk.hpp"
+#include "base/core/wire/record.hpp"
+#include "base/storage/snapshot_chunk.hpp"
 
 #include <deque>
 #include <functional>

@@ -1,4 +1,4 @@
-#include "entry_packer.hpp"
+#include "sim/hosts/entry_packer.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 // at once, and buyers do not wait for replies. Each replica then gets what it has held back in one batch, in random order.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 

@@ -1,6 +1,6 @@
-#include "fetcher.hpp"
+#include "sim/hosts/fetcher.hpp"
 
-#include "sim_cluster.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 #include "cluster/partition/core.hpp"
 

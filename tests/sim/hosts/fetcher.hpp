@@ -2,11 +2,11 @@
 // done with it, is production's (storage/snapshot_source, snapshot_sink); only who waits for whom is this file's.
 #pragma once
 
-#include "peer_net.hpp"
-#include "scene.hpp"
+#include "sim/hosts/peer_net.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
-#include "storage/snapshot_source.hpp"
+#include "base/storage/snapshot_source.hpp"
 
 #include <map>
 

@@ -1,6 +1,6 @@
-#include "historian.hpp"
+#include "sim/hosts/historian.hpp"
 
-#include "history/replay.hpp"
+#include "platform/history/replay.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::simulation {

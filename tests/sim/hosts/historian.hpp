@@ -2,9 +2,9 @@
 // the facts of the sale.
 #pragma once
 
-#include "checkers.hpp"
-#include "history/recorder.hpp"
-#include "sim_cluster.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "platform/history/recorder.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 #include "support/memory_shelf.hpp"
 
 namespace sluice::simulation {

@@ -1,7 +1,7 @@
 // Events of one life of a node: when it dies, what it had planned does not happen; while it is paused, it waits.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include <functional>
 #include <utility>

@@ -1,6 +1,6 @@
-#include "payment_desk.hpp"
+#include "sim/hosts/payment_desk.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,11 +2,11 @@
 // a crash; open charges then come again.
 #pragma once
 
-#include "node_clock.hpp"
-#include "scene.hpp"
-#include "sim_provider.hpp"
+#include "sim/hosts/node_clock.hpp"
+#include "sim/scene.hpp"
+#include "sim/provider/sim_provider.hpp"
 
-#include "core/entity.hpp"
+#include "base/core/entity.hpp"
 #include "domain/effects.hpp"
 
 #include <deque>

@@ -1,4 +1,4 @@
-#include "payment_desk.hpp"
+#include "sim/hosts/payment_desk.hpp"
 
 #include <catch2/catch.hpp>
 

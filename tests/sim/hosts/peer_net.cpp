@@ -1,6 +1,6 @@
-#include "peer_net.hpp"
+#include "sim/hosts/peer_net.hpp"
 
-#include "sim_cluster.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 #include <algorithm>
 

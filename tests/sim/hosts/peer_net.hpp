@@ -2,10 +2,10 @@
 // Links keep their order as connections do, and what is lost takes the connection with it; or it is free for all.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
-#include "storage/snapshot_source.hpp"
+#include "base/storage/snapshot_source.hpp"
 
 #include <array>
 #include <memory>

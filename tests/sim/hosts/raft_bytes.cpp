@@ -1,7 +1,7 @@
-#include "raft_bytes.hpp"
+#include "sim/hosts/raft_bytes.hpp"
 
 #include "cluster/partition/core.hpp"
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <charconv>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/partition/types.hpp"
-#include "storage/log_store.hpp"
+#include "base/storage/log_store.hpp"
 
 namespace sluice::simulation {
 

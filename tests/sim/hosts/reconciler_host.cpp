@@ -1,7 +1,7 @@
-#include "reconciler_host.hpp"
+#include "sim/hosts/reconciler_host.hpp"
 
-#include "core/text_id.hpp"
-#include "reconciliation/metadata.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/reconciliation/metadata.hpp"
 
 namespace sluice::simulation {
 

@@ -2,10 +2,10 @@
 // what leaders have executed, loses its memory now and then, and reaches entities as any client does.
 #pragma once
 
-#include "client.hpp"
-#include "sim_provider.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/provider/sim_provider.hpp"
 
-#include "reconciliation/reconciler.hpp"
+#include "services/reconciliation/reconciler.hpp"
 
 #include <map>
 #include <optional>

@@ -1,15 +1,15 @@
-#include "replica.hpp"
+#include "sim/hosts/replica.hpp"
 
-#include "check_cancellation.hpp"
-#include "raft_bytes.hpp"
-#include "sim_cluster.hpp"
-#include "sim_node.hpp"
+#include "sim/checkers/check_cancellation.hpp"
+#include "sim/hosts/raft_bytes.hpp"
+#include "sim/hosts/sim_cluster.hpp"
+#include "sim/hosts/sim_node.hpp"
 
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
-#include "core/overloaded.hpp"
-#include "core/planted.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim_cluster.hpp"
+#include "sim/hosts/sim_cluster.hpp"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // All nodes of a run, the network between them, and who wants which replicas where.
 #pragma once
 
-#include "checkers.hpp"
-#include "peer_net.hpp"
-#include "scene.hpp"
-#include "sim_node.hpp"
-#include "sim_provider.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/hosts/peer_net.hpp"
+#include "sim/scene.hpp"
+#include "sim/hosts/sim_node.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include "cluster/partition_map.hpp"
 

@@ -1,7 +1,7 @@
-#include "sim_disk.hpp"
+#include "sim/hosts/sim_disk.hpp"
 
-#include "core/assert.hpp"
-#include "core/planted.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/planted.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::simulation {

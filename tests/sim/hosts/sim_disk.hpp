@@ -2,11 +2,11 @@
 // checkpoint pieces are not until a flush, and the power may go before or after any call.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
-#include "storage/log_store.hpp"
-#include "storage/piece_versions.hpp"
-#include "storage/snapshot_chunk.hpp"
+#include "base/storage/log_store.hpp"
+#include "base/storage/piece_versions.hpp"
+#include "base/storage/snapshot_chunk.hpp"
 
 #include <functional>
 #include <map>

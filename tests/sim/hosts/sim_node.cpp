@@ -1,13 +1,13 @@
-#include "sim_node.hpp"
+#include "sim/hosts/sim_node.hpp"
 
-#include "sim_cluster.hpp"
-#include "wording.hpp"
+#include "sim/hosts/sim_cluster.hpp"
+#include "sim/wording.hpp"
 
 #include "actors/slot_source.hpp"
 #include "cluster/wire.hpp"
-#include "codec/message.hpp"
-#include "codec/reply.hpp"
-#include "storage/rejoin.hpp"
+#include "formats/codec/message.hpp"
+#include "formats/codec/reply.hpp"
+#include "base/storage/rejoin.hpp"
 
 #include <algorithm>
 

@@ -1,18 +1,18 @@
 // One node: its disk, its clocks, its writers, its replicas, its bridge and its desk; crashes, pauses and restarts.
 #pragma once
 
-#include "bridge.hpp"
-#include "checkers.hpp"
-#include "clock_host.hpp"
-#include "disk_writer.hpp"
-#include "fetcher.hpp"
-#include "node_clock.hpp"
-#include "payment_desk.hpp"
-#include "peer_net.hpp"
-#include "replica.hpp"
-#include "scene.hpp"
-#include "sim_disk.hpp"
-#include "sim_provider.hpp"
+#include "sim/hosts/bridge.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/hosts/clock_host.hpp"
+#include "sim/hosts/disk_writer.hpp"
+#include "sim/hosts/fetcher.hpp"
+#include "sim/hosts/node_clock.hpp"
+#include "sim/hosts/payment_desk.hpp"
+#include "sim/hosts/peer_net.hpp"
+#include "sim/hosts/replica.hpp"
+#include "sim/scene.hpp"
+#include "sim/hosts/sim_disk.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include "support/any_message.hpp"
 

@@ -1,4 +1,4 @@
-#include "privacy/erased_people.hpp"
+#include "sim/privacy/erased_people.hpp"
 
 #include "domain/privacy/personal_fields.hpp"
 

@@ -1,7 +1,7 @@
 // The models know people, and the engine knows user ids and aliases. This translates between them.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
 #include "domain/facts.hpp"

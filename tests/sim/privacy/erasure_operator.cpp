@@ -1,12 +1,12 @@
-#include "privacy/erasure_operator.hpp"
+#include "sim/privacy/erasure_operator.hpp"
 
-#include "codec/event.hpp"
-#include "codec/fact.hpp"
-#include "codec/session.hpp"
-#include "core/planted.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/fact.hpp"
+#include "formats/codec/session.hpp"
+#include "base/core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
-#include "privacy/feed_rewriter.hpp"
+#include "services/privacy/feed_rewriter.hpp"
 #include "sluice/fact.pb.h"
 #include "sluice/log_entry.pb.h"
 

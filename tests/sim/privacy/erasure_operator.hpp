@@ -1,7 +1,7 @@
 // An operator who erases people at random moments, and in the end searches every disk for them.
 #pragma once
 
-#include "client.hpp"
+#include "sim/clients/client.hpp"
 
 #include <set>
 

@@ -1,4 +1,4 @@
-#include "provider_follower.hpp"
+#include "sim/provider/provider_follower.hpp"
 
 #include <algorithm>
 

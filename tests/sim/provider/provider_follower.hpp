@@ -2,8 +2,8 @@
 // and disputes. It stands in for the reconciler in the runs that do not host it.
 #pragma once
 
-#include "client.hpp"
-#include "sim_provider.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "provider_ledger.hpp"
+#include "sim/provider/provider_ledger.hpp"
 
 namespace sluice::simulation {
 

@@ -1,9 +1,9 @@
 // One payment as a simulated provider records it.
 #pragma once
 
-#include "agenda.hpp"
+#include "sim/agenda.hpp"
 
-#include "domain/payment_types.hpp"
+#include "domain/payment/payment_types.hpp"
 
 #include <string>
 #include <string_view>

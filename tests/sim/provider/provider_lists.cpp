@@ -1,5 +1,5 @@
 // The providers' lists and single reads, as reconciliation uses them.
-#include "sim_provider.hpp"
+#include "sim/provider/sim_provider.hpp"
 
 #include <algorithm>
 #include <utility>

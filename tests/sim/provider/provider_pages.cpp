@@ -1,7 +1,7 @@
 // The providers' hosted pages, and what buyers do there.
-#include "sim_provider.hpp"
+#include "sim/provider/sim_provider.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::simulation {
 

@@ -1,7 +1,7 @@
 // What happens to a payment after its capture: refunds by Sluice, refunds in the provider's dashboard, and disputes.
-#include "sim_provider.hpp"
+#include "sim/provider/sim_provider.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::simulation {
 

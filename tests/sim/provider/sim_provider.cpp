@@ -1,6 +1,6 @@
-#include "sim_provider.hpp"
+#include "sim/provider/sim_provider.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <array>

@@ -6,12 +6,12 @@
 //   provider_lists.cpp    lists and reads for reconciliation
 #pragma once
 
-#include "provider_ledger.hpp"
-#include "scene.hpp"
+#include "sim/provider/provider_ledger.hpp"
+#include "sim/scene.hpp"
 
-#include "core/ids.hpp"
-#include "domain/charge_course.hpp"
-#include "domain/payment_list.hpp"
+#include "base/core/ids.hpp"
+#include "domain/payment/charge_course.hpp"
+#include "domain/payment/payment_list.hpp"
 
 #include <functional>
 #include <map>

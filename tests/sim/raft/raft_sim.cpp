@@ -1,6 +1,6 @@
-#include "raft_sim.hpp"
+#include "sim/raft/raft_sim.hpp"
 
-#include "raft_sim_cluster.hpp"
+#include "sim/raft/raft_sim_cluster.hpp"
 
 namespace sluice::sim {
 

@@ -1,9 +1,9 @@
 // A simulated cluster and its event loop. Owned by one run.
 #pragma once
 
-#include "raft_sim.hpp"
-#include "raft_sim_safety.hpp"
-#include "raft_sim_weather.hpp"
+#include "sim/raft/raft_sim.hpp"
+#include "sim/raft/raft_sim_safety.hpp"
+#include "sim/raft/raft_sim_weather.hpp"
 
 #include "cluster/raft/core.hpp"
 

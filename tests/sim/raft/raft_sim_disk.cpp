@@ -1,5 +1,5 @@
 // What a node of the raft simulation writes, and when that is on its disk.
-#include "raft_sim_cluster.hpp"
+#include "sim/raft/raft_sim_cluster.hpp"
 
 namespace sluice::sim {
 

@@ -1,5 +1,5 @@
 // What goes wrong, who administers, and who uses the cluster meanwhile.
-#include "raft_sim_cluster.hpp"
+#include "sim/raft/raft_sim_cluster.hpp"
 
 namespace sluice::sim {
 

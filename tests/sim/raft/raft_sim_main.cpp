@@ -1,5 +1,5 @@
 // raft-sim: runs seeds, prints what broke and how to see it again, and ends with one line of JSON.
-#include "raft_sim.hpp"
+#include "sim/raft/raft_sim.hpp"
 
 #include <chrono>
 #include <cstdio>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/raft/types.hpp"
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <cstring>

@@ -4,7 +4,7 @@
 // usual invariants can be checked, the network loses exactly those messages, until the replica rejoins or has everything
 // again. All messages of witnesses arrive. Three more things are checked: a witness shows its proof, a replica that is
 // shown proof rejoins, and no other replica believes that it was rolled back.
-#include "raft_sim_cluster.hpp"
+#include "sim/raft/raft_sim_cluster.hpp"
 
 #include <algorithm>
 

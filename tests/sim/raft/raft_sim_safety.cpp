@@ -1,4 +1,4 @@
-#include "raft_sim_safety.hpp"
+#include "sim/raft/raft_sim_safety.hpp"
 
 namespace sluice::sim {
 

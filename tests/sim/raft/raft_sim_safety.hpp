@@ -2,7 +2,7 @@
 // what this step changed, and leans on induction for the rest.
 #pragma once
 
-#include "raft_sim_parts.hpp"
+#include "sim/raft/raft_sim_parts.hpp"
 
 #include <string>
 #include <unordered_map>

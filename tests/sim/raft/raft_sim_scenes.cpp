@@ -1,6 +1,6 @@
 // Histories in which every step has to happen at its moment. Each ends before the storm does, so that what follows is judged
 // like after any other: a leader, answers, equal replicas, the membership that was asked for.
-#include "raft_sim_cluster.hpp"
+#include "sim/raft/raft_sim_cluster.hpp"
 
 #include <iterator>
 

@@ -1,5 +1,5 @@
 // Seeds of the simulator as a test, and the proof that its checkers see: every planted bug is caught.
-#include "raft_sim.hpp"
+#include "sim/raft/raft_sim.hpp"
 
 #include <catch2/catch.hpp>
 

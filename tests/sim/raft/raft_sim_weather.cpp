@@ -1,4 +1,4 @@
-#include "raft_sim_weather.hpp"
+#include "sim/raft/raft_sim_weather.hpp"
 
 #include <iterator>
 

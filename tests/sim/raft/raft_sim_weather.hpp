@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/raft/core.hpp"
-#include "raft_sim_parts.hpp"
+#include "sim/raft/raft_sim_parts.hpp"
 
 namespace sluice::sim {
 

@@ -1,6 +1,6 @@
-#include "box_office.hpp"
+#include "sim/sales/box_office.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 namespace sluice::simulation {
 

@@ -2,9 +2,9 @@
 // remove entries from waiting lists.
 #pragma once
 
-#include "client.hpp"
-#include "operator_client.hpp"
-#include "sale_wishes.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/clients/operator_client.hpp"
+#include "sim/sales/sale_wishes.hpp"
 
 namespace sluice::simulation {
 

@@ -1,8 +1,8 @@
-#include "check_items.hpp"
+#include "sim/sales/check_items.hpp"
 
-#include "sale_definitions.hpp"
+#include "sim/sales/sale_definitions.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 namespace sluice::simulation {
 

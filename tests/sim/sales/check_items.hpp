@@ -2,8 +2,8 @@
 // true.
 #pragma once
 
-#include "check_seating.hpp"
-#include "sale_model.hpp"
+#include "sim/sales/check_seating.hpp"
+#include "sim/sales/sale_model.hpp"
 
 namespace sluice::simulation {
 

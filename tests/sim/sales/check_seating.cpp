@@ -1,4 +1,4 @@
-#include "check_seating.hpp"
+#include "sim/sales/check_seating.hpp"
 
 #include <utility>
 

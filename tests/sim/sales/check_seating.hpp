@@ -1,9 +1,9 @@
 // Seats that are off sale are not sold, best available chooses valid seats, and the event knows which seats are free.
 #pragma once
 
-#include "sale_model.hpp"
+#include "sim/sales/sale_model.hpp"
 
-#include "domain/event.hpp"
+#include "domain/event/event.hpp"
 
 namespace sluice::simulation {
 

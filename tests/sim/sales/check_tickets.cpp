@@ -1,6 +1,6 @@
-#include "check_tickets.hpp"
+#include "sim/sales/check_tickets.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <utility>
 

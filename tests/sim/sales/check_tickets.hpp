@@ -1,7 +1,7 @@
 // A ticket admits one person once, and nobody after its seat was refunded or exchanged.
 #pragma once
 
-#include "sale_model.hpp"
+#include "sim/sales/sale_model.hpp"
 
 namespace sluice::simulation {
 

@@ -1,4 +1,4 @@
-#include "check_waiting_lists.hpp"
+#include "sim/sales/check_waiting_lists.hpp"
 
 #include <utility>
 

@@ -2,8 +2,8 @@
 // and no entry waits for stock that it could have: in the end, and from feature level 6 for more than two seconds.
 #pragma once
 
-#include "check_seating.hpp"
-#include "sale_model.hpp"
+#include "sim/sales/check_seating.hpp"
+#include "sim/sales/sale_model.hpp"
 
 namespace sluice::simulation {
 

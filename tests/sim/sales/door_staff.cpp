@@ -1,6 +1,6 @@
-#include "door_staff.hpp"
+#include "sim/sales/door_staff.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 namespace sluice::simulation {
 

@@ -2,7 +2,7 @@
 // ones. The door is open during the sale, so that scans meet refunds and exchanges.
 #pragma once
 
-#include "client.hpp"
+#include "sim/clients/client.hpp"
 
 #include <set>
 

@@ -1,8 +1,8 @@
-#include "exchange_reader.hpp"
+#include "sim/sales/exchange_reader.hpp"
 
-#include "items.hpp"
+#include "sim/sales/items.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <map>

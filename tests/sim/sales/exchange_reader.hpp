@@ -2,8 +2,8 @@
 // checks that every block follows the session's record of the exchange within the log entry.
 #pragma once
 
-#include "check_line.hpp"
-#include "scene.hpp"
+#include "sim/checkers/queue/check_line.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 

@@ -1,6 +1,6 @@
-#include "guest_desk.hpp"
+#include "sim/sales/guest_desk.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
 namespace sluice::simulation {
 

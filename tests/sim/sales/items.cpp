@@ -1,4 +1,4 @@
-#include "items.hpp"
+#include "sim/sales/items.hpp"
 
 #include <algorithm>
 #include <iterator>

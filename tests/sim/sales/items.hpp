@@ -1,7 +1,7 @@
 // Seats and places one by one, so that the checkers can treat holds as multisets.
 #pragma once
 
-#include "domain/parts.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <compare>
 #include <string>

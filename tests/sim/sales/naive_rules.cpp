@@ -1,4 +1,4 @@
-#include "naive_rules.hpp"
+#include "sim/sales/naive_rules.hpp"
 
 namespace sluice::simulation {
 

@@ -1,9 +1,9 @@
 // Prices and rules per buyer, computed from an event's definition as the manual describes them. None of the engine's code is used.
 #pragma once
 
-#include "items.hpp"
+#include "sim/sales/items.hpp"
 
-#include "core/errc.hpp"
+#include "base/core/errc.hpp"
 #include "domain/publications.hpp"
 
 #include <algorithm>

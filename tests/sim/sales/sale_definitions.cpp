@@ -1,4 +1,4 @@
-#include "sale_definitions.hpp"
+#include "sim/sales/sale_definitions.hpp"
 
 #include <algorithm>
 

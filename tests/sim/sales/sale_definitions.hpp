@@ -1,9 +1,9 @@
 // The settings of the scenario `sales` in an event's definition. Each is drawn independently, and may change during the sale.
 #pragma once
 
-#include "scene.hpp"
+#include "sim/scene.hpp"
 
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 namespace sluice::simulation {
 

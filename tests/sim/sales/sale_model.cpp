@@ -1,6 +1,6 @@
-#include "sale_model.hpp"
+#include "sim/sales/sale_model.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
-#include "sale_wishes.hpp"
+#include "sim/sales/sale_wishes.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What buyers and staff ask for in the scenario `sales`: ticket types, best seats, and items to give and take.
 #pragma once
 
-#include "items.hpp"
-#include "scene.hpp"
+#include "sim/sales/items.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/publications.hpp"
 

@@ -1,9 +1,9 @@
-#include "sale_wording.hpp"
+#include "sim/sales/sale_wording.hpp"
 
-#include "items.hpp"
-#include "wording.hpp"
+#include "sim/sales/items.hpp"
+#include "sim/wording.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 namespace sluice::simulation {
 

@@ -1,8 +1,8 @@
-#include "sales_buyer.hpp"
+#include "sim/sales/sales_buyer.hpp"
 
-#include "session_finder.hpp"
+#include "sim/clients/session_finder.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 namespace sluice::simulation {
 

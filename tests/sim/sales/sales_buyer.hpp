@@ -2,9 +2,9 @@
 // sends several holds at once. It does not wait for the first tab, so their commands meet in one log entry.
 #pragma once
 
-#include "client.hpp"
-#include "sale_wishes.hpp"
-#include "user_client.hpp"
+#include "sim/clients/client.hpp"
+#include "sim/sales/sale_wishes.hpp"
+#include "sim/clients/user_client.hpp"
 
 namespace sluice::simulation {
 

@@ -1,6 +1,6 @@
-#include "sales_checkers.hpp"
+#include "sim/sales/sales_checkers.hpp"
 
-#include "codec/event.hpp"
+#include "formats/codec/event.hpp"
 
 namespace sluice::simulation {
 

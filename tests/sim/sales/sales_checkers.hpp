@@ -1,11 +1,11 @@
 // The checkers of the scenario `sales`, and what reaches them.
 #pragma once
 
-#include "check_items.hpp"
-#include "check_seating.hpp"
-#include "check_tickets.hpp"
-#include "check_waiting_lists.hpp"
-#include "sale_model.hpp"
+#include "sim/sales/check_items.hpp"
+#include "sim/sales/check_seating.hpp"
+#include "sim/sales/check_tickets.hpp"
+#include "sim/sales/check_waiting_lists.hpp"
+#include "sim/sales/sale_model.hpp"
 
 #include "actors/entity_shell.hpp"
 

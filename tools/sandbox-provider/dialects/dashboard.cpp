@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/dashboard.hpp"
 
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 #include "sandbox-provider/dialects/buyer.hpp"
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/record_json.hpp"

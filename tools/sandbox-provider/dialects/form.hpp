@@ -1,7 +1,7 @@
 // application/x-www-form-urlencoded, with Stripe's bracketed keys.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <optional>
 #include <string>

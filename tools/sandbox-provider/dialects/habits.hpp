@@ -1,8 +1,8 @@
 // The faults and limits that control calls set for the Stripe and Toss Payments dialects.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/time.hpp"
+#include "base/json/document.hpp"
+#include "base/core/time/time.hpp"
 
 #include <array>
 #include <cstdint>

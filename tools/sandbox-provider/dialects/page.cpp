@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/page.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 #include "sandbox-provider/dialects/buyer.hpp"
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/words.hpp"

@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/provider.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sandbox-provider/dialects/buyer.hpp"
 #include "sandbox-provider/dialects/dashboard.hpp"
 #include "sandbox-provider/dialects/form.hpp"

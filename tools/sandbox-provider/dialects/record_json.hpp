@@ -1,7 +1,7 @@
 // Writes and reads records as JSON, by their `fields`.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "sandbox-provider/dialects/records.hpp"
 
 #include <optional>

@@ -2,7 +2,7 @@
 // are numbers: append new values.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/store.hpp"
 
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sandbox-provider/dialects/record_json.hpp"
 
 namespace sluice::sandbox::dialects {

@@ -1,5 +1,5 @@
 // Stripe's routes, keys and general errors.
-#include "crypto/crypto.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/stripe_lists.hpp"
 #include "sandbox-provider/dialects/stripe_payments.hpp"

@@ -1,6 +1,6 @@
 // Toss Payments' routes, keys and general errors.
-#include "codec/times.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/times.hpp"
+#include "base/crypto/crypto.hpp"
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/toss_payments.hpp"
 #include "sandbox-provider/dialects/words.hpp"

@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/toss_payments.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "sandbox-provider/dialects/record_json.hpp"
 #include "sandbox-provider/dialects/webhooks.hpp"
 #include "sandbox-provider/dialects/words.hpp"

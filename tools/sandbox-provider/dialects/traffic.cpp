@@ -1,6 +1,6 @@
 #include "sandbox-provider/dialects/traffic.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "sandbox-provider/dialects/words.hpp"
 
 namespace sluice::sandbox::dialects {

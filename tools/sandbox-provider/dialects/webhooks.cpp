@@ -1,7 +1,7 @@
 #include "sandbox-provider/dialects/webhooks.hpp"
 
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,4 +1,4 @@
-#include "sluice-bench/answer.hpp"
+#include "sluice-bench/load/answer.hpp"
 
 #include <charconv>
 #include <cstring>

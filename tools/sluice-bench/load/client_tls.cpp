@@ -1,4 +1,4 @@
-#include "sluice-bench/client_tls.hpp"
+#include "sluice-bench/load/client_tls.hpp"
 
 #include <openssl/ssl.h>
 

@@ -1,4 +1,4 @@
-#include "sluice-bench/crowd_sockets.hpp"
+#include "sluice-bench/load/crowd_sockets.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

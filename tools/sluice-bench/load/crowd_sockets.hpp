@@ -2,9 +2,9 @@
 // a stream of server-sent events.
 #pragma once
 
-#include "sluice-bench/answer.hpp"
-#include "sluice-bench/client_tls.hpp"
-#include "sluice-bench/workload.hpp"
+#include "sluice-bench/load/answer.hpp"
+#include "sluice-bench/load/client_tls.hpp"
+#include "sluice-bench/load/workload.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
-#include "sluice-bench/engine.hpp"
+#include "sluice-bench/load/engine.hpp"
 
-#include "sluice-bench/sockets.hpp"
+#include "sluice-bench/load/sockets.hpp"
 
 #include <algorithm>
 #include <queue>

@@ -1,7 +1,7 @@
-#include "sluice-bench/journey_script.hpp"
+#include "sluice-bench/load/journey_script.hpp"
 
-#include "core/slot.hpp"
-#include "sluice-bench/visitor.hpp"
+#include "base/core/slot.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <cstring>
 

@@ -1,7 +1,7 @@
 // The whole way from the line to a paid place, as commands to the router.
 #pragma once
 
-#include "sluice-bench/in_process.hpp"
+#include "sluice-bench/fixtures/in_process.hpp"
 
 #include <random>
 #include <string>

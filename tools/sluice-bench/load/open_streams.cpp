@@ -1,4 +1,4 @@
-#include "sluice-bench/open_streams.hpp"
+#include "sluice-bench/load/open_streams.hpp"
 
 #include <array>
 #include <cerrno>

@@ -1,8 +1,8 @@
 // Very many people who watch their place by server-sent events: sockets that only listen.
 #pragma once
 
-#include "sluice-bench/engine.hpp"
-#include "sluice-bench/token_loads.hpp"
+#include "sluice-bench/load/engine.hpp"
+#include "sluice-bench/load/token_loads.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,4 +1,4 @@
-#include "sluice-bench/plain_client.hpp"
+#include "sluice-bench/load/plain_client.hpp"
 
 #include <openssl/ssl.h>
 

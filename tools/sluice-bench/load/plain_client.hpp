@@ -1,9 +1,9 @@
 // One blocking request at a time: for setting events up, reading figures and checking results. Never for load.
 #pragma once
 
-#include "codec/document.hpp"
-#include "sluice-bench/client_tls.hpp"
-#include "sluice-bench/engine.hpp"
+#include "base/json/document.hpp"
+#include "sluice-bench/load/client_tls.hpp"
+#include "sluice-bench/load/engine.hpp"
 
 #include <chrono>
 #include <span>

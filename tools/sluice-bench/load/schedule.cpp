@@ -1,4 +1,4 @@
-#include "sluice-bench/schedule.hpp"
+#include "sluice-bench/load/schedule.hpp"
 
 #include <cmath>
 #include <numbers>

@@ -1,4 +1,4 @@
-#include "sluice-bench/sockets.hpp"
+#include "sluice-bench/load/sockets.hpp"
 
 #include <algorithm>
 #include <cerrno>

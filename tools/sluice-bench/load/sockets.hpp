@@ -2,9 +2,9 @@
 // nothing of what they are for.
 #pragma once
 
-#include "sluice-bench/answer.hpp"
-#include "sluice-bench/schedule.hpp"
-#include "sluice-bench/workload.hpp"
+#include "sluice-bench/load/answer.hpp"
+#include "sluice-bench/load/schedule.hpp"
+#include "sluice-bench/load/workload.hpp"
 
 #include <array>
 #include <cstdint>

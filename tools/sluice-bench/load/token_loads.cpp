@@ -1,6 +1,6 @@
-#include "sluice-bench/token_loads.hpp"
+#include "sluice-bench/load/token_loads.hpp"
 
-#include "sluice-bench/setup.hpp"
+#include "sluice-bench/scenarios/setup.hpp"
 
 #include <array>
 

@@ -1,7 +1,7 @@
 // Loads of users who have their tokens already: they look at their place, or hold seats.
 #pragma once
 
-#include "sluice-bench/visitor.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <atomic>
 #include <string>

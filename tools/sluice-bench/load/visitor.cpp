@@ -1,4 +1,4 @@
-#include "sluice-bench/visitor.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <cstdio>
 #include <utility>

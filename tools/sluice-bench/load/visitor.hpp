@@ -2,7 +2,7 @@
 // plan goes.
 #pragma once
 
-#include "sluice-bench/workload.hpp"
+#include "sluice-bench/load/workload.hpp"
 
 #include <array>
 #include <atomic>

@@ -1,8 +1,8 @@
 // What the connections of a stage do. An engine carries it out and measures; a workload only says what comes next.
 #pragma once
 
-#include "sluice-bench/answer.hpp"
-#include "sluice-bench/schedule.hpp"
+#include "sluice-bench/load/answer.hpp"
+#include "sluice-bench/load/schedule.hpp"
 
 #include <cstdint>
 #include <span>

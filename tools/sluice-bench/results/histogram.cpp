@@ -1,4 +1,4 @@
-#include "sluice-bench/histogram.hpp"
+#include "sluice-bench/results/histogram.hpp"
 
 #include <algorithm>
 #include <cmath>

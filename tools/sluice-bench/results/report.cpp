@@ -1,4 +1,4 @@
-#include "sluice-bench/report.hpp"
+#include "sluice-bench/results/report.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,9 +1,9 @@
 // What a run found, as a table for people or JSON for machines.
 #pragma once
 
-#include "codec/document.hpp"
-#include "sluice-bench/engine.hpp"
-#include "sluice-bench/server_figures.hpp"
+#include "base/json/document.hpp"
+#include "sluice-bench/load/engine.hpp"
+#include "sluice-bench/results/server_figures.hpp"
 
 #include <optional>
 #include <string>

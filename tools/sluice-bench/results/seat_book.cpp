@@ -1,4 +1,4 @@
-#include "sluice-bench/seat_book.hpp"
+#include "sluice-bench/results/seat_book.hpp"
 
 namespace sluice::bench {
 

@@ -1,7 +1,7 @@
 // The client's own history of a sale: who was told that which seat is his.
 #pragma once
 
-#include "sluice-bench/visitor.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <cstdint>
 #include <map>

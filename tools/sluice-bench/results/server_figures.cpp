@@ -1,4 +1,4 @@
-#include "sluice-bench/server_figures.hpp"
+#include "sluice-bench/results/server_figures.hpp"
 
 #include <charconv>
 #include <cstdio>

@@ -1,8 +1,8 @@
 // What a node says about itself while it is under load: memory, backlog, connections.
 #pragma once
 
-#include "sluice-bench/engine.hpp"
-#include "sluice-bench/plain_client.hpp"
+#include "sluice-bench/load/engine.hpp"
+#include "sluice-bench/load/plain_client.hpp"
 
 #include <atomic>
 #include <cstdint>

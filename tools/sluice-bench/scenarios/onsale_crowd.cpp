@@ -1,6 +1,6 @@
-#include "sluice-bench/onsale_crowd.hpp"
+#include "sluice-bench/scenarios/onsale_crowd.hpp"
 
-#include "sluice-bench/crowd_sockets.hpp"
+#include "sluice-bench/load/crowd_sockets.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -2,8 +2,8 @@
 // backoff (src/web/connection).
 #pragma once
 
-#include "sluice-bench/onsale_ledger.hpp"
-#include "sluice-bench/schedule.hpp"
+#include "sluice-bench/scenarios/onsale_ledger.hpp"
+#include "sluice-bench/load/schedule.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,4 +1,4 @@
-#include "sluice-bench/onsale_ledger.hpp"
+#include "sluice-bench/scenarios/onsale_ledger.hpp"
 
 #include <algorithm>
 #include <cerrno>

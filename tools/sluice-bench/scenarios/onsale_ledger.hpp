@@ -1,7 +1,7 @@
 // What the people of `onsale` were told, in memory that the client processes share with the main process.
 #pragma once
 
-#include "sluice-bench/histogram.hpp"
+#include "sluice-bench/results/histogram.hpp"
 
 #include <array>
 #include <atomic>

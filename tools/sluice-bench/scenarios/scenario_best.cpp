@@ -1,8 +1,8 @@
 // inprocess best: the time that choosing the best available seats takes, without a node around it.
-#include "domain/placement.hpp"
+#include "domain/definition/placement.hpp"
 #include "domain/seating/seat_finder.hpp"
-#include "sluice-bench/report.hpp"
-#include "sluice-bench/scenarios.hpp"
+#include "sluice-bench/results/report.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,14 +1,14 @@
 // inprocess cluster: several nodes in this process, one log each, replicated over real sockets; commands without HTTP.
-#include "node/config.hpp"
+#include "node/config/config.hpp"
 #include "node/node.hpp"
-#include "sluice-bench/in_process.hpp"
-#include "sluice-bench/node_under_test.hpp"
+#include "sluice-bench/fixtures/in_process.hpp"
+#include "sluice-bench/fixtures/node_under_test.hpp"
 #include "sluice-bench/options.hpp"
-#include "sluice-bench/report.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/setup.hpp"
-#include "sluice-bench/stages.hpp"
-#include "sluice-bench/visitor.hpp"
+#include "sluice-bench/results/report.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/setup.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,8 +1,8 @@
 // inprocess journeys, memory and flat: a node in this process, without HTTP.
-#include "sluice-bench/in_process.hpp"
-#include "sluice-bench/journey_script.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/fixtures/in_process.hpp"
+#include "sluice-bench/load/journey_script.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,9 +1,9 @@
 // inprocess limits: what it costs to count a call for a client's limits.
 #include "sluice-bench/options.hpp"
-#include "sluice-bench/report.hpp"
-#include "sluice-bench/scenarios.hpp"
+#include "sluice-bench/results/report.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
 
-#include "abuse/call_limits.hpp"
+#include "services/abuse/call_limits.hpp"
 
 #include <CLI/CLI.hpp>
 

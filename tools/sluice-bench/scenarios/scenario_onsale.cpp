@@ -1,9 +1,9 @@
 // onsale: the whole opening of a sale on a cluster, with one open stream per person and two nodes killed.
-#include "sluice-bench/answer.hpp"
-#include "sluice-bench/local_cluster.hpp"
-#include "sluice-bench/onsale_crowd.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/load/answer.hpp"
+#include "sluice-bench/fixtures/local_cluster.hpp"
+#include "sluice-bench/scenarios/onsale_crowd.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // poll: people in a long line look at their place.
-#include "sluice-bench/in_process.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/fixtures/in_process.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

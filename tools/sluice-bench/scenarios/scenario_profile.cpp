@@ -1,6 +1,6 @@
 // profile: journeys under loads as they come in life.
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // inprocess restart and checkpoint: a folder is filled in this process, and a node of its own is started on it.
-#include "sluice-bench/journey_script.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/load/journey_script.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

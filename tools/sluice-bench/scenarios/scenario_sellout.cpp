@@ -1,9 +1,9 @@
 // sellout: many users buy an event empty, and then everything is counted twice.
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/seat_book.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/results/seat_book.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
-#include "event_text.hpp"
+#include "sluicectl/events/event_text.hpp"
 
 #include <CLI/CLI.hpp>
 

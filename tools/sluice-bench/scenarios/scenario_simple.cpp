@@ -1,6 +1,6 @@
 // join and hold: one kind of request.
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

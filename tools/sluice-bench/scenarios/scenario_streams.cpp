@@ -1,7 +1,7 @@
 // streams: very many people watch their place while others join.
-#include "sluice-bench/open_streams.hpp"
-#include "sluice-bench/scenarios.hpp"
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/load/open_streams.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,4 +1,4 @@
-#include "sluice-bench/setup.hpp"
+#include "sluice-bench/scenarios/setup.hpp"
 
 #include <fstream>
 #include <random>

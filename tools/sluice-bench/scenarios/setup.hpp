@@ -1,7 +1,7 @@
 // Getting a node ready for a stage: events made for the purpose, and the seats there are.
 #pragma once
 
-#include "sluice-bench/plain_client.hpp"
+#include "sluice-bench/load/plain_client.hpp"
 
 #include <cstdint>
 #include <string>

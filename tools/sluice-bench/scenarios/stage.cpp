@@ -1,5 +1,5 @@
 // A stage over several threads: each runs an engine of its own, and the figures are added up.
-#include "sluice-bench/engine.hpp"
+#include "sluice-bench/load/engine.hpp"
 
 #include <algorithm>
 #include <cstring>

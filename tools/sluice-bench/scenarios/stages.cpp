@@ -1,4 +1,4 @@
-#include "sluice-bench/stages.hpp"
+#include "sluice-bench/scenarios/stages.hpp"
 
 #include <algorithm>
 #include <cmath>

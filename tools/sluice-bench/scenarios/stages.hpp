@@ -1,11 +1,11 @@
 // The steps scenarios are made of: events, users with tokens, and measured stages.
 #pragma once
 
-#include "sluice-bench/node_under_test.hpp"
-#include "sluice-bench/report.hpp"
-#include "sluice-bench/setup.hpp"
-#include "sluice-bench/token_loads.hpp"
-#include "sluice-bench/visitor.hpp"
+#include "sluice-bench/fixtures/node_under_test.hpp"
+#include "sluice-bench/results/report.hpp"
+#include "sluice-bench/scenarios/setup.hpp"
+#include "sluice-bench/load/token_loads.hpp"
+#include "sluice-bench/load/visitor.hpp"
 
 #include <functional>
 #include <memory>

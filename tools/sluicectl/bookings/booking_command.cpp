@@ -1,10 +1,10 @@
-#include "box_office/booking_command.hpp"
+#include "sluicectl/bookings/booking_command.hpp"
 
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
-#include "fields.hpp"
-#include "refund_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/bookings/refund_commands.hpp"
 
 #include <map>
 #include <memory>

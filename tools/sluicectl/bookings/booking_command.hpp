@@ -1,7 +1,7 @@
 // `sluicectl reservation create`: books for a guest or at the box office.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,8 +1,8 @@
 // event cancel and area cancel.
-#include "confirmation.hpp"
-#include "feed_commands.hpp"
-#include "fields.hpp"
-#include "refund_commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/bookings/refund_commands.hpp"
 
 #include <algorithm>
 #include <thread>

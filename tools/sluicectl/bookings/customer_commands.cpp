@@ -1,8 +1,8 @@
-#include "customer/customer_commands.hpp"
+#include "sluicectl/bookings/customer_commands.hpp"
 
-#include "customer/history_words.hpp"
-#include "fields.hpp"
-#include "private_file.hpp"
+#include "sluicectl/bookings/history_words.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/private_file.hpp"
 
 #include <algorithm>
 #include <memory>

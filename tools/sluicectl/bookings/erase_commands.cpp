@@ -1,7 +1,7 @@
-#include "privacy/erase_commands.hpp"
+#include "sluicectl/bookings/erase_commands.hpp"
 
-#include "confirmation.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <memory>

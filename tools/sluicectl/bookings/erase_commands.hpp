@@ -1,7 +1,7 @@
 // customer erase, customer erasures and event erase.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

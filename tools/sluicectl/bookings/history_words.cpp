@@ -1,7 +1,7 @@
-#include "customer/history_words.hpp"
+#include "sluicectl/bookings/history_words.hpp"
 
-#include "fields.hpp"
-#include "output.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,7 +1,7 @@
 // The entries of a customer's history as English sentences.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <string>
 

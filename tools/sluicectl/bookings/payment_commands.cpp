@@ -1,8 +1,8 @@
 // payment: lists and checks the payment accounts of one node.
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 

@@ -1,12 +1,12 @@
 // reservation show, assign and exchange; refund create, retry, resolve and list.
-#include "refund_commands.hpp"
+#include "sluicectl/bookings/refund_commands.hpp"
 
-#include "confirmation.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
-#include "feed_commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 // The commands about one reservation, its refunds, and the cancellation of an area or an event.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 namespace sluice::ctl {
 

@@ -1,6 +1,6 @@
-#include "refund_options.hpp"
+#include "sluicectl/bookings/refund_options.hpp"
 
-#include "waiting_list_commands.hpp"
+#include "sluicectl/bookings/waiting_list_commands.hpp"
 
 #include <algorithm>
 

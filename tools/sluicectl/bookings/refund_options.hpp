@@ -1,7 +1,7 @@
 // The command line of refund_commands.hpp.
 #pragma once
 
-#include "refund_commands.hpp"
+#include "sluicectl/bookings/refund_commands.hpp"
 
 #include <CLI/CLI.hpp>
 

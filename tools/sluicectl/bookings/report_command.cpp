@@ -1,9 +1,9 @@
-#include "report/report_command.hpp"
+#include "sluicectl/bookings/report_command.hpp"
 
 #include "domain/money.hpp"
-#include "event_series.hpp"
-#include "fields.hpp"
-#include "private_file.hpp"
+#include "sluicectl/events/event_series.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/private_file.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // `sluicectl report`: sales, refunds and attendees of an event or a series.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

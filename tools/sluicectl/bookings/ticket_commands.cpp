@@ -1,8 +1,8 @@
-#include "ticket_commands.hpp"
+#include "sluicectl/bookings/ticket_commands.hpp"
 
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "fields.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 // tickets list and resend; checkin scan and undo.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

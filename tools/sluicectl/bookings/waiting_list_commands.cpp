@@ -1,7 +1,7 @@
-#include "waiting_list_commands.hpp"
+#include "sluicectl/bookings/waiting_list_commands.hpp"
 
-#include "feed_commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 namespace sluice::ctl {
 

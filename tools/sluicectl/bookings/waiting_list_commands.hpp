@@ -1,7 +1,7 @@
 // waiting-list list and remove.
 #pragma once
 
-#include "refund_commands.hpp"
+#include "sluicectl/bookings/refund_commands.hpp"
 
 namespace sluice::ctl {
 

@@ -1,4 +1,4 @@
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <algorithm>
 #include <cstdlib>

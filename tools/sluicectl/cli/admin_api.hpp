@@ -1,9 +1,9 @@
 // The admin API for commands: takes paths, returns documents, throws refusals with advice on what to do.
 #pragma once
 
-#include "codec/document.hpp"
-#include "http_client.hpp"
-#include "output.hpp"
+#include "base/json/document.hpp"
+#include "sluicectl/cli/http_client.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <chrono>
 #include <filesystem>

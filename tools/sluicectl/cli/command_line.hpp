@@ -1,7 +1,7 @@
 // Parses the command line and runs the command.
 #pragma once
 
-#include "failure.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 namespace sluice::ctl {
 

@@ -1,10 +1,10 @@
 // The commands, one function each. They print their result, or throw a failure.
 #pragma once
 
-#include "admin_api.hpp"
-#include "failure.hpp"
-#include "import/area_builder.hpp"
-#include "import/seat_marks.hpp"
+#include "sluicectl/cli/admin_api.hpp"
+#include "sluicectl/cli/failure.hpp"
+#include "sluicectl/import/area_builder.hpp"
+#include "sluicectl/import/seat_marks.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -1,7 +1,7 @@
 // Asks before a command does what cannot be undone. A question names all such effects: money, messages and data.
 #pragma once
 
-#include "failure.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <iostream>
 #include <string>

@@ -1,7 +1,7 @@
 // Lets a command that only a leader can answer outlast a failover.
 #pragma once
 
-#include "failure.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <chrono>
 #include <optional>

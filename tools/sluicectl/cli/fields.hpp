@@ -1,8 +1,8 @@
 // Reads fields of a node's answer, with a default if an older or newer node does not send them.
 #pragma once
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 
 #include <cstdint>
 #include <string>

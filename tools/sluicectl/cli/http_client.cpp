@@ -1,6 +1,6 @@
-#include "http_client.hpp"
+#include "sluicectl/cli/http_client.hpp"
 
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
-#include "output.hpp"
+#include "sluicectl/cli/output.hpp"
 #include "domain/money.hpp"
 
-#include "codec/document.hpp"
-#include "core/letters.hpp"
+#include "base/json/document.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <algorithm>
 #include <cerrno>

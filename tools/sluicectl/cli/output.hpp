@@ -2,8 +2,8 @@
 // terminal.
 #pragma once
 
-#include "codec/document.hpp"
-#include "failure.hpp"
+#include "base/json/document.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <chrono>
 #include <cstdint>

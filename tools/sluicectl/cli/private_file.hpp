@@ -1,7 +1,7 @@
 // Files for keys and personal data.
 #pragma once
 
-#include "failure.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <cerrno>
 #include <cstring>

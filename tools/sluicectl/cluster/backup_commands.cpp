@@ -1,6 +1,6 @@
 // backup: creates and lists copies of the live cluster, and starts a new cluster from one.
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <filesystem>
 

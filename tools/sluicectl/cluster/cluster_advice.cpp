@@ -1,7 +1,7 @@
 // cluster advise: says when to add, replace or remove a node, and why; for people, and for a hook that acts on it.
-#include "cluster_text.hpp"
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <cstdio>
 #include <map>

@@ -1,7 +1,7 @@
-#include "cluster_certs.hpp"
+#include "sluicectl/cluster/cluster_certs.hpp"
 
-#include "core/text_id.hpp"
-#include "failure.hpp"
+#include "base/core/text/text_id.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/ec.h>

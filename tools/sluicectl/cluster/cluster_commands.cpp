@@ -1,9 +1,9 @@
 // cluster: adds and removes nodes, sets the number of copies, moves leaders and events, makes certificates for nodes.
-#include "cluster_certs.hpp"
-#include "cluster_text.hpp"
-#include "commands.hpp"
-#include "confirmation.hpp"
-#include "fields.hpp"
+#include "sluicectl/cluster/cluster_certs.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,9 +1,9 @@
 // cluster status: nodes and partitions as tables, then the findings as sentences. --watch redraws them in place on a
 // terminal.
-#include "cluster_text.hpp"
-#include "commands.hpp"
-#include "diagnosis/finding_json.hpp"
-#include "fields.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "platform/diagnosis/finding_json.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <thread>

@@ -1,9 +1,9 @@
-#include "cluster_text.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 
-#include "diagnosis/diagnose.hpp"
-#include "diagnosis/finding_json.hpp"
-#include "fields.hpp"
-#include "output.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/finding_json.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <algorithm>
 #include <map>

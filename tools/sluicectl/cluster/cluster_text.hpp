@@ -1,8 +1,8 @@
 // Turns a node's report on its cluster into tables and sentences. Pure functions.
 #pragma once
 
-#include "codec/document.hpp"
-#include "diagnosis/finding.hpp"
+#include "base/json/document.hpp"
+#include "platform/diagnosis/finding.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
 // edge: whom the nodes limited, challenged and blocked, and the block list.
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // Starts the first node of a cluster: a new one, one from a backup, or the survivor of a lost majority. The work is done
 // by sluiced, which replaces this process.
-#include "commands.hpp"
+#include "sluicectl/cli/commands.hpp"
 
 #include <cerrno>
 #include <cstring>

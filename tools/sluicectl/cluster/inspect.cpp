@@ -1,8 +1,8 @@
 // inspect: active entities, one entity's state, a partition's log.
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 
 #include <algorithm>
 #include <charconv>

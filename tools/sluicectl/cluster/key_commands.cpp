@@ -1,11 +1,11 @@
 // key: lists, creates and deletes API keys, and replaces a lost admin key.
-#include "commands.hpp"
-#include "confirmation.hpp"
-#include "control/key_request.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "fields.hpp"
-#include "private_file.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "services/control/key_request.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/private_file.hpp"
 
 #include <cerrno>
 #include <cstring>

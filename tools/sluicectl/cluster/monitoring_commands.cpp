@@ -1,7 +1,7 @@
-#include "monitoring_commands.hpp"
+#include "sluicectl/cluster/monitoring_commands.hpp"
 
-#include "feed_commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // alerts and log-level.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <cstdint>
 #include <string>

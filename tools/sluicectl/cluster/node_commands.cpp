@@ -1,8 +1,8 @@
 // status, verify, fairness and audit.
-#include "commands.hpp"
-#include "diagnosis/finding_json.hpp"
-#include "feed_commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "platform/diagnosis/finding_json.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <thread>

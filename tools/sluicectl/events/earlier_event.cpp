@@ -1,9 +1,9 @@
-#include "earlier_event.hpp"
+#include "sluicectl/events/earlier_event.hpp"
 
-#include "codec/event_file.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "domain/definition/lookups.hpp"
-#include "event_text.hpp"
-#include "import/seat_marks.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/seat_marks.hpp"
 
 #include <algorithm>
 #include <filesystem>

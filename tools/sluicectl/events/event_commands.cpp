@@ -1,14 +1,14 @@
 // Setting events up and running them.
-#include "codec/event_file.hpp"
-#include "codec/times.hpp"
-#include "commands.hpp"
-#include "confirmation.hpp"
-#include "domain/event_definition.hpp"
-#include "event_series.hpp"
-#include "event_summary.hpp"
-#include "event_text.hpp"
-#include "fields.hpp"
-#include "forecast/forecast_text.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/json/times.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "sluicectl/events/event_series.hpp"
+#include "sluicectl/events/event_summary.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/events/forecast_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,10 +1,10 @@
-#include "export/event_export.hpp"
+#include "sluicectl/events/event_export.hpp"
 
-#include "confirmation.hpp"
-#include "core/facts_seal.hpp"
-#include "core/wall_clock.hpp"
-#include "export/export_file.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "sluicectl/events/export_file.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 // the file.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,10 +1,10 @@
-#include "event_includes.hpp"
+#include "sluicectl/events/event_includes.hpp"
 
-#include "codec/event_file_merge.hpp"
-#include "core/ascii.hpp"
+#include "formats/event_file/event_file_merge.hpp"
+#include "base/core/text/ascii.hpp"
 #include "domain/money.hpp"
-#include "event_text.hpp"
-#include "logo.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/events/logo.hpp"
 
 #include <algorithm>
 #include <filesystem>

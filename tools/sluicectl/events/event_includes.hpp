@@ -1,7 +1,7 @@
 // The `include` setting: an event file takes its seats, areas or settings from other files beside it.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <string>
 #include <utility>

@@ -1,7 +1,7 @@
-#include "event_rule_summary.hpp"
+#include "sluicectl/events/event_rule_summary.hpp"
 
 #include "domain/definition/lookups.hpp"
-#include "output.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <array>
 

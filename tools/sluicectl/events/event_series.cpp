@@ -1,9 +1,9 @@
-#include "event_series.hpp"
+#include "sluicectl/events/event_series.hpp"
 
-#include "codec/times.hpp"
-#include "commands.hpp"
-#include "confirmation.hpp"
-#include "fields.hpp"
+#include "base/json/times.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <chrono>

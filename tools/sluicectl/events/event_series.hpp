@@ -1,8 +1,8 @@
 // Series on the command line: reports about the dates of a file, and commands that act on every date.
 #pragma once
 
-#include "admin_api.hpp"
-#include "event_text.hpp"
+#include "sluicectl/cli/admin_api.hpp"
+#include "sluicectl/events/event_text.hpp"
 
 #include <functional>
 #include <span>

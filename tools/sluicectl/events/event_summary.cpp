@@ -1,9 +1,9 @@
-#include "event_summary.hpp"
+#include "sluicectl/events/event_summary.hpp"
 
-#include "codec/times.hpp"
-#include "domain/restores.hpp"
-#include "event_rule_summary.hpp"
-#include "output.hpp"
+#include "base/json/times.hpp"
+#include "domain/payment/restores.hpp"
+#include "sluicectl/events/event_rule_summary.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <vector>
 

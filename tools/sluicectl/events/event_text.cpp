@@ -1,11 +1,11 @@
-#include "event_text.hpp"
+#include "sluicectl/events/event_text.hpp"
 
-#include "codec/event_file.hpp"
-#include "codec/event_file_series.hpp"
-#include "codec/event_text.hpp"
-#include "core/edited_text.hpp"
-#include "core/text_id.hpp"
-#include "logo.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_series.hpp"
+#include "formats/event_file/event_text.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/text_id.hpp"
+#include "sluicectl/events/logo.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,10 +1,10 @@
 // Reads event files and checks them with the same code as the node. Every mistake has its line.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
-#include "event_includes.hpp"
-#include "failure.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "sluicectl/events/event_includes.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <filesystem>
 #include <set>

@@ -1,10 +1,10 @@
 // Writes an event definition as YAML, as a person would write it by hand.
-#include "codec/event_file_sale_writer.hpp"
-#include "codec/made_id.hpp"
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
+#include "formats/event_file/made_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
 #include "domain/privacy/retention.hpp"
-#include "event_text.hpp"
+#include "sluicectl/events/event_text.hpp"
 
 #include <algorithm>
 #include <charconv>

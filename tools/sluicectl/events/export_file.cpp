@@ -1,4 +1,4 @@
-#include "export/export_file.hpp"
+#include "sluicectl/events/export_file.hpp"
 
 namespace sluice::ctl {
 

@@ -1,9 +1,9 @@
 // The file of an exported event: JSON Lines, of which the last has the counts and a checksum of the others.
 #pragma once
 
-#include "codec/document.hpp"
-#include "crypto/crypto.hpp"
-#include "private_file.hpp"
+#include "base/json/document.hpp"
+#include "base/crypto/crypto.hpp"
+#include "sluicectl/cli/private_file.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
-#include "forecast/forecast_command.hpp"
+#include "sluicectl/events/forecast_command.hpp"
 
-#include "forecast/forecast_text.hpp"
+#include "sluicectl/events/forecast_text.hpp"
 
 #include <memory>
 #include <optional>

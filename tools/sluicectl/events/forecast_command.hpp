@@ -1,7 +1,7 @@
 // event forecast.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
-#include "forecast/forecast_text.hpp"
+#include "sluicectl/events/forecast_text.hpp"
 
-#include "fields.hpp"
-#include "output.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <map>
 

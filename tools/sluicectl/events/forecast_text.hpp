@@ -1,7 +1,7 @@
 // A sale's limiting factor and its forecast, in words.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <string>
 #include <vector>

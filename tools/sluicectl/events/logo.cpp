@@ -1,7 +1,7 @@
-#include "logo.hpp"
+#include "sluicectl/events/logo.hpp"
 
-#include "domain/event_definition.hpp"
-#include "event_text.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "sluicectl/events/event_text.hpp"
 
 #include <openssl/evp.h>
 

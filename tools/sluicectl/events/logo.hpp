@@ -1,7 +1,7 @@
 // An event file may name an image beside it: the organiser's logo.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <string>
 #include <vector>

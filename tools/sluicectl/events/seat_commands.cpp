@@ -1,6 +1,6 @@
-#include "seat_commands.hpp"
+#include "sluicectl/events/seat_commands.hpp"
 
-#include "fields.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,7 +1,7 @@
 // seats list, seats release and seats withhold.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <CLI/CLI.hpp>
 

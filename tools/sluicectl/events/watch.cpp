@@ -1,7 +1,7 @@
 // event watch: events' figures, once a second. On a terminal it redraws one table; otherwise it prints a line per event
 // and tick for scripts. It continues when the node restarts.
-#include "commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,9 +1,9 @@
 // feed, consumer, webhook and deadletter.
-#include "feed_commands.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
-#include "confirmation.hpp"
-#include "election_wait.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/election_wait.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <fstream>

@@ -1,7 +1,7 @@
 // The commands that work on facts: the feed with its consumers, webhooks and dead letters, and the checks and reports of a sale.
 #pragma once
 
-#include "admin_api.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <map>
 

@@ -1,6 +1,6 @@
-#include "feed_options.hpp"
+#include "sluicectl/feed/feed_options.hpp"
 
-#include "confirmation.hpp"
+#include "sluicectl/cli/confirmation.hpp"
 
 namespace sluice::ctl {
 

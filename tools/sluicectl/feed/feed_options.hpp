@@ -1,7 +1,7 @@
 // The command line of feed_commands.hpp.
 #pragma once
 
-#include "feed_commands.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
-#include "order_check.hpp"
+#include "sluicectl/feed/order_check.hpp"
 
-#include "crypto/crypto.hpp"
-#include "fields.hpp"
+#include "base/crypto/crypto.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 #include <utility>

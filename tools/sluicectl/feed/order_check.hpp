@@ -2,8 +2,8 @@
 // what made them.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/merkle_tree.hpp"
+#include "base/json/document.hpp"
+#include "base/core/hash/merkle_tree.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // `sluicectl verify-order`: anybody can run it, without a key.
-#include "commands.hpp"
-#include "fields.hpp"
-#include "order_check.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/order_check.hpp"
 
 namespace sluice::ctl {
 

@@ -1,8 +1,8 @@
 // reservations, replay, certificate, reconcile, event warm-up and event rehearse.
-#include "confirmation.hpp"
-#include "election_wait.hpp"
-#include "feed_commands.hpp"
-#include "fields.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/election_wait.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
 

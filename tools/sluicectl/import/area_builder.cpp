@@ -1,9 +1,9 @@
-#include "import/area_builder.hpp"
+#include "sluicectl/import/area_builder.hpp"
 
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
-#include "import/ids.hpp"
-#include "import/words.hpp"
+#include "sluicectl/import/ids.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 

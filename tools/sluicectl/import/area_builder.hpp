@@ -1,8 +1,8 @@
 // Builds an event definition from a table of courses or products.
 #pragma once
 
-#include "import/area_list.hpp"
-#include "import/event_builder.hpp"
+#include "sluicectl/import/area_list.hpp"
+#include "sluicectl/import/event_builder.hpp"
 
 #include <cstdint>
 #include <optional>

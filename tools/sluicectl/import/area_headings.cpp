@@ -1,8 +1,8 @@
-#include "import/area_headings.hpp"
+#include "sluicectl/import/area_headings.hpp"
 
-#include "core/near_word.hpp"
-#include "import/headings.hpp"
-#include "import/words.hpp"
+#include "base/core/text/near_word.hpp"
+#include "sluicectl/import/headings.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <array>

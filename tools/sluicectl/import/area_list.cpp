@@ -1,11 +1,11 @@
-#include "import/area_list.hpp"
+#include "sluicectl/import/area_list.hpp"
 
-#include "core/edited_text.hpp"
-#include "core/letters.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/letters.hpp"
 #include "domain/definition/slot_text.hpp"
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/money.hpp"
-#include "import/words.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
 // Reads a table with one course, section or product size in each row.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/definition/time_slot.hpp"
-#include "import/area_headings.hpp"
+#include "sluicectl/import/area_headings.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,11 +1,11 @@
-#include "import/cells.hpp"
+#include "sluicectl/import/cells.hpp"
 
-#include "codec/seat_numbers.hpp"
-#include "core/edited_text.hpp"
-#include "core/letters.hpp"
-#include "domain/event_definition.hpp"
+#include "formats/event_file/seat_numbers.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/letters.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/money.hpp"
-#include "import/words.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
-#include "import/encoding.hpp"
+#include "sluicectl/import/encoding.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <array>

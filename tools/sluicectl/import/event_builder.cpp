@@ -1,8 +1,8 @@
-#include "import/event_builder.hpp"
+#include "sluicectl/import/event_builder.hpp"
 
-#include "codec/times.hpp"
-#include "import/ids.hpp"
-#include "import/words.hpp"
+#include "base/json/times.hpp"
+#include "sluicectl/import/ids.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <tuple>

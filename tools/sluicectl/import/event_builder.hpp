@@ -2,8 +2,8 @@
 // size, since a block is the unit of contention.
 #pragma once
 
-#include "domain/event_definition.hpp"
-#include "import/seating.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "sluicectl/import/seating.hpp"
 
 #include <cstdint>
 #include <map>

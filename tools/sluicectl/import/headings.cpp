@@ -1,8 +1,8 @@
-#include "import/headings.hpp"
+#include "sluicectl/import/headings.hpp"
 
-#include "core/near_word.hpp"
+#include "base/core/text/near_word.hpp"
 #include "domain/money.hpp"
-#include "import/words.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // Finds the header of a seat list, and what each column holds.
 #pragma once
 
-#include "import/cells.hpp"
-#include "import/table.hpp"
+#include "sluicectl/import/cells.hpp"
+#include "sluicectl/import/table.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,9 +1,9 @@
-#include "import/ids.hpp"
+#include "sluicectl/import/ids.hpp"
 
-#include "codec/made_id.hpp"
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "import/words.hpp"
+#include "formats/event_file/made_id.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <unordered_map>

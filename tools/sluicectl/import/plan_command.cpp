@@ -1,15 +1,15 @@
 // event import-plan, import-seats and import-areas: turn a seating plan or a table into an event file.
-#include "codec/times.hpp"
-#include "commands.hpp"
-#include "core/edited_text.hpp"
+#include "base/json/times.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "domain/money.hpp"
-#include "earlier_event.hpp"
-#include "event_rule_summary.hpp"
-#include "event_text.hpp"
-#include "import/ids.hpp"
-#include "import/pretix_plan.hpp"
-#include "import/words.hpp"
-#include "seat_file.hpp"
+#include "sluicectl/events/earlier_event.hpp"
+#include "sluicectl/events/event_rule_summary.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/ids.hpp"
+#include "sluicectl/import/pretix_plan.hpp"
+#include "sluicectl/import/words.hpp"
+#include "sluicectl/import/seat_file.hpp"
 
 #include <cerrno>
 #include <charconv>

@@ -1,8 +1,8 @@
-#include "import/pretix_plan.hpp"
+#include "sluicectl/import/pretix_plan.hpp"
 
-#include "core/edited_text.hpp"
-#include "import/ids.hpp"
-#include "import/words.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "sluicectl/import/ids.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <cmath>
 #include <cstdlib>

@@ -4,7 +4,7 @@
 // A drawn area that is labelled as the stage gives the focal point. Everything else is ignored.
 #pragma once
 
-#include "import/seating.hpp"
+#include "sluicectl/import/seating.hpp"
 
 namespace sluice::ctl {
 

@@ -1,7 +1,7 @@
-#include "seat_file.hpp"
+#include "sluicectl/import/seat_file.hpp"
 
-#include "event_text.hpp"
-#include "import/encoding.hpp"
+#include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/encoding.hpp"
 
 #include <cstdio>
 

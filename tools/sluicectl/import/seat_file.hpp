@@ -1,8 +1,8 @@
 // Reads a seat list or a table of areas from a CSV file or an Excel workbook.
 #pragma once
 
-#include "import/area_list.hpp"
-#include "import/seat_list.hpp"
+#include "sluicectl/import/area_list.hpp"
+#include "sluicectl/import/seat_list.hpp"
 
 #include <string>
 

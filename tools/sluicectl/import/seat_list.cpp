@@ -1,10 +1,10 @@
-#include "import/seat_list.hpp"
+#include "sluicectl/import/seat_list.hpp"
 
-#include "core/letters.hpp"
-#include "domain/event_definition.hpp"
+#include "base/core/text/letters.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/money.hpp"
-#include "import/seat_marks.hpp"
-#include "import/words.hpp"
+#include "sluicectl/import/seat_marks.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // Reads a table with one seat, or one range of seats, in each row.
 #pragma once
 
-#include "import/headings.hpp"
-#include "import/seating.hpp"
+#include "sluicectl/import/headings.hpp"
+#include "sluicectl/import/seating.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
-#include "import/seat_marks.hpp"
+#include "sluicectl/import/seat_marks.hpp"
 
-#include "import/words.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <map>

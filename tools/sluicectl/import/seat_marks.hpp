@@ -2,8 +2,8 @@
 // earlier version.
 #pragma once
 
-#include "domain/event_definition.hpp"
-#include "import/seating.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "sluicectl/import/seating.hpp"
 
 #include <optional>
 #include <string>

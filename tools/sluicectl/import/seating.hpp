@@ -1,7 +1,7 @@
 // The seats of a venue as a file describes them, before they have ids, blocks and prices.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/definition/sale_settings.hpp"
 
 #include <cstdint>

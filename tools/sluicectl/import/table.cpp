@@ -1,6 +1,6 @@
-#include "import/table.hpp"
+#include "sluicectl/import/table.hpp"
 
-#include "core/edited_text.hpp"
+#include "base/core/text/edited_text.hpp"
 
 namespace sluice::ctl {
 

@@ -1,6 +1,6 @@
-#include "gate/access_check.hpp"
+#include "api/gate/access/access_check.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 namespace sluice::gate {
 

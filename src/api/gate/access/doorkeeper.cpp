@@ -1,11 +1,11 @@
-#include "gate/doorkeeper.hpp"
+#include "api/gate/access/doorkeeper.hpp"
 
-#include "codec/times.hpp"
-#include "core/gate_cookies.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "gate/node_replies.hpp"
-#include "gate/visitor.hpp"
+#include "base/json/times.hpp"
+#include "base/core/gate_cookies.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/gate/access/node_replies.hpp"
+#include "api/gate/access/visitor.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>

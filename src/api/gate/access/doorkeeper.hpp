@@ -1,13 +1,13 @@
 // Runs `access_check` for a request: calls the nodes as it asks, and turns its outcome into a verdict.
 #pragma once
 
-#include "gate/access_check.hpp"
-#include "gate/answers.hpp"
-#include "gate/gate_memory.hpp"
-#include "gate/line_rules.hpp"
-#include "gate/node_client.hpp"
-#include "gate/verdict.hpp"
-#include "net/client_address.hpp"
+#include "api/gate/access/access_check.hpp"
+#include "api/gate/answers.hpp"
+#include "api/gate/access/gate_memory.hpp"
+#include "api/gate/access/line_rules.hpp"
+#include "api/gate/access/node_client.hpp"
+#include "api/gate/access/verdict.hpp"
+#include "base/net/client_address.hpp"
 
 #include <chrono>
 #include <functional>

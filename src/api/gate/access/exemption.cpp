@@ -1,10 +1,10 @@
-#include "gate/exemption.hpp"
+#include "api/gate/access/exemption.hpp"
 
-#include "core/ascii.hpp"
-#include "crypto/crypto.hpp"
-#include "gate/request_path.hpp"
-#include "gate/rule_path.hpp"
-#include "net/request.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/gate/access/request_path.hpp"
+#include "api/gate/access/rule_path.hpp"
+#include "base/net/request.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Requests that skip the queue, such as a provider's call-backs, monitors and staff. Pure functions.
 #pragma once
 
-#include "net/client_address.hpp"
+#include "base/net/client_address.hpp"
 
 #include <functional>
 #include <optional>

@@ -1,7 +1,7 @@
-#include "gate/gate_memory.hpp"
+#include "api/gate/access/gate_memory.hpp"
 
-#include "core/sha256.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/crypto/crypto.hpp"
 
 #include <cstring>
 #include <utility>

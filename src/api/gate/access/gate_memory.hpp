@@ -1,10 +1,10 @@
 // What the access checks of all threads remember about events and API clients.
 #pragma once
 
-#include "gate/head_rules.hpp"
-#include "gate/unreturned_tokens.hpp"
-#include "gate/used_keys.hpp"
-#include "views/unchecked_passes.hpp"
+#include "api/gate/proxy/head_rules.hpp"
+#include "api/gate/access/unreturned_tokens.hpp"
+#include "api/gate/access/used_keys.hpp"
+#include "base/net/unchecked_passes.hpp"
 
 #include <chrono>
 #include <map>

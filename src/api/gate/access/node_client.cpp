@@ -1,7 +1,7 @@
-#include "gate/node_client.hpp"
+#include "api/gate/access/node_client.hpp"
 
-#include "codec/document.hpp"
-#include "gate/message_io.hpp"
+#include "base/json/document.hpp"
+#include "api/gate/proxy/message_io.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>

@@ -1,6 +1,6 @@
-#include "gate/node_replies.hpp"
+#include "api/gate/access/node_replies.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 namespace sluice::gate {
 

@@ -1,8 +1,8 @@
 // Reads the nodes' responses to the access check's calls. Pure functions.
 #pragma once
 
-#include "gate/access_check.hpp"
-#include "gate/verdict.hpp"
+#include "api/gate/access/access_check.hpp"
+#include "api/gate/access/verdict.hpp"
 
 #include <cstdint>
 #include <optional>

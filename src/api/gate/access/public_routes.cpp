@@ -1,7 +1,7 @@
-#include "gate/public_routes.hpp"
+#include "api/gate/access/public_routes.hpp"
 
-#include "gate/request_path.hpp"
-#include "gate/rule_path.hpp"
+#include "api/gate/access/request_path.hpp"
+#include "api/gate/access/rule_path.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
-#include "gate/request_path.hpp"
+#include "api/gate/access/request_path.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 #include <array>

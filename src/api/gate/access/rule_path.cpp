@@ -1,7 +1,7 @@
-#include "gate/rule_path.hpp"
+#include "api/gate/access/rule_path.hpp"
 
-#include "gate/request_path.hpp"
-#include "gate/settings.hpp"
+#include "api/gate/access/request_path.hpp"
+#include "api/gate/settings.hpp"
 
 namespace sluice::gate {
 

@@ -1,6 +1,6 @@
-#include "gate/verdict.hpp"
+#include "api/gate/access/verdict.hpp"
 
-#include "core/ascii.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <algorithm>
 #include <vector>

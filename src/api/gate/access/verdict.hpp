@@ -1,7 +1,7 @@
 // The result of the access check, and what it adds to a forwarded response.
 #pragma once
 
-#include "gate/head_rules.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <chrono>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "gate/visitor.hpp"
+#include "api/gate/access/visitor.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What a request's head says about its sender. Pure functions.
 #pragma once
 
-#include "gate/access_check.hpp"
-#include "gate/head_rules.hpp"
+#include "api/gate/access/access_check.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <string>
 #include <string_view>

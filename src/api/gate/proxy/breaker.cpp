@@ -1,4 +1,4 @@
-#include "gate/breaker.hpp"
+#include "api/gate/proxy/breaker.hpp"
 
 #include <utility>
 

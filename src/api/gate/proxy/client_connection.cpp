@@ -1,7 +1,7 @@
-#include "gate/client_connection.hpp"
+#include "api/gate/proxy/client_connection.hpp"
 
-#include "gate/answers.hpp"
-#include "gate/head_rules.hpp"
+#include "api/gate/answers.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <memory>
 #include <utility>

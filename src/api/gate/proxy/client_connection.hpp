@@ -1,8 +1,8 @@
 // The client's side of a session: reads requests and writes the gate's own responses.
 #pragma once
 
-#include "gate/gate_thread.hpp"
-#include "gate/relay.hpp"
+#include "api/gate/gate_thread.hpp"
+#include "api/gate/proxy/relay.hpp"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
-#include "gate/exchange.hpp"
+#include "api/gate/proxy/exchange.hpp"
 
-#include "gate/head_rules.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <utility>
 

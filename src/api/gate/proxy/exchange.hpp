@@ -1,7 +1,7 @@
 // One attempt to forward a request over one upstream connection.
 #pragma once
 
-#include "gate/forwarder.hpp"
+#include "api/gate/proxy/forwarder.hpp"
 
 #include <optional>
 

@@ -1,8 +1,8 @@
-#include "gate/forwarder.hpp"
+#include "api/gate/proxy/forwarder.hpp"
 
-#include "gate/answers.hpp"
-#include "gate/exchange.hpp"
-#include "gate/head_rules.hpp"
+#include "api/gate/answers.hpp"
+#include "api/gate/proxy/exchange.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,7 +1,7 @@
 // Forwards one request to a site or a node, and streams the response back to the client.
 #pragma once
 
-#include "gate/client_connection.hpp"
+#include "api/gate/proxy/client_connection.hpp"
 
 #include <chrono>
 #include <functional>

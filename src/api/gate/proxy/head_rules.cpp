@@ -1,8 +1,8 @@
-#include "gate/head_rules.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
-#include "core/ascii.hpp"
-#include "crypto/crypto.hpp"
-#include "gate/request_path.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/gate/access/request_path.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 // What the head of a message says to whoever passes it on.
 #pragma once
 
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <boost/beast/http.hpp>
 

@@ -1,4 +1,4 @@
-#include "gate/message_io.hpp"
+#include "api/gate/proxy/message_io.hpp"
 
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/rfc7230.hpp>

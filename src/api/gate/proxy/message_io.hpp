@@ -1,7 +1,7 @@
 // Reads and writes HTTP messages on a `stream`. The caller sets the stream's deadline.
 #pragma once
 
-#include "gate/stream.hpp"
+#include "api/gate/proxy/stream.hpp"
 
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/basic_parser.hpp>

@@ -1,4 +1,4 @@
-#include "gate/relay.hpp"
+#include "api/gate/proxy/relay.hpp"
 
 #include <boost/asio/experimental/awaitable_operators.hpp>
 

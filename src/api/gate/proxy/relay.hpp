@@ -1,7 +1,7 @@
 // Streams message bodies and upgraded connections through buffers of bounded size.
 #pragma once
 
-#include "gate/message_io.hpp"
+#include "api/gate/proxy/message_io.hpp"
 
 #include <boost/beast/http/buffer_body.hpp>
 #include <boost/beast/http/parser.hpp>

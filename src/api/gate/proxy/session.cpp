@@ -1,12 +1,12 @@
-#include "gate/session.hpp"
+#include "api/gate/proxy/session.hpp"
 
-#include "core/gate_cookies.hpp"
-#include "gate/answers.hpp"
-#include "gate/forwarder.hpp"
-#include "gate/head_rules.hpp"
-#include "gate/public_routes.hpp"
-#include "gate/visitor.hpp"
-#include "net/client_address.hpp"
+#include "base/core/gate_cookies.hpp"
+#include "api/gate/answers.hpp"
+#include "api/gate/proxy/forwarder.hpp"
+#include "api/gate/proxy/head_rules.hpp"
+#include "api/gate/access/public_routes.hpp"
+#include "api/gate/access/visitor.hpp"
+#include "base/net/client_address.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,8 +1,8 @@
 // Serves one client connection: decides from each request's head whether to answer it or to forward it.
 #pragma once
 
-#include "gate/gate_thread.hpp"
-#include "gate/stream.hpp"
+#include "api/gate/gate_thread.hpp"
+#include "api/gate/proxy/stream.hpp"
 
 #include <memory>
 

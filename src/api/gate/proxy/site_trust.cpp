@@ -1,4 +1,4 @@
-#include "gate/site_trust.hpp"
+#include "api/gate/proxy/site_trust.hpp"
 
 #include <boost/asio/ssl/context.hpp>
 

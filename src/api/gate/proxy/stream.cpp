@@ -1,4 +1,4 @@
-#include "gate/stream.hpp"
+#include "api/gate/proxy/stream.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>

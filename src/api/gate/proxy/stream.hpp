@@ -1,7 +1,7 @@
 // A TCP connection with or without TLS. It is not a template, so Asio's socket and TLS operations are compiled once.
 #pragma once
 
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/buffer.hpp>

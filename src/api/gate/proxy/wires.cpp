@@ -1,4 +1,4 @@
-#include "gate/wires.hpp"
+#include "api/gate/proxy/wires.hpp"
 
 #include <sys/socket.h>
 

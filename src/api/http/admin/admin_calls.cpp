@@ -1,6 +1,6 @@
-#include "http/admin/admin_calls.hpp"
+#include "api/http/admin/admin_calls.hpp"
 
-#include "http/feed_calls.hpp"
+#include "api/http/feed_calls.hpp"
 
 #include <utility>
 

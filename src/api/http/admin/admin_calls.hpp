@@ -1,8 +1,8 @@
 // Helpers that several files of admin routes share.
 #pragma once
 
-#include "http/routes.hpp"
-#include "rpc/on_text.hpp"
+#include "api/http/routes.hpp"
+#include "platform/rpc/on_text.hpp"
 
 namespace sluice::http::routes {
 

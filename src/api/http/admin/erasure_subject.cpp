@@ -1,6 +1,6 @@
-#include "http/admin/erasure_subject.hpp"
+#include "api/http/admin/erasure_subject.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <algorithm>

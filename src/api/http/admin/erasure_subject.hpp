@@ -1,7 +1,7 @@
 // Decides whom the dry run of an erasure means, if its text is not exactly a user id.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,16 +1,16 @@
-#include "http/admin/event_declaration.hpp"
+#include "api/http/admin/event_declaration.hpp"
 
-#include "auth/verification_key.hpp"
-#include "codec/times.hpp"
-#include "domain/catalogue.hpp"
+#include "platform/auth/verification_key.hpp"
+#include "base/json/times.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/privacy/retention.hpp"
-#include "domain/restores.hpp"
-#include "http/admin/admin_calls.hpp"
-#include "payments/account_check.hpp"
-#include "rpc/request_id.hpp"
-#include "views/dry_run.hpp"
-#include "views/viewer_redaction.hpp"
+#include "domain/payment/restores.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "services/payments/account_check.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/dry_run.hpp"
+#include "platform/views/json/viewer_redaction.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,10 +1,10 @@
 // The steps from an event file to a defined event, shared by the routes for one event and for a series.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "domain/replies.hpp"
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 #include <functional>
 #include <memory>

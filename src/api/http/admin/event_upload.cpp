@@ -1,9 +1,9 @@
-#include "http/admin/event_upload.hpp"
+#include "api/http/admin/event_upload.hpp"
 
-#include "codec/event_file.hpp"
-#include "codec/event_file_series.hpp"
-#include "codec/event_text.hpp"
-#include "core/edited_text.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_series.hpp"
+#include "formats/event_file/event_text.hpp"
+#include "base/core/text/edited_text.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Turns the text of an event or series file into the JSON that the routes for events and series take. Pure.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
-#include "http/admin/reservation_lookup.hpp"
+#include "api/http/admin/reservation_lookup.hpp"
 
-#include "core/text_id.hpp"
-#include "domain/restores.hpp"
-#include "http/feed_calls.hpp"
-#include "http/session_lookup.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "api/http/feed_calls.hpp"
+#include "api/http/session_lookup.hpp"
 
 namespace sluice::http::routes {
 

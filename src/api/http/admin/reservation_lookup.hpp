@@ -1,7 +1,7 @@
 // Finds a reservation and its session by the reservation's id alone, for operators.
 #pragma once
 
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http::routes {
 

@@ -1,6 +1,6 @@
 // The payment accounts of the node that receives the request.
-#include "http/admin/admin_calls.hpp"
-#include "payments/account_check.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "services/payments/account_check.hpp"
 
 namespace sluice::http::routes {
 

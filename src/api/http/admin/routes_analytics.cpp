@@ -1,6 +1,6 @@
 // Admin routes for a sale's timeline and forecast.
-#include "http/admin/admin_calls.hpp"
-#include "http/feed_calls.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "api/http/feed_calls.hpp"
 
 namespace sluice::http::routes {
 

@@ -1,5 +1,5 @@
 // Backups of the running cluster. The node that receives the request makes and keeps them.
-#include "http/admin/admin_calls.hpp"
+#include "api/http/admin/admin_calls.hpp"
 
 #include <boost/asio/post.hpp>
 

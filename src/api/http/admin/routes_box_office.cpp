@@ -1,13 +1,13 @@
 // The admin route that books for a guest or at the box office.
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "http/exchange_request.hpp"
-#include "http/public/contact_request.hpp"
-#include "http/public/ticket_access.hpp"
-#include "payments/account_directory.hpp"
-#include "views/views.hpp"
-#include "views/wanted_items.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/http/exchange_request.hpp"
+#include "api/http/public/contact_request.hpp"
+#include "api/http/public/ticket_access.hpp"
+#include "services/payments/account_directory.hpp"
+#include "platform/views/json/views.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // Admin routes for the cluster: membership, replication, feature level, leaders, and moving events.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"
-#include "http/routes.hpp"
-#include "rpc/request_id.hpp"
+#include "api/http/routes.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>
 

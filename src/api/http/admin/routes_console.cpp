@@ -1,9 +1,9 @@
 // The console: its page, the runbook, and signing in. None of these routes writes to the replicated log.
-#include "codec/times.hpp"
-#include "domain/catalogue.hpp"
-#include "http/content_coding.hpp"
-#include "http/pages.hpp"
-#include "http/routes.hpp"
+#include "base/json/times.hpp"
+#include "domain/catalogue/catalogue.hpp"
+#include "api/http/content_coding.hpp"
+#include "api/http/pages.hpp"
+#include "api/http/routes.hpp"
 
 #include <algorithm>
 

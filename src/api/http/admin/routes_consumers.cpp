@@ -1,14 +1,14 @@
 // Admin routes for consumers and webhooks. They are one kind of thing to the machine, and share their names.
-#include "codec/times.hpp"
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "delivery/delivery_policy.hpp"
-#include "delivery/receiver_address.hpp"
-#include "delivery/webhook.hpp"
-#include "domain/consumers.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/request_id.hpp"
-#include "views/fact_view.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/receiver_address.hpp"
+#include "services/delivery/webhook.hpp"
+#include "domain/catalogue/consumers.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 

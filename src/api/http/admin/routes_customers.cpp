@@ -1,10 +1,10 @@
 // Admin routes that find a customer, and show or export their history. They are POST, so that addresses and user ids stay out
 // of URLs and access logs.
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "http/admin/admin_calls.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/customers.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/customers.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Admin routes for what keeps robots and greedy clients off: reports, and the list of those who are blocked.
-#include "codec/times.hpp"
-#include "core/letters.hpp"
-#include "http/routes.hpp"
-#include "rpc/request_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/letters.hpp"
+#include "api/http/routes.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,13 +1,13 @@
 // Erasing one customer, or everybody in an event. User ids travel in bodies, so that they stay out of access logs, and only
 // a dry run names the person.
-#include "codec/times.hpp"
-#include "core/edited_text.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/privacy/erasure_progress.hpp"
-#include "http/admin/erasure_subject.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/customers.hpp"
+#include "api/http/admin/erasure_subject.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/customers.hpp"
 
 #include <algorithm>
 

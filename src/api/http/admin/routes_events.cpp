@@ -1,10 +1,10 @@
 // Admin routes that define, control and delete events.
-#include "codec/event_file.hpp"
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "http/admin/admin_calls.hpp"
-#include "http/admin/event_declaration.hpp"
-#include "rpc/request_id.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "api/http/admin/event_declaration.hpp"
+#include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
 

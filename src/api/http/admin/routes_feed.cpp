@@ -1,12 +1,12 @@
 // Reading the feed: by an offset of one's own, or as a member of a consumer, whose offset Sluice keeps.
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "http/feed_calls.hpp"
-#include "http/push/feed_stream.hpp"
-#include "rpc/request_id.hpp"
-#include "views/fact_view.hpp"
+#include "api/http/feed_calls.hpp"
+#include "api/http/push/feed_stream.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 

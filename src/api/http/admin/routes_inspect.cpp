@@ -1,5 +1,5 @@
 // Admin routes that show the cluster's state, its active entities and its logs.
-#include "http/admin/admin_calls.hpp"
+#include "api/http/admin/admin_calls.hpp"
 
 #include <algorithm>
 #include <limits>

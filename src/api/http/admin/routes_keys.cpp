@@ -1,8 +1,8 @@
 // Admin routes for API keys.
-#include "core/text_id.hpp"
-#include "domain/catalogue.hpp"
-#include "http/routes.hpp"
-#include "rpc/request_id.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/catalogue/catalogue.hpp"
+#include "api/http/routes.hpp"
+#include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
 

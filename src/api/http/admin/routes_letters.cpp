@@ -1,12 +1,12 @@
 // Dead letters: one list of what consumers, webhooks, mail and payments could not finish. The first three are kept with their
 // consumer. A payment is listed while its reservation is STUCK; only the provider's word ends that. A failed or
 // uncertain refund is listed until an operator retries or resolves it.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/money.hpp"
-#include "domain/restores.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/request_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
 

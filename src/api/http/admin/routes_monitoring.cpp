@@ -1,5 +1,5 @@
 // Alerts and the log level. These routes write nothing to the replicated log, so they work without a majority.
-#include "http/admin/admin_calls.hpp"
+#include "api/http/admin/admin_calls.hpp"
 
 namespace sluice::http::routes {
 

@@ -1,14 +1,14 @@
 // Admin routes that show, refund and exchange one reservation, settle money that is owed, assign a restored reservation, and
 // cancel an area or an event. The lists of reservations and refunds are in routes_sale.cpp.
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "http/admin/reservation_lookup.hpp"
-#include "http/exchange_request.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/request_id.hpp"
-#include "views/fact_view.hpp"
-#include "views/views.hpp"
-#include "views/wanted_items.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/admin/reservation_lookup.hpp"
+#include "api/http/exchange_request.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "platform/views/json/views.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
 #include <charconv>

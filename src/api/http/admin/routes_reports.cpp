@@ -1,10 +1,10 @@
 // Admin routes that report on a sale: statistics, verification, fairness and the audit logs.
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
-#include "http/admin/admin_calls.hpp"
-#include "views/limiting_factor.hpp"
-#include "views/viewer_redaction.hpp"
-#include "views/views.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "platform/views/estimates/limiting_factor.hpp"
+#include "platform/views/json/viewer_redaction.hpp"
+#include "platform/views/json/views.hpp"
 
 namespace sluice::http::routes {
 

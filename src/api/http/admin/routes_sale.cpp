@@ -1,10 +1,10 @@
 // Admin routes that the event's leader answers from its facts, or by checking it: search, replay, certificate, reconciliation,
 // warm-up, rehearsal, and the deletion of a finished event.
-#include "core/facts_seal.hpp"
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "http/feed_calls.hpp"
-#include "rpc/request_id.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/feed_calls.hpp"
+#include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
 

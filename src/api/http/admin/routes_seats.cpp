@@ -1,8 +1,8 @@
 // Admin routes that list, release and withhold seats kept off sale.
-#include "core/text_id.hpp"
-#include "http/admin/admin_calls.hpp"
-#include "rpc/request_id.hpp"
-#include "views/hall_view.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/admin/admin_calls.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/hall_view.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,7 +1,7 @@
 // Admin routes that apply a series file, which stands for one event per date.
-#include "codec/event_file_series.hpp"
-#include "core/text_id.hpp"
-#include "http/admin/event_declaration.hpp"
+#include "formats/event_file/event_file_series.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/admin/event_declaration.hpp"
 
 #include <algorithm>
 

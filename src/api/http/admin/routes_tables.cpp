@@ -1,7 +1,7 @@
 // Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
-#include "core/text_id.hpp"
-#include "http/feed_calls.hpp"
-#include "reports/report_text.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/feed_calls.hpp"
+#include "services/reports/report_text.hpp"
 
 #include <spdlog/spdlog.h>
 

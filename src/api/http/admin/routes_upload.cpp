@@ -1,6 +1,6 @@
 // The route that converts the text of an event file, for clients that cannot read YAML.
-#include "http/admin/event_upload.hpp"
-#include "http/routes.hpp"
+#include "api/http/admin/event_upload.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http::routes {
 

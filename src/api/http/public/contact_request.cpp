@@ -1,6 +1,6 @@
-#include "http/public/contact_request.hpp"
+#include "api/http/public/contact_request.hpp"
 
-#include "delivery/webhook.hpp"
+#include "services/delivery/webhook.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/tickets/contact.hpp"
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 #include <functional>
 #include <string>

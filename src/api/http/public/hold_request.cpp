@@ -1,7 +1,7 @@
-#include "http/public/hold_request.hpp"
+#include "api/http/public/hold_request.hpp"
 
-#include "http/routes.hpp"
-#include "views/wanted_items.hpp"
+#include "api/http/routes.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // The command for a hold, from the body of a request.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 #include <optional>
 #include <vector>

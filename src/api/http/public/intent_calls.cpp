@@ -1,8 +1,8 @@
-#include "http/public/intent_calls.hpp"
+#include "api/http/public/intent_calls.hpp"
 
-#include "views/item_view.hpp"
-#include "views/views.hpp"
-#include "views/wanted_items.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/views.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // Holds what a visitor asked for when joining, as soon as the turn is claimed.
 #pragma once
 
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 #include <functional>
 

@@ -1,8 +1,8 @@
-#include "http/public/own_reservation.hpp"
+#include "api/http/public/own_reservation.hpp"
 
-#include "core/text_id.hpp"
-#include "domain/restores.hpp"
-#include "views/views.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // What the buyer's routes under /api/v1/reservations share.
 #pragma once
 
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http::routes {
 

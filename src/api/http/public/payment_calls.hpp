@@ -1,8 +1,8 @@
 // The steps of a request to pay, shared by the payment of a hold and the purchase in one call. See routes_payment.cpp.
 #pragma once
 
-#include "http/public/payment_request.hpp"
-#include "http/routes.hpp"
+#include "api/http/public/payment_request.hpp"
+#include "api/http/routes.hpp"
 
 #include <optional>
 #include <string>

@@ -1,10 +1,10 @@
-#include "http/public/payment_request.hpp"
+#include "api/http/public/payment_request.hpp"
 
 #include "actors/card_names.hpp"
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "http/public/contact_request.hpp"
-#include "payments/account_directory.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/public/contact_request.hpp"
+#include "services/payments/account_directory.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,11 +1,11 @@
 // Reads a buyer's request to pay, and matches it with the way that the event takes payments. No I/O.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/result.hpp"
-#include "domain/event_definition.hpp"
-#include "net/request.hpp"
-#include "views/views.hpp"
+#include "base/json/document.hpp"
+#include "base/core/result.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "base/net/request.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
-#include "http/public/plain_page.hpp"
+#include "api/http/public/plain_page.hpp"
 
-#include "codec/times.hpp"
-#include "net/way_back.hpp"
+#include "base/json/times.hpp"
+#include "base/net/way_back.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // A page that the node renders itself and that needs no JavaScript, in English or Korean.
 #pragma once
 
-#include "http/bridge.hpp"
+#include "api/http/bridge.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,11 +1,11 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. These routes need a key with
 // the role `caller`, and no token of the buyer.
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "http/exchange_request.hpp"
-#include "http/public/contact_request.hpp"
-#include "http/public/shop_calls.hpp"
-#include "http/session_lookup.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/exchange_request.hpp"
+#include "api/http/public/contact_request.hpp"
+#include "api/http/public/shop_calls.hpp"
+#include "api/http/session_lookup.hpp"
 
 #include <algorithm>
 

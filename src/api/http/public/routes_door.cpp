@@ -1,9 +1,9 @@
 // Check-in. These routes are all that a key with the role `door` can call, and they show no buyer's id or address.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
-#include "http/public/ticket_lookup.hpp"
-#include "views/ticket_names.hpp"
+#include "api/http/public/ticket_lookup.hpp"
+#include "platform/views/json/ticket_names.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // A buyer exchanges items of a hold or a booking, or returns part of a booking.
-#include "http/exchange_request.hpp"
-#include "http/public/own_reservation.hpp"
-#include "views/exchange_view.hpp"
-#include "views/views.hpp"
+#include "api/http/exchange_request.hpp"
+#include "api/http/public/own_reservation.hpp"
+#include "platform/views/json/exchange_view.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <utility>
 

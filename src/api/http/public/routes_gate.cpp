@@ -1,14 +1,14 @@
 // The gate check: a site's proxy asks here, for every request, whether its sender may pass.
-#include "auth/gate_pass.hpp"
-#include "core/gate_cookies.hpp"
-#include "core/hash.hpp"
-#include "http/gate_cookie.hpp"
-#include "http/instant_entry.hpp"
-#include "http/presence.hpp"
-#include "http/routes.hpp"
-#include "http/ticket_calls.hpp"
-#include "net/way_back.hpp"
-#include "views/site_access.hpp"
+#include "platform/auth/gate_pass.hpp"
+#include "base/core/gate_cookies.hpp"
+#include "base/core/hash/hash.hpp"
+#include "api/http/gate_cookie.hpp"
+#include "api/http/instant_entry.hpp"
+#include "api/http/presence.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/ticket_calls.hpp"
+#include "base/net/way_back.hpp"
+#include "platform/views/site_access.hpp"
 
 namespace sluice::http::routes {
 

@@ -1,9 +1,9 @@
 // Holds: seats or places set aside for an admitted user.
-#include "core/text_id.hpp"
-#include "http/public/hold_request.hpp"
-#include "http/routes.hpp"
-#include "views/item_view.hpp"
-#include "views/views.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/public/hold_request.hpp"
+#include "api/http/routes.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 

@@ -1,14 +1,14 @@
 // Joining a line: who it is, with whom they come, and what they get.
-#include "codec/event_file.hpp"
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "http/gate_cookie.hpp"
-#include "http/public/intent_calls.hpp"
-#include "http/routes.hpp"
-#include "http/signed_identity.hpp"
-#include "http/ticket_calls.hpp"
-#include "views/wanted_items.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/http/gate_cookie.hpp"
+#include "api/http/public/intent_calls.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/signed_identity.hpp"
+#include "api/http/ticket_calls.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
 

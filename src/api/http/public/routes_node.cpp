@@ -1,11 +1,11 @@
 // The node itself: health, metrics, the OpenAPI document, public token keys, and the web page.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
-#include "diagnosis/finding_json.hpp"
-#include "http/content_coding.hpp"
-#include "http/pages.hpp"
-#include "http/routes.hpp"
-#include "net/way_back.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/diagnosis/finding_json.hpp"
+#include "api/http/content_coding.hpp"
+#include "api/http/pages.hpp"
+#include "api/http/routes.hpp"
+#include "base/net/way_back.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // The order of a line, open to everybody where the event says so.
-#include "auth/order_proof.hpp"
-#include "codec/times.hpp"
-#include "core/sha256.hpp"
-#include "http/routes.hpp"
-#include "views/views.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "base/json/times.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "api/http/routes.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
 

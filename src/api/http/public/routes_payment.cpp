@@ -1,12 +1,12 @@
 // Payment and reservations.
 #include "actors/card_keeper.hpp"
-#include "core/text_id.hpp"
-#include "http/public/contact_request.hpp"
-#include "http/public/own_reservation.hpp"
-#include "http/public/payment_calls.hpp"
-#include "http/push/push_hub.hpp"
-#include "http/routes.hpp"
-#include "views/views.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/public/contact_request.hpp"
+#include "api/http/public/own_reservation.hpp"
+#include "api/http/public/payment_calls.hpp"
+#include "api/http/push/push_hub.hpp"
+#include "api/http/routes.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -1,12 +1,12 @@
 // The line without JavaScript: pages that ask for themselves again. Seats are chosen on the page proper.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "http/gate_cookie.hpp"
-#include "http/public/plain_page.hpp"
-#include "http/routes.hpp"
-#include "http/ticket_calls.hpp"
-#include "net/way_back.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/http/gate_cookie.hpp"
+#include "api/http/public/plain_page.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/ticket_calls.hpp"
+#include "base/net/way_back.hpp"
 
 #include <algorithm>
 

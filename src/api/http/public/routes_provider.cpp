@@ -1,12 +1,12 @@
 // What comes from a payment provider: the buyer's browser on its way back, and webhooks. Anybody can call these routes, so
 // they only make the session read the payment, and never cancel it. No rate limit or bot rule of an event applies to them.
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "http/public/payment_request.hpp"
-#include "http/public/plain_page.hpp"
-#include "http/routes.hpp"
-#include "http/session_lookup.hpp"
-#include "payments/account_directory.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "api/http/public/payment_request.hpp"
+#include "api/http/public/plain_page.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/session_lookup.hpp"
+#include "services/payments/account_directory.hpp"
 
 #include <functional>
 #include <utility>

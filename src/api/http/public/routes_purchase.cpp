@@ -1,9 +1,9 @@
 // Holds and pays in one call, by proposing the commands of both routes one after the other.
-#include "core/hash.hpp"
-#include "http/public/hold_request.hpp"
-#include "http/public/own_reservation.hpp"
-#include "http/public/payment_calls.hpp"
-#include "http/routes.hpp"
+#include "base/core/hash/hash.hpp"
+#include "api/http/public/hold_request.hpp"
+#include "api/http/public/own_reservation.hpp"
+#include "api/http/public/payment_calls.hpp"
+#include "api/http/routes.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,14 +1,14 @@
 // The waiting room: watch one's place, claim the turn, leave. For joining see routes_join.cpp.
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "http/gate_cookie.hpp"
-#include "http/presence.hpp"
-#include "http/public/intent_calls.hpp"
-#include "http/push/push_hub.hpp"
-#include "http/routes.hpp"
-#include "http/ticket_calls.hpp"
-#include "views/views.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "api/http/gate_cookie.hpp"
+#include "api/http/presence.hpp"
+#include "api/http/public/intent_calls.hpp"
+#include "api/http/push/push_hub.hpp"
+#include "api/http/routes.hpp"
+#include "api/http/ticket_calls.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 

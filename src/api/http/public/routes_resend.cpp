@@ -1,14 +1,14 @@
 // After a restore, the shop sends each order as it stands now: the seats that it still has, and its amount after refunds. This
 // books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
 // so the shop repeats a call that ended half way.
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/rules/hold_router.hpp"
-#include "http/public/shop_calls.hpp"
-#include "http/public/ticket_access.hpp"
-#include "http/session_lookup.hpp"
+#include "api/http/public/shop_calls.hpp"
+#include "api/http/public/ticket_access.hpp"
+#include "api/http/session_lookup.hpp"
 
 #include <algorithm>
 

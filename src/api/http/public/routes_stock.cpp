@@ -1,15 +1,15 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
-#include "codec/times.hpp"
-#include "http/content_coding.hpp"
-#include "http/public/payment_request.hpp"
-#include "http/push/push_hub.hpp"
-#include "http/routes.hpp"
-#include "views/event_list.hpp"
-#include "views/hall_view.hpp"
-#include "views/item_view.hpp"
-#include "views/views.hpp"
+#include "base/json/times.hpp"
+#include "api/http/content_coding.hpp"
+#include "api/http/public/payment_request.hpp"
+#include "api/http/push/push_hub.hpp"
+#include "api/http/routes.hpp"
+#include "platform/views/json/event_list.hpp"
+#include "platform/views/json/hall_view.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/views.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <absl/strings/escaping.h>
 

@@ -1,11 +1,11 @@
 // Waiting lists: buyers join, read and leave them, and operators list and remove entries. Offers are holds, and have the
 // routes of holds.
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "delivery/webhook.hpp"
-#include "http/public/contact_request.hpp"
-#include "views/exchange_view.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/delivery/webhook.hpp"
+#include "api/http/public/contact_request.hpp"
+#include "platform/views/json/exchange_view.hpp"
 
 #include <algorithm>
 #include <charconv>

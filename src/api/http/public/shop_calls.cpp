@@ -1,7 +1,7 @@
-#include "http/public/shop_calls.hpp"
+#include "api/http/public/shop_calls.hpp"
 
-#include "views/views.hpp"
-#include "views/wanted_parts.hpp"
+#include "platform/views/json/views.hpp"
+#include "platform/views/json/wanted_parts.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What the routes of a shop with external checkout share.
 #pragma once
 
-#include "http/routes.hpp"
+#include "api/http/routes.hpp"
 
 namespace sluice::http::routes {
 

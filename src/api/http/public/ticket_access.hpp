@@ -1,9 +1,9 @@
 // What the routes for tickets and those for the door share.
 #pragma once
 
-#include "core/slot.hpp"
-#include "http/routes.hpp"
-#include "tickets/ticket_codes.hpp"
+#include "base/core/slot.hpp"
+#include "api/http/routes.hpp"
+#include "formats/tickets/ticket_codes.hpp"
 
 #include <algorithm>
 #include <optional>

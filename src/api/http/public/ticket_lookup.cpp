@@ -1,8 +1,8 @@
-#include "http/public/ticket_lookup.hpp"
+#include "api/http/public/ticket_lookup.hpp"
 
-#include "codec/times.hpp"
-#include "domain/restores.hpp"
-#include "http/admin/reservation_lookup.hpp"
+#include "base/json/times.hpp"
+#include "domain/payment/restores.hpp"
+#include "api/http/admin/reservation_lookup.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,7 +1,7 @@
 // Finds the ticket and its session for what was scanned or typed at the door.
 #pragma once
 
-#include "http/public/ticket_access.hpp"
+#include "api/http/public/ticket_access.hpp"
 
 #include <functional>
 #include <string>

@@ -1,6 +1,6 @@
-#include "http/push/feed_stream.hpp"
+#include "api/http/push/feed_stream.hpp"
 
-#include "delivery/feed_text.hpp"
+#include "services/delivery/feed_text.hpp"
 
 namespace sluice::http {
 

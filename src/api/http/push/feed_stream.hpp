@@ -1,8 +1,8 @@
 // The feed as server-sent events. Each has its offset as its id, so that Last-Event-ID resumes exactly.
 #pragma once
 
-#include "delivery/feed_port.hpp"
-#include "http/push/push_stream.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "api/http/push/push_stream.hpp"
 
 namespace sluice::http {
 

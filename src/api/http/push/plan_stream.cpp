@@ -1,4 +1,4 @@
-#include "http/push/plan_stream.hpp"
+#include "api/http/push/plan_stream.hpp"
 
 #include <utility>
 

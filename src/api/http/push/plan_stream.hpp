@@ -2,8 +2,8 @@
 // Everything here runs on the push hub's thread.
 #pragma once
 
-#include "http/push/push_stream.hpp"
-#include "views/hall_view.hpp"
+#include "api/http/push/push_stream.hpp"
+#include "platform/views/json/hall_view.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -2,9 +2,9 @@
 // too little CPU time, sends fewer to those far from the front.
 #pragma once
 
-#include "core/clock_source.hpp"
-#include "core/hash.hpp"
-#include "core/time.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/time/time.hpp"
 
 #include <algorithm>
 #include <chrono>

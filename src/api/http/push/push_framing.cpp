@@ -1,9 +1,9 @@
-#include "http/push/push_framing.hpp"
+#include "api/http/push/push_framing.hpp"
 
-#include "codec/document.hpp"
-#include "crypto/crypto.hpp"
-#include "net/response.hpp"
-#include "net/web_socket.hpp"
+#include "base/json/document.hpp"
+#include "base/crypto/crypto.hpp"
+#include "base/net/response.hpp"
+#include "base/net/web_socket.hpp"
 
 namespace sluice::http {
 

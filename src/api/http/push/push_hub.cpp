@@ -1,8 +1,8 @@
-#include "http/push/push_hub.hpp"
+#include "api/http/push/push_hub.hpp"
 
-#include "http/push/plan_stream.hpp"
-#include "http/push/push_stream.hpp"
-#include "http/push/seats_stream.hpp"
+#include "api/http/push/plan_stream.hpp"
+#include "api/http/push/push_stream.hpp"
+#include "api/http/push/seats_stream.hpp"
 
 #include <boost/asio/post.hpp>
 

@@ -2,8 +2,8 @@
 // never delays a request. It polls streams in slices; a slow client gets the newest state instead of every event.
 #pragma once
 
-#include "http/bridge.hpp"
-#include "http/push/position_pace.hpp"
+#include "api/http/bridge.hpp"
+#include "api/http/push/position_pace.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -1,6 +1,6 @@
-#include "http/push/push_stream.hpp"
+#include "api/http/push/push_stream.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <boost/asio/buffer.hpp>
 

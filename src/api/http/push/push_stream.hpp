@@ -1,11 +1,11 @@
 // The kinds of streams in the push hub: which events each one sends, and when. All on the hub's thread.
 #pragma once
 
-#include "http/presence.hpp"
-#include "http/push/push_framing.hpp"
-#include "http/push/push_hub.hpp"
-#include "net/web_socket.hpp"
-#include "views/views.hpp"
+#include "api/http/presence.hpp"
+#include "api/http/push/push_framing.hpp"
+#include "api/http/push/push_hub.hpp"
+#include "base/net/web_socket.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <map>
 

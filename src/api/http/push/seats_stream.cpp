@@ -1,4 +1,4 @@
-#include "http/push/seats_stream.hpp"
+#include "api/http/push/seats_stream.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 // event. Everything here runs on the push hub's thread.
 #pragma once
 
-#include "http/push/push_stream.hpp"
+#include "api/http/push/push_stream.hpp"
 
 #include <cstdint>
 #include <map>

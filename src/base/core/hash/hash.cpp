@@ -1,4 +1,4 @@
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <xxhash.h>
 

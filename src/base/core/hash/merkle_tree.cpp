@@ -1,6 +1,6 @@
-#include "core/merkle_tree.hpp"
+#include "base/core/hash/merkle_tree.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <bit>
 #include <string>

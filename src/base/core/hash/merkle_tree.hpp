@@ -1,7 +1,7 @@
 // A hash over a growing list, which proves two things: that an entry is in it, and that a longer list begins with a shorter one.
 #pragma once
 
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -1,6 +1,6 @@
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <openssl/evp.h>
 

@@ -1,4 +1,4 @@
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 
 #include <algorithm>
 #include <charconv>

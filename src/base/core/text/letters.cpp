@@ -1,4 +1,4 @@
-#include "core/letters.hpp"
+#include "base/core/text/letters.hpp"
 
 namespace sluice {
 

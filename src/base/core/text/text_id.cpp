@@ -1,6 +1,6 @@
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
-#include "core/letters.hpp"
+#include "base/core/text/letters.hpp"
 
 #include <algorithm>
 

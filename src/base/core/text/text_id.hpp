@@ -1,7 +1,7 @@
 // Ids as people and URLs see them.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <optional>
 #include <span>

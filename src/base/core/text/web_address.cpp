@@ -1,4 +1,4 @@
-#include "core/web_address.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // "http://shop.example:8080/healthz", as in options.
 #pragma once
 
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 
 #include <optional>
 #include <string>

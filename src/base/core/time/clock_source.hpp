@@ -1,7 +1,7 @@
 // The source of wall and steady time for code that tests run with a clock of their own.
 #pragma once
 
-#include "core/wall_clock.hpp"
+#include "base/core/time/wall_clock.hpp"
 
 #include <chrono>
 

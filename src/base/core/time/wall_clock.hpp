@@ -4,7 +4,7 @@
 // effect until the service has accepted it. In other programs it is the machine's clock.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,7 +1,7 @@
 // When the wall time of a log may fall. It is monotone, except that a time which is clearly in the future is corrected.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 

@@ -1,4 +1,4 @@
-#include "core/packed_bytes.hpp"
+#include "base/core/wire/packed_bytes.hpp"
 
 #include <memory>
 

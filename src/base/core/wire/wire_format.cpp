@@ -1,7 +1,7 @@
 // The byte-level parts of wire::writer and wire::reader, which do not depend on a record's type.
-#include "core/wire_format.hpp"
+#include "base/core/wire/wire_format.hpp"
 
-#include "core/assert.hpp"
+#include "base/core/assert.hpp"
 
 #include <array>
 #include <cstring>

@@ -5,8 +5,8 @@
 // with the numbers of its message in proto/, ascending. The one list writes and reads; tests hold it against the schema.
 #pragma once
 
-#include "core/wire_reader.hpp"
-#include "core/wire_writer.hpp"
+#include "base/core/wire/wire_reader.hpp"
+#include "base/core/wire/wire_writer.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,8 +1,8 @@
 // Reads records in Protobuf's wire format. See wire_format.hpp.
 #pragma once
 
-#include "core/text_id.hpp"
-#include "core/wire_types.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/wire/wire_types.hpp"
 
 #include <concepts>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // How C++ types map to Protobuf's wire types. See wire_format.hpp.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstdint>
 #include <deque>

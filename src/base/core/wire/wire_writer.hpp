@@ -1,7 +1,7 @@
 // Writes records in Protobuf's wire format. See wire_format.hpp.
 #pragma once
 
-#include "core/wire_types.hpp"
+#include "base/core/wire/wire_types.hpp"
 
 #include <concepts>
 #include <cstddef>

@@ -2,7 +2,7 @@
 // is `f.rest(number, member)` and comes last.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <charconv>
 #include <cstdint>

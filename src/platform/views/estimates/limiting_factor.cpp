@@ -1,8 +1,8 @@
-#include "views/limiting_factor.hpp"
+#include "platform/views/estimates/limiting_factor.hpp"
 
-#include "codec/times.hpp"
-#include "domain/restores.hpp"
-#include "views/views.hpp"
+#include "base/json/times.hpp"
+#include "domain/payment/restores.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What limits a sale right now. It follows from the serving board and the stock, so every node can tell without the leader.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/publications.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "views/vacancy_forecast.hpp"
+#include "platform/views/estimates/vacancy_forecast.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // How many slots come free in the time ahead, while people queue for them.
 #pragma once
 
-#include "views/visit_lengths.hpp"
+#include "platform/views/estimates/visit_lengths.hpp"
 
 #include <vector>
 

@@ -1,6 +1,6 @@
-#include "views/visit_lengths.hpp"
+#include "platform/views/estimates/visit_lengths.hpp"
 
-#include "core/hash.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // How long visits really last, measured on a bounded sample of them.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "views/wait_estimator.hpp"
+#include "platform/views/estimates/wait_estimator.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,10 +1,10 @@
 // Estimates how long somebody in a queue still waits, or says why that is unknown. docs/http.md has the method and its accuracy.
 #pragma once
 
-#include "core/clock_source.hpp"
+#include "base/core/time/clock_source.hpp"
 #include "domain/publications.hpp"
-#include "views/vacancy_forecast.hpp"
-#include "views/visit_lengths.hpp"
+#include "platform/views/estimates/vacancy_forecast.hpp"
+#include "platform/views/estimates/visit_lengths.hpp"
 
 #include <cstdint>
 #include <map>

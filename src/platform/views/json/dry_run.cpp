@@ -1,9 +1,9 @@
-#include "views/dry_run.hpp"
+#include "platform/views/json/dry_run.hpp"
 
-#include "codec/times.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/exchange/exchange_rules.hpp"
-#include "domain/placement.hpp"
+#include "domain/definition/placement.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,8 +1,8 @@
 // Tries a new event definition without applying it, against the stock as this node's read models show it.
 #pragma once
 
-#include "core/result.hpp"
-#include "views/read_models.hpp"
+#include "base/core/result.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 #include <vector>

@@ -1,8 +1,8 @@
-#include "views/event_list.hpp"
+#include "platform/views/json/event_list.hpp"
 
-#include "core/ascii.hpp"
-#include "core/hash.hpp"
-#include "views/views.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/hash/hash.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <charconv>

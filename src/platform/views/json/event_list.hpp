@@ -1,9 +1,9 @@
 // The list of events: its search and its pages.
 #pragma once
 
-#include "core/result.hpp"
-#include "net/request.hpp"
-#include "views/read_models.hpp"
+#include "base/core/result.hpp"
+#include "base/net/request.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <cstddef>
 #include <limits>

@@ -1,11 +1,11 @@
-#include "views/exchange_view.hpp"
+#include "platform/views/json/exchange_view.hpp"
 
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "views/fact_view.hpp"
-#include "views/item_view.hpp"
-#include "views/wanted_items.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,11 +1,11 @@
 // Exchanges and waiting lists as JSON, and the requests for them.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/exchange/exchange_facts.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/waitlist/waitlist_facts.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 #include <vector>

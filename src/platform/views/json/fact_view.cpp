@@ -1,14 +1,14 @@
-#include "views/fact_view.hpp"
+#include "platform/views/json/fact_view.hpp"
 
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
-#include "core/overloaded.hpp"
-#include "core/text_id.hpp"
-#include "domain/refund_messages.hpp"
-#include "views/exchange_view.hpp"
-#include "views/item_view.hpp"
-#include "views/ticket_names.hpp"
-#include "views/views.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/refund_messages.hpp"
+#include "platform/views/json/exchange_view.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/ticket_names.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 

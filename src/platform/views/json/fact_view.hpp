@@ -1,9 +1,9 @@
 // Facts as JSON: schema 1 of the feed, as docs/feed.md and openapi.json have it. Fields and types are only ever added.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/facts.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 #include <string_view>

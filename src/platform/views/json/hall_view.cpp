@@ -1,10 +1,10 @@
-#include "views/hall_view.hpp"
+#include "platform/views/json/hall_view.hpp"
 
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/seating/hall_layout.hpp"
-#include "views/gzip.hpp"
-#include "views/views.hpp"
+#include "platform/views/gzip.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <span>

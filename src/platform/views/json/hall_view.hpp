@@ -1,9 +1,9 @@
 // The whole hall for clients that draw it: its plan, which rarely changes, and the state of all seats, in compact forms.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/seating/seat_request.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <cstdint>
 #include <memory>

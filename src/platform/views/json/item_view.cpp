@@ -1,6 +1,6 @@
-#include "views/item_view.hpp"
+#include "platform/views/json/item_view.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>

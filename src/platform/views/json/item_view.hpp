@@ -1,9 +1,9 @@
 // Line items, ticket types and rules as JSON. Each function writes members of the object that is open.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/rules/rule_facts.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 #include <string_view>

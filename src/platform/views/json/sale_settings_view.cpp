@@ -1,6 +1,6 @@
-#include "views/sale_settings_view.hpp"
+#include "platform/views/json/sale_settings_view.hpp"
 
-#include "codec/event_file_sale_writer.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 #include "domain/definition/lookups.hpp"
 
 namespace sluice::http {

@@ -1,8 +1,8 @@
 // An event's ticket types, rules and time slots as buyers see them. Access codes and claims are never shown.
 #pragma once
 
-#include "codec/document.hpp"
-#include "domain/event_definition.hpp"
+#include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 namespace sluice::http {
 

@@ -1,7 +1,7 @@
-#include "views/ticket_names.hpp"
+#include "platform/views/json/ticket_names.hpp"
 
-#include "codec/times.hpp"
-#include "core/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 
 namespace sluice::http {

@@ -1,9 +1,9 @@
 // Says in JSON which ticket is meant, for the API and the feed.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 

@@ -1,6 +1,6 @@
-#include "views/viewer_redaction.hpp"
+#include "platform/views/json/viewer_redaction.hpp"
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 
 #include <algorithm>
 

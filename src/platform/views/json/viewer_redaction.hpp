@@ -1,7 +1,7 @@
 // What a key of role viewer does not see: access codes, and anything that identifies a customer. Pure functions.
 #pragma once
 
-#include "domain/event_definition.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,11 +1,11 @@
-#include "views/views.hpp"
+#include "platform/views/json/views.hpp"
 
-#include "codec/event_file_sale_writer.hpp"
-#include "codec/times.hpp"
-#include "core/hash.hpp"
-#include "core/text_id.hpp"
-#include "views/item_view.hpp"
-#include "views/sale_settings_view.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
+#include "base/json/times.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/views/json/item_view.hpp"
+#include "platform/views/json/sale_settings_view.hpp"
 
 #include <algorithm>
 #include <map>

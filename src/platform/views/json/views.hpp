@@ -1,9 +1,9 @@
 // Writes tickets, events, seats, holds and reservations as JSON. Each shape is defined only here.
 #pragma once
 
-#include "codec/document.hpp"
+#include "base/json/document.hpp"
 #include "domain/replies.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 

@@ -1,9 +1,9 @@
-#include "views/wanted_items.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/seat_request.hpp"
-#include "views/wanted_parts.hpp"
+#include "platform/views/json/wanted_parts.hpp"
 
 #include <set>
 #include <utility>

@@ -1,10 +1,10 @@
 // Reads the `items` and `best` of a request. Mistakes in their form are added to `mistakes`; the result then says only that.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/result.hpp"
+#include "base/json/document.hpp"
+#include "base/core/result.hpp"
 #include "domain/rules/route_messages.hpp"
-#include "views/read_models.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
-#include "views/wanted_parts.hpp"
+#include "platform/views/json/wanted_parts.hpp"
 
-#include "views/wanted_items.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <map>
 #include <set>

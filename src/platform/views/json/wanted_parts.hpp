@@ -1,10 +1,10 @@
 // What a request wants to hold: {seats}, {area, quantity} or {items}.
 #pragma once
 
-#include "codec/document.hpp"
-#include "core/result.hpp"
-#include "domain/session_messages.hpp"
-#include "views/read_models.hpp"
+#include "base/json/document.hpp"
+#include "base/core/result.hpp"
+#include "domain/session/session_messages.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <vector>
 

@@ -1,8 +1,8 @@
-#include "audit/archive.hpp"
+#include "services/audit/archive/archive.hpp"
 
-#include "codec/fact.hpp"
-#include "core/wire_format.hpp"
-#include "reports/booking_history.hpp"
+#include "formats/codec/fact.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "services/reports/booking_history.hpp"
 
 namespace sluice::node {
 

@@ -2,9 +2,9 @@
 // It also keeps the records of each reservation that reports replay.
 #pragma once
 
-#include "audit/event_feed.hpp"
-#include "reconciliation/sale_book.hpp"
-#include "storage/shelf.hpp"
+#include "platform/indexing/event_feed.hpp"
+#include "services/reconciliation/sale_book.hpp"
+#include "base/storage/shelf.hpp"
 
 #include <set>
 

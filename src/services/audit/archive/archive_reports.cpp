@@ -1,6 +1,6 @@
-#include "audit/archive_reports.hpp"
+#include "services/audit/archive/archive_reports.hpp"
 
-#include "reports/event_report.hpp"
+#include "services/reports/event_report.hpp"
 
 namespace sluice::node {
 

@@ -1,8 +1,8 @@
 // The leader's part of a report on sales, refunds or attendees.
 #pragma once
 
-#include "audit/archive.hpp"
-#include "rpc/sale_request.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "platform/rpc/sale_request.hpp"
 
 namespace sluice::node {
 

@@ -1,8 +1,8 @@
-#include "audit/history_watch.hpp"
+#include "services/audit/archive/history_watch.hpp"
 
-#include "codec/times.hpp"
-#include "core/wall_clock.hpp"
-#include "history/replay.hpp"
+#include "base/json/times.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "platform/history/replay.hpp"
 
 #include <spdlog/spdlog.h>
 

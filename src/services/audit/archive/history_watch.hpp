@@ -5,10 +5,10 @@
 #include "actors/partition_status_table.hpp"
 #include "actors/worker.hpp"
 #include "cluster/partition/core.hpp"
-#include "core/result.hpp"
-#include "history/recorder.hpp"
-#include "storage/rocks_store.hpp"
-#include "views/read_models.hpp"
+#include "base/core/result.hpp"
+#include "platform/history/recorder.hpp"
+#include "base/storage/rocks_store.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

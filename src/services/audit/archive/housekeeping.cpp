@@ -1,10 +1,10 @@
-#include "audit/housekeeping.hpp"
+#include "services/audit/archive/housekeeping.hpp"
 
-#include "audit/archive.hpp"
-#include "core/wall_clock.hpp"
-#include "core/wall_correction.hpp"
-#include "delivery/feed_text.hpp"
-#include "feed/expiry.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "base/core/time/wall_correction.hpp"
+#include "services/delivery/feed_text.hpp"
+#include "platform/feed/expiry.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "audit/event_feed_source.hpp"
-#include "rpc/command_port.hpp"
-#include "storage/rocks_store.hpp"
-#include "views/read_models.hpp"
+#include "platform/indexing/event_feed_source.hpp"
+#include "platform/rpc/command_port.hpp"
+#include "base/storage/rocks_store.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <map>
 #include <set>

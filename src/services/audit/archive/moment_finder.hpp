@@ -1,8 +1,8 @@
 // Finds the fact that was an event's latest at a moment, also if the event's wall time jumped and was corrected.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 #include <utility>

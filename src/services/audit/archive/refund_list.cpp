@@ -1,10 +1,10 @@
-#include "audit/refund_list.hpp"
+#include "services/audit/archive/refund_list.hpp"
 
-#include "codec/times.hpp"
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "views/fact_view.hpp"
-#include "views/views.hpp"
+#include "base/json/times.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "platform/views/json/views.hpp"
 
 namespace sluice::node {
 

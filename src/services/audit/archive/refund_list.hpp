@@ -1,10 +1,10 @@
 // An event's refunds, and the money that it owes, from its archive.
 #pragma once
 
-#include "audit/archive.hpp"
-#include "core/result.hpp"
-#include "rpc/sale_request.hpp"
-#include "views/read_models.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "base/core/result.hpp"
+#include "platform/rpc/sale_request.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

@@ -1,14 +1,14 @@
-#include "audit/sale_history.hpp"
+#include "services/audit/archive/sale_history.hpp"
 
-#include "audit/moment_finder.hpp"
-#include "audit/refund_list.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/overloaded.hpp"
-#include "core/text_id.hpp"
-#include "reconciliation/sale_book.hpp"
-#include "views/fact_view.hpp"
-#include "views/item_view.hpp"
+#include "services/audit/archive/moment_finder.hpp"
+#include "services/audit/archive/refund_list.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/reconciliation/sale_book.hpp"
+#include "platform/views/json/fact_view.hpp"
+#include "platform/views/json/item_view.hpp"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // Answers about a sale's past, for which no actor is asked. They block, and throw as `event_feed::each` does.
 #pragma once
 
-#include "audit/archive.hpp"
-#include "audit/history_watch.hpp"
-#include "core/result.hpp"
-#include "rpc/sale_request.hpp"
-#include "views/read_models.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "services/audit/archive/history_watch.hpp"
+#include "base/core/result.hpp"
+#include "platform/rpc/sale_request.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 

@@ -1,9 +1,9 @@
-#include "audit/reconciler.hpp"
+#include "services/audit/reconciler/reconciler.hpp"
 
-#include "audit/deletion_check.hpp"
-#include "audit/reconciler_reports.hpp"
-#include "core/overloaded.hpp"
-#include "rpc/request_id.hpp"
+#include "services/audit/deletion_check.hpp"
+#include "services/audit/reconciler/reconciler_reports.hpp"
+#include "base/core/overloaded.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,12 +1,12 @@
 // Connects the reconciliation state machine to the node: what it observes, where its calls go, and operators' requests.
 #pragma once
 
-#include "audit/reconciler_actor.hpp"
-#include "audit/snapshot_reader.hpp"
-#include "auth/credentials.hpp"
-#include "payments/account_directory.hpp"
-#include "rpc/command_port.hpp"
-#include "rpc/sale_request.hpp"
+#include "services/audit/reconciler/reconciler_actor.hpp"
+#include "services/audit/reconciler/snapshot_reader.hpp"
+#include "platform/auth/credentials.hpp"
+#include "services/payments/account_directory.hpp"
+#include "platform/rpc/command_port.hpp"
+#include "platform/rpc/sale_request.hpp"
 
 namespace sluice::audit {
 

@@ -1,8 +1,8 @@
-#include "audit/reconciler_actor.hpp"
+#include "services/audit/reconciler/reconciler_actor.hpp"
 
 #include "actors/exceptions.hpp"
-#include "core/wall_clock.hpp"
-#include "reconciliation/reconciler.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/reconciliation/reconciler.hpp"
 
 #include <caf/all.hpp>
 

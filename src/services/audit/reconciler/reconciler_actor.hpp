@@ -2,7 +2,7 @@
 // large sale takes long enough to delay other background jobs.
 #pragma once
 
-#include "reconciliation/messages.hpp"
+#include "services/reconciliation/messages.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -1,11 +1,11 @@
-#include "audit/reconciler_reports.hpp"
+#include "services/audit/reconciler/reconciler_reports.hpp"
 
-#include "auth/order_proof.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/wall_clock.hpp"
-#include "reconciliation/verdict.hpp"
-#include "views/views.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "services/reconciliation/verdict.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // The reconciliation report and the end-of-sale certificate, as JSON.
 #pragma once
 
-#include "auth/credentials.hpp"
-#include "reconciliation/messages.hpp"
-#include "views/read_models.hpp"
+#include "platform/auth/credentials.hpp"
+#include "services/reconciliation/messages.hpp"
+#include "platform/views/read_models.hpp"
 
 namespace sluice::audit {
 

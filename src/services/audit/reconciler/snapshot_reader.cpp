@@ -1,6 +1,6 @@
-#include "audit/snapshot_reader.hpp"
+#include "services/audit/reconciler/snapshot_reader.hpp"
 
-#include "audit/verify.hpp"
+#include "services/audit/verify/verify.hpp"
 
 #include <ctime>
 

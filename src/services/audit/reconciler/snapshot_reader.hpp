@@ -1,9 +1,9 @@
 // Takes the snapshots of sales that reconciliation compares, in the pool for feed reads.
 #pragma once
 
-#include "audit/event_feed_source.hpp"
-#include "reconciliation/sale_snapshot.hpp"
-#include "views/read_models.hpp"
+#include "platform/indexing/event_feed_source.hpp"
+#include "services/reconciliation/sale_snapshot.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <mutex>
 

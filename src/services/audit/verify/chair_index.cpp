@@ -1,4 +1,4 @@
-#include "audit/chair_index.hpp"
+#include "services/audit/verify/chair_index.hpp"
 
 namespace sluice::node {
 

@@ -2,7 +2,7 @@
 // the block, row and number printed on tickets.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
 

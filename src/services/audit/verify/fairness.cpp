@@ -1,8 +1,8 @@
-#include "audit/fairness.hpp"
+#include "services/audit/verify/fairness.hpp"
 
-#include "audit/line_recount.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
+#include "services/audit/verify/line_recount.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 
 #include <algorithm>
 

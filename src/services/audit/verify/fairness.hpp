@@ -1,7 +1,7 @@
 // How fair a sale was: recounted from the facts alone.
 #pragma once
 
-#include "audit/event_feed.hpp"
+#include "platform/indexing/event_feed.hpp"
 
 #include <string>
 

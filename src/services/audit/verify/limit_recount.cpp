@@ -1,6 +1,6 @@
-#include "audit/limit_recount.hpp"
+#include "services/audit/verify/limit_recount.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -1,6 +1,6 @@
-#include "audit/line_recount.hpp"
+#include "services/audit/verify/line_recount.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 

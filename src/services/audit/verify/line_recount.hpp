@@ -1,7 +1,7 @@
 // Retells a line from its facts alone. Deliberately simple, and shares no code with the machines.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/facts.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
-#include "audit/order_log.hpp"
+#include "services/audit/verify/order_log.hpp"
 
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/overloaded.hpp"
-#include "crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/crypto/crypto.hpp"
 
 namespace sluice::node {
 

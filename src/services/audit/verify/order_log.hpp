@@ -1,8 +1,8 @@
 // The facts of a line for people outside: who a ticket belongs to is left out.
 #pragma once
 
-#include "audit/event_feed.hpp"
-#include "auth/order_proof.hpp"
+#include "platform/indexing/event_feed.hpp"
+#include "platform/auth/order_proof.hpp"
 
 #include <string>
 

@@ -1,7 +1,7 @@
-#include "audit/payment_entry.hpp"
+#include "services/audit/verify/payment_entry.hpp"
 
 #include "domain/money.hpp"
-#include "domain/reservation.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 

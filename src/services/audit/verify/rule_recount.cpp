@@ -1,6 +1,6 @@
-#include "audit/rule_recount.hpp"
+#include "services/audit/verify/rule_recount.hpp"
 
-#include "core/overloaded.hpp"
+#include "base/core/overloaded.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
-#include "audit/sealer.hpp"
+#include "services/audit/verify/sealer.hpp"
 
-#include "codec/fact.hpp"
+#include "formats/codec/fact.hpp"
 #include "domain/privacy/personal_fields.hpp"
 
 namespace sluice::node {

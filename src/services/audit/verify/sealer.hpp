@@ -1,9 +1,9 @@
 // Computes the seals of an event's facts while they are read, and checks them against an older seal.
 #pragma once
 
-#include "audit/event_feed.hpp"
-#include "core/facts_seal.hpp"
-#include "crypto/crypto.hpp"
+#include "platform/indexing/event_feed.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/privacy/free_text.hpp"
 
 #include <optional>

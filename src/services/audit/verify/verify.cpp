@@ -1,16 +1,16 @@
-#include "audit/verify.hpp"
+#include "services/audit/verify/verify.hpp"
 
-#include "audit/chair_index.hpp"
-#include "audit/limit_recount.hpp"
-#include "audit/line_recount.hpp"
-#include "audit/payment_entry.hpp"
-#include "audit/rule_recount.hpp"
-#include "audit/sealer.hpp"
-#include "codec/document.hpp"
-#include "codec/times.hpp"
-#include "core/overloaded.hpp"
-#include "core/text_id.hpp"
-#include "views/views.hpp"
+#include "services/audit/verify/chair_index.hpp"
+#include "services/audit/verify/limit_recount.hpp"
+#include "services/audit/verify/line_recount.hpp"
+#include "services/audit/verify/payment_entry.hpp"
+#include "services/audit/verify/rule_recount.hpp"
+#include "services/audit/verify/sealer.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <map>

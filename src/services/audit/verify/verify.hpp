@@ -2,9 +2,9 @@
 // every seat is accounted for, and that nobody has more than the limit.
 #pragma once
 
-#include "audit/event_feed.hpp"
-#include "core/facts_seal.hpp"
-#include "views/read_models.hpp"
+#include "platform/indexing/event_feed.hpp"
+#include "base/core/hash/facts_seal.hpp"
+#include "platform/views/read_models.hpp"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "control/policy/address_book.hpp"
+#include "services/control/policy/address_book.hpp"
 
 #include <algorithm>
 #include <utility>

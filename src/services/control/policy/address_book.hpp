@@ -2,8 +2,8 @@
 // catalogue may be unreachable until they have spread.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "core/ids.hpp"
+#include "services/control/policy/actions.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstddef>
 #include <cstdint>

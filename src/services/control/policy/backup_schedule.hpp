@@ -1,7 +1,7 @@
 // Decides when a scheduled backup is due or overdue, and which old ones are deleted.
 #pragma once
 
-#include "core/time.hpp"
+#include "base/core/time/time.hpp"
 
 #include <cstddef>
 #include <optional>

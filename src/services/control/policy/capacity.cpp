@@ -1,4 +1,4 @@
-#include "control/policy/capacity.hpp"
+#include "services/control/policy/capacity.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Which partitions must reject joins because their nodes are short of memory or disk space.
 #pragma once
 
-#include "control/policy/observation.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <optional>
 #include <vector>

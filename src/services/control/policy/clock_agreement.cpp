@@ -1,6 +1,6 @@
-#include "control/policy/clock_agreement.hpp"
+#include "services/control/policy/clock_agreement.hpp"
 
-#include "core/planted.hpp"
+#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -5,8 +5,8 @@
 // hold for the whole interval: a slow network or a frozen process can delay a conclusion, but cannot cause a wrong one.
 #pragma once
 
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 
 #include <chrono>
 #include <cstddef>

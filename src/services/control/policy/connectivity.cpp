@@ -1,4 +1,4 @@
-#include "control/policy/connectivity.hpp"
+#include "services/control/policy/connectivity.hpp"
 
 #include "cluster/placement.hpp"
 

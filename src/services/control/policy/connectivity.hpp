@@ -1,7 +1,7 @@
 // Which nodes can talk to each other, according to their reports. A link is a connection in both directions.
 #pragma once
 
-#include "control/policy/observation.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <set>
 #include <vector>

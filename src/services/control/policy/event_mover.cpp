@@ -1,4 +1,4 @@
-#include "control/policy/event_mover.hpp"
+#include "services/control/policy/event_mover.hpp"
 
 namespace sluice::control {
 

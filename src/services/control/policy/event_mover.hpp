@@ -2,7 +2,7 @@
 // believes the event to be, and follows that leader's redirect if the event has moved on.
 #pragma once
 
-#include "core/ids.hpp"
+#include "base/core/ids.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
-#include "control/policy/fitness.hpp"
+#include "services/control/policy/fitness.hpp"
 
-#include "control/policy/connectivity.hpp"
+#include "services/control/policy/connectivity.hpp"
 
 #include <algorithm>
 

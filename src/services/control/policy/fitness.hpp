@@ -2,7 +2,7 @@
 // follow from its own report, so two nodes that hear each other agree on which of them is the fitter.
 #pragma once
 
-#include "control/policy/observation.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "control/policy/heartbeat.hpp"
+#include "services/control/policy/heartbeat.hpp"
 
 namespace sluice::control {
 

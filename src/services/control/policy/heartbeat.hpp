@@ -1,8 +1,8 @@
 // Decides when this node sends its status to its peers.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <optional>
 #include <vector>

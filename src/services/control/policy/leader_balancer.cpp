@@ -1,7 +1,7 @@
-#include "control/policy/leader_balancer.hpp"
+#include "services/control/policy/leader_balancer.hpp"
 
 #include "cluster/placement.hpp"
-#include "control/policy/connectivity.hpp"
+#include "services/control/policy/connectivity.hpp"
 
 #include <algorithm>
 #include <utility>

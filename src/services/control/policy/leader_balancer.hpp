@@ -1,9 +1,9 @@
 // Moves leadership away from unfit nodes, and spreads it evenly over the fittest. See fitness.hpp for the ranking.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/fitness.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/fitness.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <cstdint>
 #include <map>

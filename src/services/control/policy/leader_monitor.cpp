@@ -1,4 +1,4 @@
-#include "control/policy/leader_monitor.hpp"
+#include "services/control/policy/leader_monitor.hpp"
 
 #include <map>
 #include <utility>

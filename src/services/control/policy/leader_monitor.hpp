@@ -1,8 +1,8 @@
 // Notices when partitions lose, regain or change their leader.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <set>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "control/policy/lost_event_sweeper.hpp"
+#include "services/control/policy/lost_event_sweeper.hpp"
 
 namespace sluice::control {
 

@@ -2,9 +2,9 @@
 // them from the list, because a node is not ready until it has loaded every listed event.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/event_mover.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/event_mover.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "control/policy/membership.hpp"
+#include "services/control/policy/membership.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // This node's membership in its cluster: bootstrap, announcement, following the catalogue, and removal.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <cstdint>
 #include <memory>

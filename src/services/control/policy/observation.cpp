@@ -1,4 +1,4 @@
-#include "control/policy/observation.hpp"
+#include "services/control/policy/observation.hpp"
 
 namespace sluice::control {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/raft/core.hpp"
-#include "core/ids.hpp"
-#include "core/time.hpp"
+#include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "domain/publications.hpp"
 
 #include <cstdint>

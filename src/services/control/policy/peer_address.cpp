@@ -1,6 +1,6 @@
-#include "control/policy/peer_address.hpp"
+#include "services/control/policy/peer_address.hpp"
 
-#include "core/host_port.hpp"
+#include "base/core/text/host_port.hpp"
 
 namespace sluice::control {
 

@@ -1,9 +1,9 @@
 // Decides whether this node may call each of its payment providers, and when it checks that one answers.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
-#include "control/policy/shared_settings.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
+#include "services/control/policy/shared_settings.hpp"
 
 #include <map>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "control/policy/replica_placer.hpp"
+#include "services/control/policy/replica_placer.hpp"
 
 #include "cluster/placement.hpp"
 

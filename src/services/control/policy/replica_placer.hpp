@@ -1,8 +1,8 @@
 // Moves replicas to the nodes where they belong, and deletes those that are left behind.
 #pragma once
 
-#include "control/policy/actions.hpp"
-#include "control/policy/observation.hpp"
+#include "services/control/policy/actions.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <map>
 #include <set>

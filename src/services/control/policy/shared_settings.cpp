@@ -1,4 +1,4 @@
-#include "control/policy/shared_settings.hpp"
+#include "services/control/policy/shared_settings.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 // that the majority does not change when one of them stops. Bridges are compared, but have no vote.
 #pragma once
 
-#include "control/policy/observation.hpp"
+#include "services/control/policy/observation.hpp"
 
 #include <cstdint>
 #include <map>

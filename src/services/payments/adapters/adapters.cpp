@@ -1,4 +1,4 @@
-#include "payments/adapters/adapters.hpp"
+#include "services/payments/adapters/adapters.hpp"
 
 namespace sluice::payments {
 

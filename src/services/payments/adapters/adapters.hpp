@@ -1,7 +1,7 @@
 // The adapter of each provider. Other code uses `make_adapter`.
 #pragma once
 
-#include "payments/adapter.hpp"
+#include "services/payments/adapter.hpp"
 
 namespace sluice::payments::adapters {
 

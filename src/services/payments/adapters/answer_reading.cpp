@@ -1,8 +1,8 @@
-#include "payments/adapters/answer_reading.hpp"
+#include "services/payments/adapters/answer_reading.hpp"
 
-#include "core/text_id.hpp"
-#include "core/web_address.hpp"
-#include "payments/adapters/request_writing.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/core/text/web_address.hpp"
+#include "services/payments/adapters/request_writing.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,8 +1,8 @@
 // Reads providers' answers as untrusted input. Whatever these functions return may go into the log or a URL.
 #pragma once
 
-#include "codec/document.hpp"
-#include "payments/adapter.hpp"
+#include "base/json/document.hpp"
+#include "services/payments/adapter.hpp"
 
 #include <span>
 

@@ -1,6 +1,6 @@
-#include "payments/adapters/request_writing.hpp"
+#include "services/payments/adapters/request_writing.hpp"
 
-#include "core/text_id.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 

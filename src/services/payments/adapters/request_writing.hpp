@@ -1,7 +1,7 @@
 // Parts of requests that several adapters write alike.
 #pragma once
 
-#include "payments/adapter.hpp"
+#include "services/payments/adapter.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // Sluice's own provider protocol; see docs/payments.md. The `state` in an answer decides, whatever the HTTP status.
-#include "core/text_id.hpp"
-#include "payments/adapters/adapters.hpp"
-#include "payments/adapters/answer_reading.hpp"
-#include "payments/adapters/request_writing.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/payments/adapters/adapters.hpp"
+#include "services/payments/adapters/answer_reading.hpp"
+#include "services/payments/adapters/request_writing.hpp"
 
 #include <algorithm>
 

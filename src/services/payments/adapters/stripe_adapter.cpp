@@ -1,11 +1,11 @@
 // Stripe's hosted Checkout with manual capture. tests/payments/stripe_requests.jsonl shows every request.
-#include "core/ascii.hpp"
-#include "core/text_id.hpp"
-#include "payments/adapters/adapters.hpp"
-#include "payments/adapters/request_writing.hpp"
-#include "payments/adapters/stripe_amounts.hpp"
-#include "payments/adapters/stripe_objects.hpp"
-#include "payments/adapters/stripe_webhook.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/payments/adapters/adapters.hpp"
+#include "services/payments/adapters/request_writing.hpp"
+#include "services/payments/adapters/stripe_amounts.hpp"
+#include "services/payments/adapters/stripe_objects.hpp"
+#include "services/payments/adapters/stripe_webhook.hpp"
 
 #include <algorithm>
 

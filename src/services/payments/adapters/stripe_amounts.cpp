@@ -1,7 +1,7 @@
-#include "payments/adapters/stripe_amounts.hpp"
+#include "services/payments/adapters/stripe_amounts.hpp"
 
 #include "domain/money.hpp"
-#include "payments/adapters/request_writing.hpp"
+#include "services/payments/adapters/request_writing.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 // Stripe differs for ISK, UGX and MGA. Currencies are in capitals.
 #pragma once
 
-#include "core/result.hpp"
+#include "base/core/result.hpp"
 
 #include <cstdint>
 #include <optional>

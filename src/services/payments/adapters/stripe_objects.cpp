@@ -1,7 +1,7 @@
-#include "payments/adapters/stripe_objects.hpp"
+#include "services/payments/adapters/stripe_objects.hpp"
 
-#include "core/text_id.hpp"
-#include "payments/adapters/stripe_amounts.hpp"
+#include "base/core/text/text_id.hpp"
+#include "services/payments/adapters/stripe_amounts.hpp"
 
 namespace sluice::payments::adapters::stripe {
 

@@ -1,7 +1,7 @@
 // Reads the objects of Stripe's API: sessions, payment intents, refunds, disputes, events and errors.
 #pragma once
 
-#include "payments/adapters/answer_reading.hpp"
+#include "services/payments/adapters/answer_reading.hpp"
 
 #include <array>
 

@@ -1,8 +1,8 @@
-#include "payments/adapters/stripe_webhook.hpp"
+#include "services/payments/adapters/stripe_webhook.hpp"
 
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "payments/adapters/stripe_objects.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/payments/adapters/stripe_objects.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Verifies and reads Stripe's webhooks. A webhook only names a payment to read, since it may be late, repeated or out of order.
 #pragma once
 
-#include "payments/adapter.hpp"
+#include "services/payments/adapter.hpp"
 
 namespace sluice::payments::adapters::stripe {
 

@@ -1,10 +1,10 @@
 // Toss Payments' payment window, for cards in KRW. The buyer only authenticates there: the confirmation, which is Sluice's
 // capture, takes the money or is declined. The order id is the reservation's id.
-#include "core/text_id.hpp"
-#include "crypto/crypto.hpp"
-#include "payments/adapters/adapters.hpp"
-#include "payments/adapters/request_writing.hpp"
-#include "payments/adapters/toss_objects.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "services/payments/adapters/adapters.hpp"
+#include "services/payments/adapters/request_writing.hpp"
+#include "services/payments/adapters/toss_objects.hpp"
 
 #include <algorithm>
 #include <ctime>

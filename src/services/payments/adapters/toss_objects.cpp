@@ -1,7 +1,7 @@
-#include "payments/adapters/toss_objects.hpp"
+#include "services/payments/adapters/toss_objects.hpp"
 
-#include "core/letters.hpp"
-#include "core/text_id.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <initializer_list>

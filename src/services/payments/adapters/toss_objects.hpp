@@ -1,7 +1,7 @@
 // Reads the objects of Toss Payments' API: payments, transactions and errors.
 #pragma once
 
-#include "payments/adapters/answer_reading.hpp"
+#include "services/payments/adapters/answer_reading.hpp"
 
 namespace sluice::payments::adapters::toss {
 

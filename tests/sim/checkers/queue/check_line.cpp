@@ -1,5 +1,5 @@
 // Follows the entries of each event, and answers the other checkers' questions about the model.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // A simple model of every queue, built from the feed records. Each check_line_*.cpp file checks one group of rules on it.
 #pragma once
 
-#include "history.hpp"
-#include "scene.hpp"
+#include "sim/checkers/history.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"

@@ -1,5 +1,5 @@
 // The serving board, and the visits that gates know of, agree with the feed records.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
 #include <utility>
 

@@ -1,5 +1,5 @@
 // Who may join, and the order of admission: by number, past those who are away, with lanes taking turns.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
 #include <algorithm>
 

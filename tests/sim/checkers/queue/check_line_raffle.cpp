@@ -1,7 +1,7 @@
 // A raffle can be reproduced from its seed, and cannot be withdrawn unnoticed.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
-#include "core/sha256.hpp"
+#include "base/core/hash/sha256.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,5 @@
 // Admission is never faster than the rate allows, and does not stop while there is room.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
 #include <algorithm>
 #include <charconv>

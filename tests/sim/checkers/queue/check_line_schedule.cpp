@@ -1,7 +1,7 @@
 // The event's phase: its definitions, its schedule and what operators do.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
-#include "core/wall_correction.hpp"
+#include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
 #include <utility>

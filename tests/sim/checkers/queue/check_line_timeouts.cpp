@@ -1,5 +1,5 @@
 // Claims, visits and the end of tickets. Nothing expires early or late, or while its owner could not have entered.
-#include "check_line.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 
 #include <algorithm>
 #include <limits>
