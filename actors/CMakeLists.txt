@@ -2,7 +2,7 @@
 sluice_library(sluice_entity SOURCES entity_shell.cpp log_guard.cpp slot_source.cpp LINKS sluice_codec sluice_partition)
 
 if(NOT SLUICE_PURE_ONLY)
-  sluice_library(sluice_actors EXCEPT "entity_shell|log_guard|slot_source" HEADERS asio
+  sluice_library(sluice_actors HEADERS asio
     LINKS sluice_entity sluice_storage sluice_link CAF::core
     PRIVATE_LINKS spdlog::spdlog)
 endif()

@@ -1,8 +1,8 @@
 #include "actors/card_keeper.hpp"
 
 #include "actors/card_names.hpp"
-#include "formats/codec/message.hpp"
 #include "base/core/text/text_id.hpp"
+#include "formats/codec/message.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

@@ -1,5 +1,9 @@
 #include "actors/entity_shell.hpp"
 
+#include "base/core/assert.hpp"
+#include "base/core/overloaded.hpp"
+#include "domain/effects.hpp"
+#include "domain/feature_level.hpp"
 #include "formats/codec/area.hpp"
 #include "formats/codec/catalogue.hpp"
 #include "formats/codec/consumers.hpp"
@@ -9,10 +13,6 @@
 #include "formats/codec/ranking.hpp"
 #include "formats/codec/seat_block.hpp"
 #include "formats/codec/session.hpp"
-#include "base/core/assert.hpp"
-#include "base/core/overloaded.hpp"
-#include "domain/effects.hpp"
-#include "domain/feature_level.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,8 +1,8 @@
 #include "actors/log_guard.hpp"
 
-#include "formats/codec/message.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/slot.hpp"
+#include "formats/codec/message.hpp"
 #include "sluice/log_entry.pb.h"
 #include "sluice/peer.pb.h"
 

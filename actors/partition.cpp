@@ -1,10 +1,10 @@
 #include "actors/partition.hpp"
 
 #include "actors/exceptions.hpp"
+#include "base/core/at_work.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
-#include "base/core/at_work.hpp"
 
 #include <spdlog/spdlog.h>
 

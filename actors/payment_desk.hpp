@@ -1,4 +1,4 @@
-// The actor that makes leaders' calls to the payment provider. domain/charge_course.hpp decides each next call.
+// The actor that makes leaders' calls to the payment provider. domain/payment/charge_course.hpp decides each next call.
 #pragma once
 
 #include "actors/local_router.hpp"

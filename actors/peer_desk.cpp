@@ -5,10 +5,10 @@
 #include "actors/partition.hpp"
 #include "actors/request_scope.hpp"
 #include "actors/slot_source.hpp"
+#include "base/core/wire/packed_bytes.hpp"
 #include "cluster/link/frame.hpp"
 #include "cluster/wire.hpp"
 #include "formats/codec/publication.hpp"
-#include "base/core/wire/packed_bytes.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

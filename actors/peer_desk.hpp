@@ -5,8 +5,8 @@
 #include "actors/messages.hpp"
 #include "actors/snapshot_transfer.hpp"
 #include "actors/worker.hpp"
-#include "cluster/link/links.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/link/links.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,9 +1,9 @@
-// The payment dispatcher's interface to the payment providers. The HTTP client behind it is in src/payments.
+// The payment dispatcher's interface to the payment providers. The HTTP client behind it is in src/services/payments.
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/payment/charge_course.hpp"
 #include "domain/messages.hpp"
+#include "domain/payment/charge_course.hpp"
 #include "domain/replies.hpp"
 
 #include <functional>

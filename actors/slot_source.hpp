@@ -2,8 +2,8 @@
 // Free of CAF: nodes and the simulator use it.
 #pragma once
 
-#include "cluster/partition/types.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/partition/types.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,7 +1,7 @@
 #include "actors/snapshot_transfer.hpp"
 
-#include "sluice/peer.pb.h"
 #include "base/storage/snapshot_sink.hpp"
+#include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>
 

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "cluster/partition/core.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/snapshot_source.hpp"
+#include "cluster/partition/core.hpp"
 
 #include <functional>
 #include <map>

@@ -2,8 +2,8 @@
 // catalogue.
 #pragma once
 
-#include "cluster/raft/types.hpp"
 #include "base/core/ids.hpp"
+#include "cluster/raft/types.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "cluster/wire.hpp"
 
-#include "cluster/stored_sightings.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "cluster/stored_sightings.hpp"
 
 #include <memory>
 #include <utility>

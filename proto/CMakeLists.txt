@@ -25,7 +25,7 @@ endfunction()
 # Parsed while requests are served.
 proto_library(sluice_proto SCHEMAS fact log_entry peer session)
 
-# Only shown as JSON, by `sluicectl inspect`. Records are written and read by core/wire_format.hpp.
+# Only shown as JSON, by `sluicectl inspect`. Records are written and read by base/core/wire/wire_format.hpp.
 proto_library(sluice_proto_records SCHEMAS area catalogue consumers event event_definition message privacy ranking reply seat_block)
 target_link_libraries(sluice_proto_records PUBLIC sluice_proto)
 target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_cold})

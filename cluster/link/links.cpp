@@ -1,9 +1,9 @@
 #include "cluster/link/links.hpp"
 
+#include "base/core/text/host_port.hpp"
 #include "cluster/link/exchange.hpp"
 #include "cluster/link/incoming.hpp"
 #include "cluster/link/outgoing.hpp"
-#include "base/core/text/host_port.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

@@ -2,9 +2,9 @@
 // it dialled, and receives on those that the others dialled. Each connection thus has one direction and one owner.
 #pragma once
 
+#include "base/core/ids.hpp"
 #include "cluster/link/channel.hpp"
 #include "cluster/link/refusal_log.hpp"
-#include "base/core/ids.hpp"
 
 #include <atomic>
 #include <functional>

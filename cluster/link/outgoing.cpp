@@ -1,7 +1,7 @@
 #include "cluster/link/outgoing.hpp"
 
-#include "cluster/link/exchange.hpp"
 #include "base/core/text/host_port.hpp"
+#include "cluster/link/exchange.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>

@@ -1,10 +1,10 @@
 // The settings of a partition replica.
 #pragma once
 
-#include "cluster/partition/entity_table.hpp"
-#include "cluster/raft/core.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "cluster/partition/entity_table.hpp"
+#include "cluster/raft/core.hpp"
 
 #include <chrono>
 #include <cstddef>

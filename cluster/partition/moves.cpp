@@ -1,9 +1,9 @@
 #include "cluster/partition/moves.hpp"
 
-#include "cluster/partition/wire.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
+#include "cluster/partition/wire.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -2,8 +2,8 @@
 // new leader sends them again. Together with the receiver's inbox they arrive exactly once and in order.
 #pragma once
 
-#include "cluster/partition/types.hpp"
 #include "base/core/planted.hpp"
+#include "cluster/partition/types.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // Installs checkpoints fetched from other replicas, and compares this replica's state with theirs.
 #include "cluster/partition/core.hpp"
 
-#include "cluster/partition/wire.hpp"
 #include "base/core/planted.hpp"
+#include "cluster/partition/wire.hpp"
 
 #include <utility>
 

@@ -12,8 +12,8 @@
 // once and in order. No central table is needed: a request goes to the slot's first partition, which passes it on.
 #pragma once
 
-#include "cluster/partition/types.hpp"
 #include "base/core/slot.hpp"
+#include "cluster/partition/types.hpp"
 #include "sluice/log_entry.pb.h"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "cluster/partition/state.hpp"
 
-#include "cluster/partition/wire.hpp"
 #include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
+#include "cluster/partition/wire.hpp"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 // can read them.
 #pragma once
 
-#include "cluster/raft/types.hpp"
 #include "base/core/entity.hpp"
 #include "base/core/errc.hpp"
 #include "base/core/ids.hpp"
-#include "base/core/wire/record.hpp"
 #include "base/core/time/time.hpp"
+#include "base/core/wire/record.hpp"
+#include "cluster/raft/types.hpp"
 
 #include <cstdint>
 #include <memory>

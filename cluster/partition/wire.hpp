@@ -1,10 +1,10 @@
 // Entity addresses, slot stays and memberships as Protobuf, shared by log entries, checkpoints and hosts.
 #pragma once
 
-#include "cluster/partition/slots.hpp"
-#include "cluster/raft/types.hpp"
 #include "base/core/entity.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "cluster/partition/slots.hpp"
+#include "cluster/raft/types.hpp"
 #include "sluice/log_entry.pb.h"
 
 #include <optional>

@@ -1,8 +1,8 @@
 #include "cluster/raft/core.hpp"
 
+#include "base/core/hash/hash.hpp"
 #include "cluster/raft/impl.hpp"
 #include "cluster/raft/validate.hpp"
-#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // What goes into and comes out of the consensus core. Plain data; see core.hpp for the rules. What nodes send each other
-// lists its fields as core/wire_format.hpp reads them, with the numbers of proto/sluice/raft.proto.
+// lists its fields as base/core/wire/wire_format.hpp reads them, with the numbers of proto/sluice/raft.proto.
 #pragma once
 
 #include "base/core/ids.hpp"

@@ -1,7 +1,7 @@
 #include "cluster/raft/validate.hpp"
 
-#include "cluster/raft/sighting_table.hpp"
 #include "base/core/overloaded.hpp"
+#include "cluster/raft/sighting_table.hpp"
 
 #include <algorithm>
 

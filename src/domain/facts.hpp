@@ -3,11 +3,11 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_facts.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/replies.hpp"
 #include "domain/rules/rule_facts.hpp"
-#include "domain/definition/schedule_change.hpp"
 #include "domain/seating/seating_messages.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/ticket_facts.hpp"

@@ -13,7 +13,7 @@ namespace sluice::domain {
 ///   4  machines behave by the level of the entry they execute (`entry_time::level`): what they do otherwise from then on is
 ///      behind `at.now.level >= 4`, so that older entries, and older nodes beside this one, come to the same state
 ///   5  a buyer can cancel a reservation only until the event's `cancelUntil` (cancel_policy.hpp); a log's wall time
-///      can fall (core/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
+///      can fall (base/core/time/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
 ///      (payment_types.hpp); the queue's rules of `queue_rules_level`
 ///   6  not released yet: deferred removals and erasures, final refusals, screened waiting lists, the index of owners, appeals
 ///      of disputes, and the erasure of free text

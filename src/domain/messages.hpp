@@ -5,8 +5,8 @@
 #include "base/core/entity.hpp"
 #include "domain/catalogue/catalogue_messages.hpp"
 #include "domain/catalogue/consumers_messages.hpp"
-#include "domain/event/event_messages.hpp"
 #include "domain/catalogue/ranking_messages.hpp"
+#include "domain/event/event_messages.hpp"
 #include "domain/session/session_messages.hpp"
 #include "domain/stock/stock_messages.hpp"
 

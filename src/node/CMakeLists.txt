@@ -1,8 +1,7 @@
-sluice_library(sluice_node SOURCES *.cpp backups/*.cpp monitoring/*.cpp
-  EXCEPT "config.*|main" SPEED background HEADERS asio
+sluice_library(sluice_config SOURCES config/config*.cpp SPEED cold HEADERS none LINKS sluice_abuse sluice_delivery sluice_gate)
+sluice_library(sluice_node SPEED background HEADERS asio
   LINKS sluice_config sluice_admission sluice_alerts sluice_analytics sluice_control sluice_http sluice_privacy sluice_support
   PRIVATE_LINKS prometheus-cpp::core ${SLUICE_ALLOCATOR})
-sluice_library(sluice_config SOURCES config*.cpp SPEED cold HEADERS none LINKS sluice_abuse sluice_delivery sluice_gate)
 
 # An object library, since a test links the daemon a second time.
 add_library(sluiced_main OBJECT main.cpp)

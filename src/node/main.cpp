@@ -1,14 +1,14 @@
 // sluiced: runs one node until it is told to stop.
+#include "api/gate/gate.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/time/wall_clock.hpp"
+#include "node/config/config.hpp"
+#include "node/monitoring/certificate_watch.hpp"
+#include "node/monitoring/log_lines.hpp"
+#include "node/node.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/private_files.hpp"
-#include "base/core/assert.hpp"
-#include "base/core/time/wall_clock.hpp"
-#include "api/gate/gate.hpp"
-#include "node/monitoring/certificate_watch.hpp"
-#include "node/config/config.hpp"
-#include "node/monitoring/log_lines.hpp"
-#include "node/node.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -73,7 +73,7 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
 
 int main(int argc, char** argv) {
   auto settings = sluice::node::read_command_line(argc, argv);
-  sluice::node::make_files_private();
+  sluice::control::make_files_private();
   sluice::node::log_to_stderr(settings.name, settings.log_level, settings.log_format == "json");
 
   sluice::name_for_fail_stop(settings.name);
@@ -93,10 +93,10 @@ int main(int argc, char** argv) {
   std::unique_ptr<sluice::node::node> node;
   try {
     node = std::make_unique<sluice::node::node>(settings);
-  } catch (const sluice::node::finished& e) {
+  } catch (const sluice::control::finished& e) {
     spdlog::info("node.finished {}", e.what());
     return 0;
-  } catch (const sluice::node::start_failure& e) {
+  } catch (const sluice::control::start_failure& e) {
     spdlog::error("node.can-not-start {}", e.what());
     return 1;
   }

@@ -1,33 +1,33 @@
 #include "node/node.hpp"
 
 #include "actors/runtime.hpp"
+#include "domain/feature_level.hpp"
+#include "node/config/config.hpp"
+#include "node/monitoring/health_monitor.hpp"
+#include "node/monitoring/idle_monitor.hpp"
+#include "node/monitoring/log_level_service.hpp"
+#include "node/monitoring/resource_monitor.hpp"
+#include "node/monitoring/staleness_monitor.hpp"
+#include "node/replicas/data_folder.hpp"
+#include "node/replicas/replica_host.hpp"
+#include "node/replicas/startup_job.hpp"
+#include "node/services/backup_scheduler.hpp"
+#include "node/services/clock_service.hpp"
+#include "node/services/cluster_admin_service.hpp"
+#include "node/services/http_server.hpp"
+#include "node/services/inspection_service.hpp"
+#include "node/services/payment_service.hpp"
+#include "node/services/sale_report_service.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/version/version.hpp"
 #include "services/admission/admission_job.hpp"
 #include "services/analytics/analytics_service.hpp"
 #include "services/audit/audit_jobs.hpp"
 #include "services/delivery/consumer_watch.hpp"
 #include "services/delivery/feed_reader.hpp"
 #include "services/delivery/feed_server.hpp"
-#include "platform/diagnosis/diagnose.hpp"
-#include "domain/feature_level.hpp"
-#include "node/services/backup_scheduler.hpp"
-#include "node/services/clock_service.hpp"
-#include "node/services/cluster_admin_service.hpp"
-#include "node/config/config.hpp"
-#include "node/replicas/data_folder.hpp"
-#include "node/monitoring/health_monitor.hpp"
-#include "node/services/http_server.hpp"
-#include "node/monitoring/idle_monitor.hpp"
-#include "node/services/inspection_service.hpp"
-#include "node/monitoring/log_level_service.hpp"
-#include "node/monitoring/news_monitor.hpp"
-#include "node/services/payment_service.hpp"
-#include "node/replicas/replica_host.hpp"
-#include "node/monitoring/resource_monitor.hpp"
-#include "node/services/sale_report_service.hpp"
-#include "node/replicas/startup_job.hpp"
 #include "services/privacy/erasure_service.hpp"
 #include "services/support/customer_service.hpp"
-#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -45,14 +45,14 @@ struct node::components {
   void start();
   void stop();
 
-  cluster& attach_cluster();
+  control::cluster& attach_cluster();
   std::vector<log_index> applied_indexes();
-  void read_node(event_number event, sale_reading& r) const;
+  void read_node(event_number event, admission::sale_reading& r) const;
 
   const config settings;
   std::atomic<bool> is_stopped{false};
   metrics::registry metrics;
-  http::read_models models;
+  views::read_models models;
 
   // Background jobs have their own actor system: they neither wait for a busy partition nor delay one. It is destroyed
   // last, since open calls hold handles of its actors.
@@ -62,14 +62,14 @@ struct node::components {
   // Bind first: a port in use is the most likely mistake, and nothing on disk has changed yet.
   http_server server{settings, metrics};
   data_folder folder{settings};
-  std::optional<cluster> cluster_storage{std::in_place, settings, folder.store()};
-  const identity who = folder.claim(*cluster_storage, server.advertised_address());
+  std::optional<control::cluster> cluster_storage{std::in_place, settings, folder.store()};
+  const control::identity who = folder.claim(*cluster_storage, server.advertised_address());
 
   actors::runtime sale_actors{settings.workers ? settings.workers
                                                : std::max(2u, std::thread::hardware_concurrency()) - 1};
   actors::cluster_router routes{who.self, who.incarnation, who.partitions};
-  questions calls{who.self, routes};
-  cluster& peers = attach_cluster();
+  rpc::questions calls{who.self, routes};
+  control::cluster& peers = attach_cluster();
   clock_service clocks{{who, settings.bridge, models, peers.lines(), calls, jobs, metrics}};
   replica_host replicas{{settings, who, folder, peers, clocks, routes, jobs, metrics}};
   std::function<std::vector<node_id>()> reachable_others = [this] { return peers.reachable_others(); };
@@ -78,18 +78,20 @@ struct node::components {
                             routes, calls, jobs, metrics, peers.published(), budget.gate()}};
 
   std::function<bool(event_number)> leads = [this](event_number event) { return peers.leads(event); };
-  std::function<std::shared_ptr<const http::credentials>()> secrets = [this] { return server.secrets(); };
+  std::function<std::shared_ptr<const auth::credentials>()> secrets = [this] { return server.secrets(); };
   std::function<void(const domain::note_deed&)> write_audit = [this](const auto& entry) { peers.note(entry); };
   std::chrono::seconds feed_retention{settings.feed_retention_seconds};
 
   actors::read_pools pools;
-  command_port commands{routes};
+  rpc::command_port commands{routes};
   delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
-  feed_reader feed{{&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system()};
-  consumer_watch consumers{{{&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
-                            &calls,
-                            &routes,
-                            &metrics}};
+  delivery::feed_reader feed{{&models, &calls, &routes, feed_retention, settings.payment.public_url},
+                             job_actors.system()};
+  delivery::consumer_watch consumers{
+      {{&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
+       &calls,
+       &routes,
+       &metrics}};
   audit::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   indexing::follower indexes{
       {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
@@ -103,16 +105,17 @@ struct node::components {
        [this](partition_id partition, const auto& records) { indexes.retract(partition, records); }}};
   admission::admission_job queues{{who.name, models, routes, calls, event_feeds, jobs, leads,
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
-                                   write_audit, [this](event_number event, sale_reading& r) { read_node(event, r); },
+                                   write_audit,
+                                   [this](event_number event, admission::sale_reading& r) { read_node(event, r); },
                                    secrets, payments.accounts(), budget}};
-  edge_watch abuse{
+  abuse::edge_watch abuse{
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 
   privacy::erasure_service erasures{{folder.store(), replicas.log(), models, routes, replicas.statuses(), calls,
                                      commands, pools, indexes, audits.history(), leads, secrets,
                                      [this] { server.abuse().book.forget_users(); }}};
 
-  news_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
+  staleness_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
   idle_monitor idle{models, jobs};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
   alert_service alerting{
@@ -131,8 +134,8 @@ struct node::components {
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
 
-cluster& node::components::attach_cluster() {
-  cluster::parts p;
+control::cluster& node::components::attach_cluster() {
+  control::cluster::parts p;
   p.who = &who;
   p.system = &job_actors.system();
   p.routes = &routes;
@@ -157,7 +160,7 @@ std::vector<log_index> node::components::applied_indexes() {
 }
 
 /// Collects the inputs of the admission rate that do not come from the event itself.
-void node::components::read_node(event_number event, sale_reading& r) const {
+void node::components::read_node(event_number event, admission::sale_reading& r) const {
   auto usage = resources.usage();
   auto replica = replicas.statuses().of(routes.partition_of(event));
   auto view = models.find(event);
@@ -172,7 +175,7 @@ void node::components::read_node(event_number event, sale_reading& r) const {
 
 void node::components::start() {
   server.attach(routes, models,
-                {.version = program_version(),
+                {.version = version::program_version(),
                  .name = who.name,
                  .webhook_hosts = settings.webhook_hosts,
                  .health = &health,
@@ -268,7 +271,7 @@ actors::router& node::routes() {
   return components_->routes;
 }
 
-http::read_models& node::models() {
+views::read_models& node::models() {
   return components_->models;
 }
 

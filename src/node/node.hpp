@@ -8,9 +8,9 @@ namespace sluice::actors {
 class router;
 } // namespace sluice::actors
 
-namespace sluice::http {
+namespace sluice::views {
 class read_models;
-} // namespace sluice::http
+} // namespace sluice::views
 
 namespace sluice::node {
 
@@ -33,7 +33,7 @@ public:
 
   // For tools that run a node in their own process.
   actors::router& routes();
-  http::read_models& models();
+  views::read_models& models();
 
 private:
   struct components;

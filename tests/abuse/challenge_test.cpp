@@ -1,6 +1,6 @@
+#include "base/core/hash/sha256.hpp"
 #include "services/abuse/challenge.hpp"
 #include "services/abuse/robot_signs.hpp"
-#include "base/core/hash/sha256.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -8,7 +8,7 @@ namespace challenge_test {
 
 using namespace sluice;
 using namespace std::chrono_literals;
-using http::work_office;
+using abuse::work_office;
 
 namespace {
 
@@ -16,7 +16,7 @@ constexpr event_number event{7};
 const auto now = wall_time_from_ms(1'700'000'000'000);
 
 /// Works as a browser does, from what the API tells alone.
-std::string solved(const http::work_task& task) {
+std::string solved(const abuse::work_task& task) {
   auto seed = sha256(task.text);
   auto answer = task.text;
   for (std::uint32_t part = 0; part < task.parts; ++part)
@@ -66,8 +66,8 @@ TEST_CASE("challenge: what is no answer is refused", "[http][challenge]") {
 }
 
 TEST_CASE("robot signs: people are no machines", "[http][challenge]") {
-  http::machine_beat beat;
-  http::machine_beat::clock::time_point t{1h};
+  abuse::machine_beat beat;
+  abuse::machine_beat::clock::time_point t{1h};
   for (auto gap : {0ms, 900ms, 1'300ms, 850ms, 1'900ms, 1'000ms, 1'050ms, 940ms})
     beat.hear(1, t += gap);
   CHECK_FALSE(beat.is_steady(1));

@@ -10,8 +10,8 @@ namespace spending_test {
 
 using namespace sluice;
 using namespace std::chrono_literals;
+using abuse::spending;
 using domain::limit_method;
-using http::spending;
 
 namespace {
 

@@ -1,8 +1,8 @@
 // What other nodes send: what may get into a log, and what not.
 #include "actors/log_guard.hpp"
-#include "formats/codec/message.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/slot.hpp"
+#include "formats/codec/message.hpp"
 #include "sluice/log_entry.pb.h"
 #include "sluice/peer.pb.h"
 #include "support/any_message.hpp"

@@ -69,7 +69,7 @@ TEST_CASE("admission: the order is signed when it has changed, at most every ten
 }
 
 TEST_CASE("admission: the audit entry of an open gate names three clients", "[admission]") {
-  http::unchecked_record record;
+  net::unchecked_record record;
   record.requests = 12;
   record.clients = {"a", "b", "c"};
   CHECK(describe_unchecked(record).starts_with("12 requests from "));

@@ -88,10 +88,10 @@ TEST_CASE("scenario 16: a refused key pauses admission until it works again", "[
 }
 
 TEST_CASE("cap: an adaptive queue is not steered while the cap decides its rate", "[admission][cap]") {
-  sluice::node::sale_reading r{.rate = 1, .least = 60, .most = 600, .waiting = 10};
-  CHECK(sluice::node::advise(r));
+  sluice::admission::sale_reading r{.rate = 1, .least = 60, .most = 600, .waiting = 10};
+  CHECK(sluice::admission::advise(r));
   r.is_capped = true;
-  CHECK_FALSE(sluice::node::advise(r));
+  CHECK_FALSE(sluice::admission::advise(r));
 }
 
 } // namespace provider_cap_test

@@ -4,7 +4,7 @@
 
 namespace steering_test {
 
-using namespace sluice::node;
+using namespace sluice::admission;
 
 TEST_CASE("steering: halved on trouble, up by a twentieth while people wait and all is well", "[node][steering]") {
   sale_reading r;

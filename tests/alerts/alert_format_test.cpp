@@ -1,6 +1,6 @@
+#include "base/core/text/ascii.hpp"
 #include "services/alerts/alert_format.hpp"
 #include "services/alerts/alert_sender.hpp"
-#include "base/core/text/ascii.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>
@@ -60,7 +60,7 @@ TEST_CASE("alert format: a message names problem, advice and runbook, and keeps 
                   "https://wiki.example/runbook#certificate_expiring\n\n"
                   "[RESOLVED] A certificate expires soon (n1, b.crt)\nSince: 1970-01-02T00:00:00.000Z\n"
                   "Until: 1970-01-02T00:01:00.000Z\n\nSent by node n2 (sluice-1)\n");
-  auto body = codec::parse_json(webhook_body({expiring("\xFF")}, {"n2", ""}, settings, {}));
+  auto body = json::parse_json(webhook_body({expiring("\xFF")}, {"n2", ""}, settings, {}));
   REQUIRE(body);
   CHECK(body->find("alerts")->items.at(0).text_of("subject") == "\\xff");
 }

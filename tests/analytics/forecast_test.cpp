@@ -1,7 +1,7 @@
 // The forecast in cases that can be worked out by hand.
+#include "analytics/recorded_timeline.hpp"
 #include "services/analytics/analytics_json.hpp"
 #include "services/analytics/forecast_inputs.hpp"
-#include "analytics/recorded_timeline.hpp"
 
 namespace forecast_test {
 
@@ -60,7 +60,7 @@ struct steady_sale {
   }
 
   recorded_timeline timeline;
-  http::sale_state sale;
+  views::sale_state sale;
   std::vector<analytics::sale_profile> earlier;
   log_index index = 0;
   wall_time now = opening;

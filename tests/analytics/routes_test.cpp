@@ -1,7 +1,7 @@
 // The limiting factor in an event's statistics, and the parameters of the timeline and the forecast.
+#include "platform/views/estimates/limiting_factor.hpp"
 #include "support/fake_services.hpp"
 #include "support/test_node.hpp"
-#include "platform/views/estimates/limiting_factor.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -9,9 +9,9 @@ namespace routes_test {
 
 using namespace sluice;
 using namespace std::chrono_literals;
-using http::limiting_factor;
 using test::customer;
 using test::test_node;
+using views::limiting_factor;
 
 namespace {
 
@@ -61,14 +61,14 @@ TEST_CASE_METHOD(watched_sale, "stats: a node without news from the leader says 
 }
 
 TEST_CASE("limiting factor: the tightest limit is named", "[analytics]") {
-  http::sale_state sale;
+  views::sale_state sale;
   sale.phase = domain::event_phase::queueing;
   sale.configured_rate = sale.admission.users_per_minute = 6'000; // ten in a batch
   sale.sells = true;
   sale.stock.available = 500;
   sale.waiting = 100;
   sale.active = 900;
-  auto limit = [&] { return http::limiting_factor_of(sale, true); }; // the event takes no payments
+  auto limit = [&] { return views::limiting_factor_of(sale, true); }; // the event takes no payments
   CHECK(limit() == limiting_factor::rate);
   sale.provider_rate = 7'000;
   CHECK(limit() == limiting_factor::rate);

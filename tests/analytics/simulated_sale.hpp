@@ -2,9 +2,9 @@
 // second wave, patience and visits are not exponential, holds are abandoned, cards are declined, and late buyers are less keen.
 #pragma once
 
-#include "services/analytics/forecast.hpp"
 #include "analytics/recorded_timeline.hpp"
 #include "domain/feature_level.hpp"
+#include "services/analytics/forecast.hpp"
 #include "support/property.hpp"
 
 #include <cmath>
@@ -319,7 +319,7 @@ private:
     REQUIRE(sums.revenue == board_.revenue);
     if (sold_out_)
       return;
-    auto sale = http::sale_state::of(definition_, board_, 0, stock());
+    auto sale = views::sale_state::of(definition_, board_, 0, stock());
     forecasts_.push_back({analytics::forecast_of(sale, timeline, earlier_, asked, group_.now.wall),
                           seconds(),
                           asked.rate.has_value(),

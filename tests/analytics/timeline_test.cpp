@@ -1,6 +1,6 @@
 // The timeline against a naive model and against the state machines.
-#include "services/analytics/analytics_json.hpp"
 #include "analytics/recorded_timeline.hpp"
+#include "services/analytics/analytics_json.hpp"
 #include "services/analytics/timeline_writer.hpp"
 #include "support/listed_sale.hpp"
 #include "support/paid_sale.hpp"

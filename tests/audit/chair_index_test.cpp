@@ -6,7 +6,7 @@ namespace chair_index_test {
 
 using namespace sluice;
 using namespace sluice::domain;
-using node::chair_index;
+using audit::chair_index;
 
 namespace {
 

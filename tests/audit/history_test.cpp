@@ -1,13 +1,13 @@
 // What a node keeps of sales that are over, on a real store: the shelf, archives, and facts that expire.
-#include "services/audit/archive/archive.hpp"
-#include "services/audit/archive/moment_finder.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "formats/codec/fact.hpp"
 #include "platform/feed/expiry.hpp"
 #include "platform/feed/page.hpp"
 #include "platform/history/recorder.hpp"
 #include "platform/history/replay.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "services/audit/archive/moment_finder.hpp"
 #include "sluice/fact.pb.h"
-#include "base/storage/rocks_store.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
@@ -64,7 +64,7 @@ struct disk {
     add(static_cast<std::int64_t>(last) + 1, {1}, codec::encode(domain::fact{moved}));
   }
 
-  node::archive archive() { return {store, {&store, {1}, {1}, 0, {}, {}}}; }
+  audit::archive archive() { return {store, {&store, {1}, {1}, 0, {}, {}}}; }
 
   std::uintmax_t table_bytes() const {
     std::uintmax_t sum = 0;
@@ -135,12 +135,12 @@ TEST_CASE_METHOD(disk, "history: an archive reads each fact once, and takes in a
   for (auto state : {reservation_state::paying, reservation_state::confirmed})
     for (std::uint16_t n = 0; n < 2'500; ++n) // more than it writes at a time
       book(n, state);
-  CHECK(archive().of_user("u7") == node::archive::numbers{7, 1'007, 2'007});
+  CHECK(archive().of_user("u7") == audit::archive::numbers{7, 1'007, 2'007});
   store.drop_feed({1}, {8});
   book(7, reservation_state::refunded);
   auto all = archive();
-  std::vector<node::booking> found;
-  auto collect = [&](std::uint64_t, const node::booking& b) {
+  std::vector<reconciliation::booking> found;
+  auto collect = [&](std::uint64_t, const reconciliation::booking& b) {
     found.push_back(b);
     return true;
   };
@@ -188,7 +188,7 @@ TEST_CASE_METHOD(disk, "history: a moment is found on either side of a jump of t
   for (auto at : times)
     add(at, {1});
   auto after = [&](wall_time moment) {
-    node::moment_finder finder{moment};
+    audit::moment_finder finder{moment};
     for (std::size_t i = 0; i < times.size(); ++i)
       finder.take(i + 1, wall_time_from_ms(times[i]));
     return std::to_string(finder.found()) + ":" + read({0, 0, moment});

@@ -10,7 +10,7 @@ using namespace sluice::test;
 namespace {
 
 std::uint64_t seats_over(const queue_sale& g) {
-  node::limit_recount recount;
+  audit::limit_recount recount;
   for (const auto& f : g.facts)
     recount.take(f);
   return recount.seats_over_limit(g.file.limit_per_user);

@@ -1,13 +1,13 @@
 // What the reports make of refunds: totals, recounts, the archive's indexes, lists and audit entries.
-#include "services/audit/verify/payment_entry.hpp"
-#include "services/audit/archive/sale_history.hpp"
-#include "services/audit/verify/verify.hpp"
-#include "formats/event_file/event_file.hpp"
-#include "formats/codec/fact.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/placement.hpp"
-#include "sluice/fact.pb.h"
 #include "base/storage/rocks_store.hpp"
+#include "domain/definition/placement.hpp"
+#include "formats/codec/fact.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "services/audit/archive/sale_history.hpp"
+#include "services/audit/verify/payment_entry.hpp"
+#include "services/audit/verify/verify.hpp"
+#include "sluice/fact.pb.h"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
@@ -55,11 +55,11 @@ domain::refund_moved then(domain::refund_moved moved, refund_state state) {
 /// An event with four seats, and its feed on a real store.
 struct stored_event {
   static std::shared_ptr<const domain::placed_event> placed() {
-    auto file = codec::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
+    auto file = json::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
         "categories":[{"id":"seat","name":"Seat","price":5000}],"sections":[{"id":"s","name":"S","blocks":[
         {"id":"A","name":"A","category":"seat","rows":1,"seatsPerRow":4}]}]})");
-    std::vector<codec::document_error> errors;
-    auto definition = codec::read_event_file(*file, errors);
+    std::vector<json::document_error> errors;
+    auto definition = event_file::read_event_file(*file, errors);
     REQUIRE(errors.empty());
     return std::make_shared<domain::placed_event>(*domain::place({1}, nullptr, {}, definition, nullptr, false));
   }
@@ -73,26 +73,26 @@ struct stored_event {
     store.append_feed({1}, last, record.SerializeAsString());
   }
 
-  node::event_feed feed() { return {&store, {1}, {1}, 0, {}, {}}; }
+  indexing::event_feed feed() { return {&store, {1}, {1}, 0, {}, {}}; }
 
-  std::string search(const std::function<void(http::sale_request&)>& narrow) {
-    http::sale_request asked;
+  std::string search(const std::function<void(rpc::sale_request&)>& narrow) {
+    rpc::sale_request asked;
     asked.count = 100;
     narrow(asked);
-    auto found = node::search_reservations(node::archive{store, feed()}, plan, asked);
+    auto found = audit::search_reservations(audit::archive{store, feed()}, plan, asked);
     return found ? *found : found.why().detail;
   }
 
   test::temp_folder folder;
   storage::rocks_store store{{folder.path()}};
-  http::plan_view plan{placed()};
+  views::plan_view plan{placed()};
   log_index last = 0;
 };
 
 } // namespace
 
 TEST_CASE("scenario 18: two refunds of the same price leave the other seats in the totals", "[node]") {
-  node::sale_book book;
+  reconciliation::sale_book book;
   book.take({}, confirmed(1, {0, 1, 2, 3}));
   for (std::uint32_t number : {1U, 2U}) {
     auto made = refund(1, number, 5'000, seats({number}));
@@ -115,7 +115,7 @@ TEST_CASE("scenario 18: two refunds of the same price leave the other seats in t
 }
 
 TEST_CASE("sale book: a retried refund counts once", "[node]") {
-  node::sale_book book;
+  reconciliation::sale_book book;
   book.take({}, confirmed(1, {0}));
   auto failed = then(refund(1, 1, 2'000), refund_state::failed);
   auto resolved = then(failed, refund_state::resolved);
@@ -176,10 +176,10 @@ TEST_CASE_METHOD(stored_event, "verify: a booking may return its seats one by on
     add(domain::stock_moved{{1}, {{hold}}, how, std::move(all)});
   };
   auto misfits_with_sold = [this](std::uint32_t sold) {
-    http::event_view event{{1}};
+    views::event_view event{{1}};
     event.set_plan(placed());
     event.apply(last, domain::block_update{{1}, {1}, true, {4 - sold, 0, sold, 0}, {}});
-    return node::verify_stock(feed(), event, plan, [](const node::told_fact&) {}).misfits;
+    return audit::verify_stock(feed(), event, plan, [](const indexing::told_fact&) {}).misfits;
   };
   add(domain::stock_defined{{1}, 4, 0});
   for (auto how : {move::held, move::pinned, move::confirmed})
@@ -195,7 +195,7 @@ TEST_CASE_METHOD(stored_event, "verify: a booking may return its seats one by on
 
 TEST_CASE("audit entries: name who refunded or resolved, and why", "[node]") {
   auto line = [](const domain::fact& f) {
-    auto entry = node::payment_entry_of(f);
+    auto entry = audit::payment_entry_of(f);
     return entry ? entry->what + "|" + entry->by + "|" + entry->detail + "|" + entry->reason : "none";
   };
   auto made = refund(1, 1, 1'950, seats({0}));

@@ -29,7 +29,7 @@ struct recounted_sale : ruled_sale {
   /// `tighten` rewrites the feed's rules, as if the machines had overlooked them.
   std::vector<std::string> breaches(const std::function<void(rule_set&)>& tighten = [](rule_set&) {}) {
     end_entry();
-    node::rule_recount recount;
+    audit::rule_recount recount;
     for (std::size_t i = 0; i < facts.size(); ++i) {
       auto f = facts[i];
       if (auto* defined = std::get_if<rules_defined>(&f))

@@ -8,7 +8,7 @@
 namespace sealer_test {
 
 using namespace sluice;
-using namespace sluice::node;
+using namespace sluice::audit;
 
 namespace {
 

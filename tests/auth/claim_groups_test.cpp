@@ -7,13 +7,12 @@ namespace claim_groups_test {
 using namespace sluice;
 
 TEST_CASE("claim groups: a claim matches as text, number, flag, list or path", "[http][user_token]") {
-  auto claims =
-      codec::parse_json(R"({"year":4,"staff":true,"dept":"maths","none":null,"https://uni.example/tier":"gold",
+  auto claims = json::parse_json(R"({"year":4,"staff":true,"dept":"maths","none":null,"https://uni.example/tier":"gold",
                                       "realm":{"roles":["tutor",7,["nested"]]}})");
   REQUIRE(claims);
   auto matches = [&](const char* claim, const char* value) {
     const std::vector<domain::buyer_group_definition> groups{{"g", {}, {}, claim, {"other", value}}};
-    return !http::groups_by_claims(*claims, groups).empty();
+    return !auth::groups_by_claims(*claims, groups).empty();
   };
   CHECK(matches("year", "4"));
   CHECK(matches("staff", "true"));

@@ -1,6 +1,6 @@
-#include "platform/auth/gate_pass.hpp"
 #include "base/net/request.hpp"
 #include "base/net/way_back.hpp"
+#include "platform/auth/gate_pass.hpp"
 #include "platform/views/site_use.hpp"
 
 #include <catch2/catch.hpp>
@@ -8,7 +8,9 @@
 namespace gate_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::auth;
+using namespace sluice::net;
+using namespace sluice::views;
 
 namespace {
 

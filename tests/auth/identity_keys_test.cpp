@@ -6,7 +6,7 @@
 namespace identity_keys_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::auth;
 using namespace std::chrono_literals;
 
 namespace {

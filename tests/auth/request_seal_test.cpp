@@ -7,7 +7,7 @@
 namespace request_seal_test {
 
 using namespace sluice;
-using http::request_seal;
+using auth::request_seal;
 
 TEST_CASE("request seal: equal requests have equal fingerprints on every node, and nobody else can make them",
           "[http]") {
@@ -21,7 +21,7 @@ TEST_CASE("request seal: equal requests have equal fingerprints on every node, a
   CHECK(sealed.secret != 0);
   CHECK_FALSE(sealed == here.seal("key", card + " "));
   CHECK(sealed.request != stranger.seal("key", card).request);
-  CHECK(sealed.request != http::plain_fingerprint("key", card).request);
+  CHECK(sealed.request != auth::plain_fingerprint("key", card).request);
 }
 
 TEST_CASE("request seal: what was sealed before a change of secrets is still known", "[http]") {
@@ -33,7 +33,7 @@ TEST_CASE("request seal: what was sealed before a change of secrets is still kno
   auto is_known = [&](const domain::idempotency& s) { return std::find(forms.begin(), forms.end(), s) != forms.end(); };
   CHECK(is_known(before.seal("key", "body")));
   CHECK(is_known(after.seal("key", "body")));
-  CHECK(is_known(http::plain_fingerprint("key", "body")));
+  CHECK(is_known(auth::plain_fingerprint("key", "body")));
   CHECK(after.seal("key", "body").secret != before.seal("key", "body").secret);
 }
 

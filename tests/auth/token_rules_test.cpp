@@ -6,7 +6,7 @@
 namespace token_rules_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::auth;
 using namespace std::chrono_literals;
 
 constexpr wall_time now{1'800'000'000s};

@@ -1,7 +1,7 @@
 #include "platform/auth/tokens.hpp"
 
-#include "platform/auth/claim_reader.hpp"
 #include "base/core/text/text_id.hpp"
+#include "platform/auth/claim_reader.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -10,7 +10,8 @@
 namespace tokens_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::auth;
+using namespace sluice::crypto;
 using namespace std::chrono_literals;
 
 namespace {

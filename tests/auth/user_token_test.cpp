@@ -1,5 +1,5 @@
-#include "platform/auth/user_token.hpp"
 #include "base/crypto/crypto.hpp"
+#include "platform/auth/user_token.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -14,7 +14,8 @@
 namespace user_token_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::auth;
+using namespace sluice::crypto;
 
 namespace {
 

@@ -1,7 +1,7 @@
 """Three nodes with much in them: what a frozen follower costs the others, how long a lost disk takes to fill again, and how
 long all of them take to serve after a power cut, how long an event stands still that changes partitions. Not a test: figures for a quiet machine.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/cluster_bench.py --frozen 60 --refill 1024 --restart --move --replica"""
+    tests/e2e/run cluster_bench --frozen 60 --refill 1024 --restart --move --replica"""
 import argparse
 import json
 import os

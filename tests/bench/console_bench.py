@@ -1,6 +1,6 @@
 """What an open Live sale view adds to a sale's CPU.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/console_bench.py [PURCHASES_A_SECOND]
+    tests/e2e/run console_bench [PURCHASES_A_SECOND]
 
 One node sells a hall of 20 000 seats at a steady rate. In turns, no console is open, or many are, since one is below the noise. They
 sign in, and make the view's requests at the view's intervals. A busier node forms larger batches, which can hide their cost, so it is
@@ -16,7 +16,7 @@ import time
 from harness import Node, Provider
 from programs import wait_for
 
-CONSOLE = pathlib.Path(__file__).resolve().parents[2] / "src" / "web" / "console"
+CONSOLE = pathlib.Path(__file__).resolve().parents[2] / "src" / "api" / "web" / "console"
 CONSOLES, TURNS, TURN_SECONDS = 40, 4, 4
 
 

@@ -1,6 +1,6 @@
 """Deliveries a second to a receiver that takes 200 ms for each, for a quiet machine and an optimised build.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/delivery_bench.py [PEOPLE]
+    tests/e2e/run delivery_bench [PEOPLE]
 
 PEOPLE (default 10000) are called, and three webhooks in turn send their notices from the start of the feed: one request at a time, with the default
 concurrency, and by mail. Each is measured from its first request until it has sent everything, or for ten seconds."""

@@ -2,7 +2,7 @@
 acknowledged afterwards. In the end everybody who was told of a place has to have it, or the run fails. Figures for a quiet
 machine.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/failover_bench.py --kills 100 --pauses 50 --transfers 100"""
+    tests/e2e/run failover_bench --kills 100 --pauses 50 --transfers 100"""
 import argparse
 import pathlib
 import secrets

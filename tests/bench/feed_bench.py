@@ -1,6 +1,6 @@
 """The feed's figures, for a quiet machine.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/feed_bench.py read|latency|slow|history
+    tests/e2e/run feed_bench read|latency|slow|history
 
 `read`: facts a second from the disk of a restarted node, and disk for each booking. `latency`: from the answer to a join until a stream at another
 node has its fact. `slow`: CPU for joins and holds, in turns with and without readers who take nothing. `history`: what that setting costs, and how long

@@ -1,7 +1,7 @@
 """Measures the CPU time that the gate needs to relay large bodies, relative to nginx as a proxy with its default buffers, in
 the same run. Use an optimised build:
 
-    SLUICE_BIN=build/bin python3 tests/e2e/gate_bench.py [--megabytes 30] [--rounds 10]
+    tests/e2e/run gate_bench [--megabytes 30] [--rounds 10]
 """
 import argparse
 import http.server

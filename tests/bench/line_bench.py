@@ -1,9 +1,9 @@
 """Whole lines, retold from what everybody can read of them by a program that shares no code with the node. Figures for a quiet
 machine.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/line_bench.py sale --people 100000
-    SLUICE_BIN=build/bin python3 tests/e2e/line_bench.py admission --minutes 10
-    SLUICE_BIN=build/bin python3 tests/e2e/line_bench.py refused
+    tests/e2e/run line_bench sale --people 100000
+    tests/e2e/run line_bench admission --minutes 10
+    tests/e2e/run line_bench refused
 
 `sale`: so many people buy an event empty; its signed report has to be what the log says. `admission`: a cluster of three lets people in for
 minutes, some leave, some do not come, and half-way the leader is killed; no window may have more than rate × window and a batch. `refused`:

@@ -1,6 +1,6 @@
 """Compares one node with a booking service on Node.js, Redis and PostgreSQL. One client drives both in turn, with 256 connections.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/peer_bench.py FOLDER [--rounds 5] [--seconds 2] [--waiting 50000]
+    tests/e2e/run peer_bench FOLDER [--rounds 5] [--seconds 2] [--waiting 50000]
 
 FOLDER has that service (seed-stack/), the client (loadgen/) and the client's description of Sluice's API (sluice/). They are not part of
 Sluice. The service needs redis-server, postgresql, node and npm."""

@@ -1,7 +1,7 @@
 """The three demo sales at full size on three nodes, each with a leader killed halfway and judged by its feed. Not a test: figures
 for a quiet machine. sales_test.py runs the same sales in small.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/sales_bench.py [theatre] [university] [flash-sale] [--scale 0.1]"""
+    tests/e2e/run sales_bench [theatre] [university] [flash-sale] [--scale 0.1]"""
 import argparse
 import pathlib
 import tempfile

@@ -1,6 +1,6 @@
 """How long a customer search takes on a node with many events and bookings.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/search_bench.py [--events 2000] [--bookings 1000000] [--searches 50]
+    tests/e2e/run search_bench [--events 2000] [--bookings 1000000] [--searches 50]
 
 sluice-bench fills the node with free bookings: a twentieth in many small events, and the rest in a few large ones, which sell much faster.
 Customers with every kind of id book before and after that.

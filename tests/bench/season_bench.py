@@ -1,6 +1,6 @@
 """What a season of idle events costs one node.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/season_bench.py [--events 2000] [--seats 800] [--settle 90] [--watch 20]
+    tests/e2e/run season_bench [--events 2000] [--seats 800] [--settle 90] [--watch 20]
 
 Every event has a plan of its own and one paid booking. Memory and CPU are compared with those of an empty node that runs at the same time:
 once the events have gone idle, and again after a restart."""

@@ -1,6 +1,6 @@
 """How long a returned place takes to pass a long waiting list, and how long a cancellation takes behind a long queue.
 
-    SLUICE_BIN=build/bin python3 tests/e2e/waiting_list_bench.py [--skipped 99998] [--queue 200000]
+    tests/e2e/run waiting_list_bench [--skipped 99998] [--queue 200000]
 
 Everybody on the list but the last two has booked a course at the same time of day, and keeps holding and releasing another one."""
 import argparse

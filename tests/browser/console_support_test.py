@@ -228,9 +228,9 @@ class Support(ConsoleTest):
         self.assertNotIn("Support", self.browser.text("#menu"))
 
     def test_the_console_and_sluicectl_have_words_for_every_code(self):
-        schemas = json.loads((ROOT / "src/web/buyer/openapi.json").read_text())["components"]["schemas"]
+        schemas = json.loads((ROOT / "src/api/web/buyer/openapi.json").read_text())["components"]["schemas"]
         codes = schemas["CustomerHistoryEntry"]["properties"]["code"]["enum"]
-        for file in ("src/web/console/support/history_words.js", "tools/sluicectl/customer/history_words.cpp"):
+        for file in ("src/api/web/console/support/history_words.js", "tools/sluicectl/bookings/history_words.cpp"):
             self.assertEqual(re.findall(r"""^ +\{?['"]([a-z]+\.[a-z_]+)['"]""", (ROOT / file).read_text(), re.M), codes, file)
 
 

@@ -3,7 +3,7 @@ import pathlib
 import re
 import unittest
 
-WEB = pathlib.Path(__file__).resolve().parents[2] / "src" / "web"
+WEB = pathlib.Path(__file__).resolve().parents[2] / "src" / "api" / "web"
 
 
 def sentences(source):

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "actors/entity_shell.hpp"
+#include "base/core/slot.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/core.hpp"
-#include "formats/codec/message.hpp"
-#include "base/core/slot.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 
 #include <catch2/catch.hpp>

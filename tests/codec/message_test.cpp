@@ -1,5 +1,5 @@
-#include "formats/codec/message.hpp"
 #include "domain/feature_level.hpp"
+#include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 #include "support/damage.hpp"
 

@@ -1,11 +1,11 @@
 // Bytes against structs: what is in logs, checkpoints and on the way between nodes keeps every field, and is written as
 // it always was.
+#include "codec/filled.hpp"
 #include "formats/codec/area.hpp"
 #include "formats/codec/catalogue.hpp"
 #include "formats/codec/consumers.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/fact.hpp"
-#include "codec/filled.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/publication.hpp"
 #include "formats/codec/ranking.hpp"

@@ -70,7 +70,7 @@ TEST_CASE("settings: the page about robots has the rows of limits", "[codec][set
 }
 
 TEST_CASE("settings: openapi.json has their schemas", "[codec][settings]") {
-  auto specification = text_of("src/web/buyer/openapi.json");
+  auto specification = text_of("src/api/web/buyer/openapi.json");
   auto has = [&](const std::string& schema) {
     if (specification.find(schema) == std::string::npos)
       FAIL_CHECK("openapi.json needs this line:\n" << schema);

@@ -120,12 +120,12 @@ TEST_CASE("session seal: other nodes accept a cookie until it expires, and nothi
   const std::vector<domain::key_entry> keys{{"ann", "hash-a", domain::key_role::viewer},
                                             {"anm", "hash-b", domain::key_role::admin}};
   auto now = wall_time_from_ms(1'900'000'000'000);
-  auto session = http::admin_session::begin(keys[0], now);
-  auto cookie = http::session_seal{{"c", 1, nullptr, {"old"}}}.cookie_value(session);
-  auto accepts = [&](const http::credentials& secrets, const std::string& value, wall_time at) {
-    return http::session_seal{secrets}.verify(value, session.csrf_token, keys, at).has_value();
+  auto session = auth::admin_session::begin(keys[0], now);
+  auto cookie = auth::session_cookie_signer{{"c", 1, nullptr, {"old"}}}.cookie_value(session);
+  auto accepts = [&](const auth::credentials& secrets, const std::string& value, wall_time at) {
+    return auth::session_cookie_signer{secrets}.verify(value, session.csrf_token, keys, at).has_value();
   };
-  const http::credentials rotated{"c", 1, nullptr, {"new", "old"}};
+  const auth::credentials rotated{"c", 1, nullptr, {"new", "old"}};
   CHECK(accepts(rotated, cookie, now - 1min)); // this node's clock is behind
   CHECK(accepts(rotated, cookie, now + 30min - 1ms));
   CHECK_FALSE(accepts(rotated, cookie, now + 30min));

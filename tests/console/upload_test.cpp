@@ -21,7 +21,7 @@ const std::string talk = "id: talk\nname: Talk #2\nvenue: Library\ncurrency: EUR
 const std::string one_date = "startsAt: 2099-06-21T19:30\n";
 
 http::converted_file converted(const std::string& text) {
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   auto file = http::convert_event_text("event", text, mistakes);
   INFO((mistakes.empty() ? "" : mistakes.front().pointer + " " + mistakes.front().detail));
   REQUIRE(mistakes.empty());
@@ -29,7 +29,7 @@ http::converted_file converted(const std::string& text) {
 }
 
 std::string first_mistake(const std::string& text) {
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   http::convert_event_text("event", text, mistakes);
   REQUIRE_FALSE(mistakes.empty());
   return mistakes.front().pointer + " " + mistakes.front().detail;
@@ -79,7 +79,7 @@ TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[consol
 }
 
 TEST_CASE("an upload that is refused for its size is not searched for warnings") {
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   CHECK(http::convert_event_text("event", talk + std::string(600'000, '\n'), mistakes).doubts.empty());
   CHECK(mistakes.size() == 1);
 }

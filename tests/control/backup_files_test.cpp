@@ -17,24 +17,24 @@ TEST_CASE("backup files: each lasting failure names its path, its cause and its 
                                                               {std::errc::file_too_large, "file size limit"},
                                                               {std::errc::io_error, "check that disk"}}));
   auto why = std::make_error_code(cause);
-  std::string message = node::backup_storage_error{"write", "/srv/backups/p-0.parts", why}.what();
+  std::string message = control::backup_storage_error{"write", "/srv/backups/p-0.parts", why}.what();
   CHECK_THAT(message, Contains("cannot write /srv/backups/p-0.parts: " + why.message()) && Contains(fix));
   CHECK_THAT(message, !Contains("try again"));
 }
 
 TEST_CASE("backup files: a full disk is reported as such", "[control]") {
-  node::backup_file full{"/dev/full"};
+  control::backup_file full{"/dev/full"};
   CHECK_THROWS_WITH(full.append("data"), Contains("No space left on device; free space"));
 }
 
 TEST_CASE("backup files: an unusable folder fails a backup and the list, and a missing one is empty", "[control]") {
   test::temp_folder folder;
-  node::backup_file{folder.path() / "file"}.sync();
-  node::backup_request request;
+  control::backup_file{folder.path() / "file"}.sync();
+  control::backup_request request;
   request.folder = folder.path() / "file" / "backups";
-  CHECK_THROWS_AS(node::make_backup(request), node::backup_storage_error);
-  CHECK_THROWS_AS(node::list_backups(request.folder), node::backup_storage_error);
-  CHECK_THAT(node::list_backups(folder.path() / "missing"), Contains(R"("backups":[])"));
+  CHECK_THROWS_AS(control::make_backup(request), control::backup_storage_error);
+  CHECK_THROWS_AS(control::list_backups(request.folder), control::backup_storage_error);
+  CHECK_THAT(control::list_backups(folder.path() / "missing"), Contains(R"("backups":[])"));
 }
 
 } // namespace backup_files_test

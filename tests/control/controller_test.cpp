@@ -1,6 +1,6 @@
 // The controller's timers and messages, in virtual time.
-#include "services/control/controller.hpp"
 #include "control/policy/fixture.hpp"
+#include "services/control/controller.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 // How a node numbers its processes.
-#include "services/control/incarnation.hpp"
 #include "base/storage/rocks_store.hpp"
+#include "services/control/incarnation.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
@@ -8,7 +8,7 @@
 namespace incarnation_test {
 
 using namespace sluice;
-using namespace sluice::node;
+using namespace sluice::control;
 
 TEST_CASE("incarnation: each start is above all earlier ones, and above those that the disk forgot", "[node]") {
   test::temp_folder folder;

@@ -43,14 +43,14 @@ TEST_CASE("private files: what an earlier version left open is closed", "[node]"
   fs::create_symlink(elsewhere.path() / "mine", data / "link");
   for (const auto& p : {data, data / "rocks", data / "backups", backup})
     REQUIRE(::chmod(p.c_str(), 0755) == 0);
-  CHECK(node::close_to_others(data, data / "backups") == 7);
+  CHECK(control::close_to_others(data, data / "backups") == 7);
   for (const auto& p : {data, data / "rocks", data / "backups", backup})
     CHECK(mode_of(p) == 0700);
   for (const auto& p : {data / "durable", data / "rocks" / "000001.log", backup / "p-0.parts"})
     CHECK(mode_of(p) == 0600);
   CHECK(mode_of(elsewhere.path() / "mine") == 0644);
   CHECK(mode_of(data / "admin.key") == 0644); // the node refuses to start with it
-  CHECK(node::close_to_others(data, data / "backups") == 0);
+  CHECK(control::close_to_others(data, data / "backups") == 0);
 }
 
 TEST_CASE("private files: a folder of others is not taken from them", "[node]") {
@@ -58,7 +58,7 @@ TEST_CASE("private files: a folder of others is not taken from them", "[node]") 
   REQUIRE(::chmod(folder.path().c_str(), 0755) == 0);
   make_open(folder.path() / "notes.txt");
   fs::create_directory(folder.path() / "backup-2");
-  CHECK(node::close_to_others(folder.path(), "/nowhere/backups") == 0);
+  CHECK(control::close_to_others(folder.path(), "/nowhere/backups") == 0);
   CHECK(mode_of(folder.path()) == 0755);
   CHECK(mode_of(folder.path() / "notes.txt") == 0644);
 }

@@ -5,8 +5,8 @@
 
 namespace restore_decision_test {
 
-using sluice::node::decide_restore;
-using restore_action = sluice::node::restore_decision::action;
+using sluice::control::decide_restore;
+using restore_action = sluice::control::restore_decision::action;
 
 TEST_CASE("restore_decision: a line in the configuration file never founds a cluster", "[node][restore]") {
   auto empty_disk = decide_restore({.in_file = true});

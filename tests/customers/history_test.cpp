@@ -154,7 +154,7 @@ TEST_CASE("history: payments and refunds are told once, at every feature level",
     log.push_back({refund, moved(second, "ann", refunded)});
     CHECK(codes_of("ann", log) ==
           booked + "reservation.returned refund.pending reservation.cancelled refund.succeeded");
-    auto json = codec::parse_json(support::history_json(history_of("ann", log), "gone", nullptr));
+    auto json = json::parse_json(support::history_json(history_of("ann", log), "gone", nullptr));
     REQUIRE(json);
     CHECK(json->find("deleted")->boolean);
     CHECK(json->find("reservations")->items.at(0).find("refundableAmount")->integer == 0);

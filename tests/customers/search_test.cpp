@@ -3,8 +3,8 @@
 #include "base/core/slot.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/payment/refund_messages.hpp"
-#include "support/written_feed.hpp"
 #include "formats/tickets/ticket_codes.hpp"
+#include "support/written_feed.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -40,7 +40,7 @@ std::string short_code(const reservation_id& id, ticket_key key) {
 
 struct searched_feed : test::written_feed {
   /// "user event matchedBy" of each match.
-  static texts described(const support::partition_matches& found) {
+  static texts described(const rpc::partition_matches& found) {
     texts all;
     for (const auto& m : found.matches)
       all.push_back(m.user + ' ' + std::to_string(m.event.value) + ' ' + m.matched_by);
@@ -48,7 +48,7 @@ struct searched_feed : test::written_feed {
     return all;
   }
 
-  texts find(const std::string& text, std::uint32_t event = 0, std::vector<support::seat_ref> seats = {}) {
+  texts find(const std::string& text, std::uint32_t event = 0, std::vector<rpc::seat_ref> seats = {}) {
     REQUIRE(indexes.catch_up(partition, std::chrono::hours{1}));
     return described(search.find({partition, text, {event}, std::move(seats)}, secret));
   }

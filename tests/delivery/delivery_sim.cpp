@@ -1,8 +1,8 @@
 #include "delivery_sim.hpp"
 
+#include "domain/catalogue/consumers.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/webhook_sender.hpp"
-#include "domain/catalogue/consumers.hpp"
 #include "sim/chance.hpp"
 
 #include <algorithm>
@@ -22,7 +22,7 @@ constexpr std::uint32_t partitions = 2; // each has one event
 enum class habit : std::uint8_t { healthy, slow, rejected, failing, silent, unknown };
 
 struct sim_record {
-  http::feed_line line;
+  delivery::feed_line line;
   std::size_t buyer = 0;
   std::int64_t written = 0;
   std::int64_t turn_ends = INT64_MAX; // by its deadline or by a later record
@@ -38,7 +38,7 @@ struct sim_process {
   webhook_sender machine;
   bool is_alive = true;
   std::set<std::uint64_t> requests;
-  std::set<http::turn_id> ended_turns; // that the feed has returned to it
+  std::set<delivery::turn_id> ended_turns; // that the feed has returned to it
 };
 
 using process_ptr = std::shared_ptr<sim_process>;
@@ -124,12 +124,12 @@ private:
       auto& r = add_record(buyer, at, is_turn ? "ticket.called" : "reservation.confirmed");
       r.line.user = "buyer-" + std::to_string(buyer);
       r.line.json = "{}";
-      r.line.for_customer = http::notice{r.line.user, true, "subject", "text"};
+      r.line.for_customer = delivery::notice{r.line.user, true, "subject", "text"};
       if (!is_turn)
         continue;
       r.turn_ends = at + dice_.between(3, 20) * second;
       r.line.claim_before = wall_at(r.turn_ends);
-      r.line.turn = http::turn_id{{r.line.id.partition.value + 1}, {static_cast<std::uint32_t>(n + 1)}};
+      r.line.turn = delivery::turn_id{{r.line.id.partition.value + 1}, {static_cast<std::uint32_t>(n + 1)}};
       if (dice_.coin())
         open_turns[buyer] = records.size() - 1;
     }
@@ -217,7 +217,7 @@ private:
     if (actions.cancels)
       p->requests.clear();
     for (const auto& skipped : actions.skipped)
-      record_of(*http::fact_id_from(skipped.fact)).was_logged = true;
+      record_of(*delivery::fact_id_from(skipped.fact)).was_logged = true;
     for (const auto& order : actions.sends)
       send(p, order);
     if (actions.ask)
@@ -228,10 +228,10 @@ private:
       read(p, std::make_shared<read_order>(std::move(*actions.read)), now_ + second);
     for (const auto& id : actions.finds)
       answer(p, latency(), [this, p, id] {
-        using found = result<http::feed_line>;
+        using found = result<delivery::feed_line>;
         p->machine.on_found(time(), id,
                             is_lost() ? found{errc::node_not_ready, ""}
-                                      : found{as_seen(record_of(*http::fact_id_from(id)).line)});
+                                      : found{as_seen(record_of(*delivery::fact_id_from(id)).line)});
       });
     if (p->requests.size() > concurrency_of(terms_) || hook().letters.size() > domain::consumers::letters_max ||
         p->machine.records_held() > webhook_sender::window_max + domain::consumers::letters_max)
@@ -262,7 +262,7 @@ private:
 
   sim_record& record_of(const feed::fact_id& id) { return feed_[id.partition.value][id.index - 1]; }
 
-  http::feed_line as_seen(http::feed_line line) const {
+  delivery::feed_line as_seen(delivery::feed_line line) const {
     if (bug_ == planted_bug::forgets_buyer || bug_ == planted_bug::one_lane_for_all)
       line.user = bug_ == planted_bug::forgets_buyer ? "" : "everybody";
     if (bug_ == planted_bug::ignores_deadline)
@@ -272,8 +272,8 @@ private:
   }
 
   /// Merges the partitions by time. In a storm, a page is short or a partition does not answer.
-  http::feed_batch page_for(const http::feed_request& request) {
-    http::feed_batch batch;
+  delivery::feed_batch page_for(const delivery::feed_request& request) {
+    delivery::feed_batch batch;
     batch.offset = request.after;
     auto limit = bug_ == planted_bug::reads_without_limit ? SIZE_MAX
                  : is_stormy()                            ? 1 + dice_.below(20)
@@ -334,7 +334,7 @@ private:
   void send(const process_ptr& p, const send_order& order) {
     auto& r = record_of(order.line->id);
     if (order.line->json != r.line.json)
-      fail("erased", http::fact_text(r.line.id) + " is sent as it was before an erasure");
+      fail("erased", delivery::fact_text(r.line.id) + " is sent as it was before an erasure");
     result_.erased += r.line.user.starts_with("erased-") && !r.was_accepted ? 1 : 0;
     check_send(*p, r);
     r.was_attempted = true;
@@ -362,7 +362,7 @@ private:
   }
 
   void check_send(const sim_process& p, const sim_record& r) {
-    auto id = http::fact_text(r.line.id);
+    auto id = delivery::fact_text(r.line.id);
     if (r.line.turn && (wall_at(now_) >= r.line.claim_before || p.ended_turns.contains(*r.line.turn)))
       fail("stale", id + " is sent after its turn");
     if (kind_ == weather::flood)
@@ -373,7 +373,7 @@ private:
     for (const auto* earlier = feed_[r.line.id.partition.value].data(); earlier != &r; ++earlier) {
       bool is_over = earlier->was_accepted || earlier->was_refused || now_ >= earlier->turn_ends;
       if (!earlier->line.is_turn_end && (by_buyer ? earlier->buyer == r.buyer && !is_over : !earlier->was_attempted))
-        fail("order", id + " overtakes " + http::fact_text(earlier->line.id));
+        fail("order", id + " overtakes " + delivery::fact_text(earlier->line.id));
     }
     if (kind_ == weather::calm && habits_[r.buyer] == habit::healthy && now_ - r.written > second / 2)
       fail("isolation", id + " waited for " + std::to_string(now_ - r.written) + " ms");
@@ -383,7 +383,7 @@ private:
   void check_not_lost(const sim_record& r) {
     if (r.was_accepted || r.line.is_turn_end)
       return;
-    auto id = http::fact_text(r.line.id);
+    auto id = delivery::fact_text(r.line.id);
     auto lists = [&](const std::vector<domain::letter>& all) {
       return std::any_of(all.begin(), all.end(), [&](const auto& l) { return l.last.fact == id; });
     };

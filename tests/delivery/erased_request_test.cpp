@@ -19,7 +19,7 @@ struct sending_one {
     line.json = R"({"userId":"ann"})";
     step();
     sender.on_hook(now, &hook, true);
-    sender.on_read(now, step().read.value().number, http::feed_batch{{line}, {}, false, {}});
+    sender.on_read(now, step().read.value().number, delivery::feed_batch{{line}, {}, false, {}});
     step();
     sender.on_hook(now, &hook, true);
     request = step().sends.at(0).number;
@@ -29,7 +29,7 @@ struct sending_one {
 
   sender_time now{{}, wall_time_from_ms(2), 6};
   webhook_sender sender{"hook", "one"};
-  http::feed_line line;
+  delivery::feed_line line;
   std::uint64_t request = 0;
 };
 
@@ -38,7 +38,7 @@ struct sending_one {
 TEST_CASE_METHOD(sending_one, "sender: after a purge, a request is cancelled only if its record has changed",
                  "[delivery]") {
   ++now.purge_version;
-  auto id = http::fact_text(line.id);
+  auto id = delivery::fact_text(line.id);
   REQUIRE(step().finds == std::vector{id});
   bool is_erased = GENERATE(false, true);
   if (is_erased)

@@ -1,14 +1,15 @@
 // Offsets, ids, and what may go out to whom.
+#include "base/net/client_address.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/webhook.hpp"
-#include "base/net/client_address.hpp"
 
 #include <catch2/catch.hpp>
 
 namespace feed_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::delivery;
+using namespace sluice::net;
 
 TEST_CASE("feed: an offset that was cut or mistyped is refused, and one of another cluster is gone", "[http][feed]") {
   auto at = wall_time_from_ms(1'800'000'000'000);

@@ -10,22 +10,22 @@ using namespace sluice;
 using namespace sluice::delivery;
 using namespace std::chrono_literals;
 using Catch::Contains;
-using http::notice_cause;
+using delivery::notice_cause;
 
 namespace {
 
-http::feed_line line_for(const std::string& user, bool is_vouched = false) {
-  http::feed_line line;
+delivery::feed_line line_for(const std::string& user, bool is_vouched = false) {
+  delivery::feed_line line;
   line.json = R"({"notice":{"text":"t"}})";
-  line.for_customer = http::notice{user, is_vouched, "s", "t", true, std::nullopt, notice_cause::buyer};
+  line.for_customer = delivery::notice{user, is_vouched, "s", "t", true, std::nullopt, notice_cause::buyer};
   return line;
 }
 
 /// The address, or why there is none.
-std::string recipient_of(const http::feed_line& line, const domain::buyer_contact& contact) {
+std::string recipient_of(const delivery::feed_line& line, const domain::buyer_contact& contact) {
   mail_budget budget;
   auto addressed = address_notice(line, true, domain::contact_reply{contact}, budget, {});
-  const auto* sent = std::get_if<http::feed_line>(&addressed);
+  const auto* sent = std::get_if<delivery::feed_line>(&addressed);
   return sent != nullptr ? sent->for_customer->user : std::get<attempt>(addressed).reason;
 }
 
@@ -42,8 +42,8 @@ domain::placed_event course() {
   return event;
 }
 
-http::notice told(const domain::fact& f, const domain::placed_event& event = course()) {
-  return http::notice_of(f, event, {"https://t.example", [](const reservation_id&) { return "LINK"; }}).value();
+delivery::notice told(const domain::fact& f, const domain::placed_event& event = course()) {
+  return delivery::notice_of(f, event, {"https://t.example", [](const reservation_id&) { return "LINK"; }}).value();
 }
 
 std::vector<domain::priced_part> lab() {
@@ -72,7 +72,8 @@ TEST_CASE("mail: a notice waits while its address cannot be looked up", "[delive
 TEST_CASE("mail: a webhook for notices gets the address, unless that may get no mail", "[delivery]") {
   mail_budget budget;
   auto body_for = [&](const domain::buyer_contact& contact) {
-    return std::get<http::feed_line>(address_notice(line_for("ann"), false, domain::contact_reply{contact}, budget, {}))
+    return std::get<delivery::feed_line>(
+               address_notice(line_for("ann"), false, domain::contact_reply{contact}, budget, {}))
         .json;
   };
   CHECK(body_for({"a@example.org"}) == R"({"notice":{"text":"t","email":"a@example.org"}})");
@@ -111,7 +112,7 @@ TEST_CASE("notices: only those about a booking or an offer ask for an address, a
 
   domain::waiting_entry_moved entry{};
   entry.user = "ann";
-  CHECK_FALSE(http::has_notice(entry));
+  CHECK_FALSE(delivery::has_notice(entry));
   entry.state = domain::waiting_state::offered;
   entry.parts = lab();
   CHECK(told(entry).asks_contact);

@@ -1,10 +1,10 @@
 // What goes out to receivers, by which route, and what their answers mean.
+#include "domain/catalogue/consumers.hpp"
 #include "services/delivery/delivery_policy.hpp"
 #include "services/delivery/progress_report.hpp"
 #include "services/delivery/receiver_breaker.hpp"
 #include "services/delivery/receiver_client.hpp"
 #include "services/delivery/webhook.hpp"
-#include "domain/catalogue/consumers.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -25,8 +25,8 @@ domain::consumer_terms terms_for(std::vector<std::string> types, std::string sen
 }
 
 backlog::rank append_to(backlog& jobs, const char* event, const char* user) {
-  http::feed_line line{{{0}, jobs.next_rank(), 0, {}}, event, "reservation.confirmed", "{}", {}, {}, user};
-  return jobs.append(std::make_shared<const http::feed_line>(std::move(line)));
+  delivery::feed_line line{{{0}, jobs.next_rank(), 0, {}}, event, "reservation.confirmed", "{}", {}, {}, user};
+  return jobs.append(std::make_shared<const delivery::feed_line>(std::move(line)));
 }
 
 } // namespace
@@ -74,9 +74,9 @@ TEST_CASE("delivery policy: only notices and mail are parallel by default", "[de
 
 TEST_CASE("delivery policy: a notice lapses with its turn or event, but a record does not", "[delivery]") {
   auto ends = wall_time_from_ms(5'000);
-  http::feed_line line{{}, "show", "ticket.called", "{}", {}, http::notice{"ann@shop.example", true, "s", "t"}};
+  delivery::feed_line line{{}, "show", "ticket.called", "{}", {}, delivery::notice{"ann@shop.example", true, "s", "t"}};
   line.user = "ann@shop.example";
-  line.turn = http::turn_id{{1}, {1}};
+  line.turn = delivery::turn_id{{1}, {1}};
   line.claim_before = ends;
   auto mail = terms_for({"notice"}, "a@shop.example");
   for (const auto& terms : {terms_for({"notice"}), terms_for({"notice", "hold"}), mail}) {
@@ -87,7 +87,7 @@ TEST_CASE("delivery policy: a notice lapses with its turn or event, but a record
   for (const auto& terms : {terms_for({}), terms_for({"notice", "ticket"})})
     CHECK(disposition_of(line, terms, ends, true).what == handling::send);
 
-  http::feed_line lost{{}, "show", "reservation.refunded", {}, {}, {}, "ann@shop.example"};
+  delivery::feed_line lost{{}, "show", "reservation.refunded", {}, {}, {}, "ann@shop.example"};
   lost.has_lost_notice = true;
   CHECK(disposition_of(lost, mail, ends, false).what == handling::orphaned);
   CHECK(disposition_of(lost, terms_for({"reservation.confirmed"}, "a@shop.example"), ends, false).what ==
@@ -150,7 +150,7 @@ TEST_CASE("receiver_address: a proxy does not lift the guard", "[delivery]") {
 
 TEST_CASE("webhook: a sender's name is quoted or encoded", "[delivery]") {
   auto from = [](const std::string& name) {
-    auto text = http::mail_text({"ann@shop.example", true, "s", "t"}, "a@shop.example", name, "id", "today");
+    auto text = delivery::mail_text({"ann@shop.example", true, "s", "t"}, "a@shop.example", name, "id", "today");
     auto begin = text.find("From: ") + 6;
     return text.substr(begin, text.find("\r\nTo: ") - begin);
   };

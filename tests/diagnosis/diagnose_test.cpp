@@ -1,8 +1,8 @@
 // Which findings follow from which observations. tests/tools/cluster_text_test.cpp covers the rules that sluicectl also
 // applies to older nodes.
+#include "fixture.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/finding_json.hpp"
-#include "fixture.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>
@@ -344,7 +344,7 @@ TEST_CASE("findings: they survive JSON", "[diagnosis]") {
   o.consumer_warnings = {"consumer \"books\" is behind"};
   auto all = diagnose(o);
   REQUIRE(all.size() == 5);
-  auto parsed = codec::parse_json(to_json(all));
+  auto parsed = json::parse_json(to_json(all));
   REQUIRE(parsed);
   CHECK(from_json(*parsed) == all);
 }

@@ -1,5 +1,5 @@
-#include "platform/diagnosis/diagnose.hpp"
 #include "fixture.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,8 +1,8 @@
 // Findings over time: what counts as transient, and when a replica has stalled.
+#include "fixture.hpp"
 #include "platform/diagnosis/debouncer.hpp"
 #include "platform/diagnosis/finding_tracker.hpp"
 #include "platform/diagnosis/progress_watch.hpp"
-#include "fixture.hpp"
 
 #include <catch2/catch.hpp>
 

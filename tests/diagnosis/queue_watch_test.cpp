@@ -1,5 +1,5 @@
-#include "platform/diagnosis/queue_watch.hpp"
 #include "fixture.hpp"
+#include "platform/diagnosis/queue_watch.hpp"
 
 #include <catch2/catch.hpp>
 

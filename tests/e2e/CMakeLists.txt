@@ -25,20 +25,20 @@ function(e2e_test file)
 endfunction()
 
 # The node as it was at the first feature level, for upgrade_test.
-sluice_program(sluiced-level-1 SOURCES level_1.cpp LINKS sluiced_main)
+sluice_program(sluiced-level-1 SOURCES programs/level_1.cpp LINKS sluiced_main)
 set_target_properties(sluiced-level-1 PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/level-1")
 
 # For untrue_test.
-sluice_program(spoil-state SOURCES spoil_state.cpp LINKS sluice_storage sluice_proto)
+sluice_program(spoil-state SOURCES programs/spoil_state.cpp LINKS sluice_storage sluice_proto)
 
 # For secrets_test.
-sluice_program(store-text SOURCES store_text.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
+sluice_program(store-text SOURCES programs/store_text.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
 
 # For erasure_test.
-sluice_program(folder-search SOURCES folder_search.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
+sluice_program(folder-search SOURCES programs/folder_search.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
 
 # For clock_test and future_time_test.
-add_library(shifted-clock MODULE shifted_clock.cpp)
+add_library(shifted-clock MODULE programs/shifted_clock.cpp)
 set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 e2e_test(contract_test TIMEOUT 120)

@@ -1,13 +1,14 @@
-#include "formats/event_file/event_file.hpp"
 #include "base/json/times.hpp"
 #include "domain/event/event_messages.hpp"
+#include "formats/event_file/event_file.hpp"
 
 #include <catch2/catch.hpp>
 
 namespace event_file_test {
 
 using namespace sluice;
-using namespace sluice::codec;
+using namespace sluice::event_file;
+using namespace sluice::json;
 
 namespace {
 

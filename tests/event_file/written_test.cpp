@@ -1,16 +1,17 @@
 // What people write into files: times, seats, names, misspelt keys.
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "formats/event_file/seat_numbers.hpp"
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
 
 #include <catch2/catch.hpp>
 
 namespace written_test {
 
 using namespace sluice;
-using namespace sluice::codec;
+using namespace sluice::event_file;
+using namespace sluice::json;
 
 TEST_CASE("times: a local time the clocks skip is told, a year of two digits is none", "[codec][times]") {
   auto skipped = read_time("2030-03-31T02:30", "Europe/Berlin");

@@ -27,7 +27,7 @@ const std::array<std::unique_ptr<payments::adapter>, 3>& all_adapters() {
 }
 
 std::string signature_of_empty_event() {
-  auto mac = http::hmac_sha256{"whsec_1"}.sign("1800000000.{}");
+  auto mac = crypto::hmac_sha256{"whsec_1"}.sign("1800000000.{}");
   return "v1=" + hex({reinterpret_cast<const std::uint8_t*>(mac.data()), mac.size()});
 }
 

@@ -1,17 +1,17 @@
 #include "fuzz/targets.hpp"
 
-#include "platform/auth/tokens.hpp"
-#include "platform/auth/user_token.hpp"
+#include "api/gate/access/request_path.hpp"
+#include "base/core/assert.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/net/web_socket.hpp"
+#include "domain/definition/slot_text.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/publication.hpp"
 #include "formats/codec/reply.hpp"
-#include "base/core/assert.hpp"
-#include "base/core/text/text_id.hpp"
-#include "domain/definition/slot_text.hpp"
 #include "fuzz/payment_targets.hpp"
-#include "api/gate/access/request_path.hpp"
-#include "base/net/web_socket.hpp"
+#include "platform/auth/tokens.hpp"
+#include "platform/auth/user_token.hpp"
 #include "sluicectl/import/area_builder.hpp"
 #include "sluicectl/import/encoding.hpp"
 #include "sluicectl/import/event_builder.hpp"
@@ -64,8 +64,8 @@ std::vector<std::string> wire_format_samples() {
 /// The verdict and the control frames do not depend on how TCP cuts the stream.
 void check_web_socket(std::string_view input) {
   auto read_in_pieces = [input](std::size_t piece) {
-    http::web_socket::reader reader;
-    std::vector<std::pair<http::web_socket::frame, std::string>> frames;
+    net::web_socket::reader reader;
+    std::vector<std::pair<net::web_socket::frame, std::string>> frames;
     auto is_valid = true;
     for (std::size_t at = 0; is_valid && at < input.size(); at += piece)
       is_valid = reader.take(input.substr(at, piece), [&](auto kind, std::string payload) {
@@ -104,19 +104,19 @@ std::vector<std::string> gate_path_samples() {
 constexpr auto token_time = wall_time{milliseconds{1'800'000'000'000}};
 
 struct token_issuer {
-  http::token_office office{std::make_shared<const http::key_ring>(*http::key_ring::parse(http::key_ring::generate())),
-                            "cluster", 1, std::make_shared<http::verified_tokens>()};
+  auth::token_office office{std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate())),
+                            "cluster", 1, std::make_shared<auth::verified_tokens>()};
   std::vector<std::string> issued;
 
   token_issuer() {
-    http::claims claims;
+    auth::claims claims;
     claims.audience = "show";
     claims.user = "ann";
     claims.ticket = {42};
     claims.event = {7};
     claims.issued = token_time;
     claims.expires = token_time + std::chrono::hours{1};
-    for (auto kind : {http::claims::kind::queue, http::claims::kind::admission}) {
+    for (auto kind : {auth::claims::kind::queue, auth::claims::kind::admission}) {
       claims.is = kind;
       issued.push_back(office.sign(claims));
     }
@@ -135,9 +135,9 @@ void check_token(std::string_view input) {
                                     "-----END PUBLIC KEY-----\n"s;
   auto was_issued = std::count(issuer().issued.begin(), issuer().issued.end(), input) > 0;
   SLUICE_ASSERT(static_cast<bool>(issuer().office.verify(input)) == was_issued, "the wrong tokens are accepted");
-  static const std::vector unrelated{*http::verification_key::from_pem(unrelated_key)};
-  auto keys = http::verification_key::from_key_set(input); // the input as a provider's key set, too
-  SLUICE_ASSERT(!http::read_user_token(input, keys ? *keys : unrelated, {}, "show", token_time).wrong.empty(),
+  static const std::vector unrelated{*auth::verification_key::from_pem(unrelated_key)};
+  auto keys = auth::verification_key::from_key_set(input); // the input as a provider's key set, too
+  SLUICE_ASSERT(!auth::read_user_token(input, keys ? *keys : unrelated, {}, "show", token_time).wrong.empty(),
                 "a token is accepted without its key");
 }
 

@@ -20,7 +20,7 @@ bool exempts(std::string_view text, const probe& p) {
   auto e = gate::read_exemption(text, why);
   INFO(why);
   REQUIRE(e);
-  return gate::is_exempt(*e, p.method, p.target, *http::client_address::from(p.address),
+  return gate::is_exempt(*e, p.method, p.target, *net::client_address::from(p.address),
                          [&](const std::string& name) { return std::string{name == "x-staff" ? p.staff : ""}; });
 }
 

@@ -1,5 +1,5 @@
-#include "api/gate/proxy/head_rules.hpp"
 #include "api/gate/access/used_keys.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -19,7 +19,7 @@ http::call call_about(test_node& node, const std::string& event) {
   http::call c;
   c.event = node.services().models.find(event);
   c.plan = c.event->plan();
-  c.req.peer = http::client_address::from("203.0.113.7").value();
+  c.req.peer = net::client_address::from("203.0.113.7").value();
   return c;
 }
 
@@ -106,7 +106,7 @@ TEST_CASE("cors: only the origins that an event lists may call it", "[http][cors
   CHECK(fields("show", "https://else.example") == "Vary: Origin\r\n");
   CHECK(fields("other", "https://shop.example").empty());
   auto allows = [&](const char* path, const char* origin = "https://shop.example") {
-    http::request r;
+    net::request r;
     r.path = path;
     r.origin = origin;
     return http::cors_preflight(models, r).has_value();

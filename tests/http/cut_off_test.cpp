@@ -13,7 +13,8 @@ using Catch::Contains;
 
 namespace {
 
-constexpr auto until_stale = http::leader_news::silence_max + 300ms; // streams and long polls notice it within a tick
+constexpr auto until_stale =
+    views::leader_liveness::silence_max + 300ms; // streams and long polls notice it within a tick
 
 /// An event with one slot, which is taken, and one visitor who waits.
 struct waiting_visitor {

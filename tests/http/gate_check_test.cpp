@@ -1,7 +1,7 @@
 // The gate check, as a proxy calls it.
-#include "support/test_node.hpp"
 #include "platform/views/newcomers.hpp"
 #include "platform/views/pass_users.hpp"
+#include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -96,7 +96,7 @@ TEST_CASE_METHOD(gated_site, "gate check: a client without cookies neither fills
   CHECK(users("/activeUsers") == 1);
   for (int i = 0; i < 12; ++i)
     CHECK(check(from(1, {{"User-Agent", "crawler " + std::to_string(i)}})).status == 204);
-  CHECK(users("/activeUsers") == http::newcomers::visits_per_network_max);
+  CHECK(users("/activeUsers") == views::newcomers::visits_per_network_max);
   put(R"("maxActiveUsers":4)");
   CHECK(check(from(1)).status == 401);
 }
@@ -167,7 +167,7 @@ TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the ev
 TEST_CASE_METHOD(gated_site, "gate check: a published pass admits only a few clients", "[http][gate]") {
   put(R"("maxActiveUsers":1)");
   auto first = check(from(1));
-  for (unsigned host = 1; host <= http::pass_users::clients_max; ++host)
+  for (unsigned host = 1; host <= views::pass_users::clients_max; ++host)
     CHECK(check(from(host, pass_in(first))).status == 204);
   CHECK(check(from(99, pass_in(first))).problem() == "403 FORBIDDEN");
   CHECK(check(from(99, {{"X-Queue-Token", first.field("X-Queue-Token")}})).problem() == "403 FORBIDDEN");

@@ -1,8 +1,8 @@
 // openapi.json says what the route table does: no more, no less.
-#include "base/json/document.hpp"
-#include "base/core/errc.hpp"
 #include "api/http/pages.hpp"
 #include "api/http/route.hpp"
+#include "base/core/errc.hpp"
+#include "base/json/document.hpp"
 #include "base/net/response.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace openapi_test {
 
 using namespace sluice;
-using codec::document;
+using json::document;
 
 namespace {
 
@@ -22,9 +22,9 @@ const document& specification() {
   static const document parsed = [] {
     for (const auto& file : http::embedded_files())
       if (file.name == "openapi.json") {
-        codec::json_limits allowed;
+        json::json_limits allowed;
         allowed.values_max = 100'000;
-        auto read = codec::parse_json(file.bytes, allowed);
+        auto read = json::parse_json(file.bytes, allowed);
         if (!read)
           FAIL("openapi.json: " << read.why().detail);
         return *read;
@@ -58,7 +58,7 @@ std::set<std::string> described() {
 }
 
 const document& operation_of(const http::route& r) {
-  return at(at(at(specification(), "paths"), r.pattern), lower(http::name_of(r.method)));
+  return at(at(at(specification(), "paths"), r.pattern), lower(net::name_of(r.method)));
 }
 
 void each_reference(const document& d, const std::function<void(const std::string&)>& told) {
@@ -148,7 +148,7 @@ std::set<std::string> placeholders(std::string_view pattern) {
 TEST_CASE("openapi: describes every route, and no other", "[http][openapi]") {
   std::set<std::string> routes;
   for (const auto& r : http::all_routes())
-    routes.insert(lower(http::name_of(r.method)) + " " + std::string{r.pattern});
+    routes.insert(lower(net::name_of(r.method)) + " " + std::string{r.pattern});
   CHECK(described() == routes);
   CHECK(at(specification(), "openapi").text == "3.1.0");
 }
@@ -157,7 +157,7 @@ TEST_CASE("openapi: each operation names its path's parameters, a body where one
           "[http][openapi]") {
   std::set<std::string> ids;
   for (const auto& r : http::all_routes()) {
-    INFO(http::name_of(r.method) << " " << r.pattern);
+    INFO(net::name_of(r.method) << " " << r.pattern);
     const auto& operation = operation_of(r);
     CHECK(parameters_of(operation, "path") == placeholders(r.pattern));
     CHECK(ids.insert(at(operation, "operationId").text).second);
@@ -205,14 +205,14 @@ TEST_CASE("openapi: problem codes are those of the program, at their status", "[
     for (const auto& answer : at(operation_of(r), "responses").fields) {
       if (answer.value.find("$ref") == nullptr)
         continue;
-      INFO(http::name_of(r.method) << " " << r.pattern << " " << answer.name);
+      INFO(net::name_of(r.method) << " " << r.pattern << " " << answer.name);
       std::string_view codes = at(answer.value, "description").text;
       while (!codes.empty()) {
         auto word = codes.substr(0, codes.find(", "));
         codes.remove_prefix(std::min(codes.size(), word.size() + 2));
         INFO(word);
         CHECK(known.contains(std::string{word}));
-        CHECK(std::to_string(http::status_of(errc_from_code(word))) == answer.name);
+        CHECK(std::to_string(net::status_of(errc_from_code(word))) == answer.name);
       }
     }
 }
@@ -225,7 +225,7 @@ TEST_CASE("openapi: generators of clients accept it without warnings", "[http][o
     topics.insert(at(tag, "name").text);
   }
   for (const auto& r : http::all_routes()) {
-    INFO(http::name_of(r.method) << " " << r.pattern);
+    INFO(net::name_of(r.method) << " " << r.pattern);
     const auto& operation = operation_of(r);
     CHECK_FALSE(at(operation, "description").text.empty());
     CHECK(topics.contains(at(operation, "tags").items.at(0).text));

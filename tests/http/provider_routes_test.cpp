@@ -27,7 +27,7 @@ struct stripe_sale : redirect_sale {
 
   http_response webhook(const std::string& body, std::string_view secret = fake_accounts::webhook_secret) {
     auto time = std::to_string(node.now() / 1000);
-    auto digest = std::bit_cast<std::array<std::uint8_t, 32>>(http::hmac_sha256{secret}.sign(time + '.' + body));
+    auto digest = std::bit_cast<std::array<std::uint8_t, 32>>(crypto::hmac_sha256{secret}.sign(time + '.' + body));
     auto signature = "t=" + time + ",v1=" + hex(digest);
     return node.post("/api/v1/payments/stripe/webhook", body, {}, {{"Stripe-Signature", signature}});
   }

@@ -13,6 +13,8 @@ namespace push_stream_test {
 
 using namespace sluice;
 using namespace sluice::http;
+using namespace sluice::net;
+using namespace sluice::views;
 using namespace std::chrono_literals;
 
 namespace {

@@ -43,8 +43,7 @@ struct show {
   }
 
   std::string opening_in(std::chrono::seconds time) {
-    return R"("preQueueSeconds":600,"sale":{"opensAt":")" + codec::to_text(wall_time_from_ms(node.now()) + time) +
-           "\"}";
+    return R"("preQueueSeconds":600,"sale":{"opensAt":")" + json::to_text(wall_time_from_ms(node.now()) + time) + "\"}";
   }
 };
 
@@ -135,7 +134,7 @@ TEST_CASE_METHOD(show, "queue state: a postponement reaches open streams, and th
   auto opens = wall_time_from_ms(node.now()) + later;
   CHECK(ticket(ann).number("/estimatedWaitSeconds/likely") == later.count());
   node.pass(2s);
-  CHECK_THAT(stream->response().value().body, Contains(R"("opensAt":")" + codec::to_text(opens)));
+  CHECK_THAT(stream->response().value().body, Contains(R"("opensAt":")" + json::to_text(opens)));
   CHECK(node.get("/api/v1/events/show/status").time("/opensAt") == to_ms(opens));
   CHECK_THAT(plain(ann), Contains("<dt>The sale opens</dt>"));
 }

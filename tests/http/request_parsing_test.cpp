@@ -9,9 +9,9 @@ using namespace sluice;
 using namespace std::chrono_literals;
 
 TEST_CASE("parsing: a body is a JSON object", "[http][parsing]") {
-  http::server_limits limits;
-  http::request r;
-  CHECK(http::optional_json_body(r, limits)->is == codec::document::kind::object);
+  net::server_limits limits;
+  net::request r;
+  CHECK(http::optional_json_body(r, limits)->is == json::document::kind::object);
   CHECK(http::json_body(r, limits).why().code == errc::unsupported_media_type);
   r.content_type = "Application/JSON ; charset=utf-8";
   for (const auto* wrong : {"", "[]", "{", "{} x"}) {
@@ -25,18 +25,18 @@ TEST_CASE("parsing: a body is a JSON object", "[http][parsing]") {
 }
 
 TEST_CASE("parsing: a mistake of status 400 decides the status, and 100 are listed", "[http][parsing]") {
-  std::vector<codec::document_error> mistakes(100, {errc::bad_value, "/early", "is wrong", 0});
+  std::vector<json::document_error> mistakes(100, {errc::bad_value, "/early", "is wrong", 0});
   CHECK(http::validation_problem(mistakes, "id", "/").status == 422);
   mistakes.push_back({errc::unknown_field, "/late", "is unknown", 0});
   auto response = http::validation_problem(mistakes, "id", "/");
   CHECK(response.status == 400);
-  auto body = codec::parse_json(response.body);
+  auto body = json::parse_json(response.body);
   CHECK(body->find("detail")->text == "/late is unknown");
   CHECK(body->find("errors")->items.size() == 100);
 }
 
 TEST_CASE("parsing: numbers in the query", "[http][parsing]") {
-  http::request r;
+  net::request r;
   CHECK(*http::query_number(r, "n", 7) == 7);
   CHECK(*http::query_wait(r, 30s) == 0ms);
   r.query = "n=9007199254740992&waitMs=30001";
@@ -50,7 +50,7 @@ TEST_CASE("parsing: numbers in the query", "[http][parsing]") {
 
 TEST_CASE("parsing: Prefer", "[http][parsing]") {
   auto wait = [](const char* prefer) {
-    http::request r;
+    net::request r;
     r.prefer = prefer;
     return http::preferred_wait(r, 30s).value_or(-1ms);
   };
@@ -62,7 +62,7 @@ TEST_CASE("parsing: Prefer", "[http][parsing]") {
 }
 
 TEST_CASE("parsing: Idempotency-Key", "[http][parsing]") {
-  http::request r;
+  net::request r;
   CHECK(http::idempotency_key(r).why().code == errc::idempotency_key_missing);
   r.has_idempotency_key = true;
   for (const auto* same : {"key", "\"key\""}) {
@@ -76,7 +76,7 @@ TEST_CASE("parsing: Idempotency-Key", "[http][parsing]") {
 }
 
 TEST_CASE("parsing: a bearer token comes before X-Queue-Token", "[http][parsing]") {
-  http::request r;
+  net::request r;
   r.queue_token = "second";
   r.authorization = "bEARER first";
   CHECK(http::visitor_token(r) == "first");

@@ -10,7 +10,7 @@ using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
 
-using http::method;
+using net::method;
 
 TEST_CASE("router: matches method and path", "[http][router]") {
   const std::vector<http::route> table{

@@ -114,7 +114,7 @@ TEST_CASE_METHOD(evening, "door: its key opens no other route", "[http][tickets]
     for (auto open = target.find('{'); open != std::string::npos; open = target.find('{'))
       target.replace(open, target.find('}') - open + 1, "show");
     INFO(target);
-    CHECK(node.send(http::name_of(route.method), target, {}, door_key).problem() == "403 FORBIDDEN");
+    CHECK(node.send(net::name_of(route.method), target, {}, door_key).problem() == "403 FORBIDDEN");
   }
   CHECK(node.post("/api/v1/door/events/show/check-ins", "{}", ann.token).problem() == "401 UNAUTHENTICATED");
 }

@@ -7,7 +7,7 @@
 namespace document_test {
 
 using namespace sluice;
-using namespace sluice::codec;
+using namespace sluice::json;
 
 TEST_CASE("document: JSON is read strictly, and the reason of a refusal has a name", "[codec][document]") {
   for (auto bad :

@@ -6,9 +6,9 @@
 namespace client_address_test {
 
 using namespace sluice;
-using http::address_range;
-using http::ban_list;
-using http::client_address;
+using net::address_range;
+using net::client_address;
+using views::ban_list;
 
 namespace {
 
@@ -48,7 +48,7 @@ TEST_CASE("client address: ranges", "[http][limits]") {
 TEST_CASE("client address: only named proxies are believed", "[http][limits]") {
   std::vector<address_range> trusted{*address_range::from("10.0.0.0/8"), *address_range::from("127.0.0.1")};
   auto client = [&](std::string_view peer, std::string_view forwarded) {
-    return http::real_client(at(peer), forwarded, trusted).text();
+    return net::real_client(at(peer), forwarded, trusted).text();
   };
   CHECK(client("203.0.113.1", "1.1.1.1") == "203.0.113.1"); // whoever says so is no proxy of ours
   CHECK(client("127.0.0.1", "203.0.113.1") == "203.0.113.1");
@@ -77,13 +77,13 @@ TEST_CASE("ban list: addresses, networks, people and devices", "[http][limits]")
   CHECK(finds("ben", "", "2001:db8:0:7::1") == "2001:db8::/48");
   CHECK(finds("ann", "", "192.0.2.8") == "user:ann");
   CHECK(finds("ben", "d-1", "192.0.2.8").empty()); // over
-  CHECK(http::client_text("203.0.113.9/24") == "203.0.113.0/24");
-  CHECK(http::client_text("user:") == "");
-  CHECK(http::client_text("ann") == "");
-  CHECK(http::is_wide_network("203.0.0.0/16"));
-  CHECK(http::is_wide_network("2001:db8::/32"));
-  CHECK_FALSE(http::is_wide_network("203.0.113.0/24"));
-  CHECK_FALSE(http::is_wide_network("user:10.0.0.0/8"));
+  CHECK(views::client_text("203.0.113.9/24") == "203.0.113.0/24");
+  CHECK(views::client_text("user:") == "");
+  CHECK(views::client_text("ann") == "");
+  CHECK(views::is_wide_network("203.0.0.0/16"));
+  CHECK(views::is_wide_network("2001:db8::/32"));
+  CHECK_FALSE(views::is_wide_network("203.0.113.0/24"));
+  CHECK_FALSE(views::is_wide_network("user:10.0.0.0/8"));
 }
 
 } // namespace client_address_test

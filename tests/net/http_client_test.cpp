@@ -200,7 +200,7 @@ TEST_CASE("http_client: connects only to addresses that the filter accepts", "[n
   http_client client;
   auto request = server.request();
   request.proxy = GENERATE(false, true) ? "http://" + server.address() : "";
-  request.may_connect = sluice::http::is_public;
+  request.may_connect = sluice::net::is_public;
   CHECK(client.send(request).obstacle == sluice::net::connect_obstacle::forbidden);
   CHECK(server.connections() == 0);
 }

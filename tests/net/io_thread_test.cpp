@@ -9,7 +9,7 @@
 
 namespace io_thread_test {
 
-using namespace sluice::http;
+using namespace sluice::net;
 
 TEST_CASE("io_thread: a backlog of connections is accepted in few turns of a busy event loop", "[net]") {
   constexpr std::size_t waiting = 96;

@@ -13,7 +13,7 @@
 namespace request_parser_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::net;
 
 namespace {
 

@@ -8,7 +8,7 @@
 
 namespace web_socket_test {
 
-using namespace sluice::http;
+using namespace sluice::net;
 using web_socket::frame;
 
 namespace {

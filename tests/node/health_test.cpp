@@ -1,8 +1,8 @@
 // What a node makes of the statuses of others, its shared settings, and its metrics text.
-#include "platform/diagnosis/diagnose.hpp"
+#include "node/config/shared_settings.hpp"
 #include "node/monitoring/health_observation.hpp"
 #include "node/monitoring/prometheus_text.hpp"
-#include "node/config/shared_settings.hpp"
+#include "platform/diagnosis/diagnose.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
-#include "base/json/document.hpp"
 #include "base/core/latency_histogram.hpp"
+#include "base/json/document.hpp"
 #include "node/monitoring/json_log.hpp"
 
 #include <catch2/catch.hpp>
@@ -11,10 +11,10 @@ namespace json_log_test {
 using namespace sluice;
 using pairs = std::map<std::string, std::string>;
 
-codec::document logged(std::string_view text, std::string_view request = {}) {
+json::document logged(std::string_view text, std::string_view request = {}) {
   auto line = node::json_log_line({{}, "info", "n1", text, request});
   CHECK(line.find('\n') == std::string::npos);
-  auto parsed = codec::parse_json(line);
+  auto parsed = json::parse_json(line);
   REQUIRE(parsed);
   return *parsed;
 }

@@ -1,7 +1,7 @@
-#include "services/control/key_request.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "domain/request_memory.hpp"
 #include "node/replicas/key_recovery.hpp"
-#include "base/storage/rocks_store.hpp"
+#include "services/control/key_request.hpp"
 #include "support/machine_host.hpp"
 #include "support/temp_folder.hpp"
 
@@ -20,10 +20,10 @@ namespace {
 /// A bootstrapped catalogue with one admin key, and a node's data folder.
 struct folder_with_node {
   test::temp_folder folder;
-  fs::path file = folder.path() / node::key_request_file;
+  fs::path file = folder.path() / control::key_request_file;
   std::string hash = std::string(64, 'a');
   std::unique_ptr<storage::rocks_store> store;
-  http::read_models models;
+  views::read_models models;
   test::machine_host machines{machine_clock(), models};
   std::vector<std::unique_ptr<node::key_recovery>> processes; // the router keeps a pointer to each
 
@@ -75,7 +75,7 @@ TEST_CASE_METHOD(folder_with_node, "key recovery: a request adds one admin key, 
   CHECK(models.catalogue()->keys.size() == 2);
   CHECK_FALSE(fs::exists(file));
 
-  execute(domain::remove_key{node::recovered_key_name(hash)});
+  execute(domain::remove_key{control::recovered_key_name(hash)});
   for (std::size_t n = 0; n < domain::request_memory::most; ++n) // the catalogue forgets the request's id
     execute(domain::remove_key{"unknown", std::to_string(n)});
   restart();
@@ -98,7 +98,7 @@ TEST_CASE_METHOD(folder_with_node, "key recovery: a request waits for a leader",
 }
 
 TEST_CASE_METHOD(folder_with_node, "key recovery: a crash after the commit leaves no request behind", "[node]") {
-  execute(domain::add_key{node::recovered_key_name(hash), hash, domain::key_role::admin});
+  execute(domain::add_key{control::recovered_key_name(hash), hash, domain::key_role::admin});
   request(hash);
   run();
   CHECK(has_key());

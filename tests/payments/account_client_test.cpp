@@ -353,7 +353,7 @@ TEST_CASE("account_client: failures that last make the provider unreachable, wit
   rig r{card_account()};
   r.charge();
   r.respond(unreachable);
-  r.pass(http::provider_watch::away_after);
+  r.pass(payments::provider_watch::away_after);
   r.respond(unreachable);
   CHECK(r.client.state().unreachable_since);
   CHECK(r.client.state().failure == "Connection refused");

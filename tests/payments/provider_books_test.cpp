@@ -14,8 +14,8 @@ TEST_CASE("node: an authorisation waits until its seats can be named, an inquiry
     int calls = 0;
   } provider;
 
-  http::read_models models;
-  node::provider_front front{provider, models};
+  views::read_models models;
+  payments::provider_front front{provider, models};
   actors::provider_request request;
   request.step = domain::charge_step::authorise;
   request.parts.emplace_back();

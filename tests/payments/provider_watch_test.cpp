@@ -7,7 +7,7 @@ namespace provider_watch_test {
 
 using namespace sluice;
 using namespace std::chrono_literals;
-using http::provider_watch;
+using payments::provider_watch;
 
 constexpr host_time t0{1h};
 

@@ -1,8 +1,8 @@
 // Stripe's adapter: its requests, what Stripe's answers mean, and webhooks.
 #include "adapter_fixture.hpp"
 
-#include "base/json/document.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "services/payments/adapters/request_writing.hpp"
 #include "support/source_tree.hpp"
 
@@ -74,7 +74,7 @@ std::string event(const std::string& type, const std::string& object, const std:
 }
 
 std::string signature(const std::string& secret, const std::string& body, std::int64_t at = 1'800'000'000) {
-  auto mac = http::hmac_sha256{secret}.sign(std::to_string(at) + "." + body);
+  auto mac = crypto::hmac_sha256{secret}.sign(std::to_string(at) + "." + body);
   return hex({reinterpret_cast<const std::uint8_t*>(mac.data()), mac.size()});
 }
 
@@ -111,7 +111,7 @@ TEST_CASE("stripe adapter: stripe_requests.jsonl has every request", "[payments]
   std::string line;
   for (const auto& [name, call] : calls) {
     std::string written;
-    codec::json_writer w{written};
+    json::json_writer w{written};
     w.begin_object().field("name", name).field("method", call.method).field("target", call.target);
     w.field("body", call.body).field("idempotencyKey", header(call, "Idempotency-Key")).end_object();
     std::getline(file, line);

@@ -83,7 +83,7 @@ TEST_CASE("scenario 17: Toss takes KRW, and an order of 200 seats with a long ti
   r.details.checkout->title.clear();
   for (int i = 0; i < 120; ++i)
     r.details.checkout->title += "표";
-  auto body = codec::parse_json(call_for(r).body);
+  auto body = json::parse_json(call_for(r).body);
   REQUIRE(body);
   CHECK(body->find("orderName")->text == r.details.checkout->title.substr(0, 300));
   const auto& fields = body->find("metadata")->fields;

@@ -1,6 +1,6 @@
 // The driver with a real catalogue, and events and partitions that only keep lists.
-#include "formats/codec/fact.hpp"
 #include "domain/catalogue/catalogue.hpp"
+#include "formats/codec/fact.hpp"
 #include "services/privacy/erasure_driver.hpp"
 #include "services/privacy/purge_timing.hpp"
 
@@ -11,7 +11,6 @@ namespace erasure_driver_test {
 using namespace sluice;
 using namespace sluice::domain;
 using namespace std::chrono_literals;
-namespace question = node::question;
 
 namespace {
 
@@ -85,10 +84,10 @@ struct small_cluster final : privacy::cluster_access {
     return fails() ? unavailable() : done{};
   }
 
-  result<question::mentions::page> find(const question::mentions::search& search) override {
+  result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) override {
     if (fails())
       return rpc::no_reply();
-    question::mentions::page page;
+    rpc::calls::mentions::page page;
     for (const auto& [place, users] : feeds)
       if (place.first == search.partition.value && users.contains(search.user))
         page.found.push_back({place.second, {search.user}});
@@ -97,7 +96,7 @@ struct small_cluster final : privacy::cluster_access {
     return page;
   }
 
-  bool log_step(const question::erasure_step::request& step) override {
+  bool log_step(const rpc::calls::erasure_step::request& step) override {
     if (fails())
       return false;
     if (step.record.empty()) {

@@ -1,16 +1,16 @@
 // The rewriter, the seals and the purge, on a real store.
-#include "services/audit/verify/sealer.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/raft/types.hpp"
+#include "domain/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/message.hpp"
-#include "domain/privacy/personal_fields.hpp"
 #include "platform/history/stretch.hpp"
+#include "services/audit/verify/sealer.hpp"
 #include "services/privacy/feed_mentions.hpp"
 #include "services/privacy/feed_rewriter.hpp"
 #include "services/privacy/session_mentions.hpp"
 #include "sluice/fact.pb.h"
-#include "base/storage/rocks_store.hpp"
 #include "support/folder_search.hpp"
 #include "support/temp_folder.hpp"
 
@@ -36,7 +36,7 @@ struct stored_feed {
   std::optional<storage::rocks_store> store{storage::rocks_settings{folder.path()}};
   log_index last = 0;
   std::uint32_t level = free_text_level;
-  std::optional<node::sealer> sealer;
+  std::optional<audit::sealer> sealer;
 
   void add(event_number event, const std::vector<fact>& facts) {
     proto::FeedRecord record;
@@ -66,8 +66,8 @@ struct stored_feed {
                                  checkpoint);
   }
 
-  node::event_feed of(event_number event) {
-    node::event_feed feed;
+  indexing::event_feed of(event_number event) {
+    indexing::event_feed feed;
     feed.store = &*store;
     feed.event = event;
     return feed;
@@ -75,7 +75,7 @@ struct stored_feed {
 
   std::vector<fact> facts(event_number event = show) {
     std::vector<fact> all;
-    of(event).each([&](const node::told_fact& f) { all.push_back(f.what.value()); });
+    of(event).each([&](const indexing::told_fact& f) { all.push_back(f.what.value()); });
     return all;
   }
 
@@ -88,9 +88,9 @@ struct stored_feed {
   }
 
   /// Valid until the next call.
-  const node::sealer& sealed(std::optional<facts_seal> older = {}) {
+  const audit::sealer& sealed(std::optional<facts_seal> older = {}) {
     auto& s = sealer.emplace(std::move(older), true, level);
-    of(show).each([&](const node::told_fact& f) { s.take(f); });
+    of(show).each([&](const indexing::told_fact& f) { s.take(f); });
     return s;
   }
 

@@ -1,7 +1,7 @@
 // Reconciliation of a running sale.
+#include "sale_world.hpp"
 #include "services/reconciliation/payment_rules.hpp"
 #include "services/reconciliation/verdict.hpp"
-#include "sale_world.hpp"
 
 namespace reconciler_test {
 

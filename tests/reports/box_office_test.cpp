@@ -1,9 +1,9 @@
 // Bookings by an operator, alone and together with the other features of a sale.
+#include "reports/box_office_group.hpp"
 #include "services/audit/verify/limit_recount.hpp"
 #include "services/audit/verify/payment_entry.hpp"
 #include "services/audit/verify/rule_recount.hpp"
 #include "services/reconciliation/payment_rules.hpp"
-#include "reports/box_office_group.hpp"
 
 namespace box_office_test {
 
@@ -46,7 +46,7 @@ TEST_CASE("box office: a guest without a queue entry gets seats, places and tick
   CHECK(g.get<scan_reply>(g.session_of("guest"), check_in_ticket{c.reservation, {{1}, 1}, "scan", "door"}).why ==
         errc::ok);
 
-  auto entry = node::payment_entry_of(g.all<reservation_moved>().at(0));
+  auto entry = audit::payment_entry_of(g.all<reservation_moved>().at(0));
   REQUIRE(entry);
   CHECK(entry->by == "desk");
   CHECK(entry->detail == "3 seats or places, 115.00 EUR, cash");
@@ -143,8 +143,8 @@ TEST_CASE("box office: the operator chooses whether the rules per buyer apply", 
   g.enter("ann");
   CHECK(g.is_refused("ann", {group::seats(2, {9})}).why == errc::limit_per_user);
 
-  node::limit_recount limits;
-  node::rule_recount rules;
+  audit::limit_recount limits;
+  audit::rule_recount rules;
   for (const auto& f : g.facts) {
     limits.take(f);
     rules.take(std::holds_alternative<rules_defined>(f) ? 1 : 2, f);

@@ -1,12 +1,12 @@
 // Reports from the records of real state machines, through an archive on a real store.
-#include "services/audit/archive/archive_reports.hpp"
-#include "formats/codec/fact.hpp"
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "base/storage/rocks_store.hpp"
+#include "formats/codec/fact.hpp"
 #include "reports/box_office_group.hpp"
+#include "services/audit/archive/archive_reports.hpp"
 #include "services/reports/report_builder.hpp"
 #include "sluice/fact.pb.h"
-#include "base/storage/rocks_store.hpp"
 #include "support/property.hpp"
 #include "support/temp_folder.hpp"
 
@@ -57,7 +57,7 @@ struct reported_sale : box_office_group {
 
   void wait_until(const char* local_time) {
     store_records();
-    pass(codec::time_from(local_time, file.time_zone).value() - now.wall);
+    pass(json::time_from(local_time, file.time_zone).value() - now.wall);
   }
 
   /// `dates`: how often the event stands in for a date of a series.
@@ -74,13 +74,13 @@ struct reported_sale : box_office_group {
     if (!builder)
       return builder.why();
     while (auto wanted = builder->wanted()) {
-      http::sale_request asked;
+      rpc::sale_request asked;
       asked.report = kind;
       asked.grouping = by;
       asked.place = area;
       asked.cursor = wanted->cursor;
       asked.count = wanted->count;
-      auto text = node::report_page(node::archive{store, {&store, number, {1}, 0, {}, {}}}, *head().placed, asked);
+      auto text = audit::report_page(audit::archive{store, {&store, number, {1}, 0, {}, {}}}, *head().placed, asked);
       if (auto why = text ? builder->take(*text) : text.why())
         return *why;
     }
@@ -218,7 +218,7 @@ TEST_CASE("reports: an exchange moves revenue to the new category, and a kept fe
 TEST_CASE("reports: periods are local, and an hour that the clocks repeat is two", "[reports]") {
   reported_sale g;
   g.file.time_zone = "Europe/Berlin";
-  g.file.starts_at = codec::time_from("2028-01-01T20:00", g.file.time_zone).value();
+  g.file.starts_at = json::time_from("2028-01-01T20:00", g.file.time_zone).value();
   g.apply();
   reservation_id last;
   for (const char* at :
@@ -296,7 +296,7 @@ TEST_CASE("reports: an archive of the last release is built anew", "[reports]") 
   g.buys("ann", {group::seats(1, {0})});
   g.store_records();
   auto prefix = shelf_key(storage::shelf_part::archives, group::number);
-  g.store.put({{prefix + 'H', wire::write(node::archive::head{7, g.entries, {1}, 0, g.entries})}});
+  g.store.put({{prefix + 'H', wire::write(audit::archive::head{7, g.entries, {1}, 0, g.entries})}});
   CHECK(sum(g.sales("day"), "tickets") == 1);
 }
 

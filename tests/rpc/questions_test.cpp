@@ -7,13 +7,13 @@
 namespace questions_test {
 
 using namespace sluice;
-using namespace sluice::node;
+using namespace sluice::rpc;
 
 TEST_CASE("questions: a page of the feed arrives with its records", "[node]") {
-  sluice::node::question::feed_page::answer sent;
+  sluice::rpc::calls::feed_page::answer sent;
   sent.record.records = {{7, wall_time_from_ms(8), "\xFF facts"}};
   sent.record.slots[{0}] = {1, {{{2}, 3, 4}}};
-  sluice::node::question::feed_page::answer got;
+  sluice::rpc::calls::feed_page::answer got;
   REQUIRE(wire::read(wire::write(sent), got));
   CHECK(got.record.records.at(0).index == 7);
   CHECK(got.record.records.at(0).facts == "\xFF facts");
@@ -23,34 +23,34 @@ TEST_CASE("questions: a page of the feed arrives with its records", "[node]") {
 TEST_CASE("questions: words are as released versions write and read them", "[node][questions]") {
   using words::from_text;
   using words::to_text;
-  CHECK(to_text(question::move{{3}, {999}, {1}}) == "3 999 1");
-  CHECK(to_text(question::find{{3}, {17}}) == "3 17");
-  CHECK(to_text(question::find::answer{question::find::state::leaving, {2}}) == "leaving 2");
-  CHECK(to_text(question::know_event{"concert", 4}) == "concert 4");
-  CHECK(to_text(question::facts{{1}, {17}, 20, 300}) == "1 17 20 300");
-  CHECK(to_text(question::begin_backup::answer{7, 1'000, 3}) == "7 1000 3");
+  CHECK(to_text(rpc::calls::move{{3}, {999}, {1}}) == "3 999 1");
+  CHECK(to_text(rpc::calls::find{{3}, {17}}) == "3 17");
+  CHECK(to_text(rpc::calls::find::answer{rpc::calls::find::state::leaving, {2}}) == "leaving 2");
+  CHECK(to_text(rpc::calls::know_event{"concert", 4}) == "concert 4");
+  CHECK(to_text(rpc::calls::facts{{1}, {17}, 20, 300}) == "1 17 20 300");
+  CHECK(to_text(rpc::calls::begin_backup::answer{7, 1'000, 3}) == "7 1000 3");
 
-  auto moved = from_text<question::move::answer>("4 0 it is already moving to another partition");
+  auto moved = from_text<rpc::calls::move::answer>("4 0 it is already moving to another partition");
   REQUIRE(moved);
   CHECK(moved->is == partition::slot_prospect::kind::impossible);
   CHECK(moved->why == "it is already moving to another partition");
-  auto verify = from_text<question::verify>("17 2");
+  auto verify = from_text<rpc::calls::verify>("17 2");
   REQUIRE(verify);
   CHECK(verify->event == event_number{17});
   CHECK(verify->hops == 2);
   CHECK(verify->older.empty());
-  CHECK(from_text<question::verify>("17 2 120-9f86")->older == "120-9f86");
-  auto found = from_text<question::find::answer>("elsewhere 3");
+  CHECK(from_text<rpc::calls::verify>("17 2 120-9f86")->older == "120-9f86");
+  auto found = from_text<rpc::calls::find::answer>("elsewhere 3");
   REQUIRE(found);
-  CHECK(found->is == question::find::state::elsewhere);
+  CHECK(found->is == rpc::calls::find::state::elsewhere);
   CHECK(found->other == partition_id{3});
 }
 
 TEST_CASE("questions: what makes no sense is no question", "[node][questions]") {
   using words::from_text;
   for (const char* wrong : {"", "3", "3 999", "3 999 x", "3 70000 1", "-1 2 3", "3 999 99999999999"})
-    CHECK_FALSE(from_text<question::move>(wrong));
-  CHECK_FALSE(from_text<question::find::answer>("somewhere 3"));
+    CHECK_FALSE(from_text<rpc::calls::move>(wrong));
+  CHECK_FALSE(from_text<rpc::calls::find::answer>("somewhere 3"));
 }
 
 namespace {
@@ -68,65 +68,65 @@ result<typename Question::answer> decoded(const std::string& bytes) {
 } // namespace
 
 TEST_CASE("questions: an error is an empty reply, and no answer is one", "[node][questions]") {
-  CHECK(encoded<question::verify>(rpc::not_the_leader()).empty());
-  CHECK(decoded<question::verify>("").why() == rpc::declined());
-  CHECK(encoded<question::verify>(question::document{"{}"}) == "{}");
-  CHECK(encoded<question::transfer>(question::accepted{}) == "ok");
-  CHECK(decoded<question::spent>("!"));
+  CHECK(encoded<rpc::calls::verify>(rpc::not_the_leader()).empty());
+  CHECK(decoded<rpc::calls::verify>("").why() == rpc::declined());
+  CHECK(encoded<rpc::calls::verify>(rpc::calls::document{"{}"}) == "{}");
+  CHECK(encoded<rpc::calls::transfer>(rpc::calls::accepted{}) == "ok");
+  CHECK(decoded<rpc::calls::spent>("!"));
 
-  CHECK(encoded<question::facts>(proto::FeedPage{}) == std::string{"\x10\x00", 2});
-  CHECK(decoded<question::facts>({"\x10\x00", 2})->next() == 0);
-  CHECK(encoded<question::heard>(question::heard::answer{}) == "!");
-  CHECK(decoded<question::heard>("!")->silences.empty());
-  CHECK(decoded<question::heard>("!!\xFF")->silences == "!\xFF");
-  CHECK(encoded<question::warm>(question::warm::answer{}) == "warm");
-  CHECK(decoded<question::warm>("warm")->problem.empty());
-  CHECK(decoded<question::warm>("lacks the stock")->problem == "lacks the stock");
+  CHECK(encoded<rpc::calls::facts>(proto::FeedPage{}) == std::string{"\x10\x00", 2});
+  CHECK(decoded<rpc::calls::facts>({"\x10\x00", 2})->next() == 0);
+  CHECK(encoded<rpc::calls::heard>(rpc::calls::heard::answer{}) == "!");
+  CHECK(decoded<rpc::calls::heard>("!")->silences.empty());
+  CHECK(decoded<rpc::calls::heard>("!!\xFF")->silences == "!\xFF");
+  CHECK(encoded<rpc::calls::warm>(rpc::calls::warm::answer{}) == "warm");
+  CHECK(decoded<rpc::calls::warm>("warm")->problem.empty());
+  CHECK(decoded<rpc::calls::warm>("lacks the stock")->problem == "lacks the stock");
 }
 
 TEST_CASE("questions: a summary of slots has the bytes of released versions", "[node][questions]") {
-  using summary = question::slots::answer;
-  CHECK(encoded<question::slots>(summary{}) == "settled");
-  CHECK(encoded<question::slots>(summary{true, " 9:1/40"}) == "moving 9:1/40");
-  CHECK(*decoded<question::slots>("settled 9:1/40") == summary{false, " 9:1/40"});
-  CHECK(decoded<question::slots>("moving")->is_moving);
-  CHECK_FALSE(decoded<question::slots>("other"));
+  using summary = rpc::calls::slots::answer;
+  CHECK(encoded<rpc::calls::slots>(summary{}) == "settled");
+  CHECK(encoded<rpc::calls::slots>(summary{true, " 9:1/40"}) == "moving 9:1/40");
+  CHECK(*decoded<rpc::calls::slots>("settled 9:1/40") == summary{false, " 9:1/40"});
+  CHECK(decoded<rpc::calls::slots>("moving")->is_moving);
+  CHECK_FALSE(decoded<rpc::calls::slots>("other"));
 }
 
 TEST_CASE("questions: proofs and sale reports carry their errors", "[node][questions]") {
   error unknown{errc::not_found, "no such entry"};
-  CHECK(encoded<question::order_proof>(unknown) == "!no such entry");
-  CHECK(decoded<question::order_proof>("!no such entry").why() == unknown);
-  CHECK(encoded<question::order_proof>(rpc::declined()).empty());
-  CHECK(decoded<question::order_proof>("{}")->text == "{}");
+  CHECK(encoded<rpc::calls::order_proof>(unknown) == "!no such entry");
+  CHECK(decoded<rpc::calls::order_proof>("!no such entry").why() == unknown);
+  CHECK(encoded<rpc::calls::order_proof>(rpc::declined()).empty());
+  CHECK(decoded<rpc::calls::order_proof>("{}")->text == "{}");
 
-  CHECK(encoded<question::sale>(error{errc::bad_value, "x"}) == "\x0A\x05\x08\x36\x12\x01x");
-  CHECK(decoded<question::sale>(encoded<question::sale>(unknown)).why() == unknown);
-  CHECK(decoded<question::sale>(encoded<question::sale>(question::document{"{}"}))->text == "{}");
-  CHECK(decoded<question::sale>("").why() == rpc::declined());
+  CHECK(encoded<rpc::calls::sale>(error{errc::bad_value, "x"}) == "\x0A\x05\x08\x36\x12\x01x");
+  CHECK(decoded<rpc::calls::sale>(encoded<rpc::calls::sale>(unknown)).why() == unknown);
+  CHECK(decoded<rpc::calls::sale>(encoded<rpc::calls::sale>(rpc::calls::document{"{}"}))->text == "{}");
+  CHECK(decoded<rpc::calls::sale>("").why() == rpc::declined());
 }
 
 TEST_CASE("questions: a released node's poll for feed records has no version", "[node][questions]") {
-  question::feed_written q{7};
+  rpc::calls::feed_written q{7};
   CHECK(rpc::encoding::write(q) == "7");
   REQUIRE(rpc::encoding::read("", q));
   CHECK_FALSE(q.known);
   REQUIRE(rpc::encoding::read("0", q));
   CHECK(q.known == 0u);
   CHECK_FALSE(rpc::encoding::read("x", q));
-  CHECK(decoded<question::feed_written>("12")->version == 12);
+  CHECK(decoded<rpc::calls::feed_written>("12")->version == 12);
 }
 
 TEST_CASE("questions: a call fails with a typed error if it cannot be answered", "[node][questions]") {
   actors::cluster_router routes{node_id{1}, 1, 2};
   questions calls{node_id{1}, routes};
-  calls.answer_with<question::warm>([](const question::warm& q, const auto& done) {
-    done(question::warm::answer{"revision " + std::to_string(q.revision)});
+  calls.answer_with<rpc::calls::warm>([](const rpc::calls::warm& q, const auto& done) {
+    done(rpc::calls::warm::answer{"revision " + std::to_string(q.revision)});
   });
-  CHECK(calls.wait_for_leader({0}, question::warm{{5}, 3}).why() == rpc::no_leader());
+  CHECK(calls.wait_for_leader({0}, rpc::calls::warm{{5}, 3}).why() == rpc::no_leader());
   routes.leader_is({0}, 1, node_id{1});
-  CHECK(calls.wait_for_leader({0}, question::warm{{5}, 3})->problem == "revision 3");
-  CHECK(calls.wait_for_leader({0}, question::rebalance{}).why() == rpc::declined()); // it has no handler
+  CHECK(calls.wait_for_leader({0}, rpc::calls::warm{{5}, 3})->problem == "revision 3");
+  CHECK(calls.wait_for_leader({0}, rpc::calls::rebalance{}).why() == rpc::declined()); // it has no handler
 
   std::optional<std::string> reply;
   calls.answer("warm", "five three", [&](std::string bytes) { reply = std::move(bytes); });

@@ -1,8 +1,8 @@
 #include "sim/plan.hpp"
 
-#include "formats/codec/message.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "domain/payment/payment_types.hpp"
+#include "formats/codec/message.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Facts, messages and replies as a line of a trace.
 #pragma once
 
-#include "cluster/raft/types.hpp"
 #include "base/core/text/text_id.hpp"
+#include "cluster/raft/types.hpp"
 #include "domain/facts.hpp"
 #include "domain/replies.hpp"
 #include "support/any_message.hpp"

@@ -1,11 +1,11 @@
 // How fast a checkpoint moves, and what compression gives. Not part of the default run: storage_tests '[measure]' -s
 #include "store_fixture.hpp"
 
-#include "formats/codec/event.hpp"
-#include "formats/codec/session.hpp"
 #include "base/core/wire/packed_bytes.hpp"
 #include "base/storage/snapshot_sink.hpp"
 #include "base/storage/snapshot_source.hpp"
+#include "formats/codec/event.hpp"
+#include "formats/codec/session.hpp"
 #include "support/group.hpp"
 
 #include <algorithm>

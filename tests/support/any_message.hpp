@@ -2,8 +2,8 @@
 // does not.
 #pragma once
 
-#include "formats/codec/message.hpp"
 #include "domain/messages.hpp"
+#include "formats/codec/message.hpp"
 
 #include <boost/mp11.hpp>
 

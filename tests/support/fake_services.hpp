@@ -77,7 +77,7 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
 
   void order_proof(event_number, ticket_number, rpc::on_text done) override { done(reply); }
 
-  void run(const http::sale_request&, rpc::on_text done) override { done(reply); }
+  void run(const rpc::sale_request&, rpc::on_text done) override { done(reply); }
 
   void make(rpc::on_text done) override { done(reply); }
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "base/core/overloaded.hpp"
-#include "domain/stock/area.hpp"
 #include "domain/event/event.hpp"
-#include "domain/stock/seat_block.hpp"
 #include "domain/session/session.hpp"
+#include "domain/stock/area.hpp"
+#include "domain/stock/seat_block.hpp"
 #include "support/any_message.hpp"
 
 #include <catch2/catch.hpp>

@@ -3,9 +3,9 @@
 
 #include "actors/entity_shell.hpp"
 #include "actors/router.hpp"
-#include "formats/codec/message.hpp"
 #include "base/core/time/clock_source.hpp"
 #include "domain/feature_level.hpp"
+#include "formats/codec/message.hpp"
 
 #include <deque>
 #include <functional>

@@ -1,4 +1,4 @@
-// Random content for any record of core/wire_format.hpp, taken from its list of fields.
+// Random content for any record of base/core/wire/wire_format.hpp, taken from its list of fields.
 #pragma once
 
 #include "base/core/wire/wire_types.hpp"

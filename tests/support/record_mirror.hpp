@@ -1,4 +1,4 @@
-// Copies a record of core/wire_format.hpp into a libprotobuf message by reflection, without any bytes in between.
+// Copies a record of base/core/wire/wire_format.hpp into a libprotobuf message by reflection, without any bytes in between.
 #pragma once
 
 #include "base/core/wire/wire_types.hpp"

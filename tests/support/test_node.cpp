@@ -1,9 +1,9 @@
 #include "support/test_node.hpp"
 
-#include "base/json/times.hpp"
-#include "domain/feature_level.hpp"
 #include "api/http/bridge.hpp"
 #include "api/http/push/push_hub.hpp"
+#include "base/json/times.hpp"
+#include "domain/feature_level.hpp"
 #include "support/fake_provider.hpp"
 #include "support/fake_services.hpp"
 #include "support/machine_host.hpp"
@@ -19,7 +19,7 @@ namespace sluice::test {
 
 namespace {
 
-using kind = codec::document::kind;
+using kind = json::document::kind;
 
 constexpr milliseconds bridge_tick{20}; // as in io_thread
 
@@ -34,8 +34,8 @@ http_response successful(http_response r, unsigned status = 0) {
   return r;
 }
 
-std::optional<codec::document> value_at(const http_response& r, std::string_view pointer) {
-  auto parsed = codec::parse_json(r.body);
+std::optional<json::document> value_at(const http_response& r, std::string_view pointer) {
+  auto parsed = json::parse_json(r.body);
   require(static_cast<bool>(parsed), "JSON", r);
   const auto* at = &*parsed;
   while (at != nullptr && !pointer.empty()) {
@@ -50,7 +50,7 @@ std::optional<codec::document> value_at(const http_response& r, std::string_view
   return at != nullptr ? std::optional{*at} : std::nullopt;
 }
 
-codec::document value_at(const http_response& r, std::string_view pointer, kind expected) {
+json::document value_at(const http_response& r, std::string_view pointer, kind expected) {
   auto value = value_at(r, pointer);
   require(value && value->is == expected, pointer, r);
   return *value;
@@ -67,7 +67,7 @@ struct manual_clock final : clock_source {
 
 /// The way from the leader to this node's read models. What it holds back while it is down arrives afterwards.
 struct leader_connection final : actors::publication_port {
-  explicit leader_connection(http::read_models& to) : models{to} {}
+  explicit leader_connection(views::read_models& to) : models{to} {}
 
   void take(partition_id partition, const std::vector<partition::publication_out>& publications) override {
     held.insert(held.end(), publications.begin(), publications.end());
@@ -75,7 +75,7 @@ struct leader_connection final : actors::publication_port {
       models.take(partition, std::exchange(held, {}));
   }
 
-  http::read_models& models;
+  views::read_models& models;
   bool is_down = false;
   std::vector<partition::publication_out> held;
 };
@@ -109,7 +109,7 @@ std::int64_t http_response::time(std::string_view pointer) const {
   constexpr std::string_view form = "0000-00-00T00:00:00.000Z";
   auto written = text(pointer);
   auto fits = [](char wanted, char c) { return wanted == '0' ? c >= '0' && c <= '9' : c == wanted; };
-  auto parsed = codec::time_from(written, "UTC");
+  auto parsed = json::time_from(written, "UTC");
   require(parsed && std::equal(form.begin(), form.end(), written.begin(), written.end(), fits), "a time", *this);
   return parsed->time_since_epoch().count();
 }
@@ -144,10 +144,10 @@ std::optional<http_response> pending_request::response() {
 // ---- the node --------------------------------------------------------------------------------------------------------
 
 /// Takes the place of the I/O thread and of the push hub's thread.
-class test_node::host final : public http::connection_owner {
+class test_node::host final : public net::connection_owner {
 public:
   host() {
-    edge.limits.trusted_proxies = {*http::address_range::from("127.0.0.1"), *http::address_range::from("10.0.0.0/8")};
+    edge.limits.trusted_proxies = {*net::address_range::from("127.0.0.1"), *net::address_range::from("10.0.0.0/8")};
     machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
     pushes.connect(machines, services.in_flight);
     domain::node_entry first;
@@ -155,8 +155,8 @@ public:
     first.name = services.node.name;
     first.feature_level = domain::feature_level();
     machines.execute(entity_ref::of_catalogue(),
-                     codec::encode(domain::found_cluster{"cluster", "keys", http::sha256_hex(admin_key), first}));
-    auto keys = std::make_shared<const http::key_ring>(*http::key_ring::parse(http::key_ring::generate()));
+                     codec::encode(domain::found_cluster{"cluster", "keys", crypto::sha256_hex(admin_key), first}));
+    auto keys = std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate()));
     services.set_secrets({"cluster", 1, keys, {std::string(32, 'k')}});
   }
 
@@ -165,9 +165,9 @@ public:
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0)
       throw std::runtime_error{"cannot create a socket pair"};
-    http::tcp_socket socket{context, http::asio::ip::tcp::v4(), ends[0]};
-    connections.push_back(std::make_shared<http::connection>(
-        http::client_socket{std::move(socket), std::shared_ptr<ssl_ctx_st>{}}, *this, "127.0.0.1", false));
+    net::tcp_socket socket{context, http::asio::ip::tcp::v4(), ends[0]};
+    connections.push_back(std::make_shared<net::connection>(
+        net::client_socket{std::move(socket), std::shared_ptr<ssl_ctx_st>{}}, *this, "127.0.0.1", false));
     connections.back()->start();
     return ends[1];
   }
@@ -198,19 +198,19 @@ public:
     run_until_idle();
   }
 
-  const http::server_limits& limits() const override { return edge.limits; }
+  const net::server_limits& limits() const override { return edge.limits; }
 
   steady_time now() const override { return clock.steady(); }
 
   bool is_draining() const override { return false; }
 
-  http::body_terms terms_for(const http::request& r) override { return bridge.terms_for(r); }
+  net::body_terms terms_for(const net::request& r) override { return bridge.terms_for(r); }
 
-  void handle(http::request& r, http::exchange reply) override { bridge.handle(r, std::move(reply)); }
+  void handle(net::request& r, net::exchange reply) override { bridge.handle(r, std::move(reply)); }
 
-  http::response refuse(errc why, const http::request& r) override { return bridge.refuse(why, r); }
+  net::response refuse(errc why, const net::request& r) override { return bridge.refuse(why, r); }
 
-  void closed(http::connection& c) override {
+  void closed(net::connection& c) override {
     std::erase_if(connections, [&](const auto& open) { return open.get() == &c; });
   }
 
@@ -220,15 +220,15 @@ public:
   manual_clock clock;
   fake_services fakes;
   fake_provider provider;
-  http::edge edge;
-  http::read_models models{clock};
+  net::edge edge;
+  views::read_models models{clock};
   leader_connection from_leader{models};
   machine_host machines{clock, from_leader};
   http::push_hub pushes{edge, models, clock};
   http::bridge_services services{edge, machines, models, pushes, fakes.for_routes(), clock};
   http::asio::io_context context{1};
   http::bridge bridge{context, services};
-  std::vector<std::shared_ptr<http::connection>> connections;
+  std::vector<std::shared_ptr<net::connection>> connections;
 };
 
 test_node::test_node() : host_{std::make_unique<host>()} {}

@@ -1,9 +1,9 @@
 // One partition's feed in a real store, written by the test.
 #pragma once
 
+#include "base/storage/rocks_store.hpp"
 #include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
-#include "base/storage/rocks_store.hpp"
 #include "support/temp_folder.hpp"
 
 #include <utility>

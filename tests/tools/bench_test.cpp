@@ -1,8 +1,8 @@
 // The load client's own arithmetic: a wrong ruler makes every figure wrong.
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/load/engine.hpp"
-#include "sluice-bench/results/histogram.hpp"
 #include "sluice-bench/load/schedule.hpp"
+#include "sluice-bench/results/histogram.hpp"
 #include "sluice-bench/results/seat_book.hpp"
 #include "sluice-bench/results/server_figures.hpp"
 #include "tools/bench_stalling_server.hpp"

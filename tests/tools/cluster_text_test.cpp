@@ -12,8 +12,8 @@ using namespace sluice::ctl;
 
 namespace {
 
-codec::document json(std::string text) {
-  auto parsed = codec::parse_json(text);
+json::document json(std::string text) {
+  auto parsed = json::parse_json(text);
   REQUIRE(parsed);
   return *parsed;
 }

@@ -1,11 +1,11 @@
 // What sluicectl makes of files, names and figures before a node hears of it.
-#include "sluicectl/cli/admin_api.hpp"
-#include "formats/event_file/event_file.hpp"
 #include "base/json/yaml.hpp"
-#include "sluicectl/events/event_summary.hpp"
-#include "sluicectl/events/event_text.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 #include "sluicectl/cli/http_client.hpp"
 #include "sluicectl/cli/output.hpp"
+#include "sluicectl/events/event_summary.hpp"
+#include "sluicectl/events/event_text.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
@@ -19,14 +19,14 @@ namespace ctl_test {
 
 using namespace sluice;
 using namespace sluice::ctl;
-using codec::text_error;
-using codec::text_limits;
-using kind = codec::document::kind;
+using json::text_error;
+using json::text_limits;
+using kind = json::document::kind;
 
 namespace {
 
-codec::document yaml(std::string_view text) {
-  codec::document d;
+json::document yaml(std::string_view text) {
+  json::document d;
   auto why = parse_yaml(text, d);
   INFO((why ? why->detail : std::string{}));
   REQUIRE(!why);
@@ -34,7 +34,7 @@ codec::document yaml(std::string_view text) {
 }
 
 text_error yaml_mistake(std::string_view text, const text_limits& limits = {}) {
-  codec::document d;
+  json::document d;
   auto why = parse_yaml(text, d, limits);
   REQUIRE(why);
   return *why;
@@ -154,7 +154,7 @@ TEST_CASE("ctl: YAML that is ambiguous, hostile or broken is refused at its line
 }
 
 TEST_CASE("ctl: JSON gets its lines too", "[tools][ctl]") {
-  codec::document d;
+  json::document d;
   REQUIRE(!parse_json_with_lines("{\n\"a\": 1,\n\n\"b\": [true,\n\"x\\\"\\n\"], \"c\": {}\n}", d));
   CHECK(d.find("a")->line == 2);
   CHECK(d.find("b")->items[0].line == 4);
@@ -291,8 +291,8 @@ TEST_CASE("ctl: a spoilt line of an event file gives one message, at that line",
   std::string text;
   for (const auto& one : lines)
     text.append(one).append("\n");
-  std::vector<codec::document_error> errors;
-  codec::read_event_file(yaml(text), errors);
+  std::vector<json::document_error> errors;
+  event_file::read_event_file(yaml(text), errors);
   REQUIRE(errors.size() == 1);
   CHECK(errors[0].line == line);
 }

@@ -17,7 +17,9 @@ struct event_files {
     return path;
   }
 
-  std::vector<ctl::event_file> read(const std::string& text) const { return ctl::read_events({write("e.yaml", text)}); }
+  std::vector<ctl::loaded_event> read(const std::string& text) const {
+    return ctl::read_events({write("e.yaml", text)});
+  }
 
   domain::event_definition definition(const std::string& text) const { return read(text).front().definition; }
 

@@ -11,7 +11,7 @@ using lines = std::vector<std::string>;
 namespace {
 
 lines worded(const std::string& members) {
-  return ctl::forecast_lines(*codec::parse_json(
+  return ctl::forecast_lines(*json::parse_json(
       R"({"timeZone":"Asia/Seoul","settings":{"usersPerMinute":1200,"maxActiveUsers":500,"stock":8000},)" + members +
       "}"));
 }
@@ -40,7 +40,7 @@ TEST_CASE("sluicectl: a forecast says when it has too little data", "[ctl]") {
 
 TEST_CASE("sluicectl: the limiting factor comes with its figures", "[ctl]") {
   CHECK(ctl::limiting_factor_text(
-            *codec::parse_json(R"({"code":"PROVIDER","usersPerMinute":1200,"configuredUsersPerMinute":5000})")) ==
+            *json::parse_json(R"({"code":"PROVIDER","usersPerMinute":1200,"configuredUsersPerMinute":5000})")) ==
         "the payment account can serve 1,200 of the configured 5,000 users per minute");
 }
 

@@ -103,8 +103,8 @@ TEST_CASE("import ids: an update keeps settings and areas", "[tools][seats]") {
 }
 
 TEST_CASE("import ids: an event imported by version 0.2 keeps its ids", "[tools][seats]") {
-  std::vector<codec::document_error> errors;
-  auto before = codec::read_event_file(parse_text("old.yaml", R"(
+  std::vector<json::document_error> errors;
+  auto before = event_file::read_event_file(parse_text("old.yaml", R"(
 id: show
 name: show
 startsAt: 2031-05-01T20:00
@@ -116,7 +116,7 @@ sections:
       - {id: zone-1-1, name: "나, row 1", category: category, rows: [{id: 1, seats: [{number: 1, id: "-1-1"}]}]}
       - {id: zone-1-2, name: "나, row 2", category: category, rows: [{id: 2, seats: [{number: 1, id: "-2-1"}]}]}
 )"),
-                                       errors);
+                                            errors);
   REQUIRE(errors.empty());
   auto after = imported("가,1,1\n나,1,1-2\n나,2,1\n나,3,1\n", before);
   CHECK(keeps_all(before, after));

@@ -1,6 +1,6 @@
 // event import-plan: pretix seating plans, as the schema has them and as exporters write them.
-#include "formats/event_file/event_file.hpp"
 #include "base/json/yaml.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/event_builder.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
@@ -17,15 +17,15 @@ using namespace sluice::ctl;
 
 namespace {
 
-codec::document json(const std::string& text) {
-  codec::document d;
+json::document json(const std::string& text) {
+  json::document d;
   auto why = parse_json_with_lines(text, d);
   INFO((why ? why->detail : std::string{}));
   REQUIRE(!why);
   return d;
 }
 
-imported_event import_plan(const codec::document& plan, const import_options& o,
+imported_event import_plan(const json::document& plan, const import_options& o,
                            const domain::event_definition& earlier = {}) {
   return build_event(read_pretix_plan(plan), o, earlier);
 }
@@ -124,14 +124,14 @@ TEST_CASE("plan: seats keep their positions, through the event file and back", "
   auto text = write_yaml(made.definition);
   CHECK(text.find("from: [100, 15]") != std::string::npos);
   CHECK(text.find("at: [[100, 40], [135, 36], [140, 40]]") != std::string::npos);
-  codec::document back;
+  json::document back;
   REQUIRE_FALSE(parse_yaml(text, back));
-  std::vector<codec::document_error> errors;
-  auto again = codec::read_event_file(back, errors);
+  std::vector<json::document_error> errors;
+  auto again = event_file::read_event_file(back, errors);
   REQUIRE(errors.empty());
   CHECK(again == made.definition);
   errors.clear();
-  CHECK(codec::read_event_file(json(codec::write_event_file(made.definition)), errors) == made.definition);
+  CHECK(event_file::read_event_file(json(event_file::write_event_file(made.definition)), errors) == made.definition);
   CHECK(domain::difference(made.definition, again).empty());
   domain::forget_positions(again);
   CHECK(domain::difference(made.definition, again).size() == 1);
@@ -176,8 +176,8 @@ TEST_CASE("plan: prices by category; without one a category cannot be applied", 
   REQUIRE(made.errors.empty());
   REQUIRE(made.unpriced == std::set<std::string>{made.definition.categories[1].id});
   auto yaml = write_yaml(made.definition, {}, made.unpriced);
-  std::vector<codec::document_error> mistakes;
-  codec::read_event_file(parse_text("event.yaml", yaml), mistakes);
+  std::vector<json::document_error> mistakes;
+  event_file::read_event_file(parse_text("event.yaml", yaml), mistakes);
   REQUIRE(mistakes.size() == 1);
   CHECK(mistakes[0].pointer == "/categories/1/price");
   o.prices["Rück & Co"] = 0;
@@ -247,10 +247,10 @@ TEST_CASE("plan: 20 000 seats take less than two seconds, to the text of the eve
   auto took = std::clock() - from;
   REQUIRE(made.errors.empty());
   CHECK(took < 2 * CLOCKS_PER_SEC);
-  codec::document d;
+  json::document d;
   REQUIRE(!parse_yaml(yaml, d));
-  std::vector<codec::document_error> errors;
-  auto again = codec::read_event_file(d, errors);
+  std::vector<json::document_error> errors;
+  auto again = event_file::read_event_file(d, errors);
   CHECK(errors.empty());
   CHECK(again == made.definition);
 }

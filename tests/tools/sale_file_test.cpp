@@ -1,9 +1,9 @@
 // Ticket types, rules and special seats in event files.
-#include "formats/event_file/event_file.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/event/event_messages.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_summary.hpp"
 #include "tools/event_files.hpp"
 
@@ -64,9 +64,9 @@ contact: required
 sale: {opensAt: 30d, closesAt: 30m}
 )";
 
-domain::event_definition from_json(const std::string& json, codec::file_of from,
-                                   std::vector<codec::document_error>& errors) {
-  return codec::read_event_file(*codec::parse_json(json), errors, from);
+domain::event_definition from_json(const std::string& json, event_file::file_of from,
+                                   std::vector<json::document_error>& errors) {
+  return event_file::read_event_file(*json::parse_json(json), errors, from);
 }
 
 } // namespace
@@ -100,8 +100,8 @@ TEST_CASE_METHOD(event_files, "sale settings: a file is read as written", "[tool
 TEST_CASE_METHOD(event_files, "sale settings: YAML, JSON and the log keep all of them", "[tools][sale_file]") {
   auto d = definition(full + (GENERATE(true, false) ? "notices: off\n" : ""));
   CHECK(definition(ctl::write_yaml(d)) == d);
-  std::vector<codec::document_error> errors;
-  CHECK(from_json(codec::write_event_file(d), codec::file_of::people, errors) == d);
+  std::vector<json::document_error> errors;
+  CHECK(from_json(event_file::write_event_file(d), event_file::file_of::people, errors) == d);
   CHECK(errors.empty());
   domain::event_definition logged;
   REQUIRE(wire::read(wire::write(d), logged));
@@ -110,10 +110,10 @@ TEST_CASE_METHOD(event_files, "sale settings: YAML, JSON and the log keep all of
 
 TEST_CASE_METHOD(event_files, "sale settings: a viewer's copy has no codes, and cannot be applied",
                  "[tools][sale_file]") {
-  auto json = codec::write_event_file(definition(full), codec::access_codes::hidden);
+  auto json = event_file::write_event_file(definition(full), event_file::access_codes::hidden);
   CHECK_THAT(json, !Contains("CLUB"));
-  std::vector<codec::document_error> errors;
-  auto shown = from_json(json, codec::file_of::node, errors);
+  std::vector<json::document_error> errors;
+  auto shown = from_json(json, event_file::file_of::node, errors);
   REQUIRE(errors.empty());
   CHECK_THAT(mistakes(ctl::write_yaml(shown)), Contains("/buyerGroups/0/codesHidden"));
 }

@@ -1,4 +1,4 @@
-// The sandbox's Stripe and Toss Payments dialects, without sockets or a clock. tests/e2e/stripe_sdk_test.py checks the
+// The sandbox's Stripe and Toss Payments dialects, without sockets or a clock. tests/e2e/payments/stripe_sdk_test.py checks the
 // same API with Stripe's SDK.
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/provider.hpp"
@@ -20,17 +20,17 @@ constexpr std::int64_t start_seconds = 1'893'456'000; // 2030-01-01T09:00:00+09:
 struct result_of_call : api_reply {
   /// The value at a dotted path of the body, as text.
   std::string operator[](std::string_view path) const {
-    auto parsed = codec::parse_json(body, {.values_max = body.size()});
+    auto parsed = json::parse_json(body, {.values_max = body.size()});
     REQUIRE(parsed);
     const auto* at = &*parsed;
     for (auto name : split(path, '.')) {
       if (name == "size")
         return std::to_string(at->items.size());
-      at = at->is == codec::document::kind::array ? &at->items.at(std::stoul(std::string{name})) : at->find(name);
+      at = at->is == json::document::kind::array ? &at->items.at(std::stoul(std::string{name})) : at->find(name);
       if (at == nullptr)
         return "(absent)";
     }
-    return at->is == codec::document::kind::string ? at->text : codec::canonical_json(*at);
+    return at->is == json::document::kind::string ? at->text : json::canonical_json(*at);
   }
 
   bool says(std::string_view text) const { return body.find(text) != std::string::npos; }
@@ -140,7 +140,7 @@ TEST_CASE("sandbox dialects: Managed Payments refuses a session that does not tu
 TEST_CASE("sandbox dialects: forms have nested keys, and malformed ones are refused", "[tools][sandbox]") {
   auto form = parse_form("a%5Bb%5D[0]=x+y%2B&c[]=1&c[]=2&d&e=1&e=2");
   REQUIRE(form);
-  CHECK(codec::canonical_json(*form) == R"({"a":{"b":{"0":"x y+"}},"c":{"0":"1","1":"2"},"d":"","e":"2"})");
+  CHECK(json::canonical_json(*form) == R"({"a":{"b":{"0":"x y+"}},"c":{"0":"1","1":"2"},"d":"","e":"2"})");
   for (const auto* bad : {"a=%", "a=%zz", "a=%ff", "a=%00", "=1", "a[=1", "a]=1", "a[b]c=1", "[a]=1", "a=1&a[b]=2",
                           "a[b]=1&a=2", "a[1][2][3][4][5][6][7][8]=1"}) {
     INFO(bad);

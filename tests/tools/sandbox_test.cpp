@@ -59,7 +59,7 @@ public:
   explicit provider(const std::filesystem::path& folder, const service_options& options = {}) : file_{folder} {
     file_.replay([&](const entry& e) { books_.apply(e); });
     edge_.limits.connections_max = 100;
-    thread_ = std::make_unique<http::io_thread>(
+    thread_ = std::make_unique<net::io_thread>(
         edge_, http::asio::ip::tcp::endpoint{boost::asio::ip::make_address("127.0.0.1"), 0});
     service_ = std::make_unique<service>(*thread_, books_, file_, options);
     thread_->set_handler(*service_);
@@ -120,8 +120,8 @@ public:
 private:
   ledger books_;
   ledger_file file_;
-  http::edge edge_;
-  std::unique_ptr<http::io_thread> thread_;
+  net::edge edge_;
+  std::unique_ptr<net::io_thread> thread_;
   std::unique_ptr<service> service_;
   http::asio::ip::tcp::endpoint at_;
 };

@@ -52,10 +52,10 @@ TEST_CASE_METHOD(series_files, "series: each date is an event, in local time acr
   for (const auto& file : read(hamlet)) {
     const auto& d = file.definition;
     CHECK(d.series == domain::series_link{"hamlet", "Hamlet"});
-    CHECK(codec::to_text(*d.sale_opens_at) == "2030-01-10T09:00:00.000Z");
+    CHECK(json::to_text(*d.sale_opens_at) == "2030-01-10T09:00:00.000Z");
     CHECK(definition(file.json()) == d);
-    dates += d.id + " " + d.name + " " + codec::to_text(d.starts_at).substr(5, 11) + " " +
-             (d.sale_closes_at ? codec::to_text(*d.sale_closes_at).substr(11, 5) : "never") + " " +
+    dates += d.id + " " + d.name + " " + json::to_text(d.starts_at).substr(5, 11) + " " +
+             (d.sale_closes_at ? json::to_text(*d.sale_closes_at).substr(11, 5) : "never") + " " +
              std::to_string(d.categories[0].price) + "/" + std::to_string(d.categories[1].price) + " " +
              std::to_string(d.sections[0].blocks[0].rows[0].seats[0].off_sale) + "\n";
   }

@@ -10,7 +10,8 @@
 namespace newcomers_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::net;
+using namespace sluice::views;
 using namespace std::chrono_literals;
 
 namespace {

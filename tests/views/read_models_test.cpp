@@ -36,7 +36,7 @@ domain::block_update first_seats(seat_index count) {
 } // namespace
 
 TEST_CASE("read models: an event is shown when its plan, board and blocks have all arrived, in any order") {
-  const std::function<void(http::event_view&)> parts[] = {
+  const std::function<void(views::event_view&)> parts[] = {
       [](auto& e) { e.set_plan(hall_of(3)); },
       [](auto& e) { e.apply(7, domain::board_update{}); },
       [](auto& e) { e.apply(7, first_seats(2)); },
@@ -49,7 +49,7 @@ TEST_CASE("read models: an event is shown when its plan, board and blocks have a
   };
   std::array order{0, 1, 2, 3, 4};
   do {
-    http::event_view event{{1}};
+    views::event_view event{{1}};
     for (auto part : order) {
       REQUIRE_FALSE(event.plan());
       parts[part](event);
@@ -59,7 +59,7 @@ TEST_CASE("read models: an event is shown when its plan, board and blocks have a
 }
 
 TEST_CASE("read models: an event that lacks a part of a block") {
-  http::event_view event{{1}};
+  views::event_view event{{1}};
   event.set_plan(hall_of(1));
   event.apply(7, domain::board_update{});
   event.apply(7, first_seats(1));
@@ -78,7 +78,7 @@ TEST_CASE("read models: an event that lacks a part of a block") {
 }
 
 TEST_CASE("read models: an event exists from its definition to its removal, whatever this node has of it") {
-  http::read_models models;
+  views::read_models models;
   auto publish = [&](domain::publication p) { models.take({}, {{7, actors::box(std::move(p))}}); };
   domain::catalogue_update catalogue;
   auto& entry = catalogue.events.emplace_back();

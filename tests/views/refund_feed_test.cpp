@@ -1,11 +1,11 @@
 // Refunds and payment notes in the feed: their types and fields, and the notices that buyers get.
-#include "formats/event_file/event_file.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/definition/placement.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "platform/views/json/fact_view.hpp"
-#include "services/delivery/notice.hpp"
 #include "platform/views/json/viewer_redaction.hpp"
+#include "services/delivery/notice.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -24,13 +24,13 @@ using texts = std::vector<std::string>;
 constexpr reservation_id booked{{1, 2, 3}};
 
 domain::placed_event event_with_notices(const std::string& languages) {
-  auto file = codec::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
+  auto file = json::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
       "categories":[{"id":"seat","name":"Seat","price":5000}],"sections":[{"id":"s","name":"S","blocks":[
       {"id":"A","name":"Stalls","category":"seat","rows":1,"seatsPerRow":4}]}],"notices":")" +
-                                languages + "\"}");
+                               languages + "\"}");
   REQUIRE(file);
-  std::vector<codec::document_error> errors;
-  auto definition = codec::read_event_file(*file, errors);
+  std::vector<json::document_error> errors;
+  auto definition = event_file::read_event_file(*file, errors);
   REQUIRE(errors.empty());
   auto placed = domain::place({1}, nullptr, {}, definition, nullptr, false);
   REQUIRE(placed);
@@ -69,13 +69,13 @@ texts subjects_of(const std::vector<domain::fact>& facts) {
   auto event = event_with_notices("en");
   texts all;
   for (const auto& f : facts)
-    if (auto told = http::notice_of(f, event))
+    if (auto told = delivery::notice_of(f, event))
       all.push_back(told->subject);
   return all;
 }
 
 std::string text_of(const domain::fact& f, const std::string& languages = "en") {
-  auto told = http::notice_of(f, event_with_notices(languages));
+  auto told = delivery::notice_of(f, event_with_notices(languages));
   REQUIRE(told);
   CHECK(told->user == "ann");
   return told->text;
@@ -83,8 +83,8 @@ std::string text_of(const domain::fact& f, const std::string& languages = "en") 
 
 std::string data_of(const domain::fact& f) {
   std::string text;
-  codec::json_writer w{text};
-  http::write_fact_data(w.begin_object(), f, nullptr);
+  json::json_writer w{text};
+  views::write_fact_data(w.begin_object(), f, nullptr);
   w.end_object();
   return text;
 }
@@ -156,20 +156,20 @@ TEST_CASE("feed: a reservation from before feature level 5 keeps exactly its fie
 }
 
 TEST_CASE("feed: filters know the type of every refund and payment note", "[views]") {
-  texts types{http::type_of(reservation_in(reservation_state::refund_failed))};
+  texts types{views::type_of(reservation_in(reservation_state::refund_failed))};
   for (auto state : {refund_state::pending, refund_state::succeeded, refund_state::failed, refund_state::uncertain,
                      refund_state::resolved})
-    types.push_back(http::type_of(then(new_refund(refund_source::admin, false), state)));
+    types.push_back(views::type_of(then(new_refund(refund_source::admin, false), state)));
   for (const auto* what : {"redirected", "rejected", "disputed", "dispute_won", "dispute_lost", "assigned"})
-    types.push_back(http::type_of(domain::payment_noted{booked, "ann", what, {}}));
-  CHECK(http::complaint_about_types(types).empty());
+    types.push_back(views::type_of(domain::payment_noted{booked, "ann", what, {}}));
+  CHECK(views::complaint_about_types(types).empty());
   CHECK(types.at(1) == "refund.pending");
   CHECK(types.back() == "reservation.assigned");
-  CHECK(http::step_word(domain::charge_step::check) == "check");
+  CHECK(views::step_word(domain::charge_step::check) == "check");
 }
 
 TEST_CASE("viewer redaction: a refund's entry names no reservation and no reason", "[views]") {
-  CHECK(http::redacted_audit(
+  CHECK(views::redacted_audit(
             R"({"records":[{"what":"refund","detail":"19.50 EUR","reservationId":"a","reason":"Ann is ill"}]})") ==
         R"x({"records":[{"what":"refund","detail":"19.50 EUR","reservationId":"(hidden)","reason":"(hidden)"}]})x");
 }

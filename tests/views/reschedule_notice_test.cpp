@@ -12,12 +12,12 @@ namespace {
 
 constexpr auto planned = wall_time_from_ms(1'893'456'000'000); // 2030-01-01 00:00 UTC
 
-http::notice notice_for(const domain::user_rescheduled& moved, domain::notice_languages languages) {
+delivery::notice notice_for(const domain::user_rescheduled& moved, domain::notice_languages languages) {
   domain::placed_event event;
   event.definition.name = "Show";
   event.definition.time_zone = "Asia/Seoul";
   event.definition.notices = languages;
-  return http::notice_of(moved, event).value();
+  return delivery::notice_of(moved, event).value();
 }
 
 } // namespace

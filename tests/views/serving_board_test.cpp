@@ -1,13 +1,13 @@
-#include "support/property.hpp"
-#include "platform/views/serving_board.hpp"
 #include "platform/views/json/views.hpp"
+#include "platform/views/serving_board.hpp"
+#include "support/property.hpp"
 
 #include <set>
 
 namespace serving_board_test {
 
 using namespace sluice;
-using namespace sluice::http;
+using namespace sluice::views;
 
 TEST_CASE("serving_board: positions are exact, whoever leaves", "[http][board][property]") {
   struct step {

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "domain/feature_level.hpp"
+#include "platform/views/serving_board.hpp"
 #include "support/group.hpp"
 #include "support/property.hpp"
-#include "platform/views/serving_board.hpp"
 
 #include <cmath>
 #include <functional>
@@ -39,7 +39,7 @@ struct simulated_sale {
 };
 
 struct told_wait {
-  http::wait_estimate told;
+  views::wait_estimate told;
   double at = 0;
   double real = 0; // infinite: the event sold out first
 };
@@ -129,7 +129,7 @@ private:
       d.sale_opens_at = group_.now.wall + milliseconds{static_cast<std::int64_t>(sale_.opens_after * 1'000)};
       d.pre_queue_seconds = 3'600;
     }
-    board_.set_outline(http::sale_outline::of(d));
+    board_.set_outline(views::sale_outline::of(d));
     group_.define(d);
     publish();
   }
@@ -265,7 +265,7 @@ private:
   std::vector<person> people_;
   group group_;
   log_time start_ = group_.now.log;
-  http::serving_board board_;
+  views::serving_board board_;
   std::multimap<log_time, std::function<void()>> agenda_;
   std::uint32_t arrived_ = 0;
   std::vector<told_wait> results_;

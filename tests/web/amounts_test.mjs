@@ -1,7 +1,7 @@
 // Amounts that an operator types into the console.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { parseAmount } from '../../src/web/console/frame/amounts.js';
+import { parseAmount } from '../../src/api/web/console/frame/amounts.js';
 
 test('thousands may be grouped, and either mark may precede the decimals', () => {
   for (const text of ['17000', '17,000', '17.000', '17 000', ' １７，０００ ', '17000.00']) assert.equal(parseAmount(text, 0), 17_000, text);

@@ -1,10 +1,10 @@
 // The selection, the page's own check of the rules, and the search of the list of areas.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { entriesOf, sizeName, typesFor } from '../../src/web/buyer/purchase/catalogue.js';
-import { Choice } from '../../src/web/buyer/purchase/choice.js';
-import { brokenRule, overlap } from '../../src/web/buyer/purchase/rules.js';
-import { matcher, searchable } from '../../src/web/buyer/purchase/search.js';
+import { entriesOf, sizeName, typesFor } from '../../src/api/web/buyer/purchase/catalogue.js';
+import { Choice } from '../../src/api/web/buyer/purchase/choice.js';
+import { brokenRule, overlap } from '../../src/api/web/buyer/purchase/rules.js';
+import { matcher, searchable } from '../../src/api/web/buyer/purchase/search.js';
 import { seeded } from './world.mjs';
 
 const monday = (from, until) => [{ weekday: 0, from, until }];

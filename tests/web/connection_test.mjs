@@ -1,7 +1,7 @@
 // Single behaviours of the connection layer.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { NodeClock } from '../../src/web/connection/node_clock.js';
+import { NodeClock } from '../../src/api/web/connection/node_clock.js';
 import { layer, openPage } from './waiting_page.mjs';
 import { foreignAnswers, problem, queueUrl, response, World } from './world.mjs';
 

@@ -1,9 +1,9 @@
 // The hall map's plan and geometry, without a browser.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { contains, distance, nearestTowards } from '../../src/web/buyer/seats/geometry.js';
-import { coversSeats, nameBeforeRow, outlineOf, Plan, statusCodes } from '../../src/web/buyer/seats/plan.js';
-import { seatPixels, Viewport } from '../../src/web/buyer/seats/viewport.js';
+import { contains, distance, nearestTowards } from '../../src/api/web/buyer/seats/geometry.js';
+import { coversSeats, nameBeforeRow, outlineOf, Plan, statusCodes } from '../../src/api/web/buyer/seats/plan.js';
+import { seatPixels, Viewport } from '../../src/api/web/buyer/seats/viewport.js';
 
 function rowThrough(id, points) {
   const steps = points.flatMap(([x, y], i) => [x - (points[i - 1]?.[0] ?? 0), y - (points[i - 1]?.[1] ?? 0)]);

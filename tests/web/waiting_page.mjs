@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { queueUrl } from './world.mjs';
 
-const sources = fileURLToPath(new URL('../../src/web/connection/', import.meta.url));
+const sources = fileURLToPath(new URL('../../src/api/web/connection/', import.meta.url));
 
 async function load(folder) {
   const modules = ['follower', 'request', 'ticket'].map((name) => import(pathToFileURL(join(folder, `${name}.js`)).href));

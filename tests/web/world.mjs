@@ -1,5 +1,5 @@
 // A simulated browser, network and node for the connection layer. Time is virtual, and a seed decides everything.
-import { shareStreams } from '../../src/web/connection/stream_share.js';
+import { shareStreams } from '../../src/api/web/connection/stream_share.js';
 
 export const queueUrl = 'https://tickets.test/api/v1/events/show/queue';
 

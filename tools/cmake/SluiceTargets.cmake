@@ -15,16 +15,33 @@ set(SLUICE_HEADERS_asio ${SLUICE_HEADERS_std} <boost/asio.hpp> <boost/asio/ssl.h
     <google/protobuf/generated_message_reflection.h> <google/protobuf/message.h> <spdlog/spdlog.h>)
 set(SLUICE_HEADERS_catch ${SLUICE_HEADERS_std} <catch2/catch.hpp>)
 
-# sluice_sources(result [SOURCES glob...] [EXCEPT regex]): by default every source file of the current folder.
+# sluice_modules([PURE module...] [OTHERS module...]): the modules of a layer. A PURE module has a library without I/O.
+macro(sluice_modules)
+  cmake_parse_arguments(MODULES "" "" "PURE;OTHERS" ${ARGN})
+  if(SLUICE_PURE_ONLY)
+    set(MODULES_OTHERS "")
+  endif()
+  foreach(module IN LISTS MODULES_PURE MODULES_OTHERS)
+    add_subdirectory(${module})
+  endforeach()
+endmacro()
+
+# sluice_sources(result [SOURCES glob...] [EXCEPT regex]): by default, the source files in and below the current folder that no
+# earlier target has taken, without main.cpp.
 function(sluice_sources result)
   cmake_parse_arguments(ARG "" "EXCEPT" "SOURCES" ${ARGN})
-  if(NOT ARG_SOURCES)
-    set(ARG_SOURCES *.cpp)
+  if(ARG_SOURCES)
+    file(GLOB files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${ARG_SOURCES})
+  else()
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" *.cpp)
+    get_property(taken GLOBAL PROPERTY SLUICE_TAKEN_SOURCES)
+    list(REMOVE_ITEM files ${taken})
+    list(FILTER files EXCLUDE REGEX "/main[.]cpp$")
   endif()
-  file(GLOB files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${ARG_SOURCES})
   if(ARG_EXCEPT)
     list(FILTER files EXCLUDE REGEX "/(${ARG_EXCEPT})[.]cpp$")
   endif()
+  set_property(GLOBAL APPEND PROPERTY SLUICE_TAKEN_SOURCES ${files})
   set(${result} ${files} PARENT_SCOPE)
 endfunction()
 

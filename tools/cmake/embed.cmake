@@ -1,4 +1,4 @@
-# cmake -DESBUILD=… -DWEB=… -DFOLDER=… -P embed.cmake: fills FOLDER with the files that sluiced serves, built from WEB (src/web).
+# cmake -DESBUILD=… -DWEB=… -DFOLDER=… -P embed.cmake: fills FOLDER with the files that sluiced serves, built from WEB (src/api/web).
 cmake_minimum_required(VERSION 3.25)
 
 set(sources "${FOLDER}.sources") # a copy of WEB, which split() changes
@@ -89,7 +89,7 @@ endfunction()
 # runbook(): docs/runbook.md as a page, with the anchors that alerts link to. Links to other pages of the manual become their names.
 function(runbook)
   find_program(CMARK cmark-gfm REQUIRED)
-  execute_process(COMMAND "${CMARK}" --extension table "${WEB}/../../docs/runbook.md" OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND "${CMARK}" --extension table "${WEB}/../../../docs/runbook.md" OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   string(REGEX MATCHALL "<h[23]>[^<;]+<" headings "${text}")
   foreach(heading IN LISTS headings)
     string(REGEX REPLACE "^<h.>|[^A-Za-z0-9_ -]" "" id "${heading}")

@@ -1,4 +1,4 @@
-// embed-pages FOLDER OUTPUT: a build step that writes the files of a folder as the C++ definition of http/pages.hpp.
+// embed-pages FOLDER OUTPUT: a build step that writes the files of a folder as the C++ definition of api/http/pages.hpp.
 #include "api/http/pages.hpp"
 
 #include <brotli/encode.h>
@@ -142,7 +142,7 @@ int main(int count, char** arguments) try {
     if (entry.path().extension() != inserted_extension)
       files.insert(entry.path());
   std::ofstream out{arguments[2]};
-  out << "// Generated from src/web; edit the files there.\n#include \"http/pages.hpp\"\n\n"
+  out << "// Generated from src/api/web; edit the files there.\n#include \"api/http/pages.hpp\"\n\n"
          "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n"
          "std::span<const sluice::http::embedded_file> sluice::http::embedded_files() {\n"
          "  static constexpr embedded_file all[] = {\n";

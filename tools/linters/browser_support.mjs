@@ -1,4 +1,4 @@
-// browser_support.mjs PACKAGES [FOLDER]: checks the scripts and style sheets of FOLDER (src/web) against MDN's compatibility data.
+// browser_support.mjs PACKAGES [FOLDER]: checks the scripts and style sheets of FOLDER (src/api/web) against MDN's compatibility data.
 // PACKAGES has the node_modules of tests/e2e/outside/package.json. Syntax needs no check, since esbuild rewrites it.
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -40,7 +40,7 @@ const optional = {
   'stream_share.js': { 'api.BroadcastChannel': 'the same' },
 };
 
-const [packages, folder = 'src/web'] = process.argv.slice(2);
+const [packages, folder = 'src/api/web'] = process.argv.slice(2);
 const require = createRequire(resolve(packages, 'package.json'));
 const data = require('@mdn/browser-compat-data');
 const ts = require('typescript');

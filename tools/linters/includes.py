@@ -42,13 +42,13 @@ USES: dict[str, str] = {
     "node": "admission alerts analytics control http gate privacy support",
 }
 # Single headers that a module may include beyond that.
-EXCEPTIONS: set[tuple[str, str]] = {("gate", "views/unchecked_passes.hpp")}
+EXCEPTIONS: set[tuple[str, str]] = {("gate", "base/net/unchecked_passes.hpp")}
 # Modules that the simulator runs, and what they must not include.
 PURE = {"core", "domain", "codec", "feed", "history", "reconciliation"}
 IMPURE = re.compile(r"<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)")
 # Pure folders inside other modules, and all the project headers that they may include.
 PURE_FOLDERS: dict[str, tuple[str, ...]] = {
-    "src/control/policy": ("control/policy/", "core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),
+    "src/services/control/policy": ("control/policy/", "core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),
 }
 
 

@@ -37,7 +37,7 @@ card_tokens::card_tokens(const std::filesystem::path& folder) {
   key_ = read_key(file);
   if (!key_.empty())
     return;
-  auto key = http::random_bytes<key_size>();
+  auto key = crypto::random_bytes<key_size>();
   auto text = hex(key) + "\n";
   int fd = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   bool is_written =
@@ -51,14 +51,14 @@ card_tokens::card_tokens(const std::filesystem::path& folder) {
 }
 
 std::string card_tokens::token_of(std::string_view card) const {
-  return std::string{prefix} + http::base64url(http::seal(key_, card));
+  return std::string{prefix} + crypto::base64url(crypto::seal(key_, card));
 }
 
 std::optional<std::string> card_tokens::card_of(std::string_view token) const {
   if (!token.starts_with(prefix))
     return std::nullopt;
-  auto sealed = http::from_base64url(token.substr(prefix.size()));
-  return sealed ? http::unseal(key_, *sealed) : std::nullopt;
+  auto sealed = crypto::from_base64url(token.substr(prefix.size()));
+  return sealed ? crypto::unseal(key_, *sealed) : std::nullopt;
 }
 
 } // namespace sluice::sandbox

@@ -35,10 +35,10 @@ behaviour control::of_card(std::string_view number) const {
   return behaviour_of_card(number).value_or(behaviour::approve);
 }
 
-void change(control& c, const codec::document& wanted, std::vector<codec::document_error>& mistakes) {
-  using kind = codec::document::kind;
+void change(control& c, const json::document& wanted, std::vector<json::document_error>& mistakes) {
+  using kind = json::document::kind;
   auto changed = c;
-  codec::object_reader r{wanted, "", mistakes};
+  json::object_reader r{wanted, "", mistakes};
   std::string mode_name{name_of(c.mode)};
   std::string die{c.die_after_effect ? "after-effect" : ""};
   std::int64_t delay_ms = c.delay.count();
@@ -72,7 +72,7 @@ void change(control& c, const codec::document& wanted, std::vector<codec::docume
     c = std::move(changed);
 }
 
-void write(codec::json_writer& w, const control& c) {
+void write(json::json_writer& w, const control& c) {
   w.begin_object().field("mode", name_of(c.mode)).field("failEvery", c.fail_every);
   w.field("delayMs", c.added_delay().count()).field("die", c.die_after_effect ? "after-effect" : "");
   w.field("tokens", token_calls[static_cast<std::size_t>(c.tokens)]);

@@ -37,8 +37,8 @@ struct control {
 };
 
 /// Applies what the document names; the rest stays. Nothing changes if there are mistakes.
-void change(control& c, const codec::document& wanted, std::vector<codec::document_error>& mistakes);
+void change(control& c, const json::document& wanted, std::vector<json::document_error>& mistakes);
 
-void write(codec::json_writer& w, const control& c);
+void write(json::json_writer& w, const control& c);
 
 } // namespace sluice::sandbox

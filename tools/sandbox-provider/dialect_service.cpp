@@ -8,21 +8,21 @@
 
 namespace sluice::sandbox {
 
-dialect_service::dialect_service(http::io_thread& thread, const std::filesystem::path& folder, std::string public_url)
-    : thread_{thread}, provider_{std::move(public_url), hex(http::random_bytes<16>())}, journal_{folder,
-                                                                                                 "dialects.ndjson"} {
+dialect_service::dialect_service(net::io_thread& thread, const std::filesystem::path& folder, std::string public_url)
+    : thread_{thread}, provider_{std::move(public_url), hex(crypto::random_bytes<16>())}, journal_{folder,
+                                                                                                   "dialects.ndjson"} {
   journal_.replay_lines([this](std::string_view line) { return provider_.state().replay(line); });
   journal_.start([this](std::uint64_t sequence) {
     boost::asio::post(thread_.context(), [this, sequence] { durable_.advance(sequence); });
   });
 }
 
-void dialect_service::handle(const http::request& r, std::function<void(const outcome&)> done) {
+void dialect_service::handle(const net::request& r, std::function<void(const outcome&)> done) {
   auto now = wall_now();
   provider_.advance(now);
   write_journal(); // so that an expiry does not count as this request's change
   auto reply = provider_.handle(
-      {http::name_of(r.method), r.path, r.query, r.body, r.authorization, r.idempotency_key, r.content_type}, now);
+      {net::name_of(r.method), r.path, r.query, r.body, r.authorization, r.idempotency_key, r.content_type}, now);
   outcome result{{}, reply.travels, provider_.state().has_changed_checkouts()};
   result.response.status = reply.status;
   result.response.body = std::move(reply.body);

@@ -16,16 +16,16 @@ namespace sluice::sandbox {
 class dialect_service {
 public:
   struct outcome {
-    http::response response;
+    net::response response;
     dialects::transport travels{};
     bool changed_payment = false;
   };
 
   /// Replays the journal in `folder`. Throws if it cannot be opened.
-  dialect_service(http::io_thread& thread, const std::filesystem::path& folder, std::string public_url);
+  dialect_service(net::io_thread& thread, const std::filesystem::path& folder, std::string public_url);
 
   /// Calls `done` when everything that the response shows is durable.
-  void handle(const http::request& r, std::function<void(const outcome&)> done);
+  void handle(const net::request& r, std::function<void(const outcome&)> done);
   void tick();
 
   bool refuses_refunds() { return provider_.state().behaviour().refunds == dialects::refund_habit::refuse; }
@@ -35,7 +35,7 @@ private:
   void send_webhook(const dialects::webhook_call& webhook);
   void on_webhook_result(std::uint64_t delivery_number, unsigned status);
 
-  http::io_thread& thread_;
+  net::io_thread& thread_;
   dialects::provider provider_;
   dialects::webhook_queue webhooks_;
   durable_queue durable_;

@@ -1,7 +1,7 @@
 #include "sandbox-provider/ledger.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/hash/hash.hpp"
+#include "base/json/document.hpp"
 
 #include <algorithm>
 #include <array>
@@ -94,7 +94,7 @@ std::optional<step> step_from(std::string_view word) {
 std::string to_line(const entry& e) {
   std::string line;
   line.reserve(320);
-  codec::json_writer w{line};
+  json::json_writer w{line};
   w.begin_object().field("seq", e.sequence).field("at", e.at).field("reference", e.reference);
   w.field("step", word_of(e.step)).field("state", word_of(e.state));
   if (!e.code.empty())
@@ -112,14 +112,14 @@ std::string to_line(const entry& e) {
 }
 
 std::optional<entry> entry_from(std::string_view line) {
-  auto parsed = codec::parse_json(line);
-  if (!parsed || parsed->is != codec::document::kind::object)
+  auto parsed = json::parse_json(line);
+  if (!parsed || parsed->is != json::document::kind::object)
     return std::nullopt;
   entry e;
   std::string step_word;
   std::string state_word;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*parsed, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*parsed, "", mistakes};
   constexpr auto most = std::numeric_limits<std::int64_t>::max();
   r.read("seq", e.sequence, 1, most, true).read("at", e.at, true).read("reference", e.reference, true);
   r.read("step", step_word, true).read("state", state_word, true).read("code", e.code);

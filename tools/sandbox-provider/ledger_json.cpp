@@ -9,14 +9,14 @@ namespace sluice::sandbox {
 
 namespace {
 
-void write_sum(codec::json_writer& w, std::string_view name, const sum& s) {
+void write_sum(json::json_writer& w, std::string_view name, const sum& s) {
   w.key(name).begin_object().field("count", s.count).key("amounts").begin_object();
   for (const auto& [currency, amount] : s.amounts)
     w.field(currency, amount);
   w.end_object().end_object();
 }
 
-void write_refunds(codec::json_writer& w, const refund_history& history) {
+void write_refunds(json::json_writer& w, const refund_history& history) {
   w.field("refunded", history.total).key("refunds").begin_array();
   for (const auto& item : history.items) {
     w.begin_object().field("id", "re_" + std::to_string(item.sequence));
@@ -32,7 +32,7 @@ void write_refunds(codec::json_writer& w, const refund_history& history) {
 std::string answer_json(std::string_view reference, const answer& a) {
   std::string text;
   text.reserve(128);
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("reference", reference).field("state", word_of(a.state));
   if (!a.code.empty())
     w.field("code", a.code);
@@ -46,7 +46,7 @@ std::string answer_json(std::string_view reference, const answer& a) {
 
 std::string totals_json(const totals& t) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("entries", t.entries).field("payments", t.payments);
   write_sum(w, "authorised", t.authorised);
   write_sum(w, "captured", t.captured);
@@ -63,7 +63,7 @@ std::string sale_json(const ledger& books, std::string_view sale, const std::str
   auto first = std::min<std::size_t>(std::strtoull(after.c_str(), nullptr, 10), all.size());
   auto count = std::min(page, all.size() - first);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("payments").begin_array();
   for (const auto& reference : all.subspan(first, count)) {
     const auto& p = *books.find(reference);

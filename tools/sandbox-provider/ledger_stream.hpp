@@ -9,6 +9,6 @@
 namespace sluice::sandbox {
 
 /// The first `size` bytes as NDJSON. Ends by itself; a client that stops reading is cut off.
-void stream_ledger(http::tcp_socket socket, const std::filesystem::path& file, std::uint64_t size);
+void stream_ledger(net::tcp_socket socket, const std::filesystem::path& file, std::uint64_t size);
 
 } // namespace sluice::sandbox

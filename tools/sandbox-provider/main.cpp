@@ -1,8 +1,8 @@
 // sandbox-provider: a payment provider to test against. A process of its own, so that tests and demos meet real sockets.
 #include "base/core/text/host_port.hpp"
+#include "platform/version/version.hpp"
 #include "sandbox-provider/dialects/words.hpp"
 #include "sandbox-provider/service.hpp"
-#include "platform/version/version.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -88,12 +88,12 @@ int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& 
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
 
-  http::edge edge;
+  net::edge edge;
   edge.limits.connections_max = connections_max();
-  std::unique_ptr<http::io_thread> thread;
+  std::unique_ptr<net::io_thread> thread;
   try {
-    http::require_free(at);
-    thread = std::make_unique<http::io_thread>(edge, at);
+    net::require_free(at);
+    thread = std::make_unique<net::io_thread>(edge, at);
   } catch (const boost::system::system_error& e) {
     std::fprintf(stderr, "sandbox-provider: cannot listen on %s:%u: %s\n", at.address().to_string().c_str(), at.port(),
                  e.code().message().c_str());
@@ -126,7 +126,7 @@ int main(int argc, char** argv) {
   CLI::App app{"sandbox-provider: a mock payment provider that approves, declines, times out or crashes on demand. "
                "It speaks Sluice's own protocol and subsets of Stripe's and Toss Payments' APIs."};
   app.set_help_all_flag("--help-all", "Print the full help and exit");
-  app.set_version_flag("--version", sluice::version_text());
+  app.set_version_flag("--version", sluice::version::version_text());
   std::string listen = "127.0.0.1:8090";
   std::filesystem::path data = "var/provider";
   app.add_option("--listen", listen, "Address and port to listen on; port 0 picks a free port")->capture_default_str();

@@ -1,9 +1,9 @@
 #include "sandbox-provider/service.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "sandbox-provider/ledger_json.hpp"
 #include "sandbox-provider/ledger_stream.hpp"
 
@@ -26,20 +26,20 @@ constexpr std::chrono::seconds late_time{150};
 constexpr std::chrono::seconds proxy_time{5};
 constexpr std::string_view payments_path = "/v1/payments/";
 
-http::response json_response(unsigned status, std::string body) {
-  http::response r;
+net::response json_response(unsigned status, std::string body) {
+  net::response r;
   r.status = status;
   r.body = std::move(body);
   r.field("Sluice-Mode", "test");
   return r;
 }
 
-http::response response_for(std::string_view reference, const answer& a) {
+net::response response_for(std::string_view reference, const answer& a) {
   return json_response(a.status, answer_json(reference, a));
 }
 
-http::response proxys_answer() {
-  http::response r;
+net::response proxys_answer() {
+  net::response r;
   r.status = 404;
   r.content_type = "text/html";
   r.body = "<html><body><h1>404 Not Found</h1></body></html>";
@@ -47,7 +47,7 @@ http::response proxys_answer() {
 }
 
 std::string now_text() {
-  return codec::to_text(std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
+  return json::to_text(std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
 }
 
 std::string fingerprint(std::string_view path, std::string_view body) {
@@ -69,25 +69,25 @@ bool is_card(std::string_view text) {
 
 /// Amount, currency and card of a step; a partial refund also has its reference in the body.
 /// Empty: `refused` says why.
-std::optional<wish> read_wish(const http::request& r, std::string_view reference, step s, const card_tokens& tokens,
-                              http::response& refused) {
+std::optional<wish> read_wish(const net::request& r, std::string_view reference, step s, const card_tokens& tokens,
+                              net::response& refused) {
   auto refuse = [&](errc why, std::string_view detail) {
-    refused = http::problem(why, detail, r.request_id, r.path);
+    refused = net::problem(why, detail, r.request_id, r.path);
     return std::nullopt;
   };
   if (!r.has_idempotency_key || r.idempotency_key.empty() || r.idempotency_key.size() > 128)
     return refuse(errc::idempotency_key_missing, "this needs the header field Idempotency-Key, 1 to 128 characters");
-  auto body = codec::parse_json(r.body);
-  if (!body || body->is != codec::document::kind::object)
+  auto body = json::parse_json(r.body);
+  if (!body || body->is != json::document::kind::object)
     return refuse(errc::bad_json, "the body must be a JSON object");
   wish w;
   w.reference = reference;
   w.step = s;
   w.key = r.idempotency_key;
   w.metadata = is_utf8(r.metadata) ? r.metadata : "";
-  w.request = fingerprint(r.path, codec::canonical_json(*body));
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader reader{*body, "", mistakes};
+  w.request = fingerprint(r.path, json::canonical_json(*body));
+  std::vector<json::document_error> mistakes;
+  json::object_reader reader{*body, "", mistakes};
   constexpr std::int64_t amount_max = 1'000'000'000'000'000;
   if (s == step::partial_refund) {
     reader.read("reference", w.reference, true).read("number", w.number, 1, 1'000'000);
@@ -111,7 +111,7 @@ std::optional<wish> read_wish(const http::request& r, std::string_view reference
 
 } // namespace
 
-service::service(http::io_thread& thread, ledger& books, ledger_file& file, const service_options& options)
+service::service(net::io_thread& thread, ledger& books, ledger_file& file, const service_options& options)
     : thread_{thread}, books_{books}, file_{file}, tokens_{file.path().parent_path()}, durable_{books.last_sequence()},
       secret_{options.secret}, dialects_{thread, file.path().parent_path(), options.public_url} {
   file_.start([this](std::uint64_t sequence) {
@@ -119,31 +119,31 @@ service::service(http::io_thread& thread, ledger& books, ledger_file& file, cons
   });
 }
 
-http::body_terms service::terms_for(const http::request&) {
+net::body_terms service::terms_for(const net::request&) {
   return {thread_.limits().body_bytes_max, errc::body_too_large, nullptr};
 }
 
-http::response service::refuse(errc why, const http::request& r) {
-  return http::problem(why, {}, r.request_id, {});
+net::response service::refuse(errc why, const net::request& r) {
+  return net::problem(why, {}, r.request_id, {});
 }
 
 // ---- routes ----------------------------------------------------------------------------------------------------------
 
-void service::handle(http::request& r, http::exchange reply) {
+void service::handle(net::request& r, net::exchange reply) {
   std::string_view path = r.path;
   if (!path.starts_with(payments_path) && dialects::provider::serves(path))
     return on_dialect(r, reply);
-  if (path.starts_with("/v1/") && !secret_.empty() && !http::equal_secrets(r.authorization, "Bearer " + secret_))
+  if (path.starts_with("/v1/") && !secret_.empty() && !crypto::equal_secrets(r.authorization, "Bearer " + secret_))
     return reply.answer(json_response(401, R"({"code":"UNAUTHENTICATED"})").field("WWW-Authenticate", "Bearer"));
-  bool get = r.method == http::method::get || r.method == http::method::head;
-  bool post = r.method == http::method::post;
+  bool get = r.method == net::method::get || r.method == net::method::head;
+  bool post = r.method == net::method::post;
   if (path.starts_with(payments_path)) {
     auto rest = path.substr(payments_path.size());
     auto slash = rest.find('/');
     auto reference = rest.substr(0, slash);
     if (!is_valid_name(reference))
-      return reply.answer(http::problem(errc::bad_id, "a reference is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -",
-                                        r.request_id, r.path));
+      return reply.answer(
+          net::problem(errc::bad_id, "a reference is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -", r.request_id, r.path));
     ++calls_;
     if (slash == std::string_view::npos && get)
       return on_inquiry(reference, std::move(reply));
@@ -151,7 +151,7 @@ void service::handle(http::request& r, http::exchange reply) {
       if (auto s = step_from(rest.substr(slash + 1)); s && *s != step::partial_refund)
         return on_step(r, reference, *s, std::move(reply));
       return reply.answer(
-          http::problem(errc::not_found, "the steps are authorise, capture, void and refund", r.request_id, r.path));
+          net::problem(errc::not_found, "the steps are authorise, capture, void and refund", r.request_id, r.path));
     }
   } else if (path == "/v1/partial-refunds" && post) {
     ++calls_;
@@ -166,12 +166,12 @@ void service::handle(http::request& r, http::exchange reply) {
     return on_token(r, reply);
   } else if (path == "/control" && post) {
     return on_control(r, reply);
-  } else if (path == "/control" && r.method == http::method::delete_) {
+  } else if (path == "/control" && r.method == net::method::delete_) {
     control_ = {};
     return reply.answer(json_response(204, {}));
   } else if (path == "/control" && get) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("control");
     write(w, control_);
     w.field("calls", calls_).field("faults", faults_).end_object();
@@ -179,15 +179,15 @@ void service::handle(http::request& r, http::exchange reply) {
   } else if (path == "/totals" && get) {
     return durable_.after(books_.last_sequence(),
                           [this, reply] { reply.answer(json_response(200, totals_json(books_.sums()))); });
-  } else if (path == "/ledger" && r.method == http::method::get) {
+  } else if (path == "/ledger" && r.method == net::method::get) {
     return durable_.after(books_.last_sequence(), [this, reply] { send_ledger(reply); });
   } else if (path == "/healthz" && get) {
     return reply.answer(json_response(200, R"({"status":"alive"})"));
   }
-  reply.answer(http::problem(errc::not_found, "there is nothing at this path for that method", r.request_id, r.path));
+  reply.answer(net::problem(errc::not_found, "there is nothing at this path for that method", r.request_id, r.path));
 }
 
-void service::on_dialect(const http::request& r, const http::exchange& reply) {
+void service::on_dialect(const net::request& r, const net::exchange& reply) {
   bool is_api = dialects::provider::is_api(r.path);
   if (is_api && control_.mode == mode::down) {
     ++faults_;
@@ -207,12 +207,12 @@ void service::on_dialect(const http::request& r, const http::exchange& reply) {
   });
 }
 
-void service::on_step(const http::request& r, std::string_view reference, step s, http::exchange reply) {
+void service::on_step(const net::request& r, std::string_view reference, step s, net::exchange reply) {
   if (control_.mode == mode::down) {
     ++faults_;
     return cut(reply);
   }
-  http::response refused;
+  net::response refused;
   auto w = read_wish(r, reference, s, tokens_, refused);
   if (!w)
     return reply.answer(std::move(refused));
@@ -235,7 +235,7 @@ void service::perform(call c, wish w, behaviour does) {
   c.without_length = does == behaviour::no_length;
   auto before = books_.remembered(w);
   if (!before)
-    return c.reply.answer(http::problem(before.why().code, before.why().detail, {}, {}));
+    return c.reply.answer(net::problem(before.why().code, before.why().detail, {}, {}));
   const auto* known = books_.find(w.reference);
   if (*before && does != behaviour::forgets_keys)
     return finish(c, w, **before, known ? known->last : 0);
@@ -273,7 +273,7 @@ bool service::is_behind_proxy(std::string_view reference) const {
   return known != proxies_.end() && std::chrono::steady_clock::now() < known->second;
 }
 
-void service::on_inquiry(std::string_view reference, http::exchange reply) {
+void service::on_inquiry(std::string_view reference, net::exchange reply) {
   call c{std::move(reply), control_.added_delay(), next_flaw()};
   if (is_behind_proxy(reference)) {
     ++faults_;
@@ -295,37 +295,37 @@ void service::on_inquiry(std::string_view reference, http::exchange reply) {
   finish(c, w, known ? ledger::answer_of(*known) : unknown, known ? known->last : 0);
 }
 
-void service::on_token(const http::request& r, const http::exchange& reply) {
+void service::on_token(const net::request& r, const net::exchange& reply) {
   if (control_.mode == mode::down || control_.tokens == token_call::cut)
     return cut(reply);
   if (control_.tokens == token_call::unknown)
-    return reply.answer(http::problem(errc::not_found, {}, r.request_id, r.path));
-  auto body = codec::parse_json(r.body);
+    return reply.answer(net::problem(errc::not_found, {}, r.request_id, r.path));
+  auto body = json::parse_json(r.body);
   const auto* card = body ? body->find("card") : nullptr;
-  if (card == nullptr || card->is != codec::document::kind::string || !is_card(card->text))
-    return reply.answer(http::problem(errc::bad_value, "/card must be 12 to 19 digits", r.request_id, r.path));
+  if (card == nullptr || card->is != json::document::kind::string || !is_card(card->text))
+    return reply.answer(net::problem(errc::bad_value, "/card must be 12 to 19 digits", r.request_id, r.path));
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("token", tokens_.token_of(card->text)).end_object();
   send({reply, control_.added_delay(), fault::none}, json_response(201, std::move(text)));
 }
 
-void service::on_control(const http::request& r, const http::exchange& reply) {
-  auto body = codec::parse_json(r.body);
-  if (!body || body->is != codec::document::kind::object)
-    return reply.answer(http::problem(errc::bad_json, "the body must be a JSON object", r.request_id, r.path));
-  std::vector<codec::document_error> mistakes;
+void service::on_control(const net::request& r, const net::exchange& reply) {
+  auto body = json::parse_json(r.body);
+  if (!body || body->is != json::document::kind::object)
+    return reply.answer(net::problem(errc::bad_json, "the body must be a JSON object", r.request_id, r.path));
+  std::vector<json::document_error> mistakes;
   change(control_, *body, mistakes);
   if (!mistakes.empty())
-    return reply.answer(http::problem(mistakes.front().code, mistakes.front().pointer + " " + mistakes.front().detail,
-                                      r.request_id, r.path));
+    return reply.answer(net::problem(mistakes.front().code, mistakes.front().pointer + " " + mistakes.front().detail,
+                                     r.request_id, r.path));
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write(w, control_);
   reply.answer(json_response(200, std::move(text)));
 }
 
-void service::send_ledger(const http::exchange& reply) {
+void service::send_ledger(const net::exchange& reply) {
   if (auto socket = reply.take_over())
     stream_ledger(std::move(socket->next_layer()), file_.path(), file_.durable_bytes());
 }
@@ -437,7 +437,7 @@ void service::later(std::chrono::milliseconds delay, std::function<void()> then)
 }
 
 /// As HTTP/1.0 does: the end of the connection is the end of the answer.
-void service::send_without_length(const http::exchange& reply, const http::response& r) {
+void service::send_without_length(const net::exchange& reply, const net::response& r) {
   auto socket = reply.take_over();
   if (!socket)
     return;
@@ -447,17 +447,17 @@ void service::send_without_length(const http::exchange& reply, const http::respo
   socket->shutdown_send();
 }
 
-void service::send(const call& c, http::response r) {
+void service::send(const call& c, net::response r) {
   if (c.delay.count() == 0)
     return c.reply.answer(std::move(r));
   later(c.delay, [reply = c.reply, r = std::move(r)] { reply.answer(r); });
 }
 
-void service::keep_silent(http::exchange reply) {
+void service::keep_silent(net::exchange reply) {
   silent_.push_back({std::chrono::steady_clock::now() + silence, std::move(reply)});
 }
 
-void service::cut(const http::exchange& reply) {
+void service::cut(const net::exchange& reply) {
   static_cast<void>(reply.take_over()); // nobody takes it on: the socket closes
 }
 

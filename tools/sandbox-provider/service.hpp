@@ -23,14 +23,14 @@ struct service_options {
   std::string secret = {};     // the bearer token of Sluice's own protocol; empty: none
 };
 
-class service final : public http::request_handler {
+class service final : public net::request_handler {
 public:
-  service(http::io_thread& thread, ledger& books, ledger_file& file, const service_options& options = {});
+  service(net::io_thread& thread, ledger& books, ledger_file& file, const service_options& options = {});
 
   // request_handler
-  http::body_terms terms_for(const http::request& r) override;
-  void handle(http::request& r, http::exchange reply) override;
-  http::response refuse(errc why, const http::request& r) override;
+  net::body_terms terms_for(const net::request& r) override;
+  void handle(net::request& r, net::exchange reply) override;
+  net::response refuse(errc why, const net::request& r) override;
   void tick(std::chrono::steady_clock::time_point now) override;
 
 private:
@@ -50,22 +50,22 @@ private:
   };
 
   struct call {
-    http::exchange reply;
+    net::exchange reply;
     std::chrono::milliseconds delay{};
     fault meets = fault::none;
     bool without_length = false;
   };
 
-  void on_dialect(const http::request& r, const http::exchange& reply);
-  void on_step(const http::request& r, std::string_view reference, step s, http::exchange reply);
+  void on_dialect(const net::request& r, const net::exchange& reply);
+  void on_step(const net::request& r, std::string_view reference, step s, net::exchange reply);
   void perform(call c, wish w, behaviour does);
-  void on_inquiry(std::string_view reference, http::exchange reply);
+  void on_inquiry(std::string_view reference, net::exchange reply);
   /// For a card's payment something else answers in the provider's place just now.
   bool is_behind_proxy(std::string_view reference) const;
   void later(std::chrono::milliseconds delay, std::function<void()> then);
-  void on_token(const http::request& r, const http::exchange& reply);
-  void on_control(const http::request& r, const http::exchange& reply);
-  void send_ledger(const http::exchange& reply);
+  void on_token(const net::request& r, const net::exchange& reply);
+  void on_control(const net::request& r, const net::exchange& reply);
+  void send_ledger(const net::exchange& reply);
 
   /// The card's fault for this step, if it strikes now; `decline` may be set to a code.
   fault fault_of(behaviour b, const wish& w, std::string_view& decline);
@@ -74,17 +74,17 @@ private:
 
   void finish(const call& c, const wish& w, const answer& a, std::uint64_t sequence);
   void carry_out(const call& c, const std::string& reference, const answer& a);
-  void send(const call& c, http::response r);
-  void keep_silent(http::exchange reply);
-  static void cut(const http::exchange& reply);
-  static void send_without_length(const http::exchange& reply, const http::response& r);
+  void send(const call& c, net::response r);
+  void keep_silent(net::exchange reply);
+  static void cut(const net::exchange& reply);
+  static void send_without_length(const net::exchange& reply, const net::response& r);
 
   struct silent {
     std::chrono::steady_clock::time_point until;
-    http::exchange reply;
+    net::exchange reply;
   };
 
-  http::io_thread& thread_;
+  net::io_thread& thread_;
   ledger& books_;
   ledger_file& file_;
   card_tokens tokens_;

@@ -31,7 +31,7 @@ int main(int argc, char** argv) {
     return app.exit(e);
   }
   std::signal(SIGPIPE, SIG_IGN);
-  sluice::http::raise_descriptor_limit();
+  sluice::net::raise_descriptor_limit();
   try {
     return chosen();
   } catch (const std::exception& e) {

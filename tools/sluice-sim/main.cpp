@@ -1,9 +1,9 @@
 // sluice-sim: runs seeds of the simulation of whole clusters, prints what broke and how to see it again, and ends with one line
 // of JSON.
-#include "sluice-sim/ledger.hpp"
 #include "sim/run_apart.hpp"
 #include "sim/run_text.hpp"
 #include "sim/simulation.hpp"
+#include "sluice-sim/ledger.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 #include "api/gate/answers.hpp"
 
-#include "base/json/document.hpp"
 #include "api/gate/settings.hpp"
+#include "base/json/document.hpp"
 #include "base/net/way_back.hpp"
 
 #include <iterator>
@@ -102,7 +102,7 @@ std::string page(const words& w, bool is_korean) {
 void write_problem(web::response<web::string_body>& r, std::string_view code, std::string_view detail,
                    std::uint64_t retry_ms, std::optional<std::uint64_t> position) {
   r.set(web::field::content_type, "application/problem+json");
-  codec::json_writer out{r.body()};
+  json::json_writer out{r.body()};
   out.begin_object().field("type", "urn:sluice:problem:" + std::string{code}).field("title", text_of(r.reason()));
   out.field("status", static_cast<unsigned>(r.result_int())).field("detail", detail).field("code", code);
   if (position)
@@ -146,7 +146,7 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment) {
   constexpr std::size_t longest = 2'000; // nodes take lines of 8 KiB, and an escaped byte is three
-  auto to = http::percent_encoded(h.target().size() <= longest ? text_of(h.target()) : "/");
+  auto to = net::percent_encoded(h.target().size() <= longest ? text_of(h.target()) : "/");
   web::response<web::string_body> r{web::status::found, 11};
   auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
   r.set(web::field::location, std::string{line_path} + "?event=" + std::string{event} + "&to=" + to + fragment);
@@ -160,7 +160,7 @@ web::response<web::string_body> not_ready(std::string_view reason) {
   r.set(web::field::content_type, "application/json");
   r.set(web::field::cache_control, "no-store");
   r.set(web::field::retry_after, "1");
-  codec::json_writer out{r.body()};
+  json::json_writer out{r.body()};
   out.begin_object().field("ready", false).key("reasons").begin_array().string(reason).end_array();
   out.key("warnings").begin_array().end_array().key("findings").begin_array().end_array().end_object();
   return r;

@@ -1,11 +1,11 @@
 // The state of a gate: what its threads share, and what each thread owns.
 #pragma once
 
-#include "api/gate/proxy/breaker.hpp"
 #include "api/gate/access/doorkeeper.hpp"
+#include "api/gate/proxy/breaker.hpp"
 #include "api/gate/proxy/interrupts.hpp"
-#include "api/gate/settings.hpp"
 #include "api/gate/proxy/site_trust.hpp"
+#include "api/gate/settings.hpp"
 
 #include <atomic>
 #include <chrono>

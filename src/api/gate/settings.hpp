@@ -22,7 +22,7 @@ struct settings {
   rule_set rules;               // from those three, at the start
   bool accepts_unsafe = false;  // an unsafe request that gets a place, and is not forwarded, is answered 202
   web_address site;             // of what no rule covers
-  std::vector<http::address_range> trusted_proxies;
+  std::vector<net::address_range> trusted_proxies;
   std::chrono::seconds site_patience{60}; // until a site begins to answer
   std::string site_ca_file;               // PEM; empty: HTTPS sites are verified with the system's CAs
   std::string site_tls_name;              // in the certificate of `site`; empty: its host

@@ -1,8 +1,8 @@
 #include "api/http/abuse_filter.hpp"
 
+#include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -15,7 +15,7 @@ namespace {
 
 /// A poll by POST is an early claim. The built-in limit exempts those, since programs wait for their turn by claiming in a loop.
 std::span<const domain::call_limit> limits_for(const call& c, domain::limited_call what) {
-  bool is_claim = what == domain::limited_call::poll && c.req.method == method::post;
+  bool is_claim = what == domain::limited_call::poll && c.req.method == net::method::post;
   return is_claim ? c.plan->own_poll_limits() : c.plan->limits_of(what);
 }
 
@@ -23,23 +23,23 @@ domain::challenge_policy judged_as(domain::challenge_policy policy) {
   return policy == domain::challenge_policy::dry_run ? domain::challenge_policy::on_score : policy;
 }
 
-std::string narrowest_name(const caller& who) {
+std::string narrowest_name(const abuse::caller& who) {
   using scope = domain::limit_scope;
   return who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
 }
 
 } // namespace
 
-void abuse_filter::set_secrets(const credentials& secrets) {
+void abuse_filter::set_secrets(const auth::credentials& secrets) {
   call_limits_.emplace(secrets.cluster_keys.front(), services_.abuse.spent, services_.abuse.book, services_.clock);
   works_.emplace(secrets.cluster_keys);
 }
 
-caller abuse_filter::caller_of(const call& c, std::string_view identity, domain::limited_call what) const {
-  caller who{c.event->number(), identity, {}, {}};
+abuse::caller abuse_filter::caller_of(const call& c, std::string_view identity, domain::limited_call what) const {
+  abuse::caller who{c.event->number(), identity, {}, {}};
   if (!c.key_name.empty() && what != domain::limited_call::admin)
     return who; // a server: many users share its address and device
-  who.address = real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
+  who.address = net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
   // Behind a local proxy that is not trusted, all clients would share one address.
   if (who.address->is_loopback() && !c.req.forwarded_for.empty() && services_.shared.counts_as_client(c.req.peer)) {
     services_.abuse.has_unnamed_proxy = true;
@@ -54,8 +54,8 @@ caller abuse_filter::caller_of(const call& c, std::string_view identity, domain:
   return who;
 }
 
-void abuse_filter::record(const caller& who, const std::string& client, edge_deed deed, const std::string& why,
-                          std::uint64_t calls) {
+void abuse_filter::record(const abuse::caller& who, const std::string& client, abuse::edge_deed deed,
+                          const std::string& why, std::uint64_t calls) {
   services_.abuse.book.note(
       call_limits_->id_of(client), who.event, deed, why, services_.clock.wall(),
       [&] {
@@ -70,10 +70,10 @@ void abuse_filter::sample(const call& c) {
     return;
   auto who = caller_of(c, {});
   if (who.address)
-    record(who, who.named_by(domain::limit_scope::address), edge_deed::seen, "calls of any kind, about", one_of);
+    record(who, who.named_by(domain::limit_scope::address), abuse::edge_deed::seen, "calls of any kind, about", one_of);
 }
 
-std::optional<response> abuse_filter::check_block_list(const call& c, const caller& who) {
+std::optional<net::response> abuse_filter::check_block_list(const call& c, const abuse::caller& who) {
   auto bans = services_.models.bans();
   if (bans->empty())
     return std::nullopt;
@@ -81,15 +81,15 @@ std::optional<response> abuse_filter::check_block_list(const call& c, const call
   const auto* ban = bans->find(who.identity, who.device, who.address, now);
   if (ban == nullptr)
     return std::nullopt;
-  record(who, ban->client, edge_deed::blocked, "on the block list");
-  return problem(errc::client_blocked,
-                 "blocked until " + codec::to_text(ban->until) +
-                     ". Contact the organiser for the reason, or to have the block lifted",
-                 c.request_id, c.req.path, {}, ban->until - now);
+  record(who, ban->client, abuse::edge_deed::blocked, "on the block list");
+  return net::problem(errc::client_blocked,
+                      "blocked until " + json::to_text(ban->until) +
+                          ". Contact the organiser for the reason, or to have the block lifted",
+                      c.request_id, c.req.path, {}, ban->until - now);
 }
 
-std::optional<response> abuse_filter::check(call& c, domain::limited_call what, std::string_view identity,
-                                            bool counts) {
+std::optional<net::response> abuse_filter::check(call& c, domain::limited_call what, std::string_view identity,
+                                                 bool counts) {
   using enum domain::limited_call;
   auto limits = limits_for(c, what);
   bool can_be_blocked = what == join || what == hold || what == pay;
@@ -103,11 +103,11 @@ std::optional<response> abuse_filter::check(call& c, domain::limited_call what, 
     if (auto blocked = check_block_list(c, who))
       return blocked;
   if (watches && (what == join || what == hold) && c.key_name.empty())
-    note_deed(*call_limits_, services_.abuse.beat, who, what);
+    abuse::note_deed(*call_limits_, services_.abuse.beat, who, what);
   if (limits.empty())
     return std::nullopt;
   auto told = call_limits_->count(limits, who, counts);
-  bool is_usual = is_only_built_in(limits);
+  bool is_usual = views::is_only_built_in(limits);
   if ((counts || told.beyond != nullptr) && !is_usual)
     c.limit_fields = std::move(told.fields);
   if (told.beyond == nullptr) {
@@ -119,14 +119,14 @@ std::optional<response> abuse_filter::check(call& c, domain::limited_call what, 
     return std::nullopt;
   }
   auto wait = std::chrono::ceil<milliseconds>(told.wait);
-  if (*told.beyond == steady_polls)
-    return problem(errc::polled_too_often,
-                   "more than 50 polls per second: wait for pollAfterMs, or open a stream (…/queue/stream)",
-                   c.request_id, c.req.path, {}, wait);
-  return problem(errc::too_many_requests,
-                 "over the rate limit " + told.beyond->name() + ", " + text_of(*told.beyond) +
-                     "; retry after the time given in Retry-After",
-                 c.request_id, c.req.path, {}, wait);
+  if (*told.beyond == views::steady_polls)
+    return net::problem(errc::polled_too_often,
+                        "more than 50 polls per second: wait for pollAfterMs, or open a stream (…/queue/stream)",
+                        c.request_id, c.req.path, {}, wait);
+  return net::problem(errc::too_many_requests,
+                      "over the rate limit " + told.beyond->name() + ", " + text_of(*told.beyond) +
+                          "; retry after the time given in Retry-After",
+                      c.request_id, c.req.path, {}, wait);
 }
 
 bool abuse_filter::may_cause_mail(const call& c) {
@@ -150,7 +150,7 @@ void abuse_filter::uncount(call& c) {
 
 // ---- bots ------------------------------------------------------------------------------------------------------------
 
-void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity, const suspicion& why,
+void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity, const abuse::suspicion& why,
                                   challenge_kind kind) {
   bool without_provider = kind != challenge_kind::usual;
   constexpr unsigned bits_least = 13; // half a second on a slow phone
@@ -159,9 +159,9 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
     uncount(*c);
   // Count tasks, not solutions: otherwise a bot could collect easy tasks first and solve them later.
   if (c->plan->definition().challenge == domain::challenge_policy::at_join && !without_provider)
-    note_deed(*call_limits_, services_.abuse.beat, caller_of(*c, identity), domain::limited_call::join);
+    abuse::note_deed(*call_limits_, services_.abuse.beat, caller_of(*c, identity), domain::limited_call::join);
   std::string extra = ",\"challenge\":";
-  codec::json_writer w{extra};
+  json::json_writer w{extra};
   const auto& provider = services_.abuse.provider;
   if (provider && !without_provider && !provider->is_away()) {
     w.begin_object().field("kind", provider->how().name).field("siteKey", provider->how().site_key).end_object();
@@ -172,9 +172,9 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
     w.begin_object().field("kind", "work").field("task", task.text).field("parts", task.parts);
     w.field("bits", task.bits).end_object();
   }
-  reject_(c, problem(errc::challenge_required,
-                     "solve the challenge, and send the same request again with the answer as X-Challenge",
-                     c->request_id, c->req.path, extra));
+  reject_(c, net::problem(errc::challenge_required,
+                          "solve the challenge, and send the same request again with the answer as X-Challenge",
+                          c->request_id, c->req.path, extra));
 }
 
 std::vector<std::string> abuse_filter::widget_hostnames(const call& c) const {
@@ -188,17 +188,17 @@ std::vector<std::string> abuse_filter::widget_hostnames(const call& c) const {
   return hostnames;
 }
 
-std::optional<suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
-                                                       const std::string& identity) {
+std::optional<abuse::suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
+                                                              const std::string& identity) {
   // A server with a key vouches for its users.
   if (judged_as(c.plan->definition().challenge) != policy || !works_ || !call_limits_ || !c.key_name.empty())
     return std::nullopt;
   auto who = caller_of(c, identity);
-  auto why = suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
+  auto why = abuse::suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;
   if (c.plan->definition().challenge == domain::challenge_policy::dry_run) {
-    record(who, narrowest_name(who), edge_deed::counted, why.reasons);
+    record(who, narrowest_name(who), abuse::edge_deed::counted, why.reasons);
     return std::nullopt;
   }
   if (why.reasons.empty())
@@ -220,18 +220,19 @@ void abuse_filter::challenge(const call_ptr& c, domain::challenge_policy policy,
   auto client = narrowest_name(who);
   const auto& given = c->req.challenge;
   if (given.empty()) {
-    record(who, client, edge_deed::challenged, why->reasons);
+    record(who, client, abuse::edge_deed::challenged, why->reasons);
     return send_challenge(c, identity, *why);
   }
   if (works_->is_done(given, c->event->number(), identity, services_.clock.wall())) {
-    record(who, client, edge_deed::passed, why->reasons);
+    record(who, client, abuse::edge_deed::passed, why->reasons);
     return go_on();
   }
-  auto judge = [this, c, identity, client, why = *why, go_on = std::move(go_on)](challenge_provider::verdict v) {
-    using enum challenge_provider::verdict;
+  auto judge = [this, c, identity, client, why = *why, go_on = std::move(go_on)](abuse::challenge_provider::verdict v) {
+    using enum abuse::challenge_provider::verdict;
     if (v == unknown) // the provider is unreachable
       return send_challenge(c, identity, why, challenge_kind::provider_away);
-    record(caller_of(*c, identity), client, v == solved ? edge_deed::passed : edge_deed::failed, why.reasons);
+    record(caller_of(*c, identity), client, v == solved ? abuse::edge_deed::passed : abuse::edge_deed::failed,
+           why.reasons);
     // A host that the operator forgot to list must not lock its buyers out.
     bool falls_back = v == elsewhere && services_.abuse.provider->how().has_fallback;
     v == solved ? go_on()
@@ -239,9 +240,9 @@ void abuse_filter::challenge(const call_ptr& c, domain::challenge_policy policy,
   };
   const auto& provider = services_.abuse.provider;
   if (!provider)
-    return judge(challenge_provider::verdict::refused);
-  if (given == challenge_provider::no_widget) {
-    record(who, client, edge_deed::challenged, "the CAPTCHA did not load");
+    return judge(abuse::challenge_provider::verdict::refused);
+  if (given == abuse::challenge_provider::no_widget) {
+    record(who, client, abuse::edge_deed::challenged, "the CAPTCHA did not load");
     return send_challenge(c, identity, *why,
                           provider->how().has_fallback ? challenge_kind::fallback : challenge_kind::usual);
   }

@@ -1,11 +1,11 @@
 // Applies the block list, an event's rate limits and its bot challenges to calls.
 #pragma once
 
+#include "api/http/bridge_services.hpp"
+#include "api/http/call.hpp"
 #include "services/abuse/call_limits.hpp"
 #include "services/abuse/challenge.hpp"
 #include "services/abuse/robot_signs.hpp"
-#include "api/http/bridge_services.hpp"
-#include "api/http/call.hpp"
 
 #include <functional>
 #include <optional>
@@ -15,36 +15,39 @@
 
 namespace sluice::http {
 
+namespace asio = boost::asio;
+
 /// One for each I/O thread; the counters are the node's. Every call passed in must have its event and plan set.
 class abuse_filter {
 public:
   /// Sends the response to a call that `challenge` rejects.
-  using on_rejected = std::function<void(const call_ptr&, response)>;
+  using on_rejected = std::function<void(const call_ptr&, net::response)>;
 
   abuse_filter(asio::io_context& context, bridge_services& services, on_rejected reject)
       : context_{context}, services_{services}, reject_{std::move(reject)} {}
 
   /// Before the first call of this, nothing is rate-limited or challenged.
-  void set_secrets(const credentials& secrets);
+  void set_secrets(const auth::credentials& secrets);
 
   /// The client's address and device, as far as they matter for this kind of call. `identity` must outlive the result.
-  caller caller_of(const call& c, std::string_view identity,
-                   domain::limited_call what = domain::limited_call::join) const;
+  abuse::caller caller_of(const call& c, std::string_view identity,
+                          domain::limited_call what = domain::limited_call::join) const;
 
   /// Counts the call toward the event's rate limits. Returns the response if a limit or the block list rejects it.
   /// `identity` is empty if it is not known yet. Without `counts` it only checks, so that a rejection is cheap.
-  std::optional<response> check(call& c, domain::limited_call what, std::string_view identity, bool counts = true);
+  std::optional<net::response> check(call& c, domain::limited_call what, std::string_view identity, bool counts = true);
   /// Takes back what `check` counted, for a call that failed through no fault of the client.
   void uncount(call& c);
   /// The response if the block list has the client's identity, device or address.
-  std::optional<response> check_block_list(const call& c, const caller& who);
+  std::optional<net::response> check_block_list(const call& c, const abuse::caller& who);
   /// Counts a mail to an address that the visitor chose, for all events together. False: the client has had its share.
   bool may_cause_mail(const call& c);
   /// Records one call in 64 in the statistics of the busiest addresses.
   void sample(const call& c);
 
   /// Why the client must solve a challenge at this step; empty if it need not.
-  std::optional<suspicion> needs_challenge(const call& c, domain::challenge_policy policy, const std::string& identity);
+  std::optional<abuse::suspicion> needs_challenge(const call& c, domain::challenge_policy policy,
+                                                  const std::string& identity);
   /// Calls `go_on`, at once or after the provider's verdict. Rejects the call instead if the client is blocked, or has
   /// not solved a challenge that it needs.
   void challenge(const call_ptr& c, domain::challenge_policy policy, const std::string& identity,
@@ -57,18 +60,18 @@ private:
     fallback,      // the hardest proof of work: a bot can ask for it too
   };
 
-  void send_challenge(const call_ptr& c, const std::string& identity, const suspicion& why,
+  void send_challenge(const call_ptr& c, const std::string& identity, const abuse::suspicion& why,
                       challenge_kind kind = challenge_kind::usual);
   /// Whose pages may show the provider's widget for this call.
   std::vector<std::string> widget_hostnames(const call& c) const;
-  void record(const caller& who, const std::string& client, edge_deed deed, const std::string& why,
+  void record(const abuse::caller& who, const std::string& client, abuse::edge_deed deed, const std::string& why,
               std::uint64_t calls = 1);
 
   asio::io_context& context_;
   bridge_services& services_;
   on_rejected reject_;
-  mutable std::optional<call_limits> call_limits_; // mutable: hashing a device name uses its scratch state
-  std::optional<work_office> works_;               // set together with call_limits_
+  mutable std::optional<abuse::call_limits> call_limits_; // mutable: hashing a device name uses its scratch state
+  std::optional<abuse::work_office> works_;               // set together with call_limits_
   unsigned sampled_ = 0;
 };
 

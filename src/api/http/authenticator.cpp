@@ -1,8 +1,8 @@
 #include "api/http/authenticator.hpp"
 
+#include "api/http/request_parsing.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/lookups.hpp"
-#include "api/http/request_parsing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -13,10 +13,10 @@ namespace sluice::http {
 namespace {
 
 /// The board lists the tickets that wait and the visits that last, but only counts the tickets that are admitted.
-bool may_be_live(const event_view& event, const claims& who) {
+bool may_be_live(const views::event_view& event, const auth::claims& who) {
   auto ticket = event.current(who.ticket);
-  return event.with_board([&](const serving_board& board) {
-    if (who.is == claims::kind::admission)
+  return event.with_board([&](const views::serving_board& board) {
+    if (who.is == auth::claims::kind::admission)
       return board.is_inside(ticket);
     return board.users_ahead(ticket) || board.figures().active > 0 || ticket > board.figures().last_ticket;
   });
@@ -25,31 +25,31 @@ bool may_be_live(const event_view& event, const claims& who) {
 /// An offer stands even if its list has left the event file.
 bool may_have_offers(const call& c) {
   return domain::has_waiting_lists(c.plan->definition()) ||
-         c.event->with_board([](const serving_board& board) { return board.figures().list_offered > 0; });
+         c.event->with_board([](const views::serving_board& board) { return board.figures().list_offered > 0; });
 }
 
-claims claims_for(const call& c, claims::kind kind, const token_times& times, wall_time now) {
-  claims who;
+auth::claims claims_for(const call& c, auth::claims::kind kind, const auth::token_times& times, wall_time now) {
+  auth::claims who;
   who.is = kind;
   who.audience = c.plan->definition().id;
   who.event = c.event->number();
   who.proven = c.plan->definition().identity != domain::identity_mode::trusted;
-  who.issued = issue_time(times.issued, c.plan->placed().names_from, now);
+  who.issued = auth::issue_time(times.issued, c.plan->placed().names_from, now);
   who.expires = times.expires;
   return who;
 }
 
 } // namespace
 
-authenticator::signers::signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified)
+authenticator::signers::signers(const auth::credentials& secrets, std::shared_ptr<auth::verified_tokens> verified)
     : tokens{secrets.keys, secrets.cluster_id, secrets.epoch, std::move(verified)},
       fingerprints{secrets.cluster_keys}, order{*secrets.keys}, gate{*secrets.keys, secrets.epoch}, sessions{secrets} {}
 
-void authenticator::set_secrets(const credentials& secrets) {
+void authenticator::set_secrets(const auth::credentials& secrets) {
   signers_ = std::make_unique<signers>(secrets, services_.verified);
 }
 
-result<domain::key_entry> authenticator::key_of(const request& r, domain::key_role needed) const {
+result<domain::key_entry> authenticator::key_of(const net::request& r, domain::key_role needed) const {
   // Over plain HTTP, accept only `caller` and `door` keys: they come with visitors' tokens, through the same proxy.
   auto is_public = [](domain::key_role role) {
     return role == domain::key_role::caller || role == domain::key_role::door;
@@ -60,7 +60,7 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
                   "see --tls-cert and --insecure-admin"};
   if (in_the_clear && !is_public(needed)) {
     if (!bearer_token(r).empty())
-      record_refusal(r, key_refusal::tls);
+      record_refusal(r, abuse::key_refusal::tls);
     return wants_tls;
   }
   if (services_.node.health->is_removed())
@@ -70,18 +70,18 @@ result<domain::key_entry> authenticator::key_of(const request& r, domain::key_ro
   if (!key)
     return key;
   if (!domain::covers(key->role, needed)) {
-    record_refusal(r, key_refusal::role, key->name);
+    record_refusal(r, abuse::key_refusal::role, key->name);
     return error{errc::forbidden, "this key's role is " + std::string{domain::word_of(key->role)} +
                                       "; this call needs " + std::string{domain::word_of(needed)}};
   }
   if (in_the_clear && !is_public(key->role)) {
-    record_refusal(r, key_refusal::tls, key->name);
+    record_refusal(r, abuse::key_refusal::tls, key->name);
     return wants_tls;
   }
   return key;
 }
 
-result<domain::key_entry> authenticator::proven_key(const request& r) const {
+result<domain::key_entry> authenticator::proven_key(const net::request& r) const {
   if (auto session = session_of(r))
     return std::move(session->key);
   auto given = bearer_token(r);
@@ -89,39 +89,40 @@ result<domain::key_entry> authenticator::proven_key(const request& r) const {
     return error{errc::unauthenticated, "a key is needed: Authorization: Bearer <key>"};
   auto shared = services_.models.catalogue();
   if (!given.empty()) {
-    auto hash = sha256_hex(given);
+    auto hash = crypto::sha256_hex(given);
     for (const auto& key : shared->keys)
-      if (equal_secrets(key.hash, hash))
+      if (crypto::equal_secrets(key.hash, hash))
         return key;
   }
   if (!shared->founded || (given.empty() && !has_secrets()))
     return error{errc::node_not_ready, services_.why_not_ready()};
   if (given.empty())
     return error{errc::unauthenticated, "the session has ended; sign in again"};
-  if (record_refusal(r, key_refusal::unknown))
+  if (record_refusal(r, abuse::key_refusal::unknown))
     return error{errc::too_many_requests, "the key is not known, and this address has sent too many unknown keys; "
                                           "a valid key is still accepted"};
   return error{errc::unauthenticated, "the key is not known"};
 }
 
 /// The line has nothing that the client has written: an unknown key may be a mistyped secret.
-bool authenticator::record_refusal(const request& r, key_refusal why, const std::string& key_name) const {
-  auto from = real_client(r.peer, r.forwarded_for, services_.shared.limits.trusted_proxies);
+bool authenticator::record_refusal(const net::request& r, abuse::key_refusal why, const std::string& key_name) const {
+  auto from = net::real_client(r.peer, r.forwarded_for, services_.shared.limits.trusted_proxies);
   auto verdict = services_.abuse.refused_keys.record(why, from, services_.clock.steady().time_since_epoch());
   if (verdict.is_logged)
-    spdlog::warn("key.refused reason={} address={}{} unlogged={}", key_refusal_words[static_cast<std::size_t>(why)],
-                 from.text(), key_name.empty() ? "" : " key=" + key_name, verdict.unlogged);
+    spdlog::warn("key.refused reason={} address={}{} unlogged={}",
+                 abuse::key_refusal_words[static_cast<std::size_t>(why)], from.text(),
+                 key_name.empty() ? "" : " key=" + key_name, verdict.unlogged);
   return verdict.is_limited;
 }
 
 /// A page of another origin can neither read the CSRF token nor send its header, since /admin allows no preflight.
-std::optional<admin_session> authenticator::session_of(const request& r) const {
+std::optional<auth::admin_session> authenticator::session_of(const net::request& r) const {
   bool is_same_origin = r.fetch_site.empty() || r.fetch_site == "same-origin";
   if (r.csrf_token.empty() || !bearer_token(r).empty() || !is_same_origin || !r.path.starts_with("/admin/v1/") ||
       !has_secrets())
     return std::nullopt;
   auto shared = services_.models.catalogue();
-  return signers_->sessions.verify(r.cookie_named(session_cookie_name(r.csrf_token)), r.csrf_token, shared->keys,
+  return signers_->sessions.verify(r.cookie_named(auth::session_cookie_name(r.csrf_token)), r.csrf_token, shared->keys,
                                    services_.clock.wall());
 }
 
@@ -139,7 +140,7 @@ std::optional<error> authenticator::authenticate(call& c, const preconditions& n
     return error{errc::node_not_ready, services_.why_not_ready()};
   auto given = visitor_token(c.req);
   std::string from_query;
-  if (given.empty() && (c.req.method == method::get || c.req.method == method::head)) {
+  if (given.empty() && (c.req.method == net::method::get || c.req.method == net::method::head)) {
     // EventSource cannot set header fields.
     from_query = c.req.parameter("token").value_or("");
     given = from_query;
@@ -151,13 +152,13 @@ std::optional<error> authenticator::authenticate(call& c, const preconditions& n
     return who.why();
   auto is_live = [&] { return c.event && c.event->number() == who->event && may_be_live(*c.event, *who); };
   auto is_for_offer = [&] { return needs.for_offers && may_have_offers(c); };
-  if (!needs.may_be_expired && has_expired(who->expires, services_.clock.wall(), is_live) && !is_for_offer())
+  if (!needs.may_be_expired && auth::has_expired(who->expires, services_.clock.wall(), is_live) && !is_for_offer())
     return error{errc::token_expired, "the token has expired"};
   if (is_outdated(c, *who))
     return error{errc::token_expired, "the event has changed how people join; join again"};
-  if (needs.token == token_need::admission && who->is != claims::kind::admission && !is_for_offer())
+  if (needs.token == token_need::admission && who->is != auth::claims::kind::admission && !is_for_offer())
     return error{errc::not_admitted, "this needs the admission token: claim your turn first"};
-  if (needs.token == token_need::queue && who->is != claims::kind::queue)
+  if (needs.token == token_need::queue && who->is != auth::claims::kind::queue)
     return error{errc::token_invalid, "this needs the queue token"};
   if (needs.event) {
     if (who->event != c.event->number() || who->audience != c.plan->definition().id)
@@ -169,7 +170,7 @@ std::optional<error> authenticator::authenticate(call& c, const preconditions& n
   return std::nullopt;
 }
 
-std::optional<claims> authenticator::recognise(const call& c) {
+std::optional<auth::claims> authenticator::recognise(const call& c) {
   auto given = visitor_token(c.req);
   if (given.empty() || !has_secrets())
     return std::nullopt;
@@ -179,22 +180,22 @@ std::optional<claims> authenticator::recognise(const call& c) {
   return std::move(*who);
 }
 
-claims authenticator::queue_claims(const call& c, const std::string& user, ticket_number ticket) const {
+auth::claims authenticator::queue_claims(const call& c, const std::string& user, ticket_number ticket) const {
   auto now = services_.clock.wall();
   std::chrono::seconds waiting_ttl{c.plan->definition().admission.waiting_ttl_seconds};
-  auto who = claims_for(c, claims::kind::queue, queue_token_times(now, waiting_ttl), now);
+  auto who = claims_for(c, auth::claims::kind::queue, auth::queue_token_times(now, waiting_ttl), now);
   who.user = user;
   who.ticket = ticket;
   return who;
 }
 
-claims authenticator::admission_claims(const call& c, const domain::visit_reply& visit) const {
+auth::claims authenticator::admission_claims(const call& c, const domain::visit_reply& visit) const {
   auto now = services_.clock.wall();
   const auto& d = c.plan->definition();
-  auto times =
-      admission_token_times(now, {visit.claimed, visit.expires}, std::chrono::seconds{d.admission.active_ttl_seconds},
-                            d.gate == domain::gate_mode::renewed);
-  auto who = claims_for(c, claims::kind::admission, times, now);
+  auto times = auth::admission_token_times(now, {visit.claimed, visit.expires},
+                                           std::chrono::seconds{d.admission.active_ttl_seconds},
+                                           d.gate == domain::gate_mode::renewed);
+  auto who = claims_for(c, auth::claims::kind::admission, times, now);
   who.user = c.who.user;
   who.ticket = visit.ticket;
   who.id = visit.id;
@@ -202,14 +203,14 @@ claims authenticator::admission_claims(const call& c, const domain::visit_reply&
   return who;
 }
 
-bool authenticator::is_outdated(const call& c, const claims& who) const {
+bool authenticator::is_outdated(const call& c, const auth::claims& who) const {
   auto plan = c.plan;
   if (!c.event || c.event->number() != who.event) {
     auto event = services_.models.find(who.event);
     plan = event ? event->plan() : nullptr;
   }
   return plan && plan->definition().identity != domain::identity_mode::trusted &&
-         lacks_proof(who.proven, who.issued, plan->placed().names_from, services_.clock.wall());
+         auth::lacks_proof(who.proven, who.issued, plan->placed().names_from, services_.clock.wall());
 }
 
 } // namespace sluice::http

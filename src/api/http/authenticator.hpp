@@ -1,14 +1,14 @@
 // Establishes who sends a request: an operator or server by API key, a visitor by token.
 #pragma once
 
+#include "api/http/bridge_services.hpp"
+#include "api/http/call.hpp"
+#include "api/http/route.hpp"
+#include "domain/replies.hpp"
 #include "platform/auth/admin_session.hpp"
 #include "platform/auth/gate_pass.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "platform/auth/request_seal.hpp"
-#include "domain/replies.hpp"
-#include "api/http/bridge_services.hpp"
-#include "api/http/call.hpp"
-#include "api/http/route.hpp"
 
 #include <memory>
 #include <optional>
@@ -20,26 +20,26 @@ class authenticator {
 public:
   explicit authenticator(bridge_services& services) : services_{services} {}
 
-  void set_secrets(const credentials& secrets);
+  void set_secrets(const auth::credentials& secrets);
 
   /// False until the node knows the cluster's secrets. The five accessors below require them.
   bool has_secrets() const { return signers_ != nullptr; }
 
-  token_office& tokens() { return signers_->tokens; }
+  auth::token_office& tokens() { return signers_->tokens; }
 
-  request_seal& fingerprints() { return signers_->fingerprints; }
+  auth::request_seal& fingerprints() { return signers_->fingerprints; }
 
-  order_secrets& order() { return signers_->order; }
+  auth::order_secrets& order() { return signers_->order; }
 
-  gate_seal& gate() { return signers_->gate; }
+  auth::gate_seal& gate() { return signers_->gate; }
 
-  session_seal& sessions() { return signers_->sessions; }
+  auth::session_cookie_signer& sessions() { return signers_->sessions; }
 
   /// The valid console session of a request that has no API key of its own.
-  std::optional<admin_session> session_of(const request& r) const;
+  std::optional<auth::admin_session> session_of(const net::request& r) const;
   /// The request's API key, or that of its session, if its role covers `needed`. A refused key is recorded, so
   /// call this once for a request.
-  result<domain::key_entry> key_of(const request& r, domain::key_role needed) const;
+  result<domain::key_entry> key_of(const net::request& r, domain::key_role needed) const;
   /// The same check; on success it fills c.key_name and c.role.
   [[nodiscard]] std::optional<error> authorise(call& c, domain::key_role needed) const;
 
@@ -47,30 +47,30 @@ public:
   /// c.event, and c.who.ticket becomes the number that its owner has after a raffle.
   [[nodiscard]] std::optional<error> authenticate(call& c, const preconditions& needs);
   /// The claims of a valid token for c.event, expired or not; empty without one.
-  std::optional<claims> recognise(const call& c);
+  std::optional<auth::claims> recognise(const call& c);
   /// The claims of a new queue token for c.event.
-  claims queue_claims(const call& c, const std::string& user, ticket_number ticket) const;
+  auth::claims queue_claims(const call& c, const std::string& user, ticket_number ticket) const;
   /// The claims of an admission token for the visit of c.who.
-  claims admission_claims(const call& c, const domain::visit_reply& visit) const;
+  auth::claims admission_claims(const call& c, const domain::visit_reply& visit) const;
   /// True if the token was issued for an unproven user id, before the event began to require proof of identity.
-  bool is_outdated(const call& c, const claims& who) const;
+  bool is_outdated(const call& c, const auth::claims& who) const;
 
 private:
   /// Everything that is derived from the cluster's secrets.
   struct signers {
-    signers(const credentials& secrets, std::shared_ptr<verified_tokens> verified);
+    signers(const auth::credentials& secrets, std::shared_ptr<auth::verified_tokens> verified);
 
-    token_office tokens;
-    request_seal fingerprints;
-    order_secrets order;
-    gate_seal gate;
-    session_seal sessions;
+    auth::token_office tokens;
+    auth::request_seal fingerprints;
+    auth::order_secrets order;
+    auth::gate_seal gate;
+    auth::session_cookie_signer sessions;
   };
 
   /// The key that the request proves, whatever its role.
-  result<domain::key_entry> proven_key(const request& r) const;
+  result<domain::key_entry> proven_key(const net::request& r) const;
   /// Counts and logs a refused key, whose name is empty unless it is known. True: the client has tried too many.
-  bool record_refusal(const request& r, key_refusal why, const std::string& key_name = {}) const;
+  bool record_refusal(const net::request& r, abuse::key_refusal why, const std::string& key_name = {}) const;
 
   bridge_services& services_;
   std::unique_ptr<signers> signers_;

@@ -1,9 +1,9 @@
 #include "api/http/bridge.hpp"
 
 #include "actors/request_scope.hpp"
+#include "api/http/cors.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
-#include "api/http/cors.hpp"
 #include "platform/views/json/item_view.hpp"
 
 #include <algorithm>
@@ -15,23 +15,24 @@ namespace sluice::http {
 bridge::bridge(asio::io_context& context, bridge_services& services)
     : context_{context}, services_{services}, router_{all_routes()},
       requester_{context, services.routes, {limits().in_flight_max, limits().answer_timeout}, services.in_flight},
-      auth_{services}, filter_{context, services, [this](const call_ptr& c, response r) { answer(c, std::move(r)); }},
+      auth_{services}, filter_{context, services,
+                               [this](const call_ptr& c, net::response r) { answer(c, std::move(r)); }},
       polls_{context} {
-  fill_random(&request_prefix_, sizeof(request_prefix_));
+  crypto::fill_random(&request_prefix_, sizeof(request_prefix_));
   services_.models.add_listener(polls_);
 }
 
 bridge::~bridge() = default;
 
 /// Refuses unauthorised event files before any memory is allocated for them.
-body_terms bridge::terms_for(const request& r) {
-  auto usual = [this](errc beyond) { return body_terms{limits().body_bytes_max, beyond, nullptr}; };
+net::body_terms bridge::terms_for(const net::request& r) {
+  auto usual = [this](errc beyond) { return net::body_terms{limits().body_bytes_max, beyond, nullptr}; };
   const auto* found = router_.find(r.method, r.path).found;
   if (found != nullptr && found->body == body_kind::webhook) {
     constexpr std::size_t bytes_max = std::size_t{1024} * 1024;
     constexpr std::size_t large_ones_max = 16;
     auto permit = services_.room_for_webhook(large_ones_max);
-    return permit ? body_terms{bytes_max, errc::body_too_large, std::move(permit)} : usual(errc::overloaded);
+    return permit ? net::body_terms{bytes_max, errc::body_too_large, std::move(permit)} : usual(errc::overloaded);
   }
   if (found == nullptr || found->body != body_kind::file)
     return usual(errc::body_too_large);
@@ -44,12 +45,12 @@ body_terms bridge::terms_for(const request& r) {
   return {limits().file_bytes_max, errc::body_too_large, std::move(permit)};
 }
 
-void bridge::handle(request& r, exchange reply) {
+void bridge::handle(net::request& r, net::exchange reply) {
   auto c = std::make_shared<call>();
   c->req = std::move(r);
   c->reply = std::move(reply);
   c->request_id = is_valid_name(c->req.request_id) ? c->req.request_id : next_request_id();
-  if (c->req.method == method::options && !c->req.origin.empty())
+  if (c->req.method == net::method::options && !c->req.origin.empty())
     if (auto allowed = cors_preflight(services_.models, c->req))
       return answer(c, std::move(*allowed));
   auto match = router_.find(c->req.method, c->req.path);
@@ -58,7 +59,7 @@ void bridge::handle(request& r, exchange reply) {
       return fail(c, errc::not_found, "there is nothing at this path");
     if (match.allowed.empty())
       return fail(c, errc::bad_request, "the path has a malformed escape");
-    auto refused = problem(errc::method_not_allowed, {}, c->request_id, c->req.path);
+    auto refused = net::problem(errc::method_not_allowed, {}, c->request_id, c->req.path);
     refused.field("Allow", match.allowed);
     return answer(c, std::move(refused));
   }
@@ -77,7 +78,7 @@ void bridge::handle(request& r, exchange reply) {
   }
   if (c->req.has_content_encoding && !c->req.body.empty()) // a proxy's check has the headers of a body, but no body
     return fail(c, errc::unsupported_media_type, "request bodies must not be compressed");
-  if (found.role && found.method == method::get)
+  if (found.role && found.method == net::method::get)
     c->read_by = &found;
   run(c, found);
 }
@@ -95,9 +96,9 @@ void bridge::run(const call_ptr& c, const route& r) {
     r.handle(*this, c);
 }
 
-response bridge::refuse(errc why, const request& r) {
-  std::string id = is_valid_name(r.request_id) ? r.request_id : hex(random_bytes<8>());
-  return problem(why, {}, id, r.path);
+net::response bridge::refuse(errc why, const net::request& r) {
+  std::string id = is_valid_name(r.request_id) ? r.request_id : hex(crypto::random_bytes<8>());
+  return net::problem(why, {}, id, r.path);
 }
 
 void bridge::tick(steady_time now) {
@@ -172,7 +173,7 @@ bool bridge::passes_limits(const call_ptr& c, domain::limited_call what, std::st
 /// Admin calls about one event count toward its limits. PUT is exempt, so that the limits can always be changed,
 /// and so are a shop's calls, which are purchases, and scans at the door.
 bool bridge::passes_admin_limits(const call_ptr& c, const route& r) {
-  if (r.method == method::put || r.role == domain::key_role::caller || r.role == domain::key_role::door ||
+  if (r.method == net::method::put || r.role == domain::key_role::caller || r.role == domain::key_role::door ||
       r.pattern.find("/events/{event}") == std::string_view::npos)
     return true;
   c->event = services_.models.find(c->parameters.front());
@@ -180,7 +181,7 @@ bool bridge::passes_admin_limits(const call_ptr& c, const route& r) {
   return !c->plan || passes_limits(c, domain::limited_call::admin, c->key_name);
 }
 
-bool bridge::accept(const call_ptr& c, const std::vector<codec::document_error>& mistakes) {
+bool bridge::accept(const call_ptr& c, const std::vector<json::document_error>& mistakes) {
   if (!mistakes.empty())
     answer(c, validation_problem(mistakes, c->request_id, c->req.path));
   return mistakes.empty();
@@ -220,18 +221,19 @@ bool bridge::repeats(const call_ptr& c) {
   return true;
 }
 
-result<domain::idempotency> bridge::once(const call_ptr& c, const codec::document& body) {
+result<domain::idempotency> bridge::once(const call_ptr& c, const json::document& body) {
   auto key = idempotency_key(c->req);
   if (!key)
     return key.why();
-  c->fingerprinted = codec::canonical_json(body);
+  c->fingerprinted = json::canonical_json(body);
   c->fingerprinted += '\n';
   c->fingerprinted += c->req.path;
   bool is_sealed = auth_.has_secrets() && services_.models.catalogue()->feature_level >= 4;
-  return is_sealed ? auth_.fingerprints().seal(*key, c->fingerprinted) : plain_fingerprint(*key, c->fingerprinted);
+  return is_sealed ? auth_.fingerprints().seal(*key, c->fingerprinted)
+                   : auth::plain_fingerprint(*key, c->fingerprinted);
 }
 
-requester::on_reply bridge::or_repeat(const call_ptr& c, requester::on_reply done) {
+rpc::requester::on_reply bridge::or_repeat(const call_ptr& c, rpc::requester::on_reply done) {
   return [this, c, done = std::move(done)](const domain::reply& reply, log_index version) {
     const auto* why = std::get_if<domain::refusal>(&reply);
     if (why == nullptr || why->why != errc::idempotency_key_reused || !auth_.has_secrets() ||
@@ -245,7 +247,7 @@ requester::on_reply bridge::or_repeat(const call_ptr& c, requester::on_reply don
 
 // ---- responses -------------------------------------------------------------------------------------------------------
 
-void bridge::answer(const call_ptr& c, response r) {
+void bridge::answer(const call_ptr& c, net::response r) {
   if (c->matched != nullptr)
     recorder_.record(*c, r.status, clock().steady());
   if (r.status == 503)
@@ -259,14 +261,14 @@ void bridge::answer(const call_ptr& c, response r) {
 }
 
 void bridge::answer_json(const call_ptr& c, unsigned status, std::string body) {
-  response r;
+  net::response r;
   r.status = status;
   r.body = std::move(body);
   answer(c, std::move(r));
 }
 
 void bridge::fail(const call_ptr& c, errc why, std::string_view detail, std::string_view extra) {
-  answer(c, problem(why, detail, c->request_id, c->req.path, extra));
+  answer(c, net::problem(why, detail, c->request_id, c->req.path, extra));
 }
 
 void bridge::fail(const call_ptr& c, const error& why) {
@@ -277,7 +279,7 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
   std::string extra;
   if (!why.seats.empty() && c->plan) {
     extra = ",\"seats\":";
-    codec::json_writer w{extra};
+    json::json_writer w{extra};
     w.begin_array();
     for (const auto& [block, seat] : why.seats)
       if (c->plan->has(block) && seat < c->plan->block(block).seats.size())
@@ -286,8 +288,8 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
   }
   if (why.rule && c->plan) {
     extra += ',';
-    codec::json_writer w{extra};
-    write_broken_rule(w, *c->plan, *why.rule);
+    json::json_writer w{extra};
+    views::write_broken_rule(w, *c->plan, *why.rule);
     if (extra.back() == ',') // this node's plan lacks the item
       extra.pop_back();
   }
@@ -297,16 +299,16 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
 }
 
 void bridge::fail_with_token(const call_ptr& c, const domain::refusal& why) {
-  if (why.why == errc::not_admitted && c->who.expires + clock_grace <= clock().wall())
+  if (why.why == errc::not_admitted && c->who.expires + auth::clock_grace <= clock().wall())
     return fail(c, errc::token_expired, "the token has expired");
   fail(c, why);
 }
 
-response bridge::stale_problem(const call& c) const {
+net::response bridge::stale_problem(const call& c) const {
   constexpr std::chrono::seconds retry{2};
-  auto r = problem(errc::node_not_ready,
-                   "this node has no news from the event's leader; your place is kept, try again on any node",
-                   c.request_id, c.req.path, {}, retry);
+  auto r = net::problem(errc::node_not_ready,
+                        "this node has no news from the event's leader; your place is kept, try again on any node",
+                        c.request_id, c.req.path, {}, retry);
   r.field("X-Stale", "true");
   r.close = true; // behind a TCP load balancer, only a new connection can reach another node
   return r;

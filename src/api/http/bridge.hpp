@@ -2,7 +2,6 @@
 // sends the response. Bridges share `bridge_services` and nothing else.
 #pragma once
 
-#include "domain/replies.hpp"
 #include "api/http/abuse_filter.hpp"
 #include "api/http/authenticator.hpp"
 #include "api/http/bridge_services.hpp"
@@ -11,6 +10,7 @@
 #include "api/http/request_parsing.hpp"
 #include "api/http/request_recorder.hpp"
 #include "api/http/router.hpp"
+#include "domain/replies.hpp"
 #include "platform/rpc/requester.hpp"
 
 #include <string>
@@ -20,26 +20,26 @@
 
 namespace sluice::http {
 
-class bridge final : public request_handler {
+class bridge final : public net::request_handler {
 public:
   /// All calls on the thread that runs `context`.
   bridge(asio::io_context& context, bridge_services& services);
 
-  bridge(io_thread& thread, bridge_services& services) : bridge{thread.context(), services} {}
+  bridge(net::io_thread& thread, bridge_services& services) : bridge{thread.context(), services} {}
 
   ~bridge() override;
 
   // request_handler
-  body_terms terms_for(const request& r) override;
-  void handle(request& r, exchange reply) override;
-  response refuse(errc why, const request& r) override;
+  net::body_terms terms_for(const net::request& r) override;
+  void handle(net::request& r, net::exchange reply) override;
+  net::response refuse(errc why, const net::request& r) override;
   void tick(steady_time now) override;
 
   // ---- parts, for the routes ----
 
   bridge_services& services() { return services_; }
 
-  requester& partitions() { return requester_; }
+  rpc::requester& partitions() { return requester_; }
 
   authenticator& auth() { return auth_; }
 
@@ -53,7 +53,7 @@ public:
 
   const clock_source& clock() const { return services_.clock; }
 
-  const server_limits& limits() const { return services_.shared.limits; }
+  const net::server_limits& limits() const { return services_.shared.limits; }
 
   // ---- checks that a route's row cannot declare; if one fails, it answers the call and returns false ----
 
@@ -66,7 +66,7 @@ public:
   /// This node's view of c->event is not stale.
   bool is_current(const call_ptr& c);
   /// The body has no mistakes.
-  bool accept(const call_ptr& c, const std::vector<codec::document_error>& mistakes);
+  bool accept(const call_ptr& c, const std::vector<json::document_error>& mistakes);
   /// The cluster has reached this feature level.
   bool is_active(const call_ptr& c, std::uint32_t needed);
 
@@ -80,18 +80,18 @@ public:
   bool repeats(const call_ptr& c);
 
   /// The request's Idempotency-Key with the fingerprint of body and path.
-  result<domain::idempotency> once(const call_ptr& c, const codec::document& body);
+  result<domain::idempotency> once(const call_ptr& c, const json::document& body);
 
   /// Proposes a command with an Idempotency-Key to the caller's session. A repeated request gets the first answer,
   /// even if its fingerprint was first made with another secret.
   template <class Command>
-  void propose_once(const call_ptr& c, const Command& command, requester::on_reply done) {
+  void propose_once(const call_ptr& c, const Command& command, rpc::requester::on_reply done) {
     requester_.propose(entity_ref::of_session(c->who.event, c->who.user), command, or_repeat(c, std::move(done)));
   }
 
   // ---- responses ----
 
-  void answer(const call_ptr& c, response r);
+  void answer(const call_ptr& c, net::response r);
   void answer_json(const call_ptr& c, unsigned status, std::string body);
   void fail(const call_ptr& c, errc why, std::string_view detail = {}, std::string_view extra = {});
   void fail(const call_ptr& c, const error& why);
@@ -100,7 +100,7 @@ public:
   /// routes that accept expired tokens, so that a repeated request gets its first answer.
   void fail_with_token(const call_ptr& c, const domain::refusal& why);
   /// The 503 for a call whose event is stale on this node.
-  response stale_problem(const call& c) const;
+  net::response stale_problem(const call& c) const;
   /// The CORS header lines for the call's event.
   std::string fields_for_origin(const call_ptr& c) const;
 
@@ -109,7 +109,7 @@ private:
   void run(const call_ptr& c, const route& r);
   bool passes_admin_limits(const call_ptr& c, const route& r);
   /// After IDEMPOTENCY_KEY_REUSED, asks whether the request's fingerprint under an older secret matches.
-  requester::on_reply or_repeat(const call_ptr& c, requester::on_reply done);
+  rpc::requester::on_reply or_repeat(const call_ptr& c, rpc::requester::on_reply done);
   std::string next_request_id();
   void refresh_secrets();
 
@@ -117,11 +117,11 @@ private:
   bridge_services& services_;
   router router_;
   request_recorder recorder_{all_routes()};
-  requester requester_;
+  rpc::requester requester_;
   authenticator auth_;
   abuse_filter filter_;
   long_polls polls_;
-  std::shared_ptr<const credentials> secrets_;
+  std::shared_ptr<const auth::credentials> secrets_;
   std::uint64_t secrets_seen_ = 0; // of secrets_changes
   std::uint64_t requests_ = 0;
   std::uint64_t request_prefix_ = 0;

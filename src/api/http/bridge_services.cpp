@@ -15,13 +15,13 @@ std::shared_ptr<const void> take_permit(const std::shared_ptr<std::atomic<std::s
 
 } // namespace
 
-std::shared_ptr<const credentials> bridge_services::secrets() const {
+std::shared_ptr<const auth::credentials> bridge_services::secrets() const {
   std::lock_guard lock{lock_};
   return secrets_;
 }
 
-void bridge_services::set_secrets(credentials c) {
-  auto all = std::make_shared<const credentials>(std::move(c));
+void bridge_services::set_secrets(auth::credentials c) {
+  auto all = std::make_shared<const auth::credentials>(std::move(c));
   std::lock_guard lock{lock_};
   secrets_ = std::move(all);
   secrets_changes_.fetch_add(1, std::memory_order_release);

@@ -1,16 +1,16 @@
 // The state that all bridges of a node share.
 #pragma once
 
-#include "services/abuse/state.hpp"
 #include "actors/router.hpp"
+#include "api/http/node_services.hpp"
+#include "api/http/response_cache.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/net/io_thread.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/auth/identity_keys.hpp"
 #include "platform/auth/tokens.hpp"
-#include "base/core/time/clock_source.hpp"
-#include "api/http/node_services.hpp"
-#include "api/http/response_cache.hpp"
-#include "base/net/io_thread.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/abuse/state.hpp"
 
 #include <atomic>
 #include <memory>
@@ -24,19 +24,19 @@ class push_hub;
 
 /// Shared by all bridges of a node. Thread-safe.
 struct bridge_services {
-  edge& shared;
+  net::edge& shared;
   actors::router& routes;
-  read_models& models;
+  views::read_models& models;
   push_hub& pushes;
   node_services node;
   const clock_source& clock;
-  std::shared_ptr<verified_tokens> verified = std::make_shared<verified_tokens>();
+  std::shared_ptr<auth::verified_tokens> verified = std::make_shared<auth::verified_tokens>();
   std::atomic<std::uint64_t> in_flight{0};
   abuse::state abuse;
-  identity_keys user_keys;
+  auth::identity_keys user_keys;
   response_cache responses;
-  std::shared_ptr<const credentials> secrets() const; // null until the node knows them
-  void set_secrets(credentials c);
+  std::shared_ptr<const auth::credentials> secrets() const; // null until the node knows them
+  void set_secrets(auth::credentials c);
 
   /// Rises with every change of the secrets.
   std::uint64_t secrets_changes() const { return secrets_changes_.load(std::memory_order_acquire); }
@@ -51,13 +51,13 @@ struct bridge_services {
 
 private:
   mutable std::mutex lock_;
-  std::shared_ptr<const credentials> secrets_;
+  std::shared_ptr<const auth::credentials> secrets_;
   std::atomic<std::uint64_t> secrets_changes_{0};
   std::shared_ptr<std::atomic<std::size_t>> files_ = std::make_shared<std::atomic<std::size_t>>(0);
   std::shared_ptr<std::atomic<std::size_t>> webhooks_ = std::make_shared<std::atomic<std::size_t>>(0);
 
 public:
-  bridge_services(edge& e, actors::router& r, read_models& m, push_hub& p, node_services n,
+  bridge_services(net::edge& e, actors::router& r, views::read_models& m, push_hub& p, node_services n,
                   const clock_source& c = machine_clock())
       : shared{e}, routes{r}, models{m}, pushes{p}, node{std::move(n)}, clock{c} {}
 };

@@ -1,9 +1,9 @@
 // One HTTP request on its way through a route.
 #pragma once
 
-#include "platform/auth/tokens.hpp"
 #include "base/core/time/clock_source.hpp"
 #include "base/net/connection.hpp"
+#include "platform/auth/tokens.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <memory>
@@ -17,18 +17,18 @@ struct route;
 
 /// One request while its route handles it. Shared by the callbacks that answer it.
 struct call {
-  request req;
-  exchange reply;
+  net::request req;
+  net::exchange reply;
   std::vector<std::string> parameters; // of the path, decoded
   std::string request_id;
-  const route* matched = nullptr;        // null: the request has no route
-  steady_time began{};                   // set with `matched`
-  bool is_logged = false;                // see request_recorder
-  std::shared_ptr<event_view> event;     // set on routes about an event
-  std::shared_ptr<const plan_view> plan; // likewise
-  claims who;                            // set on routes that need a token
-  std::string token;                     // as sent
-  std::string key_name;                  // set on routes that need a key
+  const route* matched = nullptr;               // null: the request has no route
+  steady_time began{};                          // set with `matched`
+  bool is_logged = false;                       // see request_recorder
+  std::shared_ptr<views::event_view> event;     // set on routes about an event
+  std::shared_ptr<const views::plan_view> plan; // likewise
+  auth::claims who;                             // set on routes that need a token
+  std::string token;                            // as sent
+  std::string key_name;                         // set on routes that need a key
   domain::key_role role{};
   std::string fingerprinted;                   // body and path, whose fingerprint goes with the Idempotency-Key
   std::string limit_fields;                    // header lines added to any response, such as RateLimit

@@ -27,20 +27,20 @@ std::string cors_fields(const domain::event_definition& event, const std::string
   return fields;
 }
 
-std::optional<response> cors_preflight(const read_models& models, const request& r) {
+std::optional<net::response> cors_preflight(const views::read_models& models, const net::request& r) {
   std::vector<std::string_view> segments;
   split_path(r.path, segments);
   bool names_event = segments.size() > 3 && segments[2] == "events";
   if (segments.size() < 3 || segments[0] != "api" || segments[1] != "v1")
     return std::nullopt;
-  auto may_call = [&](const std::shared_ptr<event_view>& event) {
+  auto may_call = [&](const std::shared_ptr<views::event_view>& event) {
     auto plan = event ? event->summary() : nullptr;
     return plan && lists_origin(plan->definition(), r.origin);
   };
   auto all = names_event ? std::vector{models.find(segments[3])} : models.all();
   if (std::none_of(all.begin(), all.end(), may_call))
     return std::nullopt;
-  response allowed;
+  net::response allowed;
   allowed.status = 204;
   allowed.field("Access-Control-Allow-Origin", r.origin).field("Vary", "Origin");
   allowed.field("Access-Control-Allow-Credentials", "true"); // the response to the request itself decides

@@ -15,6 +15,6 @@ std::string cors_fields(const domain::event_definition& event, const std::string
 
 /// The response to a preflight request. Empty if the event in the path does not list the request's origin; for a path
 /// without an event, if no event does.
-std::optional<response> cors_preflight(const read_models& models, const request& r);
+std::optional<net::response> cors_preflight(const views::read_models& models, const net::request& r);
 
 } // namespace sluice::http

@@ -8,8 +8,8 @@
 
 namespace sluice::http::routes {
 
-std::string read_reason(codec::object_reader& r, bool is_required) {
-  const auto* given = r.take("reason", codec::document::kind::string, is_required);
+std::string read_reason(json::object_reader& r, bool is_required) {
+  const auto* given = r.take("reason", json::document::kind::string, is_required);
   if (given == nullptr)
     return {};
   const auto& reason = given->text;
@@ -28,13 +28,14 @@ std::optional<domain::exchange_items> exchange_in_request(bridge& b, const call_
   if (!body)
     return reject(b, c, body.why());
   auto event = c->event->number();
-  domain::exchange_items command{std::move(*key), c->who.id,
-                                 make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket)};
+  domain::exchange_items command{
+      std::move(*key), c->who.id,
+      make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket)};
   command.source = source;
   command.by = c->key_name;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
-  read_exchange(*c->plan, r, command);
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
+  views::read_exchange(*c->plan, r, command);
   if (source != domain::refund_source::buyer)
     command.reason = read_reason(r, source == domain::refund_source::admin);
   r.finish();

@@ -7,8 +7,8 @@
 
 namespace sluice::http::routes {
 
-requester::on_reply or_refuse(bridge& b, const call_ptr& c,
-                              std::function<void(const std::vector<domain::consumer>&)> go_on) {
+rpc::requester::on_reply or_refuse(bridge& b, const call_ptr& c,
+                                   std::function<void(const std::vector<domain::consumer>&)> go_on) {
   return [&b, c, go_on = std::move(go_on)](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -43,20 +43,20 @@ bool has_only(bridge& b, const call_ptr& c, std::initializer_list<std::string_vi
   return true;
 }
 
-void read_texts(codec::object_reader& r, std::string_view name, std::vector<std::string>& to, std::size_t most) {
+void read_texts(json::object_reader& r, std::string_view name, std::vector<std::string>& to, std::size_t most) {
   constexpr std::size_t longest = 200;
-  const auto* list = r.take(name, codec::document::kind::array);
+  const auto* list = r.take(name, json::document::kind::array);
   if (list == nullptr)
     return;
   to.clear();
   for (const auto& item : list->items) {
-    if (item.is != codec::document::kind::string || item.text.size() > longest || to.size() == most)
+    if (item.is != json::document::kind::string || item.text.size() > longest || to.size() == most)
       return r.fail(name, "must be a list of at most " + std::to_string(most) + " short texts");
     to.push_back(item.text);
   }
 }
 
-void write_texts(codec::json_writer& w, std::string_view name, const std::vector<std::string>& texts) {
+void write_texts(json::json_writer& w, std::string_view name, const std::vector<std::string>& texts) {
   w.key(name).begin_array();
   for (const auto& text : texts)
     w.string(text);
@@ -64,7 +64,7 @@ void write_texts(codec::json_writer& w, std::string_view name, const std::vector
 }
 
 std::optional<wall_time> moment_from(const std::string& text, const std::string& time_zone) {
-  return codec::time_from(text.find(':') == std::string::npos ? text + " 00:00" : text, time_zone);
+  return json::time_from(text.find(':') == std::string::npos ? text + " 00:00" : text, time_zone);
 }
 
 bool has_passed(bridge& b, const call_ptr& c, const std::string& name, wall_time at, const std::string& time_zone) {
@@ -73,7 +73,7 @@ bool has_passed(bridge& b, const call_ptr& c, const std::string& name, wall_time
     return true;
   b.fail(c, errc::bad_value,
          name + " is in the future: a time without an offset is read in " + time_zone + ", where it is now " +
-             codec::zoned_text(b.clock().wall(), time_zone));
+             json::zoned_text(b.clock().wall(), time_zone));
   return false;
 }
 
@@ -86,7 +86,7 @@ void find_offset(bridge& b, const call_ptr& c, const std::string& from, std::fun
     return has_passed(b, c, "from", *at, "UTC") ? facts.locate(*at - milliseconds{1}, then) : void();
   if (!from.starts_with('o'))
     return b.fail(c, errc::bad_value, "from must be start, now, a time such as 2030-06-21T18:00:00Z, or an offset");
-  then(offset_from(from, cluster_of(b)));
+  then(delivery::offset_from(from, cluster_of(b)));
 }
 
 std::string_view kind_of(const domain::consumer_terms& terms) {

@@ -1,9 +1,9 @@
 // What the routes of the feed, its consumers, dead letters and reports share.
 #pragma once
 
+#include "api/http/routes.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/feed_text.hpp"
-#include "api/http/routes.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -23,8 +23,8 @@ std::function<void(result<T>)> or_fail(bridge& b, const call_ptr& c, std::functi
 }
 
 /// Fails the call with a refusal, or goes on with the consumers in the reply, if it has any.
-requester::on_reply or_refuse(bridge& b, const call_ptr& c,
-                              std::function<void(const std::vector<domain::consumer>&)> go_on);
+rpc::requester::on_reply or_refuse(bridge& b, const call_ptr& c,
+                                   std::function<void(const std::vector<domain::consumer>&)> go_on);
 
 /// Whether the cluster has the feature level for all this. False: the call was answered.
 bool has_feed(bridge& b, const call_ptr& c);
@@ -33,8 +33,8 @@ std::string cluster_of(bridge& b);
 /// Refuses other query parameters than these, and repeated ones: a misspelt filter must not read as no filter. False: the call was answered.
 bool has_only(bridge& b, const call_ptr& c, std::initializer_list<std::string_view> names);
 /// A list of texts of at most 200 bytes; absent, it leaves `to` as it is.
-void read_texts(codec::object_reader& r, std::string_view name, std::vector<std::string>& to, std::size_t most);
-void write_texts(codec::json_writer& w, std::string_view name, const std::vector<std::string>& texts);
+void read_texts(json::object_reader& r, std::string_view name, std::vector<std::string>& to, std::size_t most);
+void write_texts(json::json_writer& w, std::string_view name, const std::vector<std::string>& texts);
 
 /// A time, or the beginning of a day.
 std::optional<wall_time> moment_from(const std::string& text, const std::string& time_zone);

@@ -12,8 +12,8 @@ inline bool has_current_gate(bridge& b) {
 
 /// Adds the pass for this visit of c->event to the response. The pass names the device that claimed the turn, because
 /// page views do not carry X-Device.
-inline void give_gate_pass(bridge& b, const call_ptr& c, ticket_number visit, response& r) {
-  gate_pass pass{c->event->number(), visit, b.clock().wall()};
+inline void give_gate_pass(bridge& b, const call_ptr& c, ticket_number visit, net::response& r) {
+  auth::gate_pass pass{c->event->number(), visit, b.clock().wall()};
   if (has_current_gate(b))
     pass.device = b.filter().caller_of(*c, {}).device;
   r.field("Set-Cookie", b.auth().gate().cookie(c->plan->definition().id, pass));

@@ -1,11 +1,11 @@
 #include "api/http/instant_entry.hpp"
 
+#include "api/http/routes.hpp"
+#include "api/http/ticket_calls.hpp"
 #include "base/core/gate_cookies.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "api/http/routes.hpp"
-#include "api/http/ticket_calls.hpp"
 #include "platform/views/site_access.hpp"
 
 #include <memory>
@@ -37,14 +37,14 @@ bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool cou
 }
 
 /// An image or script in another site's page. Whoever sees it is not visiting this site.
-bool is_hot_link(const request& r) {
+bool is_hot_link(const net::request& r) {
   return r.fetch_site == "cross-site" && r.fetch_mode == "no-cors";
 }
 
 /// Joins, waits briefly for the admission rate, and claims.
 class entry_attempt : public std::enable_shared_from_this<entry_attempt> {
 public:
-  entry_attempt(bridge& b, call_ptr c, const newcomers::client& client, std::string user,
+  entry_attempt(bridge& b, call_ptr c, const views::newcomers::client& client, std::string user,
                 std::function<void(const instant_visit&)> done)
       : bridge_{b}, call_{std::move(c)}, client_{client}, done_{std::move(done)} {
     joiner_.user = std::move(user);
@@ -66,13 +66,14 @@ public:
 
 private:
   void wait() {
-    if (!call_->event->with_board([](const serving_board& board) { return is_within_rate(board, 1); }))
+    if (!call_->event->with_board([](const views::serving_board& board) { return views::is_within_rate(board, 1); }))
       return leave();
-    await_turn(bridge_, call_, instant_entry_wait, [self = shared_from_this()](const ticket_view&) { self->claim(); });
+    await_turn(bridge_, call_, views::instant_entry_wait,
+               [self = shared_from_this()](const views::ticket_view&) { self->claim(); });
   }
 
   void claim() {
-    domain::claim_turn command{joiner_.user, call_->who.ticket, admission_id{random_bytes<16>()}};
+    domain::claim_turn command{joiner_.user, call_->who.ticket, admission_id{crypto::random_bytes<16>()}};
     bridge_.partitions().propose(routes::event_of(call_), command,
                                  [self = shared_from_this()](const domain::reply& reply, log_index version) {
                                    if (const auto* visit = std::get_if<domain::visit_reply>(&reply))
@@ -102,27 +103,28 @@ private:
 
   bridge& bridge_;
   call_ptr call_;
-  newcomers::client client_;
+  views::newcomers::client client_;
   routes::joiner joiner_;
   std::function<void(const instant_visit&)> done_;
 };
 
 } // namespace
 
-newcomers::client gate_client(const caller& who, const request& r) {
-  return {who.address ? who.address->network(32, 64) : client_address{}, hash_of(r.user_agent)};
+views::newcomers::client gate_client(const abuse::caller& who, const net::request& r) {
+  return {who.address ? who.address->network(32, 64) : net::client_address{}, hash_of(r.user_agent)};
 }
 
-void enter_at_once(bridge& b, const call_ptr& c, const caller& who, std::function<void(const instant_visit&)> done) {
+void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
+                   std::function<void(const instant_visit&)> done) {
   auto& event = *c->event;
   const auto& d = c->plan->definition();
   auto probe = c->req.cookie_named(gate_probe_cookie(d.id));
   // Only a value of the form that is given out: for a missing cookie, Caddy sends the same placeholder for everybody.
   bool is_proven = probe.size() == 32 && probe.find_first_not_of("0123456789abcdef") == std::string_view::npos;
   auto user =
-      "v-" + (is_proven
-                  ? sha256_hex("probe/" + std::to_string(event.number().value) + '/' + std::string{probe}).substr(0, 32)
-                  : base32(random_bytes<15>()));
+      "v-" + (is_proven ? crypto::sha256_hex("probe/" + std::to_string(event.number().value) + '/' + std::string{probe})
+                              .substr(0, 32)
+                        : base32(crypto::random_bytes<15>()));
   if (!takes_unnamed_visitors(*c) || is_challenged(b, *c, user) || !is_within_join_limits(b, *c, user, false))
     return done({});
   auto& table = event.new_visitors();
@@ -132,12 +134,13 @@ void enter_at_once(bridge& b, const call_ptr& c, const caller& who, std::functio
     return done({table.take_free_pass(client, d.admission.users_per_minute, now)});
   if (is_proven && !table.reserve_proven(user, now))
     return done({true});
-  auto is_running = [&event](const newcomers::visit& v) {
+  auto is_running = [&event](const views::newcomers::visit& v) {
     return event.with_board(
-        [&](const serving_board& board) { return board.version() < v.claimed_in || board.is_inside(v.ticket); });
+        [&](const views::serving_board& board) { return board.version() < v.claimed_in || board.is_inside(v.ticket); });
   };
   if (!is_proven && !table.reserve(client, user, now, is_running))
-    return done({table.take_free_pass(client, d.admission.users_per_minute, now), {}, {}, hex(random_bytes<16>())});
+    return done(
+        {table.take_free_pass(client, d.admission.users_per_minute, now), {}, {}, hex(crypto::random_bytes<16>())});
   if (!is_within_join_limits(b, *c, user, true)) {
     table.settle(client, user, {});
     return done({});

@@ -16,10 +16,11 @@ struct instant_visit {
 };
 
 /// The client as `newcomers` and `pass_users` tell it from others.
-newcomers::client gate_client(const caller& who, const request& r);
+views::newcomers::client gate_client(const abuse::caller& who, const net::request& r);
 
 /// Calls `done`, unless the call is answered with an error or its client disconnects. Leaves no entry in the queue: a
 /// client that must wait joins by itself. Call it only if `has_room_now`.
-void enter_at_once(bridge& b, const call_ptr& c, const caller& who, std::function<void(const instant_visit&)> done);
+void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
+                   std::function<void(const instant_visit&)> done);
 
 } // namespace sluice::http

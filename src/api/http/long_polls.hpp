@@ -15,13 +15,15 @@
 
 namespace sluice::http {
 
+namespace asio = boost::asio;
+
 /// What a request waits for: the end of a payment, or also the link to the provider's page.
 enum class awaited : std::uint8_t { outcome, redirect };
 
 bool has_arrived(awaited what, const domain::reservation_reply& r);
 
 /// All calls except `changed` on the thread that runs `context`.
-class long_polls final : public reservation_listener {
+class long_polls final : public views::reservation_listener {
 public:
   explicit long_polls(asio::io_context& context) : context_{context} {}
 
@@ -44,8 +46,8 @@ public:
 
 private:
   struct reservation_waiter {
-    exchange reply;
-    std::shared_ptr<const event_view> event;
+    net::exchange reply;
+    std::shared_ptr<const views::event_view> event;
     std::string user;
     awaited what;
     steady_time until;

@@ -17,6 +17,10 @@ namespace sluice::actors {
 class card_keeper;
 } // namespace sluice::actors
 
+namespace sluice::delivery {
+class feed_port;
+} // namespace sluice::delivery
+
 namespace sluice::payments {
 class account_directory;
 } // namespace sluice::payments
@@ -26,8 +30,6 @@ class customers;
 } // namespace sluice::rpc
 
 namespace sluice::http {
-
-class feed_port;
 
 /// The services are thread-safe and outlive the bridges' threads.
 struct node_services {
@@ -44,7 +46,7 @@ struct node_services {
   rpc::alerting* alerts = nullptr;
   rpc::log_levels* log_levels = nullptr;
   rpc::erasures* erasures = nullptr;
-  feed_port* feed = nullptr;
+  delivery::feed_port* feed = nullptr;
   actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
   payments::account_directory* accounts = nullptr; // null: only the default account, as a test account
 };

@@ -30,7 +30,7 @@ struct embedded_file {
   std::string_view fixed_brotli;
 };
 
-/// What src/web serves. tools/embed-pages generates the definition.
+/// What src/api/web serves. tools/embed-pages generates the definition.
 std::span<const embedded_file> embedded_files();
 
 } // namespace sluice::http

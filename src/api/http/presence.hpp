@@ -8,7 +8,7 @@
 namespace sluice::http {
 
 /// Whoever was away is back by that.
-inline void note_presence(requester& partitions, event_view& event, const claims& who) {
+inline void note_presence(rpc::requester& partitions, views::event_view& event, const auth::claims& who) {
   if (event.heard_of(who.ticket))
     partitions.propose(entity_ref::of_event(event.number()), domain::come_back{who.user, who.ticket},
                        [](const domain::reply&, log_index) {});
@@ -17,7 +17,8 @@ inline void note_presence(requester& partitions, event_view& event, const claims
 /// The same for calls and streams that stay: once a second is enough.
 class lasting_presence {
 public:
-  void note(requester& partitions, event_view& event, const claims& who, std::chrono::steady_clock::time_point now) {
+  void note(rpc::requester& partitions, views::event_view& event, const auth::claims& who,
+            std::chrono::steady_clock::time_point now) {
     if (now - noted_ < std::chrono::seconds{1})
       return;
     noted_ = now;

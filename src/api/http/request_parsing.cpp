@@ -8,7 +8,7 @@
 
 namespace sluice::http {
 
-result<codec::document> json_body(const request& r, const server_limits& limits) {
+result<json::document> json_body(const net::request& r, const net::server_limits& limits) {
   std::string_view type = r.content_type;
   type = type.substr(0, type.find(';'));
   while (type.ends_with(' '))
@@ -16,44 +16,45 @@ result<codec::document> json_body(const request& r, const server_limits& limits)
   bool is_json = boost::beast::iequals(boost::beast::string_view{type.data(), type.size()}, "application/json");
   if (!is_json)
     return error{errc::unsupported_media_type, "the body must be application/json"};
-  codec::json_limits allowed;
+  json::json_limits allowed;
   if (r.body.size() > limits.body_bytes_max)
     allowed.values_max = 4'000'000; // enough for an event file of 200 000 seats
   std::string_view body = r.body;
   if (body.starts_with("\xEF\xBB\xBF"))
     body.remove_prefix(3); // a byte-order mark, from an editor that writes one
-  auto parsed = codec::parse_json(body, allowed);
+  auto parsed = json::parse_json(body, allowed);
   if (!parsed)
     return error{errc::bad_json, "the body is not valid JSON: " + parsed.why().detail};
-  if (parsed->is != codec::document::kind::object)
+  if (parsed->is != json::document::kind::object)
     return error{errc::bad_json, "the body must be a JSON object"};
   return parsed;
 }
 
-result<codec::document> optional_json_body(const request& r, const server_limits& limits) {
+result<json::document> optional_json_body(const net::request& r, const net::server_limits& limits) {
   if (!r.body.empty())
     return json_body(r, limits);
-  codec::document empty;
-  empty.is = codec::document::kind::object;
+  json::document empty;
+  empty.is = json::document::kind::object;
   return empty;
 }
 
-response validation_problem(std::span<const codec::document_error> mistakes, std::string_view request_id,
-                            std::string_view path) {
+net::response validation_problem(std::span<const json::document_error> mistakes, std::string_view request_id,
+                                 std::string_view path) {
   // A single mistake of status 400, such as an unknown field, makes the whole answer 400; otherwise it is 422.
-  auto worst = std::find_if(mistakes.begin(), mistakes.end(), [](const auto& m) { return status_of(m.code) == 400; });
+  auto worst =
+      std::find_if(mistakes.begin(), mistakes.end(), [](const auto& m) { return net::status_of(m.code) == 400; });
   const auto& first = worst == mistakes.end() ? mistakes.front() : *worst;
   constexpr std::size_t listed_max = 100;
   std::string extra = ",\"errors\":";
-  codec::json_writer w{extra};
+  json::json_writer w{extra};
   w.begin_array();
   for (const auto& m : mistakes.first(std::min(mistakes.size(), listed_max)))
     w.begin_object().field("pointer", m.pointer).field("detail", m.detail).field("code", code_of(m.code)).end_object();
   w.end_array();
-  return problem(first.code, first.pointer + " " + first.detail, request_id, path, extra);
+  return net::problem(first.code, first.pointer + " " + first.detail, request_id, path, extra);
 }
 
-result<std::uint64_t> query_number(const request& r, std::string_view name, std::uint64_t otherwise) {
+result<std::uint64_t> query_number(const net::request& r, std::string_view name, std::uint64_t otherwise) {
   auto text = r.parameter(name);
   if (!text)
     return otherwise;
@@ -65,14 +66,14 @@ result<std::uint64_t> query_number(const request& r, std::string_view name, std:
   return error{errc::bad_value, std::string{name} + " must be a whole number"};
 }
 
-result<std::chrono::milliseconds> query_wait(const request& r, std::chrono::milliseconds most) {
+result<std::chrono::milliseconds> query_wait(const net::request& r, std::chrono::milliseconds most) {
   auto ms = query_number(r, "waitMs", 0);
   if (!ms)
     return ms.why();
   return std::min(std::chrono::milliseconds{static_cast<std::int64_t>(*ms)}, most);
 }
 
-std::optional<std::chrono::milliseconds> preferred_wait(const request& r, std::chrono::milliseconds most) {
+std::optional<std::chrono::milliseconds> preferred_wait(const net::request& r, std::chrono::milliseconds most) {
   // RFC 7240: names in any letter case, values also in quotes, several separated by commas.
   std::string text;
   for (char c : r.prefer)
@@ -89,7 +90,7 @@ std::optional<std::chrono::milliseconds> preferred_wait(const request& r, std::c
   return std::min<std::chrono::milliseconds>(std::chrono::seconds{seconds}, most);
 }
 
-result<std::string> idempotency_key(const request& r) {
+result<std::string> idempotency_key(const net::request& r) {
   if (!r.has_idempotency_key || r.idempotency_key.empty())
     return error{errc::idempotency_key_missing, "this needs the header field Idempotency-Key"};
   std::string_view key = r.idempotency_key;
@@ -102,7 +103,7 @@ result<std::string> idempotency_key(const request& r) {
   return std::string{key};
 }
 
-std::string_view bearer_token(const request& r) {
+std::string_view bearer_token(const net::request& r) {
   std::string_view authorization = r.authorization;
   constexpr std::string_view scheme = "Bearer ";
   auto given = authorization.substr(0, scheme.size());
@@ -110,7 +111,7 @@ std::string_view bearer_token(const request& r) {
   return same ? authorization.substr(scheme.size()) : std::string_view{};
 }
 
-std::string_view visitor_token(const request& r) {
+std::string_view visitor_token(const net::request& r) {
   auto given = bearer_token(r);
   return given.empty() ? std::string_view{r.queue_token} : given;
 }

@@ -9,7 +9,7 @@ namespace sluice::http {
 namespace {
 
 /// Such a request is slow on purpose, and must not hide the latency of the others.
-bool asks_to_wait(const request& r) {
+bool asks_to_wait(const net::request& r) {
   return r.prefer.find("wait") != std::string::npos || r.query.find("waitMs=") != std::string::npos;
 }
 
@@ -30,7 +30,7 @@ std::string route_label(const route& r) {
 
 bool request_recorder::is_logged(const call& c) {
   const auto& r = *c.matched;
-  bool is_change = !c.key_name.empty() && r.method != method::get && r.role != domain::key_role::caller &&
+  bool is_change = !c.key_name.empty() && r.method != net::method::get && r.role != domain::key_role::caller &&
                    r.pattern.starts_with("/admin/");
   return is_change || spdlog::should_log(spdlog::level::debug);
 }

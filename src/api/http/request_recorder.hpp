@@ -1,9 +1,9 @@
 // Measures and logs the requests of one bridge.
 #pragma once
 
-#include "base/core/latency_histogram.hpp"
 #include "api/http/call.hpp"
 #include "api/http/route.hpp"
+#include "base/core/latency_histogram.hpp"
 
 #include <span>
 #include <vector>

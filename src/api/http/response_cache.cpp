@@ -12,7 +12,7 @@ shared_body::shared_body(std::string bytes) : bytes_{std::move(bytes)}, tag_{std
 
 /// Fast, because the stock's revision changes many times a second during a sale.
 const std::string& shared_body::gzip() const {
-  std::call_once(compressed_, [this] { gzip_ = gzipped(bytes_, gzip_effort::fast); });
+  std::call_once(compressed_, [this] { gzip_ = views::gzipped(bytes_, views::gzip_effort::fast); });
   return gzip_;
 }
 

@@ -1,9 +1,9 @@
 // A row of the route table.
 #pragma once
 
+#include "base/net/request.hpp"
 #include "domain/catalogue/catalogue_messages.hpp"
 #include "domain/definition/event_definition.hpp"
-#include "base/net/request.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -33,7 +33,7 @@ struct preconditions {
 };
 
 struct route {
-  http::method method;
+  net::method method;
   std::string_view pattern; // "{x}" matches one segment
   body_kind body = body_kind::none;
   std::optional<domain::key_role> role; // the key role an admin route requires

@@ -37,10 +37,10 @@ router::router(std::span<const route> table) {
   }
 }
 
-router::match router::find(http::method verb, std::string_view path) const {
+router::match router::find(net::method verb, std::string_view path) const {
   thread_local std::vector<std::string_view> segments;
   split_path(path, segments);
-  auto wanted = verb == method::head ? method::get : verb;
+  auto wanted = verb == net::method::head ? net::method::get : verb;
   match m;
   for (const auto& candidate : rows_) {
     if (candidate.what->method != wanted || !matches(candidate.segments, segments))
@@ -49,7 +49,7 @@ router::match router::find(http::method verb, std::string_view path) const {
     for (std::size_t i = 0; i < segments.size(); ++i) {
       if (!candidate.segments[i].starts_with('{'))
         continue;
-      auto decoded = percent_decoded(segments[i]);
+      auto decoded = net::percent_decoded(segments[i]);
       if (!decoded)
         return m;
       m.parameters.push_back(std::move(*decoded));
@@ -62,7 +62,7 @@ router::match router::find(http::method verb, std::string_view path) const {
       continue;
     m.path_known = true;
     m.allowed += m.allowed.empty() ? "" : ", ";
-    m.allowed += candidate.what->method == method::get ? "GET, HEAD" : name_of(candidate.what->method);
+    m.allowed += candidate.what->method == net::method::get ? "GET, HEAD" : net::name_of(candidate.what->method);
   }
   return m;
 }

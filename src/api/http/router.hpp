@@ -27,7 +27,7 @@ public:
   };
 
   /// HEAD matches the routes of GET.
-  match find(http::method verb, std::string_view path) const;
+  match find(net::method verb, std::string_view path) const;
 
 private:
   struct row {

@@ -28,7 +28,7 @@ const std::vector<route>& all_routes() {
 void routes::answer_done(bridge& b, const call_ptr& c, const domain::reply& reply) {
   if (const auto* why = std::get_if<domain::refusal>(&reply))
     return b.fail(c, *why);
-  response r;
+  net::response r;
   r.status = 204;
   b.answer(c, std::move(r));
 }

@@ -94,7 +94,7 @@ struct joiner {
 
 /// The row of queue_routes that needs a file of its own, and two of its parts.
 void join(bridge& b, const call_ptr& c);
-void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_reply done);
+void propose_join(bridge& b, const call_ptr& c, const joiner& j, rpc::requester::on_reply done);
 std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_number ticket);
 /// Answers 204, or with the refusal.
 void answer_done(bridge& b, const call_ptr& c, const domain::reply& reply);

@@ -11,12 +11,12 @@ struct token_check {
   token_check(bridge& b, const call& c) {
     const auto& event = c.plan->definition();
     auto known = b.services().user_keys.keys_of(event);
-    claim =
-        read_user_token(c.req.user_token, known.keys, event.provider, event.id, b.clock().wall(), event.buyer_groups);
+    claim = auth::read_user_token(c.req.user_token, known.keys, event.provider, event.id, b.clock().wall(),
+                                  event.buyer_groups);
     failure = std::move(known.failure);
   }
 
-  void conclude(bridge& b, const call_ptr& c, const std::function<void(const user_claim&)>& go_on) const {
+  void conclude(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on) const {
     if (claim.wrong.empty())
       go_on(claim);
     else if (claim.is_key_unknown && !failure.empty())
@@ -25,13 +25,13 @@ struct token_check {
       b.fail(c, errc::token_invalid, claim.wrong);
   }
 
-  user_claim claim;
+  auth::user_claim claim;
   std::string failure;
 };
 
 } // namespace
 
-void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const user_claim&)>& go_on) {
+void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on) {
   token_check first{b, *c};
   if (!first.claim.is_key_unknown)
     return first.conclude(b, c, go_on);

@@ -1,8 +1,8 @@
 // Who sends a request to an event with `identity: signed`.
 #pragma once
 
-#include "platform/auth/user_token.hpp"
 #include "api/http/bridge.hpp"
+#include "platform/auth/user_token.hpp"
 
 #include <functional>
 
@@ -10,6 +10,6 @@ namespace sluice::http {
 
 /// Calls `go_on` with the user id and buyer groups in the request's X-User-Token, at once or after the identity provider's keys have
 /// been downloaded. Answers the call instead if the token is not accepted.
-void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const user_claim&)>& go_on);
+void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on);
 
 } // namespace sluice::http

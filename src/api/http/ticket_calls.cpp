@@ -6,25 +6,25 @@
 
 namespace sluice::http {
 
-void answer_ticket(bridge& b, const call_ptr& c, const ticket_view& v, unsigned status, std::string_view token,
+void answer_ticket(bridge& b, const call_ptr& c, const views::ticket_view& v, unsigned status, std::string_view token,
                    bool waited, std::string_view receipt) {
-  response r;
+  net::response r;
   r.status = status;
   r.body.reserve(512);
-  write_ticket(r.body, v, token, receipt);
+  views::write_ticket(r.body, v, token, receipt);
   if (token.empty())
-    r.field("ETag", etag_of(v));
+    r.field("ETag", views::etag_of(v));
   if (waited)
     r.field("Preference-Applied", "wait");
   b.answer(c, std::move(r));
 }
 
-void ask_leader(bridge& b, const call_ptr& c, std::function<bool(const ticket_view&)> answer_it) {
+void ask_leader(bridge& b, const call_ptr& c, std::function<bool(const views::ticket_view&)> answer_it) {
   b.partitions().ask(entity_ref::of_event(c->event->number()), domain::ask_ticket{c->who.user, c->who.ticket},
                      [&b, c, answer_it = std::move(answer_it)](const domain::reply& reply, log_index version) {
                        if (const auto* why = std::get_if<domain::refusal>(&reply))
                          return b.fail(c, *why);
-                       answer_it(combine(*c->event, std::get<domain::ticket_reply>(reply), version));
+                       answer_it(views::combine(*c->event, std::get<domain::ticket_reply>(reply), version));
                      });
 }
 
@@ -38,7 +38,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
   };
 
   auto s = std::make_shared<state>();
-  auto finish = [&b, c, s](const ticket_view& v) {
+  auto finish = [&b, c, s](const views::ticket_view& v) {
     s->over = true;
     answer_ticket(b, c, v, 200, {});
   };
@@ -54,9 +54,9 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
       b.fail(c, errc::event_unknown, "the event was removed");
       return true;
     }
-    if (auto v = look_up(*c->event, c->who.ticket)) {
+    if (auto v = views::look_up(*c->event, c->who.ticket)) {
       s->seen = changes;
-      if (time_is_up || etag_of(*v) != known)
+      if (time_is_up || views::etag_of(*v) != known)
         finish(*v);
       return s->over;
     }
@@ -66,9 +66,9 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
     s->seen = changes;
     s->ask_again = now + std::chrono::milliseconds{500};
     s->asking = true;
-    ask_leader(b, c, [&b, s, known, until, finish](const ticket_view& v) {
+    ask_leader(b, c, [&b, s, known, until, finish](const views::ticket_view& v) {
       s->asking = false;
-      if (!s->over && (etag_of(v) != known || b.clock().steady() >= until))
+      if (!s->over && (views::etag_of(v) != known || b.clock().steady() >= until))
         finish(v);
       return s->over;
     });
@@ -77,7 +77,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
 }
 
 void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
-                std::function<void(const ticket_view&)> done) {
+                std::function<void(const views::ticket_view&)> done) {
   struct state {
     lasting_presence presence;
     std::chrono::steady_clock::time_point ask_again{};
@@ -91,13 +91,13 @@ void await_turn(bridge& b, const call_ptr& c, std::chrono::milliseconds wait,
     if (s->over || !c->reply.alive() || !b.is_current(c))
       return true;
     s->presence.note(b.partitions(), *c->event, c->who, now);
-    auto v = look_up(*c->event, c->who.ticket);
+    auto v = views::look_up(*c->event, c->who.ticket);
     bool waits = v && v->state == domain::ticket_state::waiting;
     if (s->asking || (waits && now < until) || now < s->ask_again)
       return false;
     s->asking = true;
     s->ask_again = now + std::chrono::milliseconds{500};
-    ask_leader(b, c, [&b, s, until, done](const ticket_view& told) {
+    ask_leader(b, c, [&b, s, until, done](const views::ticket_view& told) {
       s->asking = false;
       s->over = told.state != domain::ticket_state::waiting || b.clock().steady() >= until;
       if (s->over)

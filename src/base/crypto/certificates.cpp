@@ -8,7 +8,7 @@
 #include <ctime>
 #include <memory>
 
-namespace sluice::http {
+namespace sluice::crypto {
 
 std::vector<certificate_summary> certificates_in(const std::string& file) {
   std::vector<certificate_summary> all;
@@ -27,4 +27,4 @@ std::vector<certificate_summary> certificates_in(const std::string& file) {
   return all;
 }
 
-} // namespace sluice::http
+} // namespace sluice::crypto

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::crypto {
 
 struct certificate_summary {
   std::string subject; // such as "/CN=n1"
@@ -16,4 +16,4 @@ struct certificate_summary {
 /// All certificates of a PEM file, in order; empty if it cannot be read.
 std::vector<certificate_summary> certificates_in(const std::string& file);
 
-} // namespace sluice::http
+} // namespace sluice::crypto

@@ -18,7 +18,7 @@
 #include <ctime>
 #include <span>
 
-namespace sluice::http {
+namespace sluice::crypto {
 
 namespace {
 
@@ -308,4 +308,4 @@ std::optional<std::string> unseal(std::string_view key, std::string_view sealed)
   return plain;
 }
 
-} // namespace sluice::http
+} // namespace sluice::crypto

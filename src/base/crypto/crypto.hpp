@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::crypto {
 
 /// Fills `to` from OpenSSL's random generator. Thread-safe; stops the process if the generator fails.
 void fill_random(void* to, std::size_t size);
@@ -105,4 +105,4 @@ std::string seal(std::string_view key, std::string_view plain);
 /// Empty if the key is wrong or the bytes were changed.
 std::optional<std::string> unseal(std::string_view key, std::string_view sealed);
 
-} // namespace sluice::http
+} // namespace sluice::crypto

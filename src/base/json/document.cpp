@@ -7,7 +7,7 @@
 #include <cstring>
 #include <utility>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 const document* document::find(std::string_view name) const {
   for (const auto& [key, value] : fields)
@@ -276,4 +276,4 @@ std::string canonical_json(const document& d) {
   return text;
 }
 
-} // namespace sluice::codec
+} // namespace sluice::json

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 struct document_field;
 
@@ -199,4 +199,4 @@ private:
 /// RFC 8785-like canonical form (keys sorted): equal documents give equal bytes, for idempotency fingerprints.
 std::string canonical_json(const document& d);
 
-} // namespace sluice::codec
+} // namespace sluice::json

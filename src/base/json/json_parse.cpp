@@ -6,7 +6,7 @@
 #include <cmath>
 #include <limits>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 namespace json = boost::json;
 
@@ -194,4 +194,4 @@ result<document> parse_json(std::string_view text, const json_limits& limits) {
   return std::move(parser.handler().root);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::json

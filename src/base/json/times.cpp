@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 namespace {
 
@@ -150,4 +150,4 @@ std::string local_digits(wall_time t, const std::string& time_zone) {
   return text.substr(text.find(' ') + 1);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::json

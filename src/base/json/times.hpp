@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 /// RFC 3339 UTC with milliseconds: "2026-12-24T18:30:00.000Z".
 std::string to_text(wall_time t);
@@ -41,4 +41,4 @@ std::string local_text(wall_time t, const std::string& time_zone);
 /// The same without the English weekday, for texts in any language.
 std::string local_digits(wall_time t, const std::string& time_zone);
 
-} // namespace sluice::codec
+} // namespace sluice::json

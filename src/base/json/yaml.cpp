@@ -13,7 +13,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 using kind = document::kind;
 
@@ -117,9 +117,9 @@ document plain(const std::string& text) {
 }
 
 /// Builds the tree from the parser's events.
-class tree_builder final : public YAML::EventHandler {
+class yaml_tree_builder final : public YAML::EventHandler {
 public:
-  explicit tree_builder(const text_limits& limits) : limits_{limits} {}
+  explicit yaml_tree_builder(const text_limits& limits) : limits_{limits} {}
 
   document root;
   bool begun = false;
@@ -358,7 +358,7 @@ bool is_tabbed(std::string_view text, int line) {
 } // namespace
 
 std::optional<text_error> parse_yaml(std::string_view text, document& to, const text_limits& limits) {
-  tree_builder builder{limits};
+  yaml_tree_builder builder{limits};
   try {
     std::istringstream in{std::string{text}};
     YAML::Parser parser{in};
@@ -397,4 +397,4 @@ std::optional<text_error> parse_json_with_lines(std::string_view text, document&
   return std::nullopt;
 }
 
-} // namespace sluice::codec
+} // namespace sluice::json

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::codec {
+namespace sluice::json {
 
 struct text_limits {
   std::size_t depth_max = 32;
@@ -29,4 +29,4 @@ std::optional<text_error> parse_yaml(std::string_view text, document& to, const 
 /// Reads JSON and stores the line of each value.
 std::optional<text_error> parse_json_with_lines(std::string_view text, document& to, const text_limits& limits = {});
 
-} // namespace sluice::codec
+} // namespace sluice::json

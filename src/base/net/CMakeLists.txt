@@ -1,3 +1,3 @@
 sluice_library(sluice_net HEADERS asio
-  LINKS sluice_documents sluice_version Boost::headers Threads::Threads
+  LINKS sluice_json Boost::headers Threads::Threads
   PRIVATE_LINKS OpenSSL::SSL OpenSSL::Crypto CURL::libcurl)

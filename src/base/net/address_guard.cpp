@@ -18,7 +18,7 @@ curl_socket_t address_guard::open(void* self, curlsocktype, curl_sockaddr* to) {
   auto& guard = *static_cast<address_guard*>(self);
   std::array<char, NI_MAXHOST> text{};
   ::getnameinfo(&to->addr, to->addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
-  auto address = http::client_address::from(text.data());
+  auto address = client_address::from(text.data());
   if (!address || !guard.may_connect_(*address)) {
     guard.has_refused_ = true;
     return CURL_SOCKET_BAD;

@@ -23,7 +23,7 @@ private:
   address_filter may_connect_;
   bool opens_sockets_ = true;
   bool has_refused_ = false;
-  std::optional<http::client_address> accepted_;
+  std::optional<client_address> accepted_;
 };
 
 struct lookup_result {

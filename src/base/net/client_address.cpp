@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -132,4 +132,4 @@ bool is_public(const client_address& address) {
          !is_within(address, {"2001::/32", "2002::/16"}); // Teredo and 6to4 carry IPv4
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

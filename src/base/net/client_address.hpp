@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::net {
 
 /// IPv4 as IPv6 has it, ::ffff:192.0.2.1.
 struct client_address {
@@ -50,11 +50,11 @@ bool is_public(const client_address& address);
 client_address real_client(const client_address& peer, std::string_view forwarded_for,
                            std::span<const address_range> trusted);
 
-} // namespace sluice::http
+} // namespace sluice::net
 
 namespace sluice::net {
 
 /// Whether an outbound call may connect to an address, such as `http::is_public`. Empty: to any.
-using address_filter = std::function<bool(const http::client_address&)>;
+using address_filter = std::function<bool(const client_address&)>;
 
 } // namespace sluice::net

@@ -10,7 +10,7 @@
 #include <climits>
 #include <stdexcept>
 
-namespace sluice::http {
+namespace sluice::net {
 
 // ---- the certificate -------------------------------------------------------------------------------------------------
 
@@ -144,4 +144,4 @@ void client_socket::close() {
   socket_.close(ignored);
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -18,7 +18,7 @@
 struct ssl_st;
 struct ssl_ctx_st;
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace asio = boost::asio;
 
@@ -105,4 +105,4 @@ private:
   tcp_socket::wait_type wanted_ = tcp_socket::wait_read; // what the last blocked TLS operation waits for
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

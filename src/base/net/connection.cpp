@@ -6,7 +6,7 @@
 
 #include <cstring>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -314,4 +314,4 @@ void connection::wait_for(phase p) {
   }
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

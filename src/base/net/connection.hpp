@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::net {
 
 class connection;
 
@@ -130,4 +130,4 @@ private:
   std::chrono::steady_clock::time_point body_began_{};
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -6,7 +6,7 @@
 
 #include <sys/resource.h>
 
-namespace sluice::http {
+namespace sluice::net {
 
 /// Raises this process's soft limit towards its hard limit, and returns the limit then in force.
 inline std::size_t raise_descriptor_limit() {
@@ -18,4 +18,4 @@ inline std::size_t raise_descriptor_limit() {
   return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : files.rlim_cur;
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

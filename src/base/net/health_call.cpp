@@ -2,14 +2,14 @@
 
 #include "base/net/http_client.hpp"
 
-namespace sluice::node {
+namespace sluice::net {
 
 bool is_well(const web_address& address, std::chrono::milliseconds patience) {
-  net::http_request request;
+  http_request request;
   request.url = address.text();
   request.headers = {"Host: " + address.at.text(), "User-Agent: sluice"};
   request.timeout = patience;
-  return net::http_client{}.send(std::move(request)).is_success();
+  return http_client{}.send(std::move(request)).is_success();
 }
 
-} // namespace sluice::node
+} // namespace sluice::net

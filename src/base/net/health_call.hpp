@@ -5,9 +5,9 @@
 
 #include <chrono>
 
-namespace sluice::node {
+namespace sluice::net {
 
 /// Whether a GET is answered with 2xx within `patience`. Blocks for no longer.
 bool is_well(const web_address& address, std::chrono::milliseconds patience);
 
-} // namespace sluice::node
+} // namespace sluice::net

@@ -6,7 +6,7 @@
 #include <pthread.h>
 #include <sys/socket.h>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -237,4 +237,4 @@ void io_thread::on_tick() {
   });
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

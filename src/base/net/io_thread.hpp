@@ -19,7 +19,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::net {
 
 /// Handles the requests of one I/O thread; see connection_owner. All calls on that thread.
 class request_handler {
@@ -153,4 +153,4 @@ private:
   std::thread thread_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

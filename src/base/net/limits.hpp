@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::net {
 
 struct server_limits {
   std::size_t target_bytes_max = 8 * 1024;         // beyond: 414
@@ -43,4 +43,4 @@ struct server_limits {
   }
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -2,7 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::optional<std::string> request::parameter(std::string_view name) const {
   return std::nullopt;
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

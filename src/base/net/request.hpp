@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::net {
 
 using method = boost::beast::http::verb;
 
@@ -24,7 +24,7 @@ inline std::string name_of(method m) {
 
 /// Owns its text, which stays valid while the request is answered asynchronously.
 struct request {
-  http::method method = method::unknown;
+  net::method method = method::unknown;
   std::string target;    // as sent
   std::string path;      // up to '?', still percent-encoded
   std::string query;     // after '?'
@@ -83,4 +83,4 @@ bool names_tag(std::string_view if_none_match, std::string_view tag);
 /// Decodes percent escapes. Empty on a malformed escape, %00 or invalid UTF-8, which no command may contain.
 std::optional<std::string> percent_decoded(std::string_view text);
 
-} // namespace sluice::http
+} // namespace sluice::net

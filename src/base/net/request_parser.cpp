@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -213,4 +213,4 @@ void request_parser::refuse(errc why, beast::error_code& ec) {
   ec = beast::http::make_error_code(beast::http::error::bad_field);
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <string>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace beast = boost::beast;
 
@@ -66,4 +66,4 @@ private:
   const char* end_ = nullptr;
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -1,7 +1,7 @@
 #include "base/net/response.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/json/document.hpp"
 
 #include <ostream> // for Boost's string_view
 
@@ -10,7 +10,7 @@
 #include <charconv>
 #include <ctime>
 
-namespace sluice::http {
+namespace sluice::net {
 
 namespace {
 
@@ -245,7 +245,7 @@ response problem(errc why, std::string_view detail, std::string_view request_id,
   r.status = status_of(why);
   r.content_type = "application/problem+json";
   auto code = code_of(why);
-  codec::json_writer w{r.body};
+  json::json_writer w{r.body};
   w.begin_object().field("type", "urn:sluice:problem:" + std::string{code}).field("title", title_of(why));
   w.field("status", r.status).field("detail", detail.empty() ? std::string_view{title_of(why)} : detail);
   if (!instance.empty())
@@ -266,4 +266,4 @@ response problem(errc why, std::string_view detail, std::string_view request_id,
   return r;
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::net {
 
 struct response {
   unsigned status = 200;
@@ -45,4 +45,4 @@ unsigned status_of(errc e);
 response problem(errc why, std::string_view detail, std::string_view request_id, std::string_view instance,
                  std::string_view extra = {}, std::optional<std::chrono::milliseconds> retry = {});
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::net {
 
 struct unchecked_record {
   std::uint64_t requests = 0;
@@ -51,4 +51,4 @@ private:
   std::optional<unchecked_record> record_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::net {
 
 bool is_own_path(std::string_view address) {
   bool is_text = std::all_of(address.begin(), address.end(), [](char c) { return c > ' ' && c < 0x7F; });
@@ -51,4 +51,4 @@ std::string link_query(std::string_view query, std::string_view language) {
   return link;
 }
 
-} // namespace sluice::http
+} // namespace sluice::net

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::net {
 
 /// A path on this very host, with its query; not another host's address, which browsers also read from "//" and "/\".
 bool is_own_path(std::string_view address);
@@ -22,4 +22,4 @@ std::string_view own_parameter(std::string_view query, std::string_view name);
 /// The query of a link that keeps the way back of `query`, and names a language unless that is empty. Safe inside HTML.
 std::string link_query(std::string_view query, std::string_view language = {});
 
-} // namespace sluice::http
+} // namespace sluice::net

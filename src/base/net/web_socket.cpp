@@ -5,7 +5,7 @@
 
 #include <openssl/evp.h>
 
-namespace sluice::http::web_socket {
+namespace sluice::net::web_socket {
 
 namespace {
 
@@ -90,4 +90,4 @@ bool reader::take(std::string_view bytes, const std::function<void(frame, std::s
   return true;
 }
 
-} // namespace sluice::http::web_socket
+} // namespace sluice::net::web_socket

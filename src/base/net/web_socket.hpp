@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http::web_socket {
+namespace sluice::net::web_socket {
 
 enum class frame : std::uint8_t { text = 1, close = 8, ping = 9, pong = 10 };
 
@@ -27,4 +27,4 @@ private:
   std::uint64_t skip_ = 0; // bytes left of a data frame
 };
 
-} // namespace sluice::http::web_socket
+} // namespace sluice::net::web_socket

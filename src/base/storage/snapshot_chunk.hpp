@@ -1,6 +1,6 @@
 // A checkpoint on its way to another replica: what a chunk of it looks like. Pure; shared by source and sink.
 //
-//   chunk bytes   records, packed (core/packed_bytes.hpp)
+//   chunk bytes   records, packed (base/core/wire/packed_bytes.hpp)
 //   record        length of the rest (4), type (1), then
 //     piece       event (4) kind (1) block (4) user length (2) user piece number (4) bytes
 //     facts       index (8) bytes

@@ -3,8 +3,8 @@
 
 #include "base/core/ids.hpp"
 #include "domain/box_office/box_office_sale.hpp"
-#include "domain/stock/parts.hpp"
 #include "domain/rules/route_messages.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/tickets/contact.hpp"
 
 #include <cstdint>

@@ -43,7 +43,7 @@ void session::on(const moment& at, const book_at_box_office& c, effects& out) {
     return say(refusal{errc::bad_value, "the hold id was used before", {}});
   if (state_.reservations.size() + booking_.size() >= reservations_max)
     return say(refusal{errc::action_not_allowed, "this user has too many reservations; leave out userId", {}});
-  hold_wish wish{c.hold, hold_purpose::booking, c.parts, c.best};
+  hold_spec wish{c.hold, hold_purpose::booking, c.parts, c.best};
   wish.deadline = at.now.log + std::chrono::minutes{1}; // it ends within this entry
   wish.terms = terms_for_operator(c.sale);
   wish.booking = booking_terms{c.reservation, c.amount, c.takes_off_sale, c.is_after_restore};
@@ -51,7 +51,7 @@ void session::on(const moment& at, const book_at_box_office& c, effects& out) {
   begin_hold(at, std::move(wish), out);
 }
 
-void session::settle_booking(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+void session::settle_booking(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome,
                              effects& out) {
   auto c = std::move(booking_.extract(wish.hold).mapped());
   if (auto* why = std::get_if<refusal>(&outcome))

@@ -1,8 +1,8 @@
 #include "domain/catalogue/catalogue.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/hash/sha256.hpp"
+#include "base/core/planted.hpp"
 #include "base/core/slot.hpp"
 #include "domain/catalogue/lost_event.hpp"
 #include "domain/payment/restores.hpp"

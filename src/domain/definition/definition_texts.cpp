@@ -1,9 +1,9 @@
 // What is said of a definition when it is handed in, beyond what makes it impossible: letters in names, and settings one may regret.
 #include "base/core/text/letters.hpp"
-#include "domain/definition/sale_checks.hpp"
 #include "domain/definition/event_definition.hpp"
-#include "domain/feature_level.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/sale_checks.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
 

@@ -3,8 +3,8 @@
 #include "base/core/hash/sha256.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/text/web_address.hpp"
-#include "domain/definition/sale_checks.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/sale_checks.hpp"
 #include "domain/privacy/retention.hpp"
 
 #include <algorithm>

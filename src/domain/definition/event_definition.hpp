@@ -6,11 +6,11 @@
 #include "base/core/time/time.hpp"
 #include "domain/definition/call_limit.hpp"
 #include "domain/definition/cancel_policy.hpp"
-#include "domain/definition/sale_settings.hpp"
-#include "domain/definition/time_slot.hpp"
 #include "domain/definition/identity_provider.hpp"
-#include "domain/payment/payment_types.hpp"
+#include "domain/definition/sale_settings.hpp"
 #include "domain/definition/settings.hpp"
+#include "domain/definition/time_slot.hpp"
+#include "domain/payment/payment_types.hpp"
 
 #include <array>
 #include <cstdint>
@@ -203,7 +203,7 @@ enum class warm_up_policy : std::uint8_t { warn = 0, require = 1 };
 
 inline constexpr std::string_view warm_up_words[] = {"warn", "require"};
 
-/// For how long nodes keep an event's log and checkpoints, see history/recorder.hpp.
+/// For how long nodes keep an event's log and checkpoints, see platform/history/recorder.hpp.
 enum class history_span : std::uint8_t { off = 0, hour = 1, day = 2, week = 3, month = 4, year = 5 };
 
 inline constexpr std::string_view history_words[] = {"off", "hour", "day", "week", "month", "year"};

@@ -1,8 +1,8 @@
 #include "domain/definition/sale_checks.hpp"
 
 #include "base/core/text/near_word.hpp"
-#include "domain/definition/lookups.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/lookups.hpp"
 
 #include <set>
 

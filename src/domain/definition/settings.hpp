@@ -145,7 +145,7 @@ std::uint32_t level_of(const Owner& o, std::span<const setting<Owner>> table) {
   return level;
 }
 
-/// Lists the settings among a record's fields, see core/wire_format.hpp.
+/// Lists the settings among a record's fields, see base/core/wire/wire_format.hpp.
 template <class Owner>
 void list_settings(auto& m, auto& f, std::span<const setting<Owner>> table) {
   for (const auto& row : table) {

@@ -1,15 +1,15 @@
 // One performance on sale: its definition, its phases, its line, and the sums of its stock.
 #pragma once
 
+#include "domain/definition/placement.hpp"
 #include "domain/effects.hpp"
+#include "domain/event/owner_index.hpp"
 #include "domain/exchange/exchange_state.hpp"
 #include "domain/feature_level.hpp"
-#include "domain/event/owner_index.hpp"
-#include "domain/definition/placement.hpp"
+#include "domain/queue/waiting_room.hpp"
 #include "domain/request_memory.hpp"
 #include "domain/rules/hold_router.hpp"
 #include "domain/seating/seat_tracker.hpp"
-#include "domain/queue/waiting_room.hpp"
 #include "domain/waitlist/waiting_lists.hpp"
 
 #include <map>
@@ -293,8 +293,8 @@ private:
   /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
   std::optional<refusal> why_needs_visit(const moment& at) const;
   /// Whether the exchange or booking goes ahead in a closed sale and in stopped blocks.
-  bool is_box_office(const hold_wish& wish) const;
-  std::optional<refusal> why_not_exchange(const moment& at, const hold_wish& wish,
+  bool is_box_office(const hold_spec& wish) const;
+  std::optional<refusal> why_not_exchange(const moment& at, const hold_spec& wish,
                                           const std::vector<priced_part>& taken) const;
   /// Why the definition must not sell a cancelled area again; empty: it does not, or it may.
   std::string why_not_reopen(const define_event& c) const;
@@ -348,7 +348,7 @@ private:
 
   // erasure (privacy/event_erasure.cpp)
   void on(const moment& at, const erase_users& c, effects& out);
-  void on(const moment& at, const put_off_erasure& t, effects& out);
+  void on(const moment& at, const deferred_erasure& t, effects& out);
   void on(const moment& at, const session_released& t, effects& out);
   void on(const moment& at, const note_retention& c, effects& out);
   /// Ends the user's entries that still wait.

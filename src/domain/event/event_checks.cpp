@@ -1,8 +1,8 @@
 // The event's part that acts on what nodes found: it opens after its warm-up, and stops blocks whose counts are in doubt.
 #include "domain/event/event.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/hash/sha256.hpp"
+#include "base/core/planted.hpp"
 #include "domain/payment/restores.hpp"
 
 #include <algorithm>

@@ -3,14 +3,14 @@
 // In every *_messages.hpp: a command comes from outside through the log, a query from outside past it, a tell from another
 // entity of the same placement group within one log entry, and a note from another placement group through its outbox.
 // What crosses the log or the network has a `wire_number` (in proto/sluice/message.proto, never reused) and lists its fields,
-// see core/wire_format.hpp. A command that older programs do not understand says from which feature level on it may be
+// see base/core/wire/wire_format.hpp. A command that older programs do not understand says from which feature level on it may be
 // logged, see feature_level.hpp.
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/event/check_messages.hpp"
-#include "domain/definition/lookups.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/event/check_messages.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
@@ -376,7 +376,7 @@ using event_message =
                  route_hold, types_changed, check_restore, owner_changed, check_assignment, served_changed,
                  person_served, check_ins_changed, set_off_sale, ask_return_deadline, cancel_area, list_user,
                  leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users,
-                 put_off_erasure, session_released, note_retention>;
+                 deferred_erasure, session_released, note_retention>;
 
 /// The user's own ticket.
 struct ask_ticket {

@@ -21,12 +21,12 @@ std::optional<refusal> event::why_needs_visit(const moment& at) const {
   return refusal{errc::not_admitted, "while people queue, this needs a visit: join the queue, and claim your turn", {}};
 }
 
-bool event::is_box_office(const hold_wish& wish) const {
+bool event::is_box_office(const hold_spec& wish) const {
   bool is_shop_after_restore = wish.terms.is_booking && !wish.terms.is_by_buyer && head_.found.awaits_orders;
   return (wish.terms.is_by_operator || is_shop_after_restore) && !head_.cancellation;
 }
 
-std::optional<refusal> event::why_not_exchange(const moment& at, const hold_wish& wish,
+std::optional<refusal> event::why_not_exchange(const moment& at, const hold_spec& wish,
                                                const std::vector<priced_part>& taken) const {
   if (wish.terms.has_no_visit)
     if (auto why = why_needs_visit(at))

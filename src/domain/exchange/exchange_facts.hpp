@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/stock/parts.hpp"
 #include "domain/payment/payment_types.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -3,10 +3,10 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/stock/parts.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <optional>

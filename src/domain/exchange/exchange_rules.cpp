@@ -22,7 +22,7 @@ part_stock stock_in(const priced_part& part) {
 
 } // namespace
 
-std::optional<refusal> why_not_at_price(const hold_wish& wish, const std::vector<priced_part>& taken,
+std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector<priced_part>& taken,
                                         const std::optional<wall_time>& cancel_deadline, wall_time now) {
   if (!wish.terms.is_booking)
     return std::nullopt;

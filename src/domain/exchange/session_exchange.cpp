@@ -74,7 +74,7 @@ void session::on(const moment& at, const exchange_items& c, effects& out) {
     return say(std::move(*why));
   if (state_.holds.contains(c.hold) || asking_.contains(c.hold) || exchanging_.size() >= holds_max)
     return say(refusal{errc::rate_limited, "too many exchanges are running at once; try again", {}});
-  hold_wish wish{c.hold, hold_purpose::exchange, c.take, c.best, std::move(std::get<divided_parts>(divided).returned)};
+  hold_spec wish{c.hold, hold_purpose::exchange, c.take, c.best, std::move(std::get<divided_parts>(divided).returned)};
   wish.deadline = at.now.log + std::chrono::minutes{1}; // it ends within this entry
   bool is_by_buyer = c.source == refund_source::buyer;
   bool has_visit = state_.admission && at.now.log < state_.admission->expires;
@@ -144,7 +144,7 @@ std::variant<divided_parts, refusal> session::divide_for_exchange(const exchange
   return std::move(*divided);
 }
 
-void session::settle_exchange(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+void session::settle_exchange(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome,
                               effects& out) {
   auto c = std::move(exchanging_.extract(wish.hold).mapped());
   const auto* taken = std::get_if<session_hold>(&outcome);
@@ -156,7 +156,7 @@ void session::settle_exchange(const moment& at, const hold_wish& wish, std::vari
     out.emplace_back(answer{describe_exchanged(at, c)});
 }
 
-std::optional<refusal> session::complete_exchange(const moment& at, const exchange_items& c, const hold_wish& wish,
+std::optional<refusal> session::complete_exchange(const moment& at, const exchange_items& c, const hold_spec& wish,
                                                   const std::vector<priced_part>& taken, effects& out) {
   // Other commands of this entry may have paid for the hold, or returned or checked in the items.
   auto divided = divide_for_exchange(c, wanted_of(wish.gives));

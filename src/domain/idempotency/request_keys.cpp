@@ -66,7 +66,7 @@ std::optional<idempotency> key_of(const send_tickets& c) {
   return key_within("mail", c.reservation, c.request_id);
 }
 
-std::optional<idempotency> key_of(const put_off_payment& t) {
+std::optional<idempotency> key_of(const deferred_payment& t) {
   const auto* payment = std::get_if<pay_hold>(&t.wish);
   return payment != nullptr ? key_of(*payment) : std::nullopt;
 }

@@ -4,8 +4,8 @@
 
 #include "base/core/assert.hpp"
 #include "base/core/planted.hpp"
-#include "domain/payment/charge_course.hpp"
 #include "domain/idempotency/request_keys.hpp"
+#include "domain/payment/charge_course.hpp"
 
 #include <algorithm>
 #include <array>
@@ -94,13 +94,13 @@ bool session::put_off(const hold_id& hold, const payment_wish& wish, effects& ou
   if (!pinning_.contains(hold))
     return false;
   // The blocks' replies take two supersteps, and then come first: they belong to an earlier command.
-  out.push_back(tell{entity_ref::of_session(event_, user_), put_off_payment{wish, 1}});
+  out.push_back(tell{entity_ref::of_session(event_, user_), deferred_payment{wish, 1}});
   return true;
 }
 
-void session::on(const moment& at, const put_off_payment& t, effects& out) {
+void session::on(const moment& at, const deferred_payment& t, effects& out) {
   if (t.steps > 0)
-    out.push_back(tell{entity_ref::of_session(event_, user_), put_off_payment{t.wish, t.steps - 1}});
+    out.push_back(tell{entity_ref::of_session(event_, user_), deferred_payment{t.wish, t.steps - 1}});
   else // it does not wait again, so that no number of commands makes the entry longer
     std::visit([&](const auto& wish) { execute(at, wish, out); }, t.wish);
 }

@@ -4,10 +4,10 @@
 
 #include "base/core/planted.hpp"
 #include "domain/definition/cancel_policy.hpp"
-#include "domain/payment/dispute_failures.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
+#include "domain/payment/dispute_failures.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,7 +16,7 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::chrono::minutes refund_patience{5}; // until an unanswered refund of a cancellation is STUCK
+constexpr std::chrono::minutes refund_timeout{5}; // until an unanswered refund of a cancellation is STUCK
 
 constexpr const char* disputed_text =
     "the payment is disputed, so a refund could pay the buyer twice; answer the dispute "
@@ -281,7 +281,7 @@ void session::cancel(const moment& at, const reservation_id& id, reservation& r,
     out.push_back(tell{entity_ref::of_event(event_), sale_settled{-std::int64_t{r.count()}, -r.amount}});
   if (r.amount == 0)
     return move_to(at, id, r, reservation_state::cancelled, out);
-  r.pay.give_up = at.now.log + refund_patience;
+  r.pay.give_up = at.now.log + refund_timeout;
   move_to(at, id, r, reservation_state::refund_pending, out);
   ask_provider(at, id, r, charge_step::refund, out);
   count_charge(1, out);
@@ -292,7 +292,7 @@ void session::make_refund(const moment& at, const reservation_id& id, reservatio
   return_parts(r, parts.returned, parts.kept, out);
   if (!parts.returned.empty() && parts.kept.empty()) {
     r.cancelled_by = static_cast<std::uint32_t>(r.refunds.size()) + 1;
-    r.pay.give_up = at.now.log + refund_patience;
+    r.pay.give_up = at.now.log + refund_timeout;
   } else if (!parts.returned.empty()) {
     if (r.bought.empty())
       r.bought = r.parts;
@@ -361,7 +361,7 @@ void session::advance_refunds(const moment& at, const reservation_id& id, reserv
     auto before = r.refunded_at_provider();
     r.pay.refunding = refund_call{next->number, before, before + next->amount == r.amount, r.pay.refund_attempts};
     r.pay.generation = 0;
-    r.pay.give_up = at.now.log + refund_patience;
+    r.pay.give_up = at.now.log + refund_timeout;
     ask_provider(at, id, r, charge_step::refund, out);
     count_charge(1, out);
   }

@@ -149,7 +149,7 @@ struct erasure_attempt {
 
 /// Tell of the event to itself. Sessions move when everything else in the entry is done, so that no message is on its way
 /// to a former address.
-struct put_off_erasure {
+struct deferred_erasure {
   std::shared_ptr<const erasure_attempt> attempt;
   std::uint32_t steps = 0;
 };

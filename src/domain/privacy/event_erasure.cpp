@@ -61,7 +61,7 @@ void event::on(const moment& at, const erase_users& c, effects& out) {
     withdraw(user, !is_closed, out);
     out.push_back(tell{entity_ref::of_session(number_, user), prepare_erasure{}});
   }
-  on(at, put_off_erasure{std::move(attempt), steps_to_wait(at, removal_steps - 1)}, out);
+  on(at, deferred_erasure{std::move(attempt), steps_to_wait(at, removal_steps - 1)}, out);
 }
 
 void event::withdraw(const std::string& user, bool from_queue, effects& out) {
@@ -77,9 +77,9 @@ void event::withdraw(const std::string& user, bool from_queue, effects& out) {
       end_entry(number, waiting_state::removed, {}, out);
 }
 
-void event::on(const moment& at, const put_off_erasure& t, effects& out) {
+void event::on(const moment& at, const deferred_erasure& t, effects& out) {
   if (t.steps > 0)
-    return put_off(at, tell{entity_ref::of_event(number_), put_off_erasure{t.attempt, t.steps - 1}}, out);
+    return put_off(at, tell{entity_ref::of_event(number_), deferred_erasure{t.attempt, t.steps - 1}}, out);
   if (mid_entry() || erasing_.index == at.index)
     return out.push_back(answer{refusal{errc::node_not_ready, "the event is being changed; try again", {}}});
   erasing_ = {at.index, t.attempt, {}};

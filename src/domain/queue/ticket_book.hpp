@@ -4,8 +4,8 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/privacy/alias.hpp"
-#include "domain/states.hpp"
 #include "domain/queue/user_index.hpp"
+#include "domain/states.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,8 +1,8 @@
 #include "domain/queue/waiting_room.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/hash/sha256.hpp"
+#include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>

@@ -4,14 +4,14 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/queue/absences.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "domain/queue/absences.hpp"
 #include "domain/queue/lanes.hpp"
 #include "domain/queue/outflow.hpp"
 #include "domain/queue/parties.hpp"
-#include "domain/states.hpp"
 #include "domain/queue/ticket_book.hpp"
 #include "domain/queue/traffic.hpp"
+#include "domain/states.hpp"
 
 #include <cstdint>
 #include <limits>

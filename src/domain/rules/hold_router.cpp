@@ -2,22 +2,22 @@
 
 #include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/session/reservation.hpp"
 #include "domain/seating/seat_request.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
 
-std::uint64_t hold_wish::count() const {
+std::uint64_t hold_spec::count() const {
   std::uint64_t count = best ? best->quantity : 0;
   for (const auto& part : parts)
     count += part.count();
   return count;
 }
 
-std::uint64_t hold_wish::growth() const {
+std::uint64_t hold_spec::growth() const {
   return count() - std::min<std::uint64_t>(count(), count_of(gives));
 }
 

@@ -6,8 +6,8 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_sale.hpp"
-#include "domain/stock/parts.hpp"
 #include "domain/rules/type_counts.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -76,7 +76,7 @@ struct booking_terms {
 };
 
 /// What a buyer wants to hold, all of it or nothing.
-struct hold_wish {
+struct hold_spec {
   hold_id hold;
   hold_purpose purpose = hold_purpose::hold;
   std::vector<wanted_part> parts = {};
@@ -102,7 +102,7 @@ struct user_total {
 /// Tell of a session to the event, which replies with `hold_routed`.
 struct route_hold {
   std::string user;
-  hold_wish wish;
+  hold_spec wish;
   std::vector<priced_part> has = {};    // held, being paid for or booked, `wish.gives` included; a block may recur
   std::vector<wanted_part> asked = {};  // in this entry, of the blocks directly
   std::vector<hold_id> pending = {};    // in this entry, of the event

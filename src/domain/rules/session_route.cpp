@@ -8,7 +8,7 @@
 
 namespace sluice::domain {
 
-void session::begin_hold(const moment&, hold_wish wish, effects& out) {
+void session::begin_hold(const moment&, hold_spec wish, effects& out) {
   asked_hold asked;
   asked.wish = std::move(wish);
   asked.total = total_alone(asked.wish);
@@ -49,7 +49,7 @@ void session::on(const moment& at, const hold_routed& t, effects& out) {
   settle_hold(at, asked, out);
 }
 
-void session::note_held(const hold_wish& wish, const session_hold& h, effects& out) const {
+void session::note_held(const hold_spec& wish, const session_hold& h, effects& out) const {
   out.push_back(
       fact{items_held{wish.hold, user_, wish.purpose, h.parts, wish.gives, state_.groups, wish.terms.ignores_limits}});
 }

@@ -155,7 +155,7 @@ private:
 
   /// A hold whose blocks have not all answered. Lives within one entry.
   struct asked_hold {
-    hold_wish wish;
+    hold_spec wish;
     idempotency once; // of `request_hold`
     std::optional<user_total> total;
     hold_stage stage = hold_stage::direct;
@@ -188,7 +188,7 @@ private:
     refusal refused{}; // `errc::ok` while no block has
   };
 
-  using payment_wish = decltype(put_off_payment::wish);
+  using payment_wish = decltype(deferred_payment::wish);
 
   void on(const moment&, const pulse&, effects&) {} // begin does what is due
 
@@ -206,7 +206,7 @@ private:
   void on(const moment& at, const cancel_reservation& c, effects& out);
   void on(const moment& at, const cancel_deadline_is& t, effects& out);
   void on(const moment& at, const retry_charge& c, effects& out);
-  void on(const moment& at, const put_off_payment& t, effects& out);
+  void on(const moment& at, const deferred_payment& t, effects& out);
   void on(const moment& at, const payment_hint& c, effects& out);
   void on(const moment& at, const abandon_payment& c, effects& out);
   void on(const moment& at, const begin_external_checkout& c, effects& out);
@@ -244,11 +244,11 @@ private:
 
   // holds through the event (rules/session_route.cpp)
   /// Begins an exchange, an offer or a box office booking, which is settled later in the entry. Needs no visit.
-  void begin_hold(const moment& at, hold_wish wish, effects& out);
+  void begin_hold(const moment& at, hold_spec wish, effects& out);
   void ask_event(asked_hold& asked, effects& out);
   void on(const moment& at, const hold_routed& t, effects& out);
   void on(const moment& at, const groups_granted& t, effects& out);
-  void note_held(const hold_wish& wish, const session_hold& h, effects& out) const;
+  void note_held(const hold_spec& wish, const session_hold& h, effects& out) const;
   /// Tells the event how this user's tickets of each type differ from what it has counted.
   void tell_types(effects& out);
 
@@ -258,16 +258,16 @@ private:
   template <class Visitor>
   void each_taken(Visitor&& take) const;
   std::uint64_t seats_taken() const;
-  std::uint64_t seats_taken_with(const hold_wish& wish) const;
+  std::uint64_t seats_taken_with(const hold_spec& wish) const;
   std::map<hold_id, std::uint64_t> seats_by_hold() const;
   /// What counts against this user's limit, without one leader's part. Needs `settle_shares` first, as does the next one.
   std::uint64_t seats_charged(std::string_view except_by = {}) const;
   /// The same for everybody in the visit, the leader first.
   std::vector<std::uint64_t> seats_of_party() const;
   /// Shares out a hold that is about to be asked for. Returns what the blocks compare with the limit.
-  user_total charge_hold(const hold_wish& wish);
+  user_total charge_hold(const hold_spec& wish);
   /// The same for a hold that is charged to this user alone.
-  user_total total_alone(const hold_wish& wish);
+  user_total total_alone(const hold_spec& wish);
   void add_share(const hold_id& hold, const std::string& user, std::uint64_t seats);
   /// Lowers the shares of holds that were refused, released or returned.
   void settle_shares();
@@ -377,10 +377,10 @@ private:
   /// Takes `give` out of the command's hold or reservation, if that can be changed.
   std::variant<divided_parts, refusal> divide_for_exchange(const exchange_items& c,
                                                            const std::vector<wanted_part>& give) const;
-  void settle_exchange(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+  void settle_exchange(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome,
                        effects& out);
   /// Replaces `wish.gives` by `taken`, which the blocks hold under `wish.hold`; or releases that, and says why.
-  std::optional<refusal> complete_exchange(const moment& at, const exchange_items& c, const hold_wish& wish,
+  std::optional<refusal> complete_exchange(const moment& at, const exchange_items& c, const hold_spec& wish,
                                            const std::vector<priced_part>& taken, effects& out);
   /// Tells `change` to each block in which `before` and `after` differ.
   void replace_parts(replace_part change, const std::vector<priced_part>& before, const std::vector<priced_part>& after,
@@ -394,14 +394,14 @@ private:
 
   // the box office (box_office/session_box_office.cpp)
   void on(const moment& at, const book_at_box_office& c, effects& out);
-  void settle_booking(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+  void settle_booking(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome,
                       effects& out);
 
   // waiting lists (waitlist/session_offers.cpp)
   void on(const moment& at, const join_waiting_list& c, effects& out);
   void on(const moment& at, const try_offer& t, effects& out);
   void on(const moment& at, const withdraw_offer& t, effects& out);
-  void settle_offer(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome, effects& out);
+  void settle_offer(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome, effects& out);
   void refuse_offer(const moment& at, entry_number entry, errc why, effects& out);
   /// Of all that decides whether the rules allow the user more.
   std::uint64_t digest_of_items() const;

@@ -47,7 +47,7 @@ std::map<hold_id, std::uint64_t> session::seats_by_hold() const {
   return taken;
 }
 
-std::uint64_t session::seats_taken_with(const hold_wish& wish) const {
+std::uint64_t session::seats_taken_with(const hold_spec& wish) const {
   return seats_taken() + wish.count();
 }
 
@@ -62,7 +62,7 @@ std::vector<std::uint64_t> session::seats_of_party() const {
   return had;
 }
 
-user_total session::charge_hold(const hold_wish& wish) {
+user_total session::charge_hold(const hold_spec& wish) {
   const auto& visit = *state_.admission;
   auto limit = visit.terms.limit_per_user;
   settle_shares();
@@ -81,7 +81,7 @@ user_total session::charge_hold(const hold_wish& wish) {
   return {most, limit, 1};
 }
 
-user_total session::total_alone(const hold_wish& wish) {
+user_total session::total_alone(const hold_spec& wish) {
   settle_shares();
   auto seats = seats_charged() + wish.count();
   return {seats - std::min<std::uint64_t>(seats, count_of(wish.gives)), 0, 1};

@@ -5,15 +5,15 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_messages.hpp"
-#include "domain/payment/checkout_messages.hpp"
+#include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_messages.hpp"
-#include "domain/stock/parts.hpp"
+#include "domain/payment/checkout_messages.hpp"
 #include "domain/payment/payment_types.hpp"
+#include "domain/payment/refund_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
-#include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
-#include "domain/definition/schedule_change.hpp"
+#include "domain/stock/parts.hpp"
 #include "domain/tickets/ticket_messages.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 
@@ -269,7 +269,7 @@ struct retry_charge {
 };
 
 /// Tell of a session to itself: another command of this entry is pinning the same hold, so this one waits for the result.
-struct put_off_payment {
+struct deferred_payment {
   std::variant<pay_hold, begin_external_checkout, book_external, release_external> wish;
   std::uint32_t steps = 0; // supersteps that it may still wait
 };
@@ -316,7 +316,7 @@ using session_message =
                  part_held, part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled,
                  retry_charge, cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout,
                  book_external, release_external, refund_reservation, resolve_refund, note_provider_change,
-                 restore_payment, assign_reservation, put_off_payment, event_cancelled, restore_checked,
+                 restore_payment, assign_reservation, deferred_payment, event_cancelled, restore_checked,
                  report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
                  check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact,
                  exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list, try_offer,

@@ -8,14 +8,14 @@
 
 namespace sluice::domain {
 
-std::variant<hold_wish, errc> hold_for_turn(const waiting_wish& wish, block_number area, std::vector<priced_part> gives,
+std::variant<hold_spec, errc> hold_for_turn(const waiting_wish& wish, block_number area, std::vector<priced_part> gives,
                                             bool has_most_holds) {
   if (area && count_of(split_off(gives, area).returned) >= wish.quantity)
     return errc::not_exchangeable; // the area that the user wants to leave
   if (gives.empty() && has_most_holds)
     return errc::limit_per_user;
   std::vector<std::string> types(wish.ticket_type.empty() ? 0 : wish.quantity, wish.ticket_type);
-  hold_wish hold{{}, hold_purpose::offer};
+  hold_spec hold{{}, hold_purpose::offer};
   if (area)
     hold.parts.push_back({area, true, {}, wish.quantity, std::move(types)});
   else
@@ -43,7 +43,7 @@ std::variant<route_hold, errc> request_for_turn(const waiting_wish& wish, block_
   auto hold = hold_for_turn(wish, area, std::move(gives), buyer.has_most_holds);
   if (const auto* why = std::get_if<errc>(&hold))
     return *why;
-  request.wish = std::move(std::get<hold_wish>(hold));
+  request.wish = std::move(std::get<hold_spec>(hold));
   request.groups = buyer.groups;
   request.is_shared = buyer.is_shared;
   return request;

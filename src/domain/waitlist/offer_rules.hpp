@@ -10,7 +10,7 @@ namespace sluice::domain {
 
 /// The hold, without its id and deadline, or why the buyer cannot ask for it. `area` has the stock; 0: seats of the wish's
 /// category. `gives` is empty for an ordinary offer.
-std::variant<hold_wish, errc> hold_for_turn(const waiting_wish& wish, block_number area, std::vector<priced_part> gives,
+std::variant<hold_spec, errc> hold_for_turn(const waiting_wish& wish, block_number area, std::vector<priced_part> gives,
                                             bool has_most_holds);
 
 /// What the session with this standing would send to the event at the entry's turn. `errc::ok`: only the session can tell.

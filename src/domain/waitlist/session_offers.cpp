@@ -39,14 +39,14 @@ void session::on(const moment& at, const try_offer& t, effects& out) {
   auto wanted = hold_for_turn(t.wish, t.area, std::move(gives), state_.holds.size() + asking_.size() >= holds_max);
   if (const auto* why = std::get_if<errc>(&wanted))
     return refuse_offer(at, t.entry, *why, out);
-  auto& wish = std::get<hold_wish>(wanted);
+  auto& wish = std::get<hold_spec>(wanted);
   wish.hold = t.hold;
   wish.deadline = t.deadline;
   offering_.emplace(t.hold, t);
   begin_hold(at, std::move(wish), out);
 }
 
-void session::settle_offer(const moment& at, const hold_wish& wish, std::variant<session_hold, refusal> outcome,
+void session::settle_offer(const moment& at, const hold_spec& wish, std::variant<session_hold, refusal> outcome,
                            effects& out) {
   auto t = std::move(offering_.extract(wish.hold).mapped());
   if (const auto* why = std::get_if<refusal>(&outcome))

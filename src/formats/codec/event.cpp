@@ -1,10 +1,10 @@
 #include "formats/codec/event.hpp"
 
+#include "base/core/planted.hpp"
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
 #include "formats/codec/written_event.hpp"
-#include "base/core/planted.hpp"
 #include "sluice/event.pb.h"
 
 #include <map>

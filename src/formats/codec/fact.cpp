@@ -1,7 +1,7 @@
 #include "formats/codec/fact.hpp"
 
-#include "formats/codec/written_seats.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "formats/codec/written_seats.hpp"
 
 namespace sluice::codec {
 

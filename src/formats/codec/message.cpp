@@ -1,7 +1,7 @@
 #include "formats/codec/message.hpp"
 
-#include "formats/codec/json_of.hpp"
 #include "domain/feature_level.hpp"
+#include "formats/codec/json_of.hpp"
 #include "sluice/message.pb.h"
 
 #include <google/protobuf/io/coded_stream.h>

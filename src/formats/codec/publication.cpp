@@ -1,10 +1,10 @@
 #include "formats/codec/publication.hpp"
 
+#include "base/core/wire/wire_format.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/reply.hpp"
 #include "formats/codec/written_block_update.hpp"
-#include "base/core/wire/wire_format.hpp"
-#include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
 

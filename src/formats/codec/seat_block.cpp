@@ -1,9 +1,9 @@
 #include "formats/codec/seat_block.hpp"
 
+#include "base/core/planted.hpp"
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/written_seat_block.hpp"
-#include "base/core/planted.hpp"
 #include "sluice/seat_block.pb.h"
 
 namespace sluice::codec {

@@ -1,8 +1,8 @@
 // The records of an event's checkpoint that differ from its state in memory.
 #pragma once
 
-#include "formats/codec/reply.hpp"
 #include "domain/event/event.hpp"
+#include "formats/codec/reply.hpp"
 
 #include <map>
 

@@ -1,15 +1,15 @@
 #include "formats/event_file/event_file.hpp"
 
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/near_word.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/money.hpp"
+#include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_seats.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "formats/event_file/seat_numbers.hpp"
-#include "base/json/times.hpp"
-#include "base/core/text/ascii.hpp"
-#include "base/core/text/near_word.hpp"
-#include "base/core/text/text_id.hpp"
-#include "domain/money.hpp"
-#include "domain/privacy/retention.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -19,12 +19,12 @@
 #include <unordered_map>
 #include <utility>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 using domain::event_definition;
-using kind = document::kind;
+using kind = json::document::kind;
 
 constexpr std::size_t part_name_bytes_max = 200;
 constexpr std::size_t row_id_bytes_max = 64;
@@ -39,7 +39,7 @@ std::string list_of(std::span<const std::string_view> words) {
 
 /// Empty: absent, or a mistake.
 template <class Owner>
-std::optional<std::uint32_t> read_setting(object_reader& r, const domain::setting<Owner>& row) {
+std::optional<std::uint32_t> read_setting(json::object_reader& r, const domain::setting<Owner>& row) {
   std::optional<std::uint32_t> value;
   if (row.is_flag()) {
     const auto* found = r.take(row.name);
@@ -96,11 +96,11 @@ std::string tidy_pem(std::string_view text) {
 /// Walks an event file. Ranges and uniqueness are checked by domain::check afterwards, on the finished definition.
 class event_reader {
 public:
-  event_reader(std::vector<document_error>& errors, std::vector<domain::definition_error>& doubts, file_of from)
+  event_reader(std::vector<json::document_error>& errors, std::vector<domain::definition_error>& doubts, file_of from)
       : errors_{errors}, doubts_{doubts}, from_{from} {}
 
-  event_definition read(const document& file) {
-    object_reader r{file, "", errors_};
+  event_definition read(const json::document& file) {
+    json::object_reader r{file, "", errors_};
     read_text(r, "id", d_.id, true);
     read_text(r, "name", d_.name, true);
     read_text(r, "venue", d_.venue);
@@ -138,15 +138,15 @@ public:
     const auto* written_zone = file.find("timeZone");
     has_zone_ = written_zone != nullptr && written_zone->is != kind::null;
     is_gate_ = file.find("gate") != nullptr; // nothing need be sold
-    auto zone = time_zone_named(d_.time_zone);
+    auto zone = json::time_zone_named(d_.time_zone);
     if (zone.empty())
       r.fail("timeZone", "is not a known IANA time zone such as Europe/Berlin (is the package tzdata installed?)");
     d_.time_zone = zone.empty() ? "UTC" : zone;
     if (auto at = time(r, "startsAt", true))
       d_.starts_at = *at;
-    d_.local_date = local_date(d_.starts_at, d_.time_zone);
+    d_.local_date = json::local_date(d_.starts_at, d_.time_zone);
     if (const auto* sale = r.take("sale", kind::object)) {
-      object_reader s{*sale, "/sale", errors_};
+      json::object_reader s{*sale, "/sale", errors_};
       d_.sale_opens_at = sale_time(s, "opensAt");
       d_.sale_closes_at = sale_time(s, "closesAt");
       s.finish();
@@ -166,14 +166,15 @@ public:
   }
 
 private:
-  std::optional<wall_time> time(object_reader& r, std::string_view name, bool required, const char* other_forms = "") {
+  std::optional<wall_time> time(json::object_reader& r, std::string_view name, bool required,
+                                const char* other_forms = "") {
     std::string text;
     r.read(name, text);
     if (text.empty() && required)
       r.fail(name, "is required", errc::missing_field);
     if (text.empty())
       return std::nullopt;
-    auto at = read_time(text, d_.time_zone);
+    auto at = json::read_time(text, d_.time_zone);
     if (!at) {
       bool is_short = text.size() > 2 && text[2] == '-';
       r.fail(name, std::string{is_short ? "needs a year of four digits: " : "must be "} +
@@ -186,7 +187,7 @@ private:
   }
 
   /// Also `startsAt`, or a duration before it, so that one line serves every date of a series.
-  std::optional<wall_time> sale_time(object_reader& r, std::string_view name) {
+  std::optional<wall_time> sale_time(json::object_reader& r, std::string_view name) {
     const auto* value = r.take(name);
     auto relative = value != nullptr ? domain::relative_cancel_policy(value->text) : std::nullopt;
     if (!relative || relative->never)
@@ -197,39 +198,40 @@ private:
   }
 
   /// Fields that are resolved before a file is read as one event.
-  static void refuse_unexpanded(object_reader& r) {
+  static void refuse_unexpanded(json::object_reader& r) {
     if (r.take("dates") != nullptr)
       r.fail("dates", "make this file a series: send it to /admin/v1/series/{id}, or apply it with sluicectl");
     if (r.take("include") != nullptr)
       r.fail("include", "is read only by sluicectl, and only at the top of the file that it is given");
   }
 
-  void warn_about_time(std::string pointer, std::string_view text, const written_time& t) {
+  void warn_about_time(std::string pointer, std::string_view text, const json::written_time& t) {
     if (t.is_skipped)
       doubt(std::move(pointer),
-            "is a time that the clocks skip that night: " + local_text(t.at, d_.time_zone) + " is taken instead");
+            "is a time that the clocks skip that night: " + json::local_text(t.at, d_.time_zone) + " is taken instead");
     else if (t.is_local && !has_zone_)
       doubt(std::move(pointer), "is taken as UTC, since the file has no timeZone");
     else if (!t.is_local && has_stale_offset(text, t.at))
       doubt(std::move(pointer), "has a UTC offset that " + d_.time_zone + " does not have on that day, so it is " +
-                                    local_text(t.at, d_.time_zone) + ": remove the offset if local time is meant");
+                                    json::local_text(t.at, d_.time_zone) +
+                                    ": remove the offset if local time is meant");
   }
 
   /// What remains when a date is moved across a change of the clocks. Programs write UTC on purpose.
   bool has_stale_offset(std::string_view text, wall_time at) const {
     auto offset = text.substr(text.size() - std::min<std::size_t>(text.size(), 6));
     return d_.time_zone != "UTC" && offset.find_first_of("+-") == 0 && offset.substr(1) != "00:00" &&
-           !zoned_text(at, d_.time_zone).ends_with(offset);
+           !json::zoned_text(at, d_.time_zone).ends_with(offset);
   }
 
-  void read_cancel_policy(object_reader& r) {
+  void read_cancel_policy(json::object_reader& r) {
     constexpr std::string_view name = "cancelUntil";
     const auto* value = r.take(name);
     if (value == nullptr || value->is == kind::null)
       return;
     if (auto policy = domain::relative_cancel_policy(value->text)) {
       d_.cancel_until = *policy;
-    } else if (auto written = read_time(value->text, d_.time_zone)) {
+    } else if (auto written = json::read_time(value->text, d_.time_zone)) {
       warn_about_time(r.pointer_to(name), value->text, *written);
       d_.cancel_until.at = written->at;
     } else {
@@ -238,7 +240,7 @@ private:
     }
   }
 
-  void read_retention(object_reader& r) {
+  void read_retention(json::object_reader& r) {
     const auto* value = r.take("retention");
     if (value == nullptr || value->is == kind::null)
       return;
@@ -247,7 +249,7 @@ private:
       r.fail("retention", "must be a number of days up to 3660, such as 90d; leave it out to keep personal data");
   }
 
-  void read_payment(object_reader& r) {
+  void read_payment(json::object_reader& r) {
     read_text(r, "payment", d_.payment);
     if (auto word = ascii_lower_case(d_.payment); word == "default")
       d_.payment.clear();
@@ -256,9 +258,9 @@ private:
     r.read("checkoutUrl", d_.checkout_url);
   }
 
-  void read_lane(const document& d, const std::string& here) {
+  void read_lane(const json::document& d, const std::string& here) {
     domain::lane_definition lane;
-    object_reader r{d, here, errors_};
+    json::object_reader r{d, here, errors_};
     read_id_and_name(r, lane.id, lane.name);
     r.read("weight", lane.weight, 0, u32_max);
     read_access_codes(r, lane.codes, from_ == file_of::node, doubts_);
@@ -266,9 +268,9 @@ private:
     d_.lanes.push_back(std::move(lane));
   }
 
-  void read_limit(const document& d, const std::string& here) {
+  void read_limit(const json::document& d, const std::string& here) {
     domain::call_limit limit;
-    object_reader r{d, here, errors_};
+    json::object_reader r{d, here, errors_};
     for (const auto& row : domain::limit_table) {
       if (auto value = read_setting(r, row))
         row.set(limit, *value);
@@ -288,7 +290,7 @@ private:
   }
 
   /// One text, or a list of them.
-  static std::vector<std::string> texts(object_reader& r, std::string_view name) {
+  static std::vector<std::string> texts(json::object_reader& r, std::string_view name) {
     std::vector<std::string> all;
     const auto* value = r.take(name);
     if (value == nullptr || value->is == kind::null)
@@ -301,9 +303,9 @@ private:
     return all;
   }
 
-  void read_identity_provider(const document& d) {
+  void read_identity_provider(const json::document& d) {
     auto& p = d_.provider;
-    object_reader r{d, "/identityProvider", errors_};
+    json::object_reader r{d, "/identityProvider", errors_};
     r.read("issuer", p.issuer).read("jwksUrl", p.jwks_url).read("userClaim", p.user_claim);
     p.audiences = texts(r, "audience");
     for (const auto& key : texts(r, "keys"))
@@ -311,13 +313,13 @@ private:
     r.finish();
   }
 
-  void read_organiser(const document& d) {
+  void read_organiser(const json::document& d) {
     auto& o = d_.organiser;
     if (d.is == kind::string) {
       o.name = d.text;
       return;
     }
-    object_reader r{d, "/organiser", errors_};
+    json::object_reader r{d, "/organiser", errors_};
     read_text(r, "name", o.name);
     read_text(r, "logo", o.logo);
     read_text(r, "colour", o.colour);
@@ -334,20 +336,20 @@ private:
   void doubt(std::string pointer, std::string detail) { doubts_.push_back({std::move(pointer), std::move(detail)}); }
 
   /// Checks the length at once, since later checks repeat the name for every seat.
-  void read_ticket_name(object_reader& r, std::string& id, std::string& name) {
+  void read_ticket_name(json::object_reader& r, std::string& id, std::string& name) {
     read_id_and_name(r, id, name);
     if (name.size() > part_name_bytes_max)
       r.fail("name", "must be at most " + std::to_string(part_name_bytes_max) + " bytes", errc::definition_invalid);
   }
 
-  void read_categories(object_reader& r) {
+  void read_categories(json::object_reader& r) {
     const auto* list = r.take("categories", kind::array, !is_gate_);
     has_categories_ = list != nullptr;
     if (list == nullptr)
       return;
     for (std::size_t i = 0; i < list->items.size(); ++i) {
       domain::category_definition c;
-      object_reader item{list->items[i], "/categories/" + std::to_string(i), errors_};
+      json::object_reader item{list->items[i], "/categories/" + std::to_string(i), errors_};
       auto written = read_id_and_name(item, c.id, c.name);
       c.price = prices_.read(item, list->items[i], "price");
       read_category_rules(item, c);
@@ -358,7 +360,7 @@ private:
     }
   }
 
-  std::uint32_t category(object_reader& r, const std::string& inherited, bool needed) {
+  std::uint32_t category(json::object_reader& r, const std::string& inherited, bool needed) {
     std::string id = inherited;
     read_text(r, "category", id);
     if (id.empty()) {
@@ -376,7 +378,7 @@ private:
   }
 
   /// What seats inherit from their row, and rows from their block.
-  std::string inherited(object_reader& r, const std::string& outer) {
+  std::string inherited(json::object_reader& r, const std::string& outer) {
     std::string id = outer;
     read_text(r, "category", id);
     if (id != outer && !category_of_.contains(id))
@@ -384,12 +386,12 @@ private:
     return id;
   }
 
-  void read_places(object_reader& r) {
+  void read_places(json::object_reader& r) {
     if (const auto* list = r.take("sections", kind::array))
       for (std::size_t i = 0; i < list->items.size(); ++i) {
         auto here = "/sections/" + std::to_string(i);
         domain::section_definition section;
-        object_reader item{list->items[i], here, errors_};
+        json::object_reader item{list->items[i], here, errors_};
         read_ticket_name(item, section.id, section.name);
         if (const auto* blocks = item.take("blocks", kind::array, true))
           for (std::size_t b = 0; b < blocks->items.size(); ++b)
@@ -400,7 +402,7 @@ private:
     if (const auto* list = r.take("areas", kind::array))
       for (std::size_t i = 0; i < list->items.size(); ++i) {
         domain::area_definition area;
-        object_reader item{list->items[i], "/areas/" + std::to_string(i), errors_};
+        json::object_reader item{list->items[i], "/areas/" + std::to_string(i), errors_};
         misses_category_ = false;
         read_id_and_name(item, area.id, area.name);
         item.read("capacity", area.capacity, 0, u32_max, true);
@@ -411,9 +413,9 @@ private:
       }
   }
 
-  domain::block_definition read_block(const document& d, const std::string& here) {
+  domain::block_definition read_block(const json::document& d, const std::string& here) {
     domain::block_definition block;
-    object_reader r{d, here, errors_};
+    json::object_reader r{d, here, errors_};
     misses_category_ = false;
     read_ticket_name(r, block.id, block.name);
     auto outer = inherited(r, {});
@@ -446,7 +448,7 @@ private:
     return block;
   }
 
-  std::uint32_t category_index(object_reader& r, const std::string& id) {
+  std::uint32_t category_index(json::object_reader& r, const std::string& id) {
     auto known = category_of_.find(id);
     if (known != category_of_.end())
       return known->second;
@@ -455,7 +457,7 @@ private:
     return 0;
   }
 
-  void no_category(object_reader& r, const std::string& id) {
+  void no_category(json::object_reader& r, const std::string& id) {
     std::vector<std::string_view> known;
     for (const auto& [name, index] : category_of_)
       known.push_back(name);
@@ -467,7 +469,7 @@ private:
   }
 
   /// Once for a block, however many rows it has; not at all where the categories themselves are missing.
-  void miss_category(object_reader& r) {
+  void miss_category(json::object_reader& r) {
     if (has_categories_ && !std::exchange(misses_category_, true))
       r.fail("category", "is required here or further out", errc::missing_field);
   }
@@ -499,9 +501,9 @@ private:
     return {std::move(id), std::move(number), category};
   }
 
-  domain::row_definition read_row(const document& d, const std::string& here, const std::string& block,
+  domain::row_definition read_row(const json::document& d, const std::string& here, const std::string& block,
                                   const std::string& outer) {
-    object_reader r{d, here, errors_};
+    json::object_reader r{d, here, errors_};
     domain::row_definition row;
     read_text(r, "id", row.id, true);
     if (row.id.size() > row_id_bytes_max) { // every seat's id would be derived from it
@@ -551,7 +553,7 @@ private:
   }
 
   /// `at` has a position for each seat; a straight row has that of its first and its last one.
-  static void read_positions(object_reader& r, domain::row_definition& row) {
+  static void read_positions(json::object_reader& r, domain::row_definition& row) {
     const std::string wants{point_form};
     if (const auto* at = r.take("at", kind::array))
       for (const auto& item : at->items) {
@@ -573,7 +575,7 @@ private:
   }
 
   /// How many seats, as a number or in quotes.
-  static std::optional<std::int64_t> count_in(const document& d) {
+  static std::optional<std::int64_t> count_in(const json::document& d) {
     std::int64_t count = d.integer;
     if (d.is == kind::string) {
       auto parsed = std::from_chars(d.text.data(), d.text.data() + d.text.size(), count);
@@ -586,15 +588,15 @@ private:
     return fits ? std::optional{count} : std::nullopt;
   }
 
-  static std::optional<std::vector<std::string>> numbers_in(const document& d) {
+  static std::optional<std::vector<std::string>> numbers_in(const json::document& d) {
     if (d.is == kind::integer && d.integer >= 0)
       return std::vector{std::to_string(d.integer)};
     return d.is == kind::string ? seat_numbers(d.text, domain::block_seats_max) : std::nullopt;
   }
 
-  domain::seat_definition read_seat(const document& d, const std::string& here, const std::string& block,
+  domain::seat_definition read_seat(const json::document& d, const std::string& here, const std::string& block,
                                     const std::string& row, const std::string& outer) {
-    object_reader r{d, here, errors_};
+    json::object_reader r{d, here, errors_};
     domain::seat_definition seat;
     read_text(r, "number", seat.number, true);
     read_text(r, "id", seat.id);
@@ -605,9 +607,9 @@ private:
     return seat;
   }
 
-  void read_settings(object_reader& r) {
+  void read_settings(json::object_reader& r) {
     if (const auto* a = r.take("admission", kind::object)) {
-      std::vector<document_error> mistakes;
+      std::vector<json::document_error> mistakes;
       auto patch = read_admission_patch(*a, mistakes);
       for (auto& mistake : mistakes) {
         mistake.pointer = "/admission" + mistake.pointer;
@@ -623,7 +625,7 @@ private:
       d_.notices = domain::notice_languages::english;
   }
 
-  std::vector<document_error>& errors_;
+  std::vector<json::document_error>& errors_;
   std::vector<domain::definition_error>& doubts_;
   file_of from_;
   bool is_gate_ = false;
@@ -638,7 +640,7 @@ private:
 };
 
 /// The line a pointer leads to, or the nearest one above it.
-int line_of(const document& file, std::string_view pointer) {
+int line_of(const json::document& file, std::string_view pointer) {
   const auto* at = &file;
   int line = file.line;
   while (!pointer.empty() && pointer.front() == '/') {
@@ -673,7 +675,7 @@ std::string access_code(std::string_view typed) {
   return code;
 }
 
-event_definition read_event_file(const document& file, std::vector<document_error>& errors, file_of from,
+event_definition read_event_file(const json::document& file, std::vector<json::document_error>& errors, file_of from,
                                  std::vector<domain::definition_error>* doubts) {
   std::vector<domain::definition_error> unwanted;
   event_reader reader{errors, doubts != nullptr ? *doubts : unwanted, from};
@@ -693,13 +695,13 @@ event_definition read_event_file(const document& file, std::vector<document_erro
   return definition;
 }
 
-domain::admission_patch read_admission_patch(const document& body, std::vector<document_error>& errors) {
+domain::admission_patch read_admission_patch(const json::document& body, std::vector<json::document_error>& errors) {
   domain::admission_patch patch;
-  object_reader r{body, "", errors};
+  json::object_reader r{body, "", errors};
   for (std::size_t row = 0; row < patch.values.size(); ++row)
     patch.values[row] = read_setting(r, domain::admission_table[row]);
   r.finish();
   return patch;
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 /// Who made a file: people, or a node that tells what it has, in whose names there may be letters that are refused today.
 enum class file_of : std::uint8_t { people, node };
 
 /// Reads a whole definition, checks included. `errors` holds every mistake found, with line where the document has lines;
 /// the definition is usable only if there are none. `doubts`: also what was understood and may be meant otherwise.
-domain::event_definition read_event_file(const document& file, std::vector<document_error>& errors,
+domain::event_definition read_event_file(const json::document& file, std::vector<json::document_error>& errors,
                                          file_of from = file_of::people,
                                          std::vector<domain::definition_error>* doubts = nullptr);
 
@@ -23,7 +23,7 @@ domain::event_definition read_event_file(const document& file, std::vector<docum
 std::string access_code(std::string_view typed);
 
 /// Reads `{usersPerMinute, maxActiveUsers, …}`.
-domain::admission_patch read_admission_patch(const document& body, std::vector<document_error>& errors);
+domain::admission_patch read_admission_patch(const json::document& body, std::vector<json::document_error>& errors);
 
 enum class access_codes : std::uint8_t { shown, hidden };
 
@@ -31,4 +31,4 @@ enum class access_codes : std::uint8_t { shown, hidden };
 /// each lane and buyer group has none and is marked `codesHidden`: such a file can be read as file_of::node, but never applied.
 std::string write_event_file(const domain::event_definition& definition, access_codes codes = access_codes::shown);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

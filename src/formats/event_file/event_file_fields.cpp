@@ -1,23 +1,23 @@
 #include "formats/event_file/event_file_fields.hpp"
 
+#include "domain/money.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
-#include "domain/money.hpp"
 
 #include <algorithm>
 #include <cstdlib>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 /// One code, or several pasted as one text.
-void add_codes(object_reader& r, const document& d, std::vector<std::string>& codes,
+void add_codes(json::object_reader& r, const json::document& d, std::vector<std::string>& codes,
                std::vector<domain::definition_error>& doubts) {
   auto text = scalar_text(d);
-  if (d.is == document::kind::object)
+  if (d.is == json::document::kind::object)
     r.fail("codes", "must be texts: put a code with a colon in quotes");
-  if (d.is == document::kind::boolean)
+  if (d.is == json::document::kind::boolean)
     r.fail("codes",
            "have a " + std::string{d.boolean ? "true" : "false"} + ": put a code that is such a word in quotes");
   for (std::size_t from = 0; from < text.size();) {
@@ -39,19 +39,19 @@ void add_codes(object_reader& r, const document& d, std::vector<std::string>& co
 
 } // namespace
 
-std::string scalar_text(const document& value) {
-  return value.is == document::kind::integer ? std::to_string(value.integer) : value.text;
+std::string scalar_text(const json::document& value) {
+  return value.is == json::document::kind::integer ? std::to_string(value.integer) : value.text;
 }
 
-void read_text(object_reader& r, std::string_view name, std::string& to, bool required) {
+void read_text(json::object_reader& r, std::string_view name, std::string& to, bool required) {
   const auto* d = r.take(name);
-  if (d != nullptr && (d->is == document::kind::integer || d->is == document::kind::real))
+  if (d != nullptr && (d->is == json::document::kind::integer || d->is == json::document::kind::real))
     to = scalar_text(*d);
   else
     r.read(name, to, required);
 }
 
-std::string read_id_and_name(object_reader& r, std::string& id, std::string& name) {
+std::string read_id_and_name(json::object_reader& r, std::string& id, std::string& name) {
   read_text(r, "id", id);
   read_text(r, "name", name);
   if (id.empty() && name.empty())
@@ -63,7 +63,7 @@ std::string read_id_and_name(object_reader& r, std::string& id, std::string& nam
   return written;
 }
 
-bool read_access_codes(object_reader& r, std::vector<std::string>& codes, bool may_be_hidden,
+bool read_access_codes(json::object_reader& r, std::vector<std::string>& codes, bool may_be_hidden,
                        std::vector<domain::definition_error>& doubts) {
   if (const auto* written = r.take("codes")) {
     add_codes(r, *written, codes, doubts);
@@ -79,9 +79,10 @@ bool read_access_codes(object_reader& r, std::vector<std::string>& codes, bool m
   return are_hidden;
 }
 
-void stop_at_comma(object_reader& r, const document& d, std::string_view name, const std::string& example) {
+void stop_at_comma(json::object_reader& r, const json::document& d, std::string_view name, const std::string& example) {
   for (const auto& field : d.fields)
-    if (field.value.is == document::kind::null && !field.name.empty() && field.name[0] >= '0' && field.name[0] <= '9') {
+    if (field.value.is == json::document::kind::null && !field.name.empty() && field.name[0] >= '0' &&
+        field.name[0] <= '9') {
       r.take(field.name);
       bool is_quoted = std::any_of(d.fields.begin(), d.fields.end(), [&](const auto& f) {
         return f.name == name && (f.value.text.starts_with("“") || f.value.text.starts_with("„"));
@@ -92,17 +93,17 @@ void stop_at_comma(object_reader& r, const document& d, std::string_view name, c
     }
 }
 
-std::optional<std::pair<std::int32_t, std::int32_t>> point_in(const document& d) {
-  auto fits = [](const document& n) {
-    return n.is == document::kind::integer && n.integer >= -1'000'000 && n.integer <= 1'000'000;
+std::optional<std::pair<std::int32_t, std::int32_t>> point_in(const json::document& d) {
+  auto fits = [](const json::document& n) {
+    return n.is == json::document::kind::integer && n.integer >= -1'000'000 && n.integer <= 1'000'000;
   };
-  if (d.is != document::kind::array || d.items.size() != 2 || !fits(d.items[0]) || !fits(d.items[1]))
+  if (d.is != json::document::kind::array || d.items.size() != 2 || !fits(d.items[0]) || !fits(d.items[1]))
     return std::nullopt;
   return std::pair{static_cast<std::int32_t>(d.items[0].integer), static_cast<std::int32_t>(d.items[1].integer)};
 }
 
-std::int64_t price_reader::read(object_reader& r, const document& object, std::string_view name) {
-  using value_kind = document::kind;
+std::int64_t price_reader::read(json::object_reader& r, const json::document& object, std::string_view name) {
+  using value_kind = json::document::kind;
   auto units = domain::units_of(currency_);
   const auto* d = r.take(name);
   if (d == nullptr || d->is == value_kind::null || (d->is == value_kind::string && d->text.empty())) {
@@ -159,4 +160,4 @@ bool price_reader::has_all_decimals(std::string_view number) const {
   return point != std::string_view::npos && number.size() - point - 1 == domain::decimals_of(currency_).value_or(2);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -6,24 +6,25 @@
 #include <array>
 #include <map>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 constexpr std::array<std::string_view, 10> lists_of_parts{
     "categories", "sections", "blocks", "rows", "areas", "groups", "ticketTypes", "buyerGroups", "lanes", "offSale"};
 
-bool is_list_of_objects(const document& d) {
-  return !d.items.empty() &&
-         std::ranges::all_of(d.items, [](const document& item) { return item.is == document::kind::object; });
+bool is_list_of_objects(const json::document& d) {
+  return !d.items.empty() && std::ranges::all_of(d.items, [](const json::document& item) {
+    return item.is == json::document::kind::object;
+  });
 }
 
-std::string text_at(const document& object, std::string_view name) {
+std::string text_at(const json::document& object, std::string_view name) {
   const auto* value = object.find(name);
   return value != nullptr ? scalar_text(*value) : std::string{};
 }
 
-void merge_parts(document& base, const document& overrides) {
+void merge_parts(json::document& base, const json::document& overrides) {
   std::map<std::string, std::size_t> index_of;
   for (std::string_view key : {"id", "name"})
     for (std::size_t i = 0; i < base.items.size(); ++i)
@@ -48,12 +49,12 @@ void merge_parts(document& base, const document& overrides) {
 
 } // namespace
 
-void merge_event_file(document& base, const document& overrides) {
+void merge_event_file(json::document& base, const json::document& overrides) {
   for (const auto& [name, value] : overrides.fields) {
-    auto known = std::ranges::find(base.fields, name, &document_field::name);
+    auto known = std::ranges::find(base.fields, name, &json::document_field::name);
     if (known == base.fields.end())
       base.fields.push_back({name, value});
-    else if (known->value.is == document::kind::object && value.is == document::kind::object)
+    else if (known->value.is == json::document::kind::object && value.is == json::document::kind::object)
       merge_event_file(known->value, value);
     else if (std::ranges::count(lists_of_parts, name) > 0 && is_list_of_objects(known->value) &&
              is_list_of_objects(value))
@@ -63,16 +64,16 @@ void merge_event_file(document& base, const document& overrides) {
   }
 }
 
-void set_field(document& object, std::string_view name, document value) {
-  auto known = std::ranges::find(object.fields, name, &document_field::name);
+void set_field(json::document& object, std::string_view name, json::document value) {
+  auto known = std::ranges::find(object.fields, name, &json::document_field::name);
   if (known == object.fields.end())
     object.fields.push_back({std::string{name}, std::move(value)});
   else
     known->value = std::move(value);
 }
 
-void remove_field(document& object, std::string_view name) {
-  std::erase_if(object.fields, [name](const document_field& field) { return field.name == name; });
+void remove_field(json::document& object, std::string_view name) {
+  std::erase_if(object.fields, [name](const json::document_field& field) { return field.name == name; });
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -1,32 +1,32 @@
 #include "formats/event_file/event_file_rules.hpp"
 
-#include "formats/event_file/made_id.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
-#include "domain/definition/slot_text.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/slot_text.hpp"
+#include "formats/event_file/made_id.hpp"
 
 #include <algorithm>
 #include <map>
 #include <span>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 constexpr std::int64_t count_max = 10'000'000;
 
 /// A list, or one value alone.
-std::span<const document> items_of(const document* value) {
-  if (value == nullptr || value->is == document::kind::null)
+std::span<const json::document> items_of(const json::document* value) {
+  if (value == nullptr || value->is == json::document::kind::null)
     return {};
-  return value->is == document::kind::array ? std::span{value->items} : std::span{value, 1};
+  return value->is == json::document::kind::array ? std::span{value->items} : std::span{value, 1};
 }
 
-std::vector<std::string> read_words(object_reader& r, std::string_view name) {
+std::vector<std::string> read_words(json::object_reader& r, std::string_view name) {
   std::vector<std::string> words;
   for (const auto& item : items_of(r.take(name))) {
-    words.push_back(item.is == document::kind::boolean ? (item.boolean ? "true" : "false") : scalar_text(item));
+    words.push_back(item.is == json::document::kind::boolean ? (item.boolean ? "true" : "false") : scalar_text(item));
     if (words.back().empty()) {
       r.fail(name, "must be a list of names, such as [first, second]");
       return {};
@@ -36,7 +36,7 @@ std::vector<std::string> read_words(object_reader& r, std::string_view name) {
 }
 
 /// Also takes yes, no, on and off, as the event's own flags do.
-void read_flag(object_reader& r, std::string_view name, bool& to) {
+void read_flag(json::object_reader& r, std::string_view name, bool& to) {
   const auto* value = r.take(name);
   auto word = value != nullptr ? ascii_lower_case(value->text) : std::string{};
   if (word == "yes" || word == "on" || word == "true")
@@ -46,9 +46,10 @@ void read_flag(object_reader& r, std::string_view name, bool& to) {
 }
 
 /// Elsewhere 0 stops a sale, so it must not silently mean "no limit" here.
-void read_user_limit(object_reader& r, std::uint32_t& limit) {
+void read_user_limit(json::object_reader& r, std::uint32_t& limit) {
   constexpr std::string_view name = "limitPerUser";
-  if (const auto* value = r.take(name); value != nullptr && value->is == document::kind::integer && value->integer == 0)
+  if (const auto* value = r.take(name);
+      value != nullptr && value->is == json::document::kind::integer && value->integer == 0)
     r.fail(name, "must be at least 1: leave it out for no limit, or set `capacity: 0` to stop the sale of an area");
   else
     r.read(name, limit, 1, 10'000);
@@ -105,11 +106,11 @@ void resolve_references(domain::event_definition& d) {
 
 /// Reads the id and name of each entry of a list, and the rest with `read_rest`.
 template <class Item, class ReadRest>
-void read_entries(object_reader& r, std::string_view name, std::vector<Item>& items,
-                  std::vector<document_error>& errors, ReadRest read_rest) {
-  const auto* list = r.take(name, document::kind::array);
+void read_entries(json::object_reader& r, std::string_view name, std::vector<Item>& items,
+                  std::vector<json::document_error>& errors, ReadRest read_rest) {
+  const auto* list = r.take(name, json::document::kind::array);
   for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i) {
-    object_reader entry{list->items[i], domain::pointer_to(r.pointer_to(name), i), errors};
+    json::object_reader entry{list->items[i], domain::pointer_to(r.pointer_to(name), i), errors};
     auto& item = items.emplace_back();
     read_id_and_name(entry, item.id, item.name);
     read_rest(entry, list->items[i], item);
@@ -117,42 +118,42 @@ void read_entries(object_reader& r, std::string_view name, std::vector<Item>& it
   }
 }
 
-void read_type_prices(object_reader& r, const document& entry, domain::ticket_type_definition& type,
-                      price_reader& prices, std::vector<document_error>& errors) {
-  if (const auto* price = r.take("price"); price != nullptr && price->is != document::kind::null)
+void read_type_prices(json::object_reader& r, const json::document& entry, domain::ticket_type_definition& type,
+                      price_reader& prices, std::vector<json::document_error>& errors) {
+  if (const auto* price = r.take("price"); price != nullptr && price->is != json::document::kind::null)
     type.price = prices.read(r, entry, "price");
   const auto* listed = r.take("prices");
-  if (listed == nullptr || listed->is == document::kind::null)
+  if (listed == nullptr || listed->is == json::document::kind::null)
     return;
   if (listed->fields.empty())
     return r.fail("prices", "must give a price for at least one category, such as {stalls: 15.00, circle: 9.00}");
-  object_reader each{*listed, r.pointer_to("prices"), errors};
+  json::object_reader each{*listed, r.pointer_to("prices"), errors};
   for (auto before = errors.size(); const auto& field : listed->fields)
     if (errors.size() == before)
       type.prices.push_back({field.name, prices.read(each, *listed, field.name)});
 }
 
-void read_series_link(object_reader& r, domain::series_link& series, std::vector<document_error>& errors) {
-  const auto* written = r.take("series", document::kind::object);
+void read_series_link(json::object_reader& r, domain::series_link& series, std::vector<json::document_error>& errors) {
+  const auto* written = r.take("series", json::document::kind::object);
   if (written == nullptr)
     return;
-  object_reader fields{*written, "/series", errors};
+  json::object_reader fields{*written, "/series", errors};
   read_id_and_name(fields, series.id, series.name);
   fields.finish();
 }
 
 } // namespace
 
-void read_category_rules(object_reader& r, domain::category_definition& category) {
+void read_category_rules(json::object_reader& r, domain::category_definition& category) {
   read_user_limit(r, category.limit_per_user);
   category.eligible = read_words(r, "eligible");
   read_flag(r, "waitingList", category.waiting_list);
   const auto* types = r.take("ticketTypes");
-  category.lists_ticket_types = types != nullptr && types->is != document::kind::null;
+  category.lists_ticket_types = types != nullptr && types->is != json::document::kind::null;
   category.ticket_types = read_words(r, "ticketTypes");
 }
 
-void read_area_rules(object_reader& r, domain::area_definition& area) {
+void read_area_rules(json::object_reader& r, domain::area_definition& area) {
   read_user_limit(r, area.limit_per_user);
   area.groups = read_words(r, "groups");
   area.eligible = read_words(r, "eligible");
@@ -161,7 +162,7 @@ void read_area_rules(object_reader& r, domain::area_definition& area) {
   read_text(r, "description", area.description);
   std::ranges::replace(area.description, '\n', ' '); // YAML's block texts end with one
   area.description = trimmed(area.description);
-  if (const auto* credits = r.take("credits"); credits != nullptr && credits->is == document::kind::real)
+  if (const auto* credits = r.take("credits"); credits != nullptr && credits->is == json::document::kind::real)
     r.fail("credits", "must be a whole number: for half credits, double all `credits` and `creditsPerUser`");
   else
     r.read("credits", area.credits, 0, count_max);
@@ -174,27 +175,27 @@ void read_area_rules(object_reader& r, domain::area_definition& area) {
   }
 }
 
-void read_sale_lists(object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
-                     std::vector<document_error>& errors, std::vector<domain::definition_error>& doubts) {
+void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
+                     std::vector<json::document_error>& errors, std::vector<domain::definition_error>& doubts) {
   read_entries(r, "buyerGroups", d.buyer_groups, errors,
-               [&](object_reader& entry, const document&, domain::buyer_group_definition& group) {
+               [&](json::object_reader& entry, const json::document&, domain::buyer_group_definition& group) {
                  if (read_access_codes(entry, group.codes, from == file_of::node, doubts))
                    group.codes = hidden_codes;
                  read_text(entry, "claim", group.claim);
                  group.values = read_words(entry, "values");
                });
   read_entries(r, "ticketTypes", d.ticket_types, errors,
-               [&](object_reader& entry, const document& written, domain::ticket_type_definition& type) {
+               [&](json::object_reader& entry, const json::document& written, domain::ticket_type_definition& type) {
                  read_type_prices(entry, written, type, prices, errors);
                  entry.read("quota", type.quota, 0, count_max);
                  type.eligible = read_words(entry, "eligible");
                });
   read_entries(r, "groups", d.groups, errors,
-               [](object_reader& entry, const document&, domain::area_group_definition& group) {
+               [](json::object_reader& entry, const json::document&, domain::area_group_definition& group) {
                  read_user_limit(entry, group.limit_per_user);
                });
   read_series_link(r, d.series, errors);
   resolve_references(d);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -4,17 +4,17 @@
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 /// Stands for the access codes of a buyer group in a file that a node wrote for a viewer.
 inline const std::vector<std::string> hidden_codes{""};
 
-void read_category_rules(object_reader& r, domain::category_definition& category);
-void read_area_rules(object_reader& r, domain::area_definition& area);
+void read_category_rules(json::object_reader& r, domain::category_definition& category);
+void read_area_rules(json::object_reader& r, domain::area_definition& area);
 
 /// Reads `buyerGroups`, `ticketTypes`, `groups` and `series`. Call it after categories and areas were read: it also turns
 /// their references by name into ids.
-void read_sale_lists(object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
-                     std::vector<document_error>& errors, std::vector<domain::definition_error>& doubts);
+void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
+                     std::vector<json::document_error>& errors, std::vector<domain::definition_error>& doubts);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -2,11 +2,11 @@
 
 #include "formats/event_file/event_file_rules.hpp"
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
-void write_buyer_rules(json_writer& w, const auto& item) {
+void write_buyer_rules(json::json_writer& w, const auto& item) {
   if (item.limit_per_user != 0)
     w.field("limitPerUser", item.limit_per_user);
   write_texts(w, "eligible", item.eligible);
@@ -16,7 +16,7 @@ void write_buyer_rules(json_writer& w, const auto& item) {
 
 /// Writes the id and name of each entry of a list, and the rest with `write_rest`.
 template <class Item, class WriteRest>
-void write_entries(json_writer& w, std::string_view name, const std::vector<Item>& items, WriteRest write_rest) {
+void write_entries(json::json_writer& w, std::string_view name, const std::vector<Item>& items, WriteRest write_rest) {
   if (items.empty())
     return;
   w.key(name).begin_array();
@@ -28,7 +28,7 @@ void write_entries(json_writer& w, std::string_view name, const std::vector<Item
   w.end_array();
 }
 
-void write_ticket_type(json_writer& w, const domain::ticket_type_definition& type) {
+void write_ticket_type(json::json_writer& w, const domain::ticket_type_definition& type) {
   if (type.price)
     w.field("price", *type.price);
   if (!type.prices.empty()) {
@@ -42,7 +42,7 @@ void write_ticket_type(json_writer& w, const domain::ticket_type_definition& typ
   write_texts(w, "eligible", type.eligible);
 }
 
-void write_off_sale(json_writer& w, const domain::event_definition& d) {
+void write_off_sale(json::json_writer& w, const domain::event_definition& d) {
   std::uint32_t group = 0;
   write_entries(w, "offSale", d.off_sale, [&](const domain::off_sale_definition&) {
     ++group;
@@ -59,7 +59,7 @@ void write_off_sale(json_writer& w, const domain::event_definition& d) {
 
 } // namespace
 
-void write_texts(json_writer& w, std::string_view name, std::span<const std::string> texts) {
+void write_texts(json::json_writer& w, std::string_view name, std::span<const std::string> texts) {
   if (texts.empty())
     return;
   w.key(name).begin_array();
@@ -68,14 +68,14 @@ void write_texts(json_writer& w, std::string_view name, std::span<const std::str
   w.end_array();
 }
 
-void write_category_rules(json_writer& w, const domain::category_definition& category) {
+void write_category_rules(json::json_writer& w, const domain::category_definition& category) {
   write_buyer_rules(w, category);
   write_texts(w, "ticketTypes", category.ticket_types);
   if (category.lists_ticket_types && category.ticket_types.empty())
     w.key("ticketTypes").raw("[]");
 }
 
-void write_area_rules(json_writer& w, const domain::area_definition& area) {
+void write_area_rules(json::json_writer& w, const domain::area_definition& area) {
   write_buyer_rules(w, area);
   write_texts(w, "groups", area.groups);
   if (area.credits != 0)
@@ -86,7 +86,7 @@ void write_area_rules(json_writer& w, const domain::area_definition& area) {
     w.field("description", area.description);
 }
 
-void write_area_slots(json_writer& w, const domain::area_definition& area) {
+void write_area_slots(json::json_writer& w, const domain::area_definition& area) {
   std::vector<std::string> texts;
   texts.reserve(area.slots.size());
   for (const auto& slot : area.slots)
@@ -94,19 +94,19 @@ void write_area_slots(json_writer& w, const domain::area_definition& area) {
   write_texts(w, "slots", texts);
 }
 
-void write_area_groups(json_writer& w, const domain::event_definition& d) {
+void write_area_groups(json::json_writer& w, const domain::event_definition& d) {
   write_entries(w, "groups", d.groups, [&w](const domain::area_group_definition& group) {
     if (group.limit_per_user != 0)
       w.field("limitPerUser", group.limit_per_user);
   });
 }
 
-void write_series_link(json_writer& w, const domain::event_definition& d) {
+void write_series_link(json::json_writer& w, const domain::event_definition& d) {
   if (!d.series.id.empty())
     w.key("series").begin_object().field("id", d.series.id).field("name", d.series.name).end_object();
 }
 
-void write_seat_marks(json_writer& w, const domain::row_definition& row) {
+void write_seat_marks(json::json_writer& w, const domain::row_definition& row) {
   auto write_numbers = [&](std::string_view name, auto is_marked) {
     std::vector<std::string> numbers;
     for (const auto& seat : row.seats)
@@ -119,7 +119,7 @@ void write_seat_marks(json_writer& w, const domain::row_definition& row) {
   write_numbers("companion", [](const auto& seat) { return seat.kind == domain::seat_kind::companion; });
 }
 
-void write_sale_lists(json_writer& w, const domain::event_definition& d, access_codes codes) {
+void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes) {
   write_series_link(w, d);
   write_entries(w, "buyerGroups", d.buyer_groups, [&](const domain::buyer_group_definition& group) {
     if (group.codes == hidden_codes || (codes == access_codes::hidden && !group.codes.empty()))
@@ -137,4 +137,4 @@ void write_sale_lists(json_writer& w, const domain::event_definition& d, access_
     w.key("focalPoint").begin_array().integer(d.focal_point->x).integer(d.focal_point->y).end_array();
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -8,18 +8,18 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 // Each writes fields of an object that is open.
-void write_texts(json_writer& w, std::string_view name, std::span<const std::string> texts);
-void write_category_rules(json_writer& w, const domain::category_definition& category);
+void write_texts(json::json_writer& w, std::string_view name, std::span<const std::string> texts);
+void write_category_rules(json::json_writer& w, const domain::category_definition& category);
 /// All but `slots`, which files and the public API write differently.
-void write_area_rules(json_writer& w, const domain::area_definition& area);
-void write_area_slots(json_writer& w, const domain::area_definition& area);
-void write_area_groups(json_writer& w, const domain::event_definition& d);
-void write_series_link(json_writer& w, const domain::event_definition& d);
-void write_seat_marks(json_writer& w, const domain::row_definition& row);
+void write_area_rules(json::json_writer& w, const domain::area_definition& area);
+void write_area_slots(json::json_writer& w, const domain::area_definition& area);
+void write_area_groups(json::json_writer& w, const domain::event_definition& d);
+void write_series_link(json::json_writer& w, const domain::event_definition& d);
+void write_seat_marks(json::json_writer& w, const domain::row_definition& row);
 /// `buyerGroups`, `ticketTypes`, `groups`, `offSale`, `focalPoint` and `series`.
-void write_sale_lists(json_writer& w, const domain::event_definition& d, access_codes codes);
+void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

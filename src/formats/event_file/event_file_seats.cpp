@@ -1,26 +1,26 @@
 #include "formats/event_file/event_file_seats.hpp"
 
-#include "formats/event_file/event_file_fields.hpp"
-#include "formats/event_file/seat_numbers.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "formats/event_file/event_file_fields.hpp"
+#include "formats/event_file/seat_numbers.hpp"
 
 #include <algorithm>
 #include <span>
 #include <unordered_map>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
-std::span<const document> entries_of(const document& value) {
-  if (value.is == document::kind::null)
+std::span<const json::document> entries_of(const json::document& value) {
+  if (value.is == json::document::kind::null)
     return {};
-  return value.is == document::kind::array ? std::span{value.items} : std::span{&value, 1};
+  return value.is == json::document::kind::array ? std::span{value.items} : std::span{&value, 1};
 }
 
 /// The seats of the row that field `name` lists by number or range. Reports the first number that the row lacks.
-std::vector<domain::seat_definition*> listed_seats(object_reader& r, std::string_view name,
+std::vector<domain::seat_definition*> listed_seats(json::object_reader& r, std::string_view name,
                                                    domain::row_definition& row) {
   const auto* written = r.take(name);
   if (written == nullptr || row.seats.empty())
@@ -52,7 +52,7 @@ std::vector<domain::seat_definition*> listed_seats(object_reader& r, std::string
 /// Gives the seats that `offSale` lists their group.
 class off_sale_reader {
 public:
-  off_sale_reader(domain::event_definition& d, std::vector<document_error>& errors) : d_{d}, errors_{errors} {
+  off_sale_reader(domain::event_definition& d, std::vector<json::document_error>& errors) : d_{d}, errors_{errors} {
     for (auto& section : d.sections)
       for (auto& block : section.blocks)
         for (auto& row : block.rows) {
@@ -62,19 +62,19 @@ public:
         }
   }
 
-  void read_group(const document& written, const std::string& here) {
-    object_reader r{written, here, errors_};
+  void read_group(const json::document& written, const std::string& here) {
+    json::object_reader r{written, here, errors_};
     auto& group = d_.off_sale.emplace_back();
     read_id_and_name(r, group.id, group.name);
     const auto* seats = r.take("seats");
     if (seats == nullptr)
       r.fail("seats", "is required", errc::missing_field);
     r.finish();
-    auto items = seats != nullptr ? entries_of(*seats) : std::span<const document>{};
+    auto items = seats != nullptr ? entries_of(*seats) : std::span<const json::document>{};
     for (std::size_t i = 0; i < items.size() && errors_.size() < mistakes_max; ++i) {
       item_ = &items[i];
       pointer_ = domain::pointer_to(here + "/seats", i);
-      if (item_->is == document::kind::object)
+      if (item_->is == json::document::kind::object)
         read_selection();
       else
         read_ids(scalar_text(*item_));
@@ -129,7 +129,7 @@ private:
     if (++selections_ > selections_max)
       return fail("is one of more than 500 selections: list these seats by id");
     auto before = errors_.size();
-    object_reader r{*item_, pointer_, errors_};
+    json::object_reader r{*item_, pointer_, errors_};
     std::string section;
     std::string block;
     std::string row;
@@ -177,17 +177,17 @@ private:
   }
 
   domain::event_definition& d_;
-  std::vector<document_error>& errors_;
+  std::vector<json::document_error>& errors_;
   std::vector<row_place> rows_;
   std::unordered_map<std::string_view, std::pair<domain::row_definition*, std::size_t>> by_id_;
-  const document* item_ = nullptr; // the entry of `seats` that is being read
-  std::string pointer_;            // of that entry
+  const json::document* item_ = nullptr; // the entry of `seats` that is being read
+  std::string pointer_;                  // of that entry
   std::size_t selections_ = 0;
 };
 
 } // namespace
 
-void read_seat_marks(object_reader& r, domain::row_definition& row) {
+void read_seat_marks(json::object_reader& r, domain::row_definition& row) {
   for (auto* seat : listed_seats(r, "aisleAfter", row))
     seat->aisle_after = true;
   for (auto* seat : listed_seats(r, "wheelchair", row))
@@ -199,14 +199,15 @@ void read_seat_marks(object_reader& r, domain::row_definition& row) {
   }
 }
 
-void read_hall_settings(object_reader& r, domain::event_definition& d, std::vector<document_error>& errors) {
-  if (const auto* written = r.take("focalPoint"); written != nullptr && written->is != document::kind::null) {
+void read_hall_settings(json::object_reader& r, domain::event_definition& d,
+                        std::vector<json::document_error>& errors) {
+  if (const auto* written = r.take("focalPoint"); written != nullptr && written->is != json::document::kind::null) {
     if (auto point = point_in(*written))
       d.focal_point = {point->first, point->second};
     else
       r.fail("focalPoint", std::string{point_form});
   }
-  const auto* groups = r.take("offSale", document::kind::array);
+  const auto* groups = r.take("offSale", json::document::kind::array);
   if (groups == nullptr || !errors.empty()) // seats with mistakes would only be reported as unknown
     return;
   off_sale_reader reader{d, errors};
@@ -214,4 +215,4 @@ void read_hall_settings(object_reader& r, domain::event_definition& d, std::vect
     reader.read_group(groups->items[i], domain::pointer_to("/offSale", i));
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -6,12 +6,12 @@
 
 #include <vector>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 /// Reads `aisleAfter`, `wheelchair` and `companion` of a row whose seats were read.
-void read_seat_marks(object_reader& r, domain::row_definition& row);
+void read_seat_marks(json::object_reader& r, domain::row_definition& row);
 
 /// Reads `offSale` and `focalPoint` of an event whose sections were read.
-void read_hall_settings(object_reader& r, domain::event_definition& d, std::vector<document_error>& errors);
+void read_hall_settings(json::object_reader& r, domain::event_definition& d, std::vector<json::document_error>& errors);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -1,17 +1,17 @@
 #include "formats/event_file/event_file_series.hpp"
 
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/definition/json_pointer.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 #include "formats/event_file/event_file_merge.hpp"
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "domain/definition/json_pointer.hpp"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
@@ -19,8 +19,8 @@ namespace {
 constexpr std::size_t series_seats_max = 1'000'000;
 constexpr std::size_t series_values_max = 8'000'000;
 
-std::size_t count_values(const document& d) {
-  std::size_t count = 1 + d.text.size() / sizeof(document);
+std::size_t count_values(const json::document& d) {
+  std::size_t count = 1 + d.text.size() / sizeof(json::document);
   for (const auto& item : d.items)
     count += count_values(item);
   for (const auto& field : d.fields)
@@ -28,26 +28,27 @@ std::size_t count_values(const document& d) {
   return count;
 }
 
-document text_value(std::string text, int line) {
-  document value;
-  value.is = document::kind::string;
+json::document text_value(std::string text, int line) {
+  json::document value;
+  value.is = json::document::kind::string;
   value.text = std::move(text);
   value.line = line;
   return value;
 }
 
-document object_value(int line) {
-  document value;
-  value.is = document::kind::object;
+json::document object_value(int line) {
+  json::document value;
+  value.is = json::document::kind::object;
   value.line = line;
   return value;
 }
 
 class series_reader {
 public:
-  series_reader(const document& file, std::vector<document_error>& errors) : common_{file}, errors_{errors} {
+  series_reader(const json::document& file, std::vector<json::document_error>& errors)
+      : common_{file}, errors_{errors} {
     remove_field(common_, "dates");
-    object_reader r{file, "", errors};
+    json::object_reader r{file, "", errors};
     read_text(r, "id", link_.id, true);
     read_text(r, "name", link_.name, true);
     if (!link_.id.empty() && !is_valid_name(link_.id))
@@ -72,7 +73,7 @@ public:
     std::size_t seats = 0;
     for (const auto& date : dates_) {
       series_date made{file_of_date(date), {}, {}};
-      std::vector<document_error> errors;
+      std::vector<json::document_error> errors;
       made.definition = read_event_file(made.file, errors, file_of::people, &made.doubts);
       for (const auto& section : made.definition.sections)
         for (const auto& block : section.blocks)
@@ -96,7 +97,7 @@ public:
 
 private:
   struct listed_date {
-    document overrides;
+    json::document overrides;
     std::string pointer;
     std::string local_time; // "2030-04-12T20:00:00+02:00"
     std::string id;
@@ -106,9 +107,9 @@ private:
     errors_.push_back({errc::definition_invalid, date.pointer + field, std::move(detail), date.overrides.line});
   }
 
-  void read_date(const document& written, std::string pointer) {
+  void read_date(const json::document& written, std::string pointer) {
     listed_date date{written, std::move(pointer), {}, {}};
-    if (written.is != document::kind::object) {
+    if (written.is != json::document::kind::object) {
       date.overrides = object_value(written.line);
       set_field(date.overrides, "startsAt", written);
     }
@@ -117,13 +118,13 @@ private:
         return fail(date, std::string{"/"} + name, "cannot be set for one date: remove it");
     std::string written_zone{
         (date.overrides.find("timeZone") != nullptr ? date.overrides : common_).text_of("timeZone")};
-    auto zone = written_zone.empty() ? std::string{} : time_zone_named(written_zone);
+    auto zone = written_zone.empty() ? std::string{} : json::time_zone_named(written_zone);
     if (zone.empty())
       zone = "UTC"; // an unknown zone is reported with the date's file
-    auto starts = time_from(date.overrides.text_of("startsAt"), zone);
+    auto starts = json::time_from(date.overrides.text_of("startsAt"), zone);
     if (!starts)
       return fail(date, "", "must be a time such as 2030-04-12T20:00, or have one in `startsAt`");
-    date.local_time = zoned_text(*starts, zone);
+    date.local_time = json::zoned_text(*starts, zone);
     if (const auto* id = date.overrides.find("id"))
       date.id = scalar_text(*id);
     dates_.push_back(std::move(date));
@@ -153,7 +154,7 @@ private:
     }
   }
 
-  document file_of_date(const listed_date& date) const {
+  json::document file_of_date(const listed_date& date) const {
     auto file = common_;
     merge_event_file(file, date.overrides);
     set_field(file, "id", text_value(date.id, date.overrides.line));
@@ -164,7 +165,7 @@ private:
     return file;
   }
 
-  void note_mistake(document_error e, const std::string& date) {
+  void note_mistake(json::document_error e, const std::string& date) {
     constexpr std::size_t mistakes_max = 100;
     auto known = std::ranges::find_if(mistakes_, [&e](const auto& entry) {
       return std::tie(entry.first.line, entry.first.pointer, entry.first.detail) ==
@@ -176,20 +177,20 @@ private:
       mistakes_.emplace_back(std::move(e), std::vector{date});
   }
 
-  document common_;
-  std::vector<document_error>& errors_;
+  json::document common_;
+  std::vector<json::document_error>& errors_;
   domain::series_link link_;
   std::vector<listed_date> dates_;
-  std::vector<std::pair<document_error, std::vector<std::string>>> mistakes_; // each with the dates that have it
+  std::vector<std::pair<json::document_error, std::vector<std::string>>> mistakes_; // each with the dates that have it
 };
 
 } // namespace
 
-bool is_series_file(const document& file) {
+bool is_series_file(const json::document& file) {
   return file.find("dates") != nullptr;
 }
 
-void read_series_file(const document& file, std::vector<document_error>& errors,
+void read_series_file(const json::document& file, std::vector<json::document_error>& errors,
                       const std::function<void(series_date)>& take) {
   if (!is_series_file(file)) {
     errors.push_back({errc::missing_field, "/dates", "is required in a series", file.line});
@@ -201,4 +202,4 @@ void read_series_file(const document& file, std::vector<document_error>& errors,
     reader.expand(take);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -7,20 +7,20 @@
 #include <functional>
 #include <vector>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
-bool is_series_file(const document& file);
+bool is_series_file(const json::document& file);
 
 /// One date as an ordinary event file, whose values keep their lines in the series file.
 struct series_date {
-  document file;
+  json::document file;
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts;
 };
 
 /// Reads and checks every date, and passes the valid ones to `take` in file order. They must not be used if `errors` grew. A
 /// mistake that all dates share is reported once; any other names its date.
-void read_series_file(const document& file, std::vector<document_error>& errors,
+void read_series_file(const json::document& file, std::vector<json::document_error>& errors,
                       const std::function<void(series_date)>& take);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -1,19 +1,19 @@
 // Writes an event's definition as the JSON that read_event_file reads.
-#include "formats/event_file/event_file.hpp"
-#include "formats/event_file/event_file_sale_writer.hpp"
 #include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
+#include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 
 #include <span>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 using domain::event_definition;
 
 template <class Owner>
-void write_settings(json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
+void write_settings(json::json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
   for (const auto& row : table) {
     if (row.omits_usual && row.get(o) == row.usual())
       continue;
@@ -30,21 +30,21 @@ void write_settings(json_writer& w, const Owner& o, std::span<const domain::sett
 
 std::string write_event_file(const event_definition& d, access_codes codes) {
   std::string text;
-  json_writer w{text};
+  json::json_writer w{text};
   auto category = [&](std::uint32_t i) { return std::string_view{d.categories.at(i).id}; };
   w.begin_object();
   w.field("id", d.id).field("name", d.name).field("venue", d.venue);
-  w.field("startsAt", to_text(d.starts_at)).field("timeZone", d.time_zone);
+  w.field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone);
   if (d.sale_opens_at || d.sale_closes_at) {
     w.key("sale").begin_object();
     if (d.sale_opens_at)
-      w.field("opensAt", to_text(*d.sale_opens_at));
+      w.field("opensAt", json::to_text(*d.sale_opens_at));
     if (d.sale_closes_at)
-      w.field("closesAt", to_text(*d.sale_closes_at));
+      w.field("closesAt", json::to_text(*d.sale_closes_at));
     w.end_object();
   }
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
-    w.field("cancelUntil", policy.at ? to_text(*policy.at) : domain::relative_text(policy));
+    w.field("cancelUntil", policy.at ? json::to_text(*policy.at) : domain::relative_text(policy));
   if (d.retention_seconds > 0)
     w.field("retention", domain::retention_text(d.retention_seconds));
   if (!d.payment.empty())
@@ -157,4 +157,4 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   return text;
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <charconv>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
 /// The value a JSON pointer names. If there is none, the innermost existing value on its path.
-const document& value_at(const document& root, std::string_view pointer, bool& whole_way) {
+const json::document& value_at(const json::document& root, std::string_view pointer, bool& whole_way) {
   const auto* at = &root;
   while (pointer.starts_with('/')) {
     pointer.remove_prefix(1);
@@ -22,10 +22,10 @@ const document& value_at(const document& root, std::string_view pointer, bool& w
       i += escaped ? 1 : 0;
     }
     pointer.remove_prefix(end);
-    const document* next = nullptr;
-    if (at->is == document::kind::object) {
+    const json::document* next = nullptr;
+    if (at->is == json::document::kind::object) {
       next = at->find(name);
-    } else if (at->is == document::kind::array) {
+    } else if (at->is == json::document::kind::array) {
       std::size_t index = 0;
       auto parsed = std::from_chars(name.data(), name.data() + name.size(), index);
       if (parsed.ec == std::errc{} && index < at->items.size())
@@ -49,13 +49,13 @@ bool is_json_text(std::string_view file_name, std::string_view text) {
          !file_name.ends_with(".yml");
 }
 
-std::optional<text_error> parse_event_text(std::string_view file_name, std::string_view text, document& to,
-                                           const text_limits& limits) {
+std::optional<json::text_error> parse_event_text(std::string_view file_name, std::string_view text, json::document& to,
+                                                 const json::text_limits& limits) {
   if (is_json_text(file_name, text))
-    return parse_json_with_lines(text, to, limits);
+    return json::parse_json_with_lines(text, to, limits);
   std::string spaced{text};
   replace_all(spaced, "\u00a0", " "); // from web pages: YAML takes them for letters
-  return parse_yaml(spaced, to, limits);
+  return json::parse_yaml(spaced, to, limits);
 }
 
 std::vector<domain::definition_error> cut_by_comments(std::string_view text) {
@@ -73,7 +73,7 @@ std::vector<domain::definition_error> cut_by_comments(std::string_view text) {
   return doubts;
 }
 
-void locate_mistake(const document& file, document_error& mistake) {
+void locate_mistake(const json::document& file, json::document_error& mistake) {
   bool whole_way = false;
   const auto& value = value_at(file, mistake.pointer, whole_way);
   if (mistake.line == 0)
@@ -81,10 +81,10 @@ void locate_mistake(const document& file, document_error& mistake) {
   // The most common mistake: a row or seat number without quotes.
   if (!whole_way || mistake.detail != "must be a string")
     return;
-  if (value.is == document::kind::integer)
+  if (value.is == json::document::kind::integer)
     mistake.detail += ": put it in quotes, \"" + std::to_string(value.integer) + "\"";
-  else if (value.is != document::kind::array && value.is != document::kind::object)
+  else if (value.is != json::document::kind::array && value.is != json::document::kind::object)
     mistake.detail += ": put it in quotes";
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

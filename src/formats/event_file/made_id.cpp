@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 std::string short_hash(std::string_view text) {
   auto hash = hash_of(text);
@@ -44,4 +44,4 @@ std::string seat_id(std::string_view block, std::string_view row, std::string_vi
   return made_id(id);
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 /// Eight letters and digits that tell texts apart.
 std::string short_hash(std::string_view text);
@@ -16,4 +16,4 @@ std::string made_id(std::string_view text);
 /// The id of a seat that has none of its own.
 std::string seat_id(std::string_view block, std::string_view row, std::string_view number);
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

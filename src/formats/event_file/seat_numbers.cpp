@@ -6,7 +6,7 @@
 #include <charconv>
 #include <cstdint>
 
-namespace sluice::codec {
+namespace sluice::event_file {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::optional<std::vector<std::string>> seat_numbers(std::string_view written, s
   return numbers.empty() ? std::nullopt : std::optional{std::move(numbers)};
 }
 
-} // namespace sluice::codec
+} // namespace sluice::event_file

@@ -1,7 +1,7 @@
 #include "formats/tickets/calendar.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>
@@ -37,14 +37,14 @@ std::string calendar_text(std::string_view text) {
 
 /// "20301224T183000Z"
 std::string calendar_time(wall_time t) {
-  auto text = codec::to_text(t).substr(0, std::string_view{"2030-12-24T18:30:00"}.size());
+  auto text = json::to_text(t).substr(0, std::string_view{"2030-12-24T18:30:00"}.size());
   std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
   return text + 'Z';
 }
 
 std::optional<wall_time> start_of(const domain::time_slot& slot, const std::string& time_zone) {
-  auto local = codec::to_text(wall_time{std::chrono::minutes{slot.start}});
-  return codec::time_from(local.substr(0, std::string_view{"2030-12-24T18:30"}.size()), time_zone);
+  auto local = json::to_text(wall_time{std::chrono::minutes{slot.start}});
+  return json::time_from(local.substr(0, std::string_view{"2030-12-24T18:30"}.size()), time_zone);
 }
 
 /// Calendars ignore an update unless its SEQUENCE has risen. Every change of a booking's items issues or voids a ticket.

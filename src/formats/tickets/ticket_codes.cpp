@@ -100,7 +100,7 @@ std::optional<ticket_ref> ticket_signer::verify(std::string_view scanned) {
   if (!id)
     return std::nullopt;
   ticket_ref ticket{*id, {{number(0)}, number(1), number(2)}};
-  return http::equal_secrets(code_of(ticket), code) ? std::optional{ticket} : std::nullopt;
+  return crypto::equal_secrets(code_of(ticket), code) ? std::optional{ticket} : std::nullopt;
 }
 
 std::string ticket_signer::short_code_of(const ticket_ref& ticket) {
@@ -124,7 +124,7 @@ std::string ticket_signer::booking_key_of(const reservation_id& reservation) {
 }
 
 bool ticket_signer::opens(std::string_view booking_key, const reservation_id& reservation) {
-  return http::equal_secrets(booking_key_of(reservation), booking_key);
+  return crypto::equal_secrets(booking_key_of(reservation), booking_key);
 }
 
 std::string qr_text(std::string_view public_url, std::string_view code) {

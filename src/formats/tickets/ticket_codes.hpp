@@ -46,7 +46,7 @@ public:
   bool opens(std::string_view booking_key, const reservation_id& reservation);
 
 private:
-  http::hmac_sha256 mac_;
+  crypto::hmac_sha256 mac_;
 };
 
 /// What the QR code says: a link to the door page, or the code alone if there is no public URL.

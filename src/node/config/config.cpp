@@ -53,10 +53,10 @@ void settle(const char* option, std::string& text) {
   text = at->text();
 }
 
-void read_proxies(const std::string& list, std::vector<http::address_range>& to) {
+void read_proxies(const std::string& list, std::vector<net::address_range>& to) {
   for (std::size_t from = 0; from < list.size();) {
     auto end = std::min(list.find(',', from), list.size());
-    auto range = http::address_range::from(std::string_view{list}.substr(from, end - from));
+    auto range = net::address_range::from(std::string_view{list}.substr(from, end - from));
     if (!range)
       throw CLI::ValidationError{"--trusted-proxy",
                                  "must be addresses or networks such as 127.0.0.1, 10.0.0.0/8, not '" +
@@ -132,10 +132,10 @@ struct challenge_options {
   std::string fallback = "work";
 };
 
-void read_challenges(const challenge_options& o, http::challenge_provider::settings& to) {
+void read_challenges(const challenge_options& o, abuse::challenge_provider::settings& to) {
   if (o.provider.empty())
     return;
-  auto verify = o.verify.empty() ? http::challenge_provider::usual_address(o.provider) : web_address::from(o.verify);
+  auto verify = o.verify.empty() ? abuse::challenge_provider::usual_address(o.provider) : web_address::from(o.verify);
   if (!verify)
     throw CLI::ValidationError{"--challenge-verify",
                                "must be an address such as https://challenges.example/siteverify"};
@@ -201,7 +201,7 @@ config read_command_line(int argc, char** argv) {
   std::vector<std::string> account_flags;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
-  app.set_version_flag("--version", version_text());
+  app.set_version_flag("--version", version::version_text());
   app.set_help_all_flag("--help-all", "Print the full help and exit");
   app.set_config("--config", "", "Read options from this TOML file");
   auto file = std::make_shared<config_file>(app);

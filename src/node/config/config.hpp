@@ -1,13 +1,13 @@
 // The settings of a node and their defaults. Read once, from the command line.
 #pragma once
 
+#include "api/gate/settings.hpp"
+#include "base/net/limits.hpp"
+#include "node/config/config_accounts.hpp"
 #include "services/abuse/challenge_provider.hpp"
 #include "services/alerts/alert_settings.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/delivery/receiver_address.hpp"
-#include "api/gate/settings.hpp"
-#include "base/net/limits.hpp"
-#include "node/config/config_accounts.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -16,7 +16,7 @@
 
 namespace sluice::node {
 
-struct config : cluster_options {
+struct config : control::cluster_options {
   std::string listen = "127.0.0.1:8080";           // for HTTP; port 0: any free one
   std::string payment_provider = "127.0.0.1:8090"; // HOST:PORT or a URL; by default the sandbox
   std::string sale_health;                         // address of a system behind the lines; empty: none
@@ -50,9 +50,9 @@ struct config : cluster_options {
   std::uint32_t feed_retention_seconds = 0; // 0: facts never expire
   std::uint32_t reconcile_seconds = 20;
   payment_config payment;
-  http::server_limits limits;
-  http::challenge_provider::settings challenges; // without a name: work of our own
-  std::optional<gate::settings> gate;            // set: a gate before a site, and no node
+  net::server_limits limits;
+  abuse::challenge_provider::settings challenges; // without a name: work of our own
+  std::optional<gate::settings> gate;             // set: a gate before a site, and no node
 };
 
 /// How webhooks, mail and downloads of key sets leave the node.

@@ -54,7 +54,7 @@ web_address read_url(const written_option& o, const std::string& example) {
 }
 
 bool is_on_loopback(const web_address& address) {
-  auto ip = http::client_address::from(address.at.host);
+  auto ip = net::client_address::from(address.at.host);
   return ip ? ip->is_loopback() : ascii_lower_case(address.at.host) == "localhost";
 }
 

@@ -96,7 +96,7 @@ void monitoring_options::read_webhooks(alerts::alert_settings& to) const {
   if (secret_file_.empty())
     throw option_error{"--alert-webhook", std::string{"needs "} + option + how};
   for (const auto& line : secret_lines_for(option, secret_file_)) {
-    auto key = http::webhook_key(line);
+    auto key = delivery::webhook_key(line);
     if (!key)
       throw option_error{option, secret_file_ + " must contain whsec_ and 24 to 64 bytes in base64" + how};
     to.webhook_keys.push_back(std::move(*key));
@@ -112,7 +112,7 @@ void monitoring_options::read_mail(alerts::alert_settings& to) const {
   check_alert_url("--alert-mail-server", mail_server_, "smtp", "smtp://mail.example:587");
   auto address = [](const char* option, const std::string& written) {
     auto text = trimmed(written);
-    if (!http::is_mail_address(text))
+    if (!delivery::is_mail_address(text))
       throw option_error{option, "must be a plain address such as ops@shop.example, not '" + text + "'"};
     return text;
   };

@@ -1,7 +1,7 @@
 #include "node/monitoring/account_monitor.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/account_setting.hpp"
+#include "base/json/times.hpp"
 #include "platform/diagnosis/wording.hpp"
 #include "services/payments/account_check.hpp"
 
@@ -64,7 +64,7 @@ void account_monitor::find_users(actors::job_scheduler::time_point now) {
   account_users found;
   for (const auto& event : events) {
     auto plan = event->summary();
-    auto is_closed = [](const http::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
+    auto is_closed = [](const views::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
     if (plan && payments::uses_account(plan->definition()) && !event->with_board(is_closed))
       found[plan->definition().payment].push_back(plan->definition().id);
   }
@@ -106,10 +106,10 @@ void account_monitor::log_changes(const payments::account_settings& account, pay
     spdlog::warn(
         "payments.provider-away provider={} since={} account={}: payments wait or fail, and holds still expire; "
         "check the provider and the network ({})",
-        provider, codec::to_text(*state.unreachable_since), label, state.failure);
+        provider, json::to_text(*state.unreachable_since), label, state.failure);
   if (!state.unreachable_since && before.unreachable_since)
     spdlog::info("payments.provider-back provider={} away-since={} account={}", provider,
-                 codec::to_text(*before.unreachable_since), label);
+                 json::to_text(*before.unreachable_since), label);
   if (state.key_refused_since && !before.key_refused_since)
     spdlog::error("payments.key-refused account={}: nobody can pay until its key is valid and has its permissions ({})",
                   label, state.refusal);

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "services/control/published_state.hpp"
 #include "base/core/metrics.hpp"
 #include "node/config/config.hpp"
+#include "platform/views/read_models.hpp"
+#include "services/control/published_state.hpp"
 #include "services/payments/gateway.hpp"
 #include "sluice/peer.pb.h"
-#include "platform/views/read_models.hpp"
 
 #include <map>
 #include <mutex>
@@ -23,7 +23,7 @@ public:
   struct parts {
     const config& settings;
     payments::gateway& gateway;
-    const http::read_models& models;
+    const views::read_models& models;
     const control::published_state& decisions;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;

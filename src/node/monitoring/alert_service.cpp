@@ -1,9 +1,9 @@
 #include "node/monitoring/alert_service.hpp"
 
-#include "base/json/times.hpp"
-#include "services/control/cluster_observer.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/json/times.hpp"
+#include "services/control/cluster_observer.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -46,7 +46,7 @@ std::string destination_name(const alerts::alert_settings& settings, std::size_t
   return (settings.destinations[index].is_mail() ? "mail-" : "webhook-") + std::to_string(index + 1);
 }
 
-void write_destination(codec::json_writer& w, const alerts::alert_settings& settings, std::size_t index) {
+void write_destination(json::json_writer& w, const alerts::alert_settings& settings, std::size_t index) {
   const auto& d = settings.destinations[index];
   w.field("name", destination_name(settings, index)).field("kind", d.is_mail() ? "MAIL" : "WEBHOOK");
   w.field("target", d.is_mail() ? d.recipient : alerts::public_part(d.url));
@@ -55,7 +55,7 @@ void write_destination(codec::json_writer& w, const alerts::alert_settings& sett
 std::string test_result(const std::string& node, const alerts::alert_settings& settings,
                         const std::vector<std::string>& errors) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("node", node).key("destinations").begin_array();
   for (std::size_t i = 0; i < errors.size(); ++i) {
     write_destination(w.begin_object(), settings, i);
@@ -212,17 +212,17 @@ std::vector<diagnosis::failing_destination> alert_service::failing_destinations(
   return all;
 }
 
-void alert_service::write_outcomes(codec::json_writer& w, const outcomes& o) {
+void alert_service::write_outcomes(json::json_writer& w, const outcomes& o) {
   w.field("delivered", o.delivered).field("failed", o.failed);
   if (o.last_delivered)
-    w.field("lastDeliveredAt", codec::to_text(*o.last_delivered));
+    w.field("lastDeliveredAt", json::to_text(*o.last_delivered));
   if (!o.error.empty())
     w.field("error", on_one_line(o.error));
 }
 
 std::string alert_service::describe() const {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   std::lock_guard lock{lock_};
   w.begin_object().field("node", parts_.who.name).key("alerts");
   alerts::write_alerts(w, machine_.alerts(), settings_);

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "base/core/metrics.hpp"
+#include "node/config/config.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "platform/rpc/monitoring.hpp"
 #include "services/alerts/alert_sender.hpp"
 #include "services/control/cluster.hpp"
-#include "base/core/metrics.hpp"
-#include "platform/diagnosis/observation.hpp"
-#include "node/config/config.hpp"
-#include "platform/rpc/monitoring.hpp"
 
 #include <mutex>
 
@@ -18,8 +18,8 @@ class alert_service final : public rpc::alerting {
 public:
   struct parts {
     const config& settings;
-    const identity& who;
-    const cluster& peers;
+    const control::identity& who;
+    const control::cluster& peers;
     std::function<diagnosis::findings()> findings;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
@@ -53,7 +53,7 @@ private:
   std::vector<alerts::peer_report> peer_reports() const;
   alerts::origin origin() const;
   static void note(outcomes& o, const std::string& name, const std::string& error);
-  static void write_outcomes(codec::json_writer& w, const outcomes& o);
+  static void write_outcomes(json::json_writer& w, const outcomes& o);
   void write_metrics(metrics::scrape& out) const;
 
   parts parts_;

@@ -1,7 +1,7 @@
 #include "node/monitoring/certificate_watch.hpp"
 
-#include "base/json/times.hpp"
 #include "base/crypto/certificates.hpp"
+#include "base/json/times.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 
 #include <spdlog/spdlog.h>
@@ -25,7 +25,7 @@ std::vector<diagnosis::certificate_observation> read_expiries(const certificate_
     if (files.may_be_public_bundle &&
         std::filesystem::file_size(file, ignored) > certificate_watch::private_bundle_bytes_max)
       continue;
-    for (const auto& c : http::certificates_in(file))
+    for (const auto& c : crypto::certificates_in(file))
       if (!seen.expires || c.expires < *seen.expires) {
         seen.expires = c.expires;
         seen.name = c.subject;
@@ -95,7 +95,7 @@ void certificate_watch::log_expiry(watched& w, wall_time now) {
   for (const auto& c : w.in_use)
     if (c.expires && *c.expires - now < diagnosis::certificate_notice) {
       spdlog::warn("node.certificate-ends file={} expires={}: renew the certificate; it is reloaded without a restart",
-                   c.file, codec::to_text(*c.expires));
+                   c.file, json::to_text(*c.expires));
       w.is_expiry_logged = true;
     }
 }

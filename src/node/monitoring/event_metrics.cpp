@@ -7,7 +7,7 @@ namespace sluice::node {
 
 namespace {
 
-std::vector<metrics::bucket> wait_buckets(const http::serving_board& board) {
+std::vector<metrics::bucket> wait_buckets(const views::serving_board& board) {
   std::vector<metrics::bucket> buckets;
   std::uint64_t count = 0;
   for (std::size_t i = 0; i < board.waits().size(); ++i) {
@@ -20,19 +20,19 @@ std::vector<metrics::bucket> wait_buckets(const http::serving_board& board) {
 
 } // namespace
 
-void write_event_metrics(metrics::scrape& out, const http::event_view& event) {
+void write_event_metrics(metrics::scrape& out, const views::event_view& event) {
   auto plan = event.summary();
   if (!plan || !out.events().includes(plan->definition().id, event.is_idle()))
     return;
   metrics::labels label{{"event", plan->definition().id}};
   domain::stock_counts total;
   for (const auto& block : plan->placed().blocks)
-    event.with_block(block.number, [&](const http::block_view& b) {
+    event.with_block(block.number, [&](const views::block_view& b) {
       total.available += b.counts.available;
       total.held += b.counts.held;
       total.confirmed += b.counts.confirmed;
     });
-  event.with_board([&](const http::serving_board& board) {
+  event.with_board([&](const views::serving_board& board) {
     const auto& f = board.figures();
     out.gauge("sluice_event_phase",
               "phase by number: 1 scheduled 3 open 4 queueing 5 paused 6 draining 7 sold out 8 closed", f.phase, label);

@@ -1,15 +1,15 @@
 #include "node/monitoring/health_monitor.hpp"
 
-#include "services/control/policy/connectivity.hpp"
-#include "services/control/policy/fitness.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_progress.hpp"
+#include "node/config/shared_settings.hpp"
 #include "node/monitoring/health_observation.hpp"
 #include "node/monitoring/prometheus_text.hpp"
-#include "node/config/shared_settings.hpp"
 #include "platform/version/version.hpp"
+#include "services/control/policy/connectivity.hpp"
+#include "services/control/policy/fitness.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -43,7 +43,7 @@ void describe_replica(const partition::status& s, std::uint32_t partition, proto
     out.mutable_members()->add_learners(l.value);
 }
 
-diagnosis::queue_observation observe_queue(const http::serving_board& board, bool is_stale) {
+diagnosis::queue_observation observe_queue(const views::serving_board& board, bool is_stale) {
   const auto& f = board.figures();
   bool admits = (f.phase == domain::event_phase::queueing || f.phase == domain::event_phase::draining) &&
                 f.servable != 1; // 1: the stock can serve nobody
@@ -54,8 +54,8 @@ diagnosis::queue_observation observe_queue(const http::serving_board& board, boo
           .awaits_draw = f.raffle.at == domain::raffle_state::stage::closed};
 }
 
-diagnosis::sale_observation observe_sale(const http::event_view& event, const domain::event_definition& definition) {
-  return event.with_board([&](const http::serving_board& board) {
+diagnosis::sale_observation observe_sale(const views::event_view& event, const domain::event_definition& definition) {
+  return event.with_board([&](const views::serving_board& board) {
     const auto& f = board.figures();
     return diagnosis::sale_observation{.id = definition.id,
                                        .payments_stuck = f.payments_stuck,
@@ -292,7 +292,7 @@ std::string health_monitor::metrics(bool with_revenue, const sluice::metrics::ev
 proto::NodeStatus health_monitor::status() const {
   auto usage = parts_.resources.usage();
   proto::NodeStatus status;
-  status.set_version(program_version());
+  status.set_version(version::program_version());
   status.set_feature_level(domain::feature_level());
   status.set_serving(has_served_ && !is_stopping_);
   status.set_memory(usage.memory);

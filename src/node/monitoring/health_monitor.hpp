@@ -2,22 +2,22 @@
 // sends to the others.
 #pragma once
 
-#include "services/control/cluster.hpp"
-#include "services/delivery/consumer_watch.hpp"
+#include "node/monitoring/alert_service.hpp"
+#include "node/monitoring/burst_cache.hpp"
+#include "node/monitoring/resource_monitor.hpp"
+#include "node/monitoring/staleness_monitor.hpp"
+#include "node/replicas/data_folder.hpp"
+#include "node/services/clock_service.hpp"
+#include "node/services/http_server.hpp"
+#include "node/services/payment_service.hpp"
 #include "platform/diagnosis/debouncer.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/finding_tracker.hpp"
 #include "platform/diagnosis/progress_watch.hpp"
 #include "platform/diagnosis/queue_watch.hpp"
-#include "node/monitoring/burst_cache.hpp"
-#include "node/services/clock_service.hpp"
-#include "node/replicas/data_folder.hpp"
-#include "node/services/http_server.hpp"
-#include "node/monitoring/alert_service.hpp"
-#include "node/monitoring/news_monitor.hpp"
-#include "node/services/payment_service.hpp"
-#include "node/monitoring/resource_monitor.hpp"
 #include "platform/rpc/health.hpp"
+#include "services/control/cluster.hpp"
+#include "services/delivery/consumer_watch.hpp"
 
 #include <atomic>
 #include <map>
@@ -30,18 +30,18 @@ class health_monitor final : public rpc::health {
 public:
   struct parts {
     const config& settings;
-    const identity& who;
+    const control::identity& who;
     const data_folder& folder;
-    const cluster& peers;
+    const control::cluster& peers;
     const clock_service& clocks;
     const actors::cluster_router& routes;
-    const http::read_models& models;
+    const views::read_models& models;
     const actors::partition_status_table& statuses;
     http_server& server;
-    const news_monitor& news;
+    const staleness_monitor& news;
     const resource_monitor& resources;
     const payment_service& payments;
-    const consumer_watch& consumers;
+    const delivery::consumer_watch& consumers;
     const alert_service& alerts;
     std::function<diagnosis::backup_observation()> backups;
     actors::job_scheduler& jobs;

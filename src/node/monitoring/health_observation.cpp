@@ -1,8 +1,8 @@
 #include "node/monitoring/health_observation.hpp"
 
 #include "base/json/times.hpp"
-#include "services/control/partition_summary.hpp"
 #include "node/monitoring/disk_pressure.hpp"
+#include "services/control/partition_summary.hpp"
 
 namespace sluice::node {
 
@@ -26,7 +26,7 @@ diagnosis::findings reported_findings(const std::string& name, const proto::Node
 }
 
 diagnosis::account_observation observe_account(const proto::NodeStatus::Account& a) {
-  auto time_text = [](std::int64_t ms) { return ms > 0 ? codec::to_text(wall_time_from_ms(ms)) : std::string{}; };
+  auto time_text = [](std::int64_t ms) { return ms > 0 ? json::to_text(wall_time_from_ms(ms)) : std::string{}; };
   std::vector<diagnosis::refused_call_observation> refused;
   for (const auto& call : a.refused_calls())
     refused.push_back({call.calls(), call.reason(), time_text(call.since_ms())});
@@ -51,7 +51,7 @@ void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observati
   out.is_disk_full = status.disk_full();
   out.is_memory_full = status.memory_full();
   if (auto since = status.payments_away_since_ms(); since > 0)
-    out.provider_away_since = codec::to_text(wall_time_from_ms(since));
+    out.provider_away_since = json::to_text(wall_time_from_ms(since));
   if (status.reports_health())
     out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
   for (const auto& setting : status.settings())

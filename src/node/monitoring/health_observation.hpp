@@ -1,8 +1,8 @@
 // Converts between the statuses that nodes exchange and the plain data of the diagnosis.
 #pragma once
 
-#include "services/control/cluster_observer.hpp"
 #include "platform/diagnosis/observation.hpp"
+#include "services/control/cluster_observer.hpp"
 
 namespace sluice::node {
 

@@ -19,7 +19,7 @@ void return_unused_pages() {
 
 } // namespace
 
-idle_monitor::idle_monitor(http::read_models& models, actors::job_scheduler& jobs) {
+idle_monitor::idle_monitor(views::read_models& models, actors::job_scheduler& jobs) {
   auto step = [&models](auto) {
     models.release_idle();
     return_unused_pages();

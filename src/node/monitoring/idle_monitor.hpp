@@ -8,7 +8,7 @@ namespace sluice::node {
 
 class idle_monitor {
 public:
-  idle_monitor(http::read_models& models, actors::job_scheduler& jobs);
+  idle_monitor(views::read_models& models, actors::job_scheduler& jobs);
 
   void stop() { worker_.stop(); }
 

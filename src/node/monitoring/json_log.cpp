@@ -1,8 +1,8 @@
 #include "node/monitoring/json_log.hpp"
 
+#include "base/core/text/letters.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "base/core/text/letters.hpp"
 
 #include <algorithm>
 #include <map>
@@ -55,8 +55,8 @@ std::string json_log_line(const log_record& r) {
   auto fields = log_fields(has_event ? text.substr(event.size()) : std::string_view{});
   auto id = fields.extract("request-id");
   std::string line;
-  codec::json_writer w{line};
-  w.begin_object().field("time", codec::to_text(r.time)).field("level", r.level).field("node", on_one_line(r.node));
+  json::json_writer w{line};
+  w.begin_object().field("time", json::to_text(r.time)).field("level", r.level).field("node", on_one_line(r.node));
   if (has_event)
     w.field("event", event);
   if (id || !r.request_id.empty())

@@ -1,8 +1,8 @@
 #include "node/monitoring/log_level_service.hpp"
 
 #include "base/json/document.hpp"
-#include "services/control/cluster_observer.hpp"
 #include "platform/rpc/monitoring_calls.hpp"
+#include "services/control/cluster_observer.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -18,7 +18,7 @@ public:
   level_survey(std::size_t nodes, std::vector<std::string> unreached, rpc::on_text done)
       : open_{nodes}, unreached_{std::move(unreached)}, done_{std::move(done)} {}
 
-  void add(const std::string& node, const result<question::document>& answer) {
+  void add(const std::string& node, const result<rpc::calls::document>& answer) {
     std::lock_guard lock{lock_};
     if (answer)
       answers_[node] = answer->text;
@@ -27,7 +27,7 @@ public:
     if (--open_ > 0)
       return;
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("nodes").begin_array();
     for (const auto& [name, json] : answers_)
       w.raw(json);
@@ -49,8 +49,8 @@ private:
 } // namespace
 
 log_level_service::log_level_service(parts p) : parts_{std::move(p)}, level_{parts_.configured_level} {
-  parts_.calls.answer_with<question::log_level>(
-      [this](const question::log_level& q, const auto& done) { done(question::document{apply(q.body)}); });
+  parts_.calls.answer_with<rpc::calls::log_level>(
+      [this](const rpc::calls::log_level& q, const auto& done) { done(rpc::calls::document{apply(q.body)}); });
   parts_.jobs.every(std::chrono::seconds{1}, "log level", [this](auto now) {
     std::lock_guard lock{lock_};
     if (!until_ || now < *until_)
@@ -62,7 +62,7 @@ log_level_service::log_level_service(parts p) : parts_{std::move(p)}, level_{par
 
 void log_level_service::set(const std::string& level, std::chrono::seconds duration, const std::string& by,
                             rpc::on_text done) {
-  question::log_level q;
+  rpc::calls::log_level q;
   q.body.set_level(level);
   q.body.set_by(by);
   q.body.set_seconds(static_cast<std::uint32_t>(duration.count()));
@@ -90,7 +90,7 @@ std::string log_level_service::apply(const proto::LogLevel& change) {
     switch_to(change.level(), change.by());
   }
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("name", parts_.who.name).field("level", level_);
   w.field("configuredLevel", parts_.configured_level);
   if (until_)

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "services/control/cluster.hpp"
 #include "platform/rpc/monitoring.hpp"
 #include "platform/rpc/questions.hpp"
+#include "services/control/cluster.hpp"
 
 #include <mutex>
 
@@ -14,9 +14,9 @@ class log_level_service final : public rpc::log_levels {
 public:
   struct parts {
     std::string configured_level;
-    const identity& who;
-    const cluster& peers;
-    questions& calls;
+    const control::identity& who;
+    const control::cluster& peers;
+    rpc::questions& calls;
     actors::job_scheduler& jobs;
   };
 

@@ -142,7 +142,7 @@ void resource_monitor::add_shop_probe() {
   if (!address)
     return;
   auto probe = [this, address = *address](auto) {
-    bool is_healthy = is_well(address, timeout);
+    bool is_healthy = net::is_well(address, timeout);
     if (std::lock_guard lock{lock_}; std::exchange(usage_.is_shop_healthy, is_healthy) == is_healthy)
       return interval;
     spdlog::warn("node.sale-health address={} {}", parts_.settings.sale_health,

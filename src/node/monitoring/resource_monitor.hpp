@@ -2,14 +2,14 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "services/control/cluster.hpp"
 #include "base/core/metrics.hpp"
 #include "base/net/io_thread.hpp"
-#include "node/monitoring/certificate_watch.hpp"
 #include "node/config/config.hpp"
+#include "node/monitoring/certificate_watch.hpp"
 #include "node/monitoring/cpu_share.hpp"
 #include "node/monitoring/disk_pressure.hpp"
 #include "node/replicas/replica_host.hpp"
+#include "services/control/cluster.hpp"
 
 #include <cstdint>
 #include <mutex>
@@ -32,8 +32,8 @@ class resource_monitor {
 public:
   struct parts {
     const config& settings;
-    http::edge& edge;
-    cluster& peers;
+    net::edge& edge;
+    control::cluster& peers;
     const replica_host& replicas;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;

@@ -1,9 +1,9 @@
 #include "node/replicas/data_folder.hpp"
 
+#include "node/replicas/replica_recovery.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
 #include "services/control/restore_decision.hpp"
-#include "node/replicas/replica_recovery.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -35,37 +35,38 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
     check_identity_survived();
   restore();
   if (store_->get_fact("restoring") && !store_->get_fact("node"))
-    throw start_failure{"a restore into " + settings_.data.string() +
-                        " was interrupted: run it again with --restore, or start with an empty folder"};
+    throw control::start_failure{"a restore into " + settings_.data.string() +
+                                 " was interrupted: run it again with --restore, or start with an empty folder"};
   std::error_code ignored;
-  std::filesystem::remove(settings_.data / restore_begun, ignored);
+  std::filesystem::remove(settings_.data / control::restore_begun, ignored);
   if (settings_.exit_after_restore)
-    throw finished{"restored: start the node as usual, then run `sluicectl reconcile` for each event"};
+    throw control::finished{"restored: start the node as usual, then run `sluicectl reconcile` for each event"};
   if (!settings_.recover_unsafe.empty())
-    recover_unsafe(*store_, settings_.recover_unsafe); // always throws, so the node does not go on to serve
+    control::recover_unsafe(*store_, settings_.recover_unsafe); // always throws, so the node does not go on to serve
 }
 
 void data_folder::check_access() const {
-  if (auto open = close_to_others(settings_.data, backup_folder_of(settings_)); open > 0)
+  if (auto open = control::close_to_others(settings_.data, backup_folder_of(settings_)); open > 0)
     spdlog::info("node.closed-to-others data={} paths={}: other users could read them until now",
                  settings_.data.string(), open);
-  if (auto wrong = not_for_us(settings_.data); !wrong.empty())
-    throw start_failure{"cannot use " + wrong +
-                        "; change the owner of the data folder and everything in it to the user this node runs as"};
+  if (auto wrong = control::not_for_us(settings_.data); !wrong.empty())
+    throw control::start_failure{
+        "cannot use " + wrong +
+        "; change the owner of the data folder and everything in it to the user this node runs as"};
 
   struct statvfs disk {};
 
   constexpr std::uint64_t least = 4 * 1024 * 1024; // RocksDB cannot cope with a full disk while it opens
   if (::statvfs(settings_.data.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize < least)
-    throw start_failure{"less than 4 MiB is free on the disk of " + settings_.data.string() +
-                        "; free some and start again"};
+    throw control::start_failure{"less than 4 MiB is free on the disk of " + settings_.data.string() +
+                                 "; free some and start again"};
 }
 
 /// For a store that has lost records: without this metadata, the node would take itself for a new one.
 void data_folder::check_identity_survived() {
   for (const auto* fact : {"disk", "name", "node", "partitions", "starts"})
     if (!store_->get_fact(fact))
-      throw start_failure{
+      throw control::start_failure{
           "storage: records of the log in " + settings_.data.string() +
           " are damaged, and with them who this node is; replace it (`sluicectl cluster replace`), or restore a "
           "backup where it was the only one"};
@@ -76,25 +77,25 @@ void data_folder::check_identity_survived() {
 
 /// Restores a backup if this start is meant to.
 void data_folder::restore() {
-  using action = restore_decision::action;
-  auto decision = decide_restore({.on_command_line = !settings_.restore.empty(),
-                                  .in_file = !settings_.restore_in_file.empty(),
-                                  .exits_after = settings_.exit_after_restore,
-                                  .joins = !settings_.join.empty(),
-                                  .has_data = store_->get_fact("node").has_value()});
+  using action = control::restore_decision::action;
+  auto decision = control::decide_restore({.on_command_line = !settings_.restore.empty(),
+                                           .in_file = !settings_.restore_in_file.empty(),
+                                           .exits_after = settings_.exit_after_restore,
+                                           .joins = !settings_.join.empty(),
+                                           .has_data = store_->get_fact("node").has_value()});
   if (decision.what == action::refuse)
-    throw start_failure{decision.message};
+    throw control::start_failure{decision.message};
   if (decision.what == action::ignore)
     spdlog::warn("node.restore-ignored from={}: {}",
                  settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
   if (decision.what != action::restore)
     return;
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
-  std::ofstream{settings_.data / restore_begun} << settings_.restore << '\n';
+  std::ofstream{settings_.data / control::restore_begun} << settings_.restore << '\n';
   try {
-    restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
+    control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
   } catch (const std::runtime_error& e) {
-    throw start_failure{"cannot restore: " + std::string{e.what()}};
+    throw control::start_failure{"cannot restore: " + std::string{e.what()}};
   }
   spdlog::warn(
       "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
@@ -102,15 +103,15 @@ void data_folder::restore() {
       settings_.restore, settings_.data.string());
 }
 
-identity data_folder::claim(cluster& peers, const std::string& http_address) {
-  auto who = load_identity(*store_, settings_, peers.peer_address(), http_address);
+control::identity data_folder::claim(control::cluster& peers, const std::string& http_address) {
+  auto who = control::load_identity(*store_, settings_, peers.peer_address(), http_address);
   if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
     store_->put_fact(uncompared_fact, "1");
     clear_derived_data(*store_);
   }
   awaits_comparison_ = store_->get_fact(uncompared_fact) == "1";
-  home_folder home{settings_.data, *store_};
-  disk_lock_ = std::make_unique<disk_lock>(who.disk);
+  control::home_folder home{settings_.data, *store_};
+  disk_lock_ = std::make_unique<control::disk_lock>(who.disk);
   if (disk_lock_->is_taken())
     home.refuse();
   peers.look_for_twin(who, home);
@@ -118,12 +119,12 @@ identity data_folder::claim(cluster& peers, const std::string& http_address) {
 }
 
 bool data_folder::has_unlisted_payments() {
-  return store_->get_fact(unlisted_fact) == "1";
+  return store_->get_fact(control::unlisted_fact) == "1";
 }
 
 void data_folder::mark_compared() {
   store_->put_fact(uncompared_fact, "");
-  store_->put_fact(unlisted_fact, "");
+  store_->put_fact(control::unlisted_fact, "");
   awaits_comparison_ = false;
 }
 

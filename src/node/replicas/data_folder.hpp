@@ -1,12 +1,12 @@
 // A node's data folder: its locks, its store, and the checks and restores that precede a start.
 #pragma once
 
+#include "base/storage/rocks_store.hpp"
+#include "node/config/config.hpp"
 #include "services/control/cluster.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/twin.hpp"
-#include "node/config/config.hpp"
-#include "base/storage/rocks_store.hpp"
 
 #include <atomic>
 #include <filesystem>
@@ -26,7 +26,7 @@ public:
   explicit data_folder(const config& settings);
 
   /// Loads or creates the node's identity, and checks that no other process has it. Throws start_failure.
-  identity claim(cluster& peers, const std::string& http_address);
+  control::identity claim(control::cluster& peers, const std::string& http_address);
 
   storage::rocks_store& store() { return *store_; }
 
@@ -46,8 +46,8 @@ private:
   void restore();
 
   const config& settings_;
-  std::optional<folder_lock> lock_; // declared before the store, so that it is released after it
-  std::unique_ptr<disk_lock> disk_lock_;
+  std::optional<control::folder_lock> lock_; // declared before the store, so that it is released after it
+  std::unique_ptr<control::disk_lock> disk_lock_;
   std::unique_ptr<storage::rocks_store> store_;
   std::atomic<bool> awaits_comparison_{false};
 };

@@ -1,7 +1,7 @@
 #include "node/replicas/key_recovery.hpp"
 
-#include "services/control/key_request.hpp"
 #include "base/core/result.hpp"
+#include "services/control/key_request.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -42,7 +42,7 @@ result<std::string> hash_in_request(const std::filesystem::path& file, const str
 } // namespace
 
 key_recovery::key_recovery(parts p)
-    : parts_{std::move(p)}, file_{parts_.data / key_request_file}, catalogue_{parts_.routes} {}
+    : parts_{std::move(p)}, file_{parts_.data / control::key_request_file}, catalogue_{parts_.routes} {}
 
 void key_recovery::step() {
   catalogue_.tick();
@@ -80,7 +80,7 @@ void key_recovery::propose(const std::string& hash) {
   auto reply = std::make_shared<std::promise<std::optional<domain::reply>>>();
   reply_ = reply->get_future();
   proposed_ = hash;
-  domain::add_key command{.name = recovered_key_name(hash),
+  domain::add_key command{.name = control::recovered_key_name(hash),
                           .hash = hash,
                           .role = domain::key_role::admin,
                           .request_id = hash,
@@ -96,13 +96,13 @@ void key_recovery::settle(const std::optional<domain::reply>& reply) {
   bool is_listed = std::any_of(catalogue->keys.begin(), catalogue->keys.end(),
                                [this](const auto& key) { return key.hash == proposed_; });
   if (const auto* refused = std::get_if<domain::refusal>(&*reply); refused != nullptr && !is_listed) {
-    spdlog::error("key.request-refused name={}: {}", recovered_key_name(proposed_), refused->detail);
+    spdlog::error("key.request-refused name={}: {}", control::recovered_key_name(proposed_), refused->detail);
     skipped_ = proposed_;
     return;
   }
   parts_.store.put_fact(recovered_key_fact(proposed_), "1");
   spdlog::warn("key.recovered name={}: the owner of the data folder has added an admin key",
-               recovered_key_name(proposed_));
+               control::recovered_key_name(proposed_));
 }
 
 void key_recovery::remove_request(const std::string& hash) {

@@ -1,8 +1,8 @@
 // Adds the admin key that the owner of the data folder has requested with `sluicectl key recover`.
 #pragma once
 
-#include "platform/rpc/catalogue_port.hpp"
 #include "base/storage/log_store.hpp"
+#include "platform/rpc/catalogue_port.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <filesystem>
@@ -20,7 +20,7 @@ public:
     std::filesystem::path data;
     std::string node_name;
     storage::log_store& store;
-    const http::read_models& models;
+    const views::read_models& models;
     actors::router& routes;
   };
 
@@ -38,7 +38,7 @@ private:
 
   parts parts_;
   std::filesystem::path file_;
-  catalogue_port catalogue_;
+  rpc::catalogue_port catalogue_;
   std::string proposed_;                            // the hash of the last proposal
   std::future<std::optional<domain::reply>> reply_; // valid while that proposal is open
   std::string skipped_;                             // the hash of a finished request whose file remains

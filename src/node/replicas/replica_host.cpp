@@ -1,9 +1,9 @@
 #include "node/replicas/replica_host.hpp"
 
-#include "formats/codec/message.hpp"
-#include "services/control/incarnation.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "formats/codec/message.hpp"
 #include "node/replicas/replica_recovery.hpp"
+#include "services/control/incarnation.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -159,7 +159,8 @@ partition::config replica_host::partition_config(partition_id partition) const {
   partition::config c;
   c.partition = partition;
   c.consensus.self = parts_.who.self;
-  c.consensus.process = raft::own_process{parts_.who.incarnation, lowest_of_same_start(parts_.who.incarnation)};
+  c.consensus.process =
+      raft::own_process{parts_.who.incarnation, control::lowest_of_same_start(parts_.who.incarnation)};
   c.consensus.seed = parts_.who.incarnation + partition.value;
   c.assigned = [map = parts_.routes.assigned()](event_number event) { return map.of_event(event); };
   // Only until the bootstrap is complete: by then every partition has applied this step, and nodes with older programs,
@@ -185,7 +186,7 @@ void replica_host::note_rollback() {
     witness = witness ? witness : s.consensus.rollback_witness;
   }
   if (highest > highest_incarnation_) {
-    skip_incarnations(parts_.folder.store(), parts_.who.incarnation, highest);
+    control::skip_incarnations(parts_.folder.store(), parts_.who.incarnation, highest);
     highest_incarnation_ = highest;
   }
   if (witness && !was_rolled_back_.exchange(true))

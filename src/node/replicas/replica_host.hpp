@@ -4,11 +4,11 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/partition.hpp"
 #include "actors/partition_status_table.hpp"
-#include "services/control/cluster.hpp"
 #include "base/core/metrics.hpp"
-#include "node/services/clock_service.hpp"
 #include "node/config/config.hpp"
 #include "node/replicas/data_folder.hpp"
+#include "node/services/clock_service.hpp"
+#include "services/control/cluster.hpp"
 
 #include <atomic>
 #include <cstdint>
@@ -22,9 +22,9 @@ class replica_host {
 public:
   struct parts {
     const config& settings;
-    const identity& who;
+    const control::identity& who;
     data_folder& folder;
-    cluster& peers;
+    control::cluster& peers;
     const clock_service& clocks;
     actors::cluster_router& routes;
     actors::job_scheduler& jobs;

@@ -1,8 +1,8 @@
 #include "node/replicas/replica_recovery.hpp"
 
 #include "actors/partition.hpp"
-#include "services/control/folder_lock.hpp"
 #include "base/storage/rejoin.hpp"
+#include "services/control/folder_lock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -33,7 +33,8 @@ void clear_derived_data(storage::rocks_store& store) {
   store.flush();
 }
 
-void discard_damaged_replicas(storage::rocks_store& store, const identity& who, const std::filesystem::path& data) {
+void discard_damaged_replicas(storage::rocks_store& store, const control::identity& who,
+                              const std::filesystem::path& data) {
   std::vector<std::pair<partition_id, storage::recovered>> shared;
   std::vector<storage::log_batch> stays;
   std::set<std::uint32_t> lost;
@@ -54,7 +55,7 @@ void discard_damaged_replicas(storage::rocks_store& store, const identity& who, 
     }
   }
   if (!lost.empty())
-    throw start_failure{
+    throw control::start_failure{
         "storage: records of the log in " + data.string() + " are damaged, and no other node has a copy of " +
         std::to_string(lost.size()) +
         " partitions; restore a backup into a new folder (`sluicectl backup restore`). This one stays as it is"};
@@ -71,8 +72,8 @@ void discard_damaged_replicas(storage::rocks_store& store, const identity& who, 
   store.forgive_lost_records();
 }
 
-partition::start recover_replica(storage::rocks_store& store, const identity& who, const std::filesystem::path& data,
-                                 partition_id partition) {
+partition::start recover_replica(storage::rocks_store& store, const control::identity& who,
+                                 const std::filesystem::path& data, partition_id partition) {
   if (store.get_fact(actors::untrue_fact(partition)) == "1")
     discard_diverged(store, partition);
   auto found = store.recover(partition);
@@ -87,8 +88,9 @@ partition::start recover_replica(storage::rocks_store& store, const identity& wh
   auto members = actors::members_of(start.consensus);
   bool was_one_of_many = found.vote && found.vote->rejoining;
   if (members.voters.size() <= 1 && !was_one_of_many)
-    throw start_failure{"storage: " + *found.damage + " in " + data.string() +
-                        "; no other node has a copy: restore a backup into a new folder (`sluicectl backup restore`)"};
+    throw control::start_failure{
+        "storage: " + *found.damage + " in " + data.string() +
+        "; no other node has a copy: restore a backup into a new folder (`sluicectl backup restore`)"};
   spdlog::warn("partition.damaged partition={} term={} index={} why={}: it is copied from the other nodes again; check "
                "the disk",
                partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index,

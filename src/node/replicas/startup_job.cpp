@@ -61,14 +61,14 @@ void startup_job::install_keys() {
   if (!catalogue->founded || catalogue->epoch < who.founding_epoch || catalogue->wrapped_keys == installed_keys_ ||
       awaits_comparison() || !parts_.peers.follows(*catalogue))
     return;
-  auto opened = http::unseal(who.seal_key, catalogue->wrapped_keys);
-  auto ring = opened ? http::key_ring::parse(*opened) : std::nullopt;
+  auto opened = crypto::unseal(who.seal_key, catalogue->wrapped_keys);
+  auto ring = opened ? auth::key_ring::parse(*opened) : std::nullopt;
   if (!ring)
     fail_stop("cluster.key does not belong to this data folder", __FILE__, __LINE__,
               "put back the one the cluster was founded with");
   parts_.server.set_secrets({catalogue->cluster_id,
                              catalogue->epoch,
-                             std::make_shared<const http::key_ring>(std::move(*ring)),
+                             std::make_shared<const auth::key_ring>(std::move(*ring)),
                              {who.seal_key}});
   if (!who.founded && installed_keys_.empty())
     spdlog::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,

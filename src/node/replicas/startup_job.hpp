@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "services/audit/audit_jobs.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/replicas/key_recovery.hpp"
+#include "services/audit/audit_jobs.hpp"
 
 #include <optional>
 #include <string>
@@ -16,10 +16,10 @@ class startup_job {
 public:
   struct parts {
     const config& settings;
-    const identity& who;
+    const control::identity& who;
     data_folder& folder;
-    cluster& peers;
-    const http::read_models& models;
+    control::cluster& peers;
+    const views::read_models& models;
     http_server& server;
     health_monitor& health;
     audit::audit_jobs& audits;

@@ -1,10 +1,10 @@
 #include "node/services/backup_scheduler.hpp"
 
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
+#include "node/replicas/data_folder.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
-#include "base/core/time/wall_clock.hpp"
-#include "node/replicas/data_folder.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -31,8 +31,8 @@ std::vector<control::stored_backup> backup_scheduler::read_folder() {
   auto founding = parts_.peers.stored_founding();
   std::vector<control::stored_backup> all;
   try {
-    all = stored_backups(folder_, founding.cluster, founding.epoch);
-  } catch (const backup_storage_error& e) {
+    all = control::stored_backups(folder_, founding.cluster, founding.epoch);
+  } catch (const control::backup_storage_error& e) {
     spdlog::debug("backup.unreadable folder={}: {}", folder_.string(), e.what());
   }
   std::lock_guard lock{lock_};
@@ -62,9 +62,9 @@ void backup_scheduler::finish(const result<std::string>& manifest) {
     ++failures_;
     return;
   }
-  auto made = codec::parse_json(*manifest);
+  auto made = json::parse_json(*manifest);
   std::string id{made ? made->text_of("id") : ""};
-  delete_backups(folder_, control::expired_backups(read_folder(), parts_.settings.backups_kept, id));
+  control::delete_backups(folder_, control::expired_backups(read_folder(), parts_.settings.backups_kept, id));
   std::lock_guard lock{lock_};
   schedule_.note_success();
   failure_.clear();

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "services/control/policy/backup_schedule.hpp"
 #include "base/core/metrics.hpp"
-#include "platform/diagnosis/observation.hpp"
-#include "node/services/backup_service.hpp"
 #include "node/config/config.hpp"
+#include "node/services/backup_service.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "services/control/policy/backup_schedule.hpp"
 
 #include <mutex>
 
@@ -17,7 +17,7 @@ class backup_scheduler {
 public:
   struct parts {
     const config& settings;
-    const cluster& peers;
+    const control::cluster& peers;
     backup_service& backups;
     std::function<bool()> has_started;
     actors::job_scheduler& jobs;

@@ -1,23 +1,23 @@
 #include "node/services/backup_service.hpp"
 
+#include "platform/version/version.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
-#include "platform/version/version.hpp"
 
 #include <spdlog/spdlog.h>
 
 namespace sluice::node {
 
 backup_service::backup_service(parts p) : parts_{std::move(p)} {
-  parts_.calls.answer_with<question::begin_backup>(
-      [this](const question::begin_backup& q, const on_checkpoint& done) { take_checkpoint(q.at, done); });
-  parts_.calls.answer_with<question::backup_part>([this](const question::backup_part& q, const auto& done) {
+  parts_.calls.answer_with<rpc::calls::begin_backup>(
+      [this](const rpc::calls::begin_backup& q, const on_checkpoint& done) { take_checkpoint(q.at, done); });
+  parts_.calls.answer_with<rpc::calls::backup_part>([this](const rpc::calls::backup_part& q, const auto& done) {
     auto* transfer = parts_.peers.desk().transfer();
     if (transfer == nullptr)
       return done(rpc::not_the_leader());
     // Checkpoints are pinned by node id. Each backup gets an id that no node has, since several may run at once.
     node_id reader{0x8000'0000u | static_cast<std::uint32_t>(q.body.pull() & 0x7FFF'FFFF)};
-    transfer->read(reader, q.body, [done](std::string part) { done(question::document_or_error(std::move(part))); });
+    transfer->read(reader, q.body, [done](std::string part) { done(rpc::calls::document_or_error(std::move(part))); });
   });
 }
 
@@ -34,16 +34,16 @@ void backup_service::begin(bool is_scheduled, rpc::on_text done) {
 result<std::string> backup_service::run(bool is_scheduled) {
   auto founding = parts_.peers.stored_founding();
   try {
-    return make_backup({.folder = parts_.folder,
-                        .cluster = founding.cluster,
-                        .epoch = founding.epoch,
-                        .partitions = parts_.who.partitions,
-                        .version = program_version(),
-                        .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
-                        .leaders = &parts_.calls,
-                        .recipients = parts_.recipients,
-                        .is_scheduled = is_scheduled});
-  } catch (const backup_storage_error& e) {
+    return control::make_backup({.folder = parts_.folder,
+                                 .cluster = founding.cluster,
+                                 .epoch = founding.epoch,
+                                 .partitions = parts_.who.partitions,
+                                 .version = version::program_version(),
+                                 .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
+                                 .leaders = &parts_.calls,
+                                 .recipients = parts_.recipients,
+                                 .is_scheduled = is_scheduled});
+  } catch (const control::backup_storage_error& e) {
     spdlog::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
     return storage_failure(e);
   } catch (const std::exception& e) {
@@ -53,8 +53,8 @@ result<std::string> backup_service::run(bool is_scheduled) {
 
 result<std::string> backup_service::read_list() const {
   try {
-    return list_backups(parts_.folder);
-  } catch (const backup_storage_error& e) {
+    return control::list_backups(parts_.folder);
+  } catch (const control::backup_storage_error& e) {
     return storage_failure(e);
   }
 }
@@ -85,7 +85,7 @@ void backup_service::take_checkpoint(partition_id partition, const on_checkpoint
     auto reply = [done](const std::optional<partition::status>& s) {
       if (!s)
         return done(error{errc::timed_out, "the checkpoint took too long"});
-      done(question::begin_backup::answer{s->checkpoint, s->checkpoint_index, s->checkpoint_term});
+      done(rpc::calls::begin_backup::answer{s->checkpoint, s->checkpoint_index, s->checkpoint_term});
     };
     parts_.statuses.await(partition, is_taken, std::chrono::steady_clock::now() + timeout, reply);
   };

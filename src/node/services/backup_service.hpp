@@ -3,9 +3,9 @@
 
 #include "actors/partition_status_table.hpp"
 #include "actors/read_pools.hpp"
-#include "services/control/cluster.hpp"
 #include "platform/rpc/backups.hpp"
 #include "platform/rpc/questions.hpp"
+#include "services/control/cluster.hpp"
 
 #include <atomic>
 #include <filesystem>
@@ -17,11 +17,11 @@ public:
   struct parts {
     std::filesystem::path folder;
     std::vector<std::string> recipients; // see backup_request
-    const identity& who;
-    cluster& peers;
+    const control::identity& who;
+    control::cluster& peers;
     actors::cluster_router& routes;
     actors::partition_status_table& statuses;
-    questions& calls;
+    rpc::questions& calls;
     actors::read_pools& pools;
   };
 
@@ -40,7 +40,7 @@ public:
   void stop() { pool_.stop(); }
 
 private:
-  using on_checkpoint = questions::on_answer<question::begin_backup>;
+  using on_checkpoint = rpc::questions::on_answer<rpc::calls::begin_backup>;
 
   void begin(bool is_scheduled, rpc::on_text done);
   result<std::string> run(bool is_scheduled);

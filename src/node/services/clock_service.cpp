@@ -27,12 +27,12 @@ control::clock_reading read_machine_clocks() {
   }
 }
 
-question::clock_time::answer clock_answer_from(const control::clock_report& r) {
+rpc::calls::clock_time::answer clock_answer_from(const control::clock_report& r) {
   return {r.machine.time_since_epoch().count(), r.used.time_since_epoch().count(), r.is_confirmed ? 1U : 0U,
           r.is_member ? 1U : 0U};
 }
 
-control::clock_report clock_report_from(const question::clock_time::answer& a) {
+control::clock_report clock_report_from(const rpc::calls::clock_time::answer& a) {
   return {control::precise_wall_time{std::chrono::microseconds{a.machine_us}},
           control::precise_wall_time{std::chrono::microseconds{a.used_us}}, a.is_confirmed != 0, a.is_member != 0};
 }
@@ -64,7 +64,7 @@ clock_service::clock_service(const parts& p)
     : parts_{p}, agreement_{read_machine_clocks(), !p.is_bridge, other_members()},
       published_offset_{agreement_.offset()}, is_confirmed_{agreement_.status().is_confirmed} {
   set_wall_offset(published_offset_);
-  p.calls.answer_with<question::clock_time>([this](const auto&, const auto& done) {
+  p.calls.answer_with<rpc::calls::clock_time>([this](const auto&, const auto& done) {
     std::unique_lock lock{lock_};
     auto report = agreement_.report(read_machine_clocks());
     lock.unlock();
@@ -129,7 +129,7 @@ milliseconds clock_service::step() {
 }
 
 void clock_service::ask(node_id peer) {
-  auto on_answer = [this, peer, asked = boot_now()](const result<question::clock_time::answer>& answer) {
+  auto on_answer = [this, peer, asked = boot_now()](const result<rpc::calls::clock_time::answer>& answer) {
     if (!answer && answer.why() != rpc::declined())
       return;
     std::lock_guard lock{lock_};
@@ -137,7 +137,7 @@ void clock_service::ask(node_id peer) {
                          answer ? std::optional{clock_report_from(*answer)} : std::nullopt);
     publish();
   };
-  parts_.calls.ask(peer, question::clock_time{}, on_answer);
+  parts_.calls.ask(peer, rpc::calls::clock_time{}, on_answer);
 }
 
 void clock_service::publish() {

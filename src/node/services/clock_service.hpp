@@ -2,12 +2,12 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "cluster/link/links.hpp"
-#include "services/control/identity.hpp"
-#include "services/control/policy/clock_agreement.hpp"
 #include "base/core/metrics.hpp"
+#include "cluster/link/links.hpp"
 #include "platform/rpc/questions.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/policy/clock_agreement.hpp"
 
 #include <atomic>
 #include <mutex>
@@ -21,11 +21,11 @@ namespace sluice::node {
 class clock_service {
 public:
   struct parts {
-    const identity& who;
+    const control::identity& who;
     bool is_bridge;
-    const http::read_models& models;
+    const views::read_models& models;
     const link::links& links;
-    questions& calls;
+    rpc::questions& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };

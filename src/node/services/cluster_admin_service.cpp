@@ -1,14 +1,14 @@
 #include "node/services/cluster_admin_service.hpp"
 
-#include "platform/auth/tokens.hpp"
 #include "base/crypto/crypto.hpp"
+#include "platform/auth/tokens.hpp"
 #include "platform/diagnosis/finding_json.hpp"
 
 namespace sluice::node {
 
 namespace {
 
-void write_peer_metrics(metrics::scrape& out, cluster& peers) {
+void write_peer_metrics(metrics::scrape& out, control::cluster& peers) {
   auto lines = peers.lines().count();
   auto* transfer = peers.desk().transfer();
   auto transfers = transfer ? transfer->count() : actors::snapshot_transfer::figures{};
@@ -49,8 +49,8 @@ void cluster_admin_service::move(event_number event, partition_id to, rpc::on_mo
 }
 
 std::string cluster_admin_service::renew_keys(const std::string& wrapped) const {
-  auto opened = http::unseal(parts_.who.seal_key, wrapped);
-  return opened ? http::seal(parts_.who.seal_key, http::key_ring::renewed(*opened)) : std::string{};
+  auto opened = crypto::unseal(parts_.who.seal_key, wrapped);
+  return opened ? crypto::seal(parts_.who.seal_key, auth::key_ring::renewed(*opened)) : std::string{};
 }
 
 } // namespace sluice::node

@@ -1,19 +1,19 @@
 // Operators' actions on the cluster, and the metrics of the connections to other nodes.
 #pragma once
 
-#include "services/control/cluster.hpp"
 #include "base/core/metrics.hpp"
 #include "platform/rpc/backups.hpp"
 #include "platform/rpc/cluster_admin.hpp"
 #include "platform/rpc/health.hpp"
+#include "services/control/cluster.hpp"
 
 namespace sluice::node {
 
 class cluster_admin_service final : public rpc::cluster_admin {
 public:
   struct parts {
-    const identity& who;
-    cluster& peers;
+    const control::identity& who;
+    control::cluster& peers;
     const rpc::backups& backups;
     const rpc::health& health;
     metrics::registry& metrics;

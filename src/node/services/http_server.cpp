@@ -1,8 +1,8 @@
 #include "node/services/http_server.hpp"
 
-#include "services/control/folder_lock.hpp"
 #include "base/net/descriptor_limit.hpp"
 #include "node/services/payment_service.hpp"
+#include "services/control/folder_lock.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -20,17 +20,17 @@ std::size_t default_connections_max(std::size_t files) {
 }
 
 void write_abuse_metrics(metrics::scrape& out, const http::bridge_services& services) {
-  for (std::size_t why = 0; why < http::key_refusal_words.size(); ++why)
+  for (std::size_t why = 0; why < abuse::key_refusal_words.size(); ++why)
     out.counter("sluice_keys_refused_total", "requests whose API key was refused",
-                services.abuse.refused_keys.total(static_cast<http::key_refusal>(why)),
-                {{"reason", std::string{http::key_refusal_words[why]}}});
+                services.abuse.refused_keys.total(static_cast<abuse::key_refusal>(why)),
+                {{"reason", std::string{abuse::key_refusal_words[why]}}});
   for (const auto& t : services.abuse.book.totals()) {
     auto event = services.models.find(t.event);
     auto plan = event ? event->summary() : nullptr;
     if (plan && out.events().includes(plan->definition().id, event->is_idle()))
       out.counter("sluice_edge_calls_total", "calls beyond a limit, challenged or blocked", t.calls,
                   {{"event", plan->definition().id},
-                   {"deed", std::string{http::edge_deed_words[static_cast<std::size_t>(t.deed)]}},
+                   {"deed", std::string{abuse::edge_deed_words[static_cast<std::size_t>(t.deed)]}},
                    {"why", t.why}});
   }
 }
@@ -41,9 +41,9 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
   auto at = link::endpoint_from(settings.listen);
   if (!settings.tls_certificate.empty()) {
     try {
-      edge_.tls = std::make_shared<http::edge_tls>(settings.tls_certificate, settings.tls_key);
+      edge_.tls = std::make_shared<net::edge_tls>(settings.tls_certificate, settings.tls_key);
     } catch (const std::runtime_error& e) {
-      throw start_failure{e.what()};
+      throw control::start_failure{e.what()};
     }
   } else if (!at.address().is_loopback()) {
     spdlog::warn("node.exposed listen={} tls=off: clients connect unencrypted; give --tls-cert and --tls-key, or put a "
@@ -52,21 +52,21 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
   }
   edge_.insecure_admin = settings.insecure_admin;
   edge_.limits = settings.limits;
-  auto files = http::raise_descriptor_limit();
+  auto files = net::raise_descriptor_limit();
   if (edge_.limits.connections_max == 0)
     edge_.limits.connections_max = default_connections_max(files);
   constexpr unsigned threads_max = 48; // each takes one of the router's 64 ports
   auto threads =
       std::clamp(settings.io_threads ? settings.io_threads : std::thread::hardware_concurrency() / 2, 1U, threads_max);
   try {
-    http::require_free(at);
+    net::require_free(at);
     for (unsigned i = 0; i < threads; ++i) {
-      threads_.push_back(std::make_unique<http::io_thread>(edge_, at));
+      threads_.push_back(std::make_unique<net::io_thread>(edge_, at));
       at = threads_.front()->endpoint();
     }
   } catch (const boost::system::system_error& e) {
-    throw start_failure{"cannot listen on " + settings.listen + ": " + e.code().message() +
-                        "; free the address, or give another --listen"};
+    throw control::start_failure{"cannot listen on " + settings.listen + ": " + e.code().message() +
+                                 "; free the address, or give another --listen"};
   }
   metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
@@ -85,14 +85,14 @@ diagnosis::connection_observation http_server::observe_connections() const {
           .lacked_descriptors = edge_.figures.out_of_descriptors.is_after(since)};
 }
 
-void http_server::attach(actors::router& routes, http::read_models& models, http::node_services services) {
+void http_server::attach(actors::router& routes, views::read_models& models, http::node_services services) {
   edge_.crowded_partitions = std::vector<std::atomic<bool>>(routes.assigned().partitions());
   pushes_ = std::make_unique<http::push_hub>(edge_, models);
   services_ = std::make_unique<http::bridge_services>(edge_, routes, models, *pushes_, std::move(services));
   key_sets_ = std::make_unique<key_set_client>(outbound_of(settings_), services_->user_keys);
   if (auto challenges = settings_.challenges; !challenges.name.empty()) {
     challenges.warn = [](const std::string& what) { spdlog::warn("{}", what); };
-    services_->abuse.provider = std::make_shared<http::challenge_provider>(std::move(challenges));
+    services_->abuse.provider = std::make_shared<abuse::challenge_provider>(std::move(challenges));
   }
   for (auto& thread : threads_) {
     bridges_.push_back(std::make_unique<http::bridge>(*thread, *services_));

@@ -1,13 +1,13 @@
 // The HTTP side of a node: the listening sockets, their threads, and one bridge per thread.
 #pragma once
 
-#include "base/core/metrics.hpp"
-#include "platform/diagnosis/observation.hpp"
 #include "api/http/bridge.hpp"
 #include "api/http/push/push_hub.hpp"
+#include "base/core/metrics.hpp"
 #include "base/net/io_thread.hpp"
 #include "node/config/config.hpp"
 #include "node/services/key_set_client.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <memory>
 #include <string>
@@ -21,7 +21,7 @@ public:
   http_server(const config& settings, metrics::registry& metrics);
 
   /// Creates the bridges. Call it before the read models receive their first publication.
-  void attach(actors::router& routes, http::read_models& models, http::node_services services);
+  void attach(actors::router& routes, views::read_models& models, http::node_services services);
   void start(actors::router& routes);
   /// Lets open requests finish for up to 2 s, then closes all connections.
   void stop();
@@ -31,7 +31,7 @@ public:
   /// The address shown to operators.
   std::string advertised_address() const;
 
-  http::edge& edge() { return edge_; }
+  net::edge& edge() { return edge_; }
 
   /// Whether clients were refused in the last 30 s because the node had too many connections. Thread-safe.
   diagnosis::connection_observation observe_connections() const;
@@ -41,18 +41,18 @@ public:
   abuse::state& abuse() { return services_->abuse; }
 
   /// Null until `set_secrets`.
-  std::shared_ptr<const http::credentials> secrets() const { return services_->secrets(); }
+  std::shared_ptr<const auth::credentials> secrets() const { return services_->secrets(); }
 
-  void set_secrets(http::credentials secrets) { services_->set_secrets(std::move(secrets)); }
+  void set_secrets(auth::credentials secrets) { services_->set_secrets(std::move(secrets)); }
 
 private:
   void drain();
   void write_metrics(metrics::scrape& out) const;
 
   const config& settings_;
-  http::edge edge_;
+  net::edge edge_;
   std::unique_ptr<http::bridge_services> services_;
-  std::vector<std::unique_ptr<http::io_thread>> threads_; // outlive the next two, which may hold their connections
+  std::vector<std::unique_ptr<net::io_thread>> threads_; // outlive the next two, which may hold their connections
   std::unique_ptr<http::push_hub> pushes_;
   std::vector<std::unique_ptr<http::bridge>> bridges_;
   std::unique_ptr<key_set_client> key_sets_; // its thread posts to the bridges

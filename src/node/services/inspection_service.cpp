@@ -1,8 +1,8 @@
 #include "node/services/inspection_service.hpp"
 
+#include "base/json/document.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
-#include "base/json/document.hpp"
 #include "formats/codec/message.hpp"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ namespace {
 std::string describe_step(std::string_view body) {
   proto::PartitionStep step;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
   if (step.ParseFromArray(body.data(), static_cast<int>(body.size()))) {
     w.field("slot", step.slot());
@@ -40,7 +40,7 @@ std::string describe_step(std::string_view body) {
   return text;
 }
 
-void describe_command(const partition::logged_command& c, codec::json_writer& w) {
+void describe_command(const partition::logged_command& c, json::json_writer& w) {
   w.begin_object().field("to", c.ack ? "outbox" : c.is_step ? "slots" : to_string(c.to)).key("command");
   w.raw(c.ack ? "{}" : c.is_step ? describe_step(c.body) : codec::describe_message(c.body)).end_object();
 }
@@ -48,7 +48,7 @@ void describe_command(const partition::logged_command& c, codec::json_writer& w)
 std::string entity_list(const std::vector<entity_ref>& all) {
   constexpr std::size_t listed_max = 1'000;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("active", all.size()).key("entities").begin_array();
   for (std::size_t i = 0; i < all.size() && i < listed_max; ++i)
     w.string(to_string(all[i]));
@@ -59,11 +59,11 @@ std::string entity_list(const std::vector<entity_ref>& all) {
 } // namespace
 
 inspection_service::inspection_service(const parts& p) : parts_{p} {
-  p.calls.answer_with<question::entity>([this](const question::entity& q, const auto& done) {
+  p.calls.answer_with<rpc::calls::entity>([this](const rpc::calls::entity& q, const auto& done) {
     auto replica = parts_.routes.local().handle_of(parts_.routes.partition_of({q.body.event()}));
     if (!replica)
       return done(rpc::not_the_leader());
-    auto reply = [done](std::string json) { done(question::document_or_error(std::move(json))); };
+    auto reply = [done](std::string json) { done(rpc::calls::document_or_error(std::move(json))); };
     caf::anon_send(replica, actors::inspect_entity{partition::decode(q.body), std::move(reply)});
   });
 }
@@ -97,9 +97,9 @@ void inspection_service::list_entities(bool with_users, rpc::on_text done) {
 }
 
 void inspection_service::entity(const entity_ref& of, rpc::on_text done) {
-  question::entity q;
+  rpc::calls::entity q;
   partition::encode(of, q.body);
-  auto reply = [done = std::move(done)](result<question::document> state) {
+  auto reply = [done = std::move(done)](result<rpc::calls::document> state) {
     if (!state)
       return done(error{errc::not_found, "it is not active on this node"});
     done(std::move(state->text));
@@ -117,7 +117,7 @@ std::string inspection_service::log(partition_id partition, std::optional<log_in
   log_index first = replica ? replica->consensus.first_index : 0;
   log_index last = replica ? replica->consensus.last_index : 0;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("partition", partition.value).key("entries").begin_array();
   auto from = std::max(first, after || last < limit ? after.value_or(0) + 1 : last - limit + 1);
   for (const auto& e : parts_.store.read_log(partition, from, from + limit - 1, 1024 * 1024)) {

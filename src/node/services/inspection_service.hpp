@@ -1,12 +1,12 @@
 // Shows operators the entities, log entries and abuse statistics of a node.
 #pragma once
 
-#include "services/abuse/edge_watch.hpp"
 #include "actors/partition_status_table.hpp"
-#include "services/control/cluster.hpp"
+#include "base/storage/log_store.hpp"
 #include "platform/rpc/inspection.hpp"
 #include "platform/rpc/questions.hpp"
-#include "base/storage/log_store.hpp"
+#include "services/abuse/edge_watch.hpp"
+#include "services/control/cluster.hpp"
 
 namespace sluice::node {
 
@@ -14,11 +14,11 @@ class inspection_service final : public rpc::inspection {
 public:
   struct parts {
     storage::log_store& store;
-    cluster& peers;
+    control::cluster& peers;
     actors::cluster_router& routes;
     const actors::partition_status_table& statuses;
-    questions& calls;
-    edge_watch& abuse;
+    rpc::questions& calls;
+    abuse::edge_watch& abuse;
   };
 
   explicit inspection_service(const parts& p);

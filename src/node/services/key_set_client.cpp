@@ -22,7 +22,7 @@ result<std::string> key_set_in(net::http_response response, const std::string& h
 
 } // namespace
 
-key_set_client::key_set_client(delivery::outbound_settings outbound, http::identity_keys& keys)
+key_set_client::key_set_client(delivery::outbound_settings outbound, auth::identity_keys& keys)
     : outbound_{std::move(outbound)}, keys_{keys}, client_{key_downloads_max} {
   keys_.connect({.download = [this](const std::string& url, const auto& done) { download(url, done); },
                  .now = [] { return std::chrono::steady_clock::now(); },

@@ -18,12 +18,12 @@ payments::gateway::parts gateway_parts(const payment_service::parts& p) {
   return {std::move(accounts), p.settings.payment.public_url, p.cluster_secret, connections_max, p.gate, is_suspended};
 }
 
-actors::card_keeper::ask_node card_calls(questions& calls) {
+actors::card_keeper::ask_node card_calls(rpc::questions& calls) {
   return [&calls](node_id to, std::string request, milliseconds timeout, auto done) {
-    auto reply = [done = std::move(done)](result<question::document> r) {
+    auto reply = [done = std::move(done)](result<rpc::calls::document> r) {
       done(r ? std::optional{std::move(r->text)} : std::nullopt);
     };
-    calls.ask(to, question::charge_kept{std::move(request)}, std::move(reply), timeout);
+    calls.ask(to, rpc::calls::charge_kept{std::move(request)}, std::move(reply), timeout);
   };
 }
 
@@ -36,8 +36,8 @@ payment_service::payment_service(const parts& p)
       actors::payment_desk, &cards_, [this](partition::proposal outcome) { settlement_.propose(std::move(outcome)); },
       actors::desk_settings{}, &figures_);
   settlement_.attach(desk_);
-  p.calls.answer_with<question::charge_kept>([this](const question::charge_kept& q, const auto& done) {
-    cards_.answer(q.body, [done](std::string outcome) { done(question::document_or_error(std::move(outcome))); });
+  p.calls.answer_with<rpc::calls::charge_kept>([this](const rpc::calls::charge_kept& q, const auto& done) {
+    cards_.answer(q.body, [done](std::string outcome) { done(rpc::calls::document_or_error(std::move(outcome))); });
   });
   p.jobs.every(milliseconds{100}, "payments", [this](auto) {
     settlement_.tick();

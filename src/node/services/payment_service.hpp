@@ -5,12 +5,12 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/payment_desk.hpp"
 #include "actors/settlement.hpp"
-#include "services/control/published_state.hpp"
 #include "base/core/metrics.hpp"
 #include "node/monitoring/account_monitor.hpp"
+#include "platform/rpc/questions.hpp"
+#include "services/control/published_state.hpp"
 #include "services/payments/gateway.hpp"
 #include "services/payments/provider_books.hpp"
-#include "platform/rpc/questions.hpp"
 
 #include <optional>
 #include <string>
@@ -28,9 +28,9 @@ public:
     const std::string& cluster_secret;  // keys the fingerprints by which nodes compare their API keys
     std::size_t client_connections_max; // the limit for the provider's connections is derived from it
     caf::actor_system& system;
-    const http::read_models& models;
+    const views::read_models& models;
     actors::router& routes;
-    questions& calls;
+    rpc::questions& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
     const control::published_state& decisions; // which accounts this node may use, and which it should probe
@@ -65,7 +65,7 @@ private:
 
   payments::gateway gateway_;
   account_monitor monitor_;
-  provider_front front_;
+  payments::provider_front front_;
   actors::card_keeper cards_;
   actors::settlement settlement_;
   actors::desk_figures figures_;

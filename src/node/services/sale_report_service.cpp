@@ -1,9 +1,9 @@
 #include "node/services/sale_report_service.hpp"
 
+#include "node/monitoring/event_metrics.hpp"
 #include "services/audit/verify/fairness.hpp"
 #include "services/audit/verify/order_log.hpp"
 #include "services/audit/verify/verify.hpp"
-#include "node/monitoring/event_metrics.hpp"
 
 namespace sluice::node {
 
@@ -11,17 +11,17 @@ namespace {
 
 constexpr std::uint32_t report_hops_max = 4;
 
-using on_document = std::function<void(result<question::document>)>;
+using on_document = std::function<void(result<rpc::calls::document>)>;
 
 on_document text_to(rpc::on_text done) {
-  return [done = std::move(done)](result<question::document> r) {
+  return [done = std::move(done)](result<rpc::calls::document> r) {
     done(r ? result<std::string>{std::move(r->text)} : r.why());
   };
 }
 
 rpc::on_text document_to(on_document done) {
   return [done = std::move(done)](result<std::string> r) {
-    done(r ? result<question::document>{{std::move(*r)}} : r.why());
+    done(r ? result<rpc::calls::document>{{std::move(*r)}} : r.why());
   };
 }
 
@@ -67,18 +67,18 @@ void sale_report_service::serve() {
       return parts_.calls.ask_leader(partition, forwarded, done);
     }
     parts_.feeds.read(
-        q.event, [this, q](const event_feed& feed) { return compute(q, feed); }, document_to(done));
+        q.event, [this, q](const indexing::event_feed& feed) { return compute(q, feed); }, document_to(done));
   });
 }
 
 sale_report_service::sale_report_service(parts p) : parts_{std::move(p)} {
-  serve<question::verify>();
-  serve<question::audit>();
-  serve<question::fairness>();
-  serve<question::order_log>();
-  serve<question::order_proof>();
-  parts_.calls.answer_with<question::sale>(
-      [this](const question::sale& q, const on_document& done) { run(q.body.record, document_to(done)); });
+  serve<rpc::calls::verify>();
+  serve<rpc::calls::audit>();
+  serve<rpc::calls::fairness>();
+  serve<rpc::calls::order_log>();
+  serve<rpc::calls::order_proof>();
+  parts_.calls.answer_with<rpc::calls::sale>(
+      [this](const rpc::calls::sale& q, const on_document& done) { run(q.body.record, document_to(done)); });
   // Only the leader reports an event, so that the sum over all nodes is right.
   parts_.metrics.add([this](metrics::scrape& out) {
     for (const auto& event : parts_.models.all())
@@ -88,72 +88,75 @@ sale_report_service::sale_report_service(parts p) : parts_{std::move(p)} {
 }
 
 void sale_report_service::verify(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) {
-  ask_leader(question::verify{event, 0, seal_text(older)}, std::move(done));
+  ask_leader(rpc::calls::verify{event, 0, seal_text(older)}, std::move(done));
 }
 
 void sale_report_service::audit(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) {
-  ask_leader(question::audit{event, 0, seal_text(older)}, std::move(done));
+  ask_leader(rpc::calls::audit{event, 0, seal_text(older)}, std::move(done));
 }
 
 void sale_report_service::fairness(event_number event, rpc::on_text done) {
-  ask_leader(question::fairness{event, 0}, std::move(done));
+  ask_leader(rpc::calls::fairness{event, 0}, std::move(done));
 }
 
 void sale_report_service::order_log(event_number event, log_index after, rpc::on_text done) {
-  ask_leader(question::order_log{event, 0, after}, std::move(done));
+  ask_leader(rpc::calls::order_log{event, 0, after}, std::move(done));
 }
 
 void sale_report_service::order_proof(event_number event, ticket_number ticket, rpc::on_text done) {
-  ask_leader(question::order_proof{event, 0, ticket}, std::move(done));
+  ask_leader(rpc::calls::order_proof{event, 0, ticket}, std::move(done));
 }
 
-void sale_report_service::run(const http::sale_request& request, rpc::on_text done) {
+void sale_report_service::run(const rpc::sale_request& request, rpc::on_text done) {
   done = explaining("the node that leads this event does not answer; try again, and see `sluicectl cluster status`",
                     std::move(done));
   if (parts_.leads(request.event))
     return parts_.audits.run(request, done);
-  if (request.task == http::sale_task::report && request.hops == 0)
+  if (request.task == rpc::sale_task::report && request.hops == 0)
     done = on_worker(parts_.pools.waiting_for_peers, std::move(done));
-  question::sale forwarded{{request}};
+  rpc::calls::sale forwarded{{request}};
   if (++forwarded.body.record.hops > report_hops_max)
     return done(rpc::no_leader());
   parts_.calls.ask_leader(parts_.routes.partition_of(request.event), forwarded, text_to(std::move(done)));
 }
 
-std::shared_ptr<const http::plan_view> sale_report_service::plan_of(event_number event) const {
+std::shared_ptr<const views::plan_view> sale_report_service::plan_of(event_number event) const {
   auto view = parts_.models.find(event);
   return view ? view->plan() : nullptr;
 }
 
-result<std::string> sale_report_service::compute(const question::verify& q, const event_feed& feed) const {
+result<std::string> sale_report_service::compute(const rpc::calls::verify& q, const indexing::event_feed& feed) const {
   auto view = parts_.models.find(q.event);
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
     return rpc::declined();
-  return verify_event(feed, *view, *plan, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
+  return audit::verify_event(feed, *view, *plan, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
 }
 
-result<std::string> sale_report_service::compute(const question::audit& q, const event_feed& feed) const {
-  return audit_event(feed, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
+result<std::string> sale_report_service::compute(const rpc::calls::audit& q, const indexing::event_feed& feed) const {
+  return audit::audit_event(feed, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
 }
 
-result<std::string> sale_report_service::compute(const question::fairness& q, const event_feed& feed) const {
+result<std::string> sale_report_service::compute(const rpc::calls::fairness& q,
+                                                 const indexing::event_feed& feed) const {
   auto plan = plan_of(q.event);
   if (!plan)
     return rpc::declined();
-  return fairness_of(feed, plan->definition().id);
+  return audit::fairness_of(feed, plan->definition().id);
 }
 
-result<std::string> sale_report_service::compute(const question::order_log& q, const event_feed& feed) const {
+result<std::string> sale_report_service::compute(const rpc::calls::order_log& q,
+                                                 const indexing::event_feed& feed) const {
   auto plan = plan_of(q.event);
   auto secrets = parts_.secrets();
   if (!plan || !secrets)
     return rpc::declined();
-  http::order_secrets order{*secrets->keys};
-  return order_log_page(feed, plan->definition().id, order, q.after);
+  auth::order_secrets order{*secrets->keys};
+  return audit::order_log_page(feed, plan->definition().id, order, q.after);
 }
 
-result<std::string> sale_report_service::compute(const question::order_proof& q, const event_feed& feed) const {
+result<std::string> sale_report_service::compute(const rpc::calls::order_proof& q,
+                                                 const indexing::event_feed& feed) const {
   return parts_.order.proof(feed, q.ticket);
 }
 

@@ -1,25 +1,25 @@
 // Routes each request for a report to the node that leads the event, and computes the reports of the events led here.
 #pragma once
 
-#include "services/admission/order_watch.hpp"
-#include "services/audit/audit_jobs.hpp"
 #include "base/core/metrics.hpp"
 #include "platform/rpc/questions.hpp"
 #include "platform/rpc/sale_reports.hpp"
+#include "services/admission/order_watch.hpp"
+#include "services/audit/audit_jobs.hpp"
 
 namespace sluice::node {
 
 class sale_report_service final : public rpc::sale_reports {
 public:
   struct parts {
-    const http::read_models& models;
+    const views::read_models& models;
     actors::cluster_router& routes;
-    questions& calls;
+    rpc::questions& calls;
     const audit::event_feed_source& feeds;
     audit::audit_jobs& audits;
-    order_watch& order;
+    admission::order_watch& order;
     std::function<bool(event_number)> leads;
-    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     metrics::registry& metrics;
     actors::read_pools& pools;
   };
@@ -31,7 +31,7 @@ public:
   void fairness(event_number event, rpc::on_text done) override;
   void order_log(event_number event, log_index after, rpc::on_text done) override;
   void order_proof(event_number event, ticket_number ticket, rpc::on_text done) override;
-  void run(const http::sale_request& request, rpc::on_text done) override;
+  void run(const rpc::sale_request& request, rpc::on_text done) override;
 
 private:
   template <class Question>
@@ -41,13 +41,13 @@ private:
   void serve();
 
   // These block.
-  result<std::string> compute(const question::verify& q, const event_feed& feed) const;
-  result<std::string> compute(const question::audit& q, const event_feed& feed) const;
-  result<std::string> compute(const question::fairness& q, const event_feed& feed) const;
-  result<std::string> compute(const question::order_log& q, const event_feed& feed) const;
-  result<std::string> compute(const question::order_proof& q, const event_feed& feed) const;
+  result<std::string> compute(const rpc::calls::verify& q, const indexing::event_feed& feed) const;
+  result<std::string> compute(const rpc::calls::audit& q, const indexing::event_feed& feed) const;
+  result<std::string> compute(const rpc::calls::fairness& q, const indexing::event_feed& feed) const;
+  result<std::string> compute(const rpc::calls::order_log& q, const indexing::event_feed& feed) const;
+  result<std::string> compute(const rpc::calls::order_proof& q, const indexing::event_feed& feed) const;
 
-  std::shared_ptr<const http::plan_view> plan_of(event_number event) const;
+  std::shared_ptr<const views::plan_view> plan_of(event_number event) const;
 
   parts parts_;
 };

@@ -1,1 +1,1 @@
-sluice_library(sluice_auth LINKS sluice_crypto sluice_documents sluice_domain PRIVATE_LINKS OpenSSL::Crypto)
+sluice_library(sluice_auth LINKS sluice_crypto sluice_json sluice_domain PRIVATE_LINKS OpenSSL::Crypto)

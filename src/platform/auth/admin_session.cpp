@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
-std::string signed_session(hmac_sha256& secret, const admin_session& s) {
+std::string signed_session(crypto::hmac_sha256& secret, const admin_session& s) {
   auto text = s.key.name + ':' + std::to_string(to_ms(s.began)) + ':' + std::to_string(to_ms(s.expires)) + ':';
   auto mac = secret.sign(text + s.key.hash + ':' + s.csrf_token);
-  append_base64url(text, {mac.data(), mac.size()});
+  crypto::append_base64url(text, {mac.data(), mac.size()});
   return text;
 }
 
@@ -34,8 +34,8 @@ wall_time take_cookie_time(std::string_view& rest) {
 
 admin_session admin_session::begin(domain::key_entry key, wall_time now) {
   std::string random(24, '\0');
-  fill_random(random.data(), random.size());
-  return {std::move(key), base64url(random), now, now + cookie_life};
+  crypto::fill_random(random.data(), random.size());
+  return {std::move(key), crypto::base64url(random), now, now + cookie_life};
 }
 
 void admin_session::renew(wall_time now) {
@@ -43,23 +43,23 @@ void admin_session::renew(wall_time now) {
 }
 
 std::string session_cookie_name(std::string_view csrf_token) {
-  return "sluice_session_" + sha256_hex(csrf_token).substr(0, 8);
+  return "sluice_session_" + crypto::sha256_hex(csrf_token).substr(0, 8);
 }
 
-session_seal::session_seal(const credentials& secrets) {
+session_cookie_signer::session_cookie_signer(const credentials& secrets) {
   SLUICE_ASSERT(!secrets.cluster_keys.empty(), "sessions are to be signed without a secret");
   for (const auto& from : secrets.cluster_keys) {
-    auto key = hmac_sha256{from}.sign("sluice: console sessions of epoch " + std::to_string(secrets.epoch));
+    auto key = crypto::hmac_sha256{from}.sign("sluice: console sessions of epoch " + std::to_string(secrets.epoch));
     secrets_.emplace_back(std::string_view{key.data(), key.size()});
   }
 }
 
-std::string session_seal::cookie_value(const admin_session& session) {
+std::string session_cookie_signer::cookie_value(const admin_session& session) {
   return signed_session(secrets_.front(), session);
 }
 
-std::optional<admin_session> session_seal::verify(std::string_view cookie, std::string_view csrf_token,
-                                                  std::span<const domain::key_entry> keys, wall_time now) {
+std::optional<admin_session> session_cookie_signer::verify(std::string_view cookie, std::string_view csrf_token,
+                                                           std::span<const domain::key_entry> keys, wall_time now) {
   auto rest = cookie;
   auto name = take_cookie_part(rest);
   auto key = std::ranges::find_if(keys, [name](const auto& k) { return k.name == name; });
@@ -67,10 +67,12 @@ std::optional<admin_session> session_seal::verify(std::string_view cookie, std::
     return std::nullopt;
   auto began = take_cookie_time(rest);
   admin_session session{*key, std::string{csrf_token}, began, take_cookie_time(rest)};
-  auto has_signed = [&](hmac_sha256& secret) { return equal_secrets(signed_session(secret, session), cookie); };
+  auto has_signed = [&](crypto::hmac_sha256& secret) {
+    return crypto::equal_secrets(signed_session(secret, session), cookie);
+  };
   if (session.expires <= now || std::ranges::none_of(secrets_, has_signed))
     return std::nullopt;
   return session;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -1,10 +1,10 @@
 // The console's sessions: a signed cookie that stands for an API key. No node stores anything about them.
 #pragma once
 
-#include "platform/auth/credentials.hpp"
 #include "base/core/time/time.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/publications.hpp"
+#include "platform/auth/credentials.hpp"
 
 #include <optional>
 #include <span>
@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 struct admin_session {
   static constexpr std::chrono::minutes cookie_life{30};
@@ -31,10 +31,10 @@ struct admin_session {
 std::string session_cookie_name(std::string_view csrf_token);
 
 /// Signs and verifies cookies. Not thread-safe.
-class session_seal {
+class session_cookie_signer {
 public:
   /// The newest cluster key signs, and all verify.
-  explicit session_seal(const credentials& secrets);
+  explicit session_cookie_signer(const credentials& secrets);
 
   /// "NAME:BEGAN:EXPIRES:MAC". The MAC also covers the CSRF token and the key's hash.
   std::string cookie_value(const admin_session& session);
@@ -44,7 +44,7 @@ public:
                                       std::span<const domain::key_entry> keys, wall_time now);
 
 private:
-  std::vector<hmac_sha256> secrets_;
+  std::vector<crypto::hmac_sha256> secrets_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

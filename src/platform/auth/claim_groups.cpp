@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
-const codec::document* claim_at(const codec::document& object, std::string_view path) {
+const json::document* claim_at(const json::document& object, std::string_view path) {
   if (const auto* exact = object.find(path))
     return exact;
   auto dot = path.find('.');
@@ -15,8 +15,8 @@ const codec::document* claim_at(const codec::document& object, std::string_view 
   return inner == nullptr ? nullptr : claim_at(*inner, path.substr(dot + 1));
 }
 
-bool is_among(const codec::document& value, const std::vector<std::string>& values) {
-  using enum codec::document::kind;
+bool is_among(const json::document& value, const std::vector<std::string>& values) {
+  using enum json::document::kind;
   auto has = [&](const std::string& text) { return std::ranges::find(values, text) != values.end(); };
   switch (value.is) {
   case string:
@@ -38,7 +38,7 @@ bool is_among(const codec::document& value, const std::vector<std::string>& valu
 
 } // namespace
 
-std::vector<std::string> groups_by_claims(const codec::document& claims,
+std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups) {
   std::vector<std::string> ids;
   for (const auto& group : groups)
@@ -48,4 +48,4 @@ std::vector<std::string> groups_by_claims(const codec::document& claims,
   return ids;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

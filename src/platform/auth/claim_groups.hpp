@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// The ids of the groups whose claim has one of their values, or is a list that has one. A claim name with dots, such as
 /// "realm_access.roles", is a path into objects unless the token has a claim of exactly that name.
-std::vector<std::string> groups_by_claims(const codec::document& claims,
+std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups);
 
-} // namespace sluice::http
+} // namespace sluice::auth

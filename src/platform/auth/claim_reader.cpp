@@ -5,7 +5,7 @@
 #include <charconv>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
@@ -49,7 +49,7 @@ bool claim_reader::read(std::string& to) const {
     to = value_.substr(1, value_.size() - 2);
     return true;
   }
-  auto unescaped = codec::parse_json(value_);
+  auto unescaped = json::parse_json(value_);
   if (!unescaped)
     return false;
   to = std::move(unescaped->text);
@@ -62,4 +62,4 @@ std::optional<std::uint64_t> claim_reader::number(std::uint64_t most) const {
   return parsed.ec == std::errc{} && value <= most ? std::optional{value} : std::nullopt;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

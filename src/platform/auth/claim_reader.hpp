@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// Walks a JSON object without white space whose values are strings and integers that are not negative, as every version
 /// of `token_office` writes it. Not for tokens of other issuers.
@@ -35,4 +35,4 @@ private:
   std::string_view value_; // as written, with the quotes of a string
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

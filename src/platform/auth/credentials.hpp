@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// The cluster's identity and secrets. The node takes them from the catalogue once, after the cluster is founded.
 struct credentials {
@@ -17,4 +17,4 @@ struct credentials {
   std::vector<std::string> cluster_keys; // secrets that request_seal derives its own from, newest first
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -4,7 +4,7 @@
 
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 gate_seal::gate_seal(const key_ring& keys, std::uint32_t epoch) : epoch_{epoch} {
   for (const auto& key : keys.queue())
@@ -22,7 +22,7 @@ std::string gate_seal::sign(const gate_pass& p) {
   auto text = std::to_string(p.ticket.value) + '.' + std::to_string(to_ms(p.given) / 1000) + '.';
   if (!p.device.empty())
     (text += p.device) += '.';
-  append_base64url(text, {tag.data(), tag.size()});
+  crypto::append_base64url(text, {tag.data(), tag.size()});
   return text;
 }
 
@@ -48,12 +48,12 @@ std::optional<gate_pass> gate_seal::verify(std::string_view text, event_number e
     p.device = rest.substr(0, dot);
     rest.remove_prefix(dot + 1);
   }
-  auto signature = from_base64url(rest);
+  auto signature = crypto::from_base64url(rest);
   auto input = input_for(p);
   for (auto& mac : macs_)
-    if (auto tag = mac.sign(input); signature && equal_secrets({tag.data(), tag.size()}, *signature))
+    if (auto tag = mac.sign(input); signature && crypto::equal_secrets({tag.data(), tag.size()}, *signature))
       return p;
   return std::nullopt;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 struct gate_pass {
   event_number event;
@@ -33,7 +33,7 @@ private:
   std::string input_for(const gate_pass& p) const;
 
   std::uint32_t epoch_;
-  std::vector<hmac_sha256> macs_;
+  std::vector<crypto::hmac_sha256> macs_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 void identity_keys::add_key(const std::string& pem, std::vector<verification_key>& to) {
   auto known = by_pem_.find(pem);
@@ -90,4 +90,4 @@ void identity_keys::on_downloaded(const std::string& url, const result<std::stri
     done();
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

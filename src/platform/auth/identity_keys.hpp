@@ -1,9 +1,9 @@
 // The keys that verify user tokens on this node: those of the event files, parsed once, and those that identity providers publish.
 #pragma once
 
+#include "domain/definition/event_definition.hpp"
 #include "platform/auth/key_set_schedule.hpp"
 #include "platform/auth/verification_key.hpp"
-#include "domain/definition/event_definition.hpp"
 
 #include <functional>
 #include <map>
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// Thread-safe, except for `connect` and `disconnect`.
 class identity_keys {
@@ -68,4 +68,4 @@ private:
   std::map<std::string, key_set> by_url_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <optional>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 class key_set_schedule {
 public:
@@ -46,4 +46,4 @@ private:
   bool is_downloading_ = false;
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

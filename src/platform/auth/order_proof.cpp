@@ -1,16 +1,16 @@
 #include "platform/auth/order_proof.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/hash/sha256.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/document.hpp"
 #include "domain/facts.hpp"
 
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 std::string receipt::text() const {
-  return std::to_string(ticket.value) + '.' + nonce + '.' + base64url(user);
+  return std::to_string(ticket.value) + '.' + nonce + '.' + crypto::base64url(user);
 }
 
 std::optional<receipt> receipt::from(std::string_view text) {
@@ -20,7 +20,7 @@ std::optional<receipt> receipt::from(std::string_view text) {
   auto dot = rest.find('.', 1);
   if (parsed.ec != std::errc{} || !rest.starts_with('.') || dot == std::string_view::npos)
     return std::nullopt;
-  auto user = from_base64url(rest.substr(dot + 1));
+  auto user = crypto::from_base64url(rest.substr(dot + 1));
   if (!user || user->empty())
     return std::nullopt;
   r.nonce = rest.substr(1, dot - 1);
@@ -31,7 +31,7 @@ std::optional<receipt> receipt::from(std::string_view text) {
 std::string receipt::mark(std::string_view event) const {
   std::string named{event};
   ((named += '/') += std::to_string(ticket.value) + '/') += user;
-  auto tag = hmac_sha256{nonce}.sign(named);
+  auto tag = crypto::hmac_sha256{nonce}.sign(named);
   return {tag.begin(), tag.end()};
 }
 
@@ -40,7 +40,7 @@ order_secrets::order_secrets(const key_ring& keys) : mac_{"order/" + keys.order_
 receipt order_secrets::receipt_for(event_number event, ticket_number ticket, const std::string& user) {
   constexpr std::size_t nonce_bytes = 16;
   auto tag = mac_.sign("receipt/" + std::to_string(event.value) + '/' + std::to_string(ticket.value));
-  return {ticket, base64url({tag.data(), nonce_bytes}), user};
+  return {ticket, crypto::base64url({tag.data(), nonce_bytes}), user};
 }
 
 std::string order_secrets::mark_of(event_number event, std::string_view event_id, const domain::user_joined& joined) {
@@ -59,18 +59,18 @@ std::string raffle_seed(const std::string& secret, const std::string& root, cons
 std::string signed_statement(const key_ring& keys, std::string_view json) {
   const auto& key = keys.admission().front();
   std::string header;
-  codec::json_writer{header}
+  json::json_writer{header}
       .begin_object()
       .field("alg", "EdDSA")
       .field("typ", "order+jwt")
       .field("kid", key.id)
       .end_object();
-  auto text = base64url(header);
+  auto text = crypto::base64url(header);
   text += '.';
-  append_base64url(text, json);
+  crypto::append_base64url(text, json);
   auto signature = key.pair.sign(text);
   text += '.';
-  append_base64url(text, signature);
+  crypto::append_base64url(text, signature);
   return text;
 }
 
@@ -79,7 +79,7 @@ std::string text_of_statement(std::string_view statement) {
   auto last = statement.rfind('.');
   if (first == std::string_view::npos || first == last)
     return {};
-  return from_base64url(statement.substr(first + 1, last - first - 1)).value_or("");
+  return crypto::from_base64url(statement.substr(first + 1, last - first - 1)).value_or("");
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -11,7 +11,7 @@ namespace sluice::domain {
 struct user_joined;
 } // namespace sluice::domain
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// What somebody gets when they join, as text: "17.NONCE.USER".
 struct receipt {
@@ -40,7 +40,7 @@ public:
   std::string raffle_secret(event_number event);
 
 private:
-  hmac_sha256 mac_;
+  crypto::hmac_sha256 mac_;
 };
 
 /// The seed of a draw: SHA-256 of "SECRET:ROOT:VALUE".
@@ -51,4 +51,4 @@ std::string signed_statement(const key_ring& keys, std::string_view json);
 /// What it says, unchecked; empty if it is none.
 std::string text_of_statement(std::string_view statement);
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -6,11 +6,11 @@
 #include <array>
 #include <cstring>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
-domain::idempotency sealed_with(std::uint32_t number, hmac_sha256& secret, const std::string& key,
+domain::idempotency sealed_with(std::uint32_t number, crypto::hmac_sha256& secret, const std::string& key,
                                 std::string_view request) {
   auto mac = secret.sign(request);
   domain::idempotency once{key, {}, number};
@@ -24,12 +24,12 @@ domain::idempotency sealed_with(std::uint32_t number, hmac_sha256& secret, const
 request_seal::request_seal(const std::vector<std::string>& cluster_keys) {
   SLUICE_ASSERT(!cluster_keys.empty(), "requests are to be sealed without a secret");
   for (const auto& from : cluster_keys) {
-    hmac_sha256 derive{from};
+    crypto::hmac_sha256 derive{from};
     auto key = derive.sign("sluice: fingerprints of requests");
     auto name = derive.sign("sluice: number of that secret");
     std::uint32_t number = 0;
     std::memcpy(&number, name.data(), sizeof(number));
-    secrets_.push_back({number | 1, hmac_sha256{{key.data(), key.size()}}}); // never 0, which means no secret
+    secrets_.push_back({number | 1, crypto::hmac_sha256{{key.data(), key.size()}}}); // never 0, which means no secret
   }
 }
 
@@ -48,4 +48,4 @@ domain::idempotency plain_fingerprint(const std::string& key, std::string_view r
   return {key, {hash_of(request, 1), hash_of(request, 2)}, 0};
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

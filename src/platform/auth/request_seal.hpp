@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// Not thread-safe.
 class request_seal {
@@ -27,7 +27,7 @@ public:
 private:
   struct secret {
     std::uint32_t number; // identifies the secret without revealing it; never 0
-    hmac_sha256 key;
+    crypto::hmac_sha256 key;
   };
 
   std::vector<secret> secrets_;
@@ -36,4 +36,4 @@ private:
 /// The fingerprint that clusters below feature level 4 use: a hash without a secret.
 domain::idempotency plain_fingerprint(const std::string& key, std::string_view request);
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -10,7 +10,7 @@
 
 #include <optional>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// The clock difference tolerated between nodes when they check a token's times.
 constexpr std::chrono::seconds clock_grace{30};
@@ -69,4 +69,4 @@ constexpr bool is_fresh_pass(wall_time given, wall_time now) {
   return now < given + spreads_within && given <= now + clock_grace;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

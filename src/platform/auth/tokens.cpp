@@ -1,14 +1,14 @@
 #include "platform/auth/tokens.hpp"
 
-#include "platform/auth/claim_reader.hpp"
-#include "base/json/document.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/document.hpp"
+#include "platform/auth/claim_reader.hpp"
 
 #include <algorithm>
 #include <array>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
@@ -17,8 +17,8 @@ constexpr std::size_t keys_in_force = 2; // the current one and the previous one
 
 std::string header_of(std::string_view algorithm, std::string_view type, std::string_view key) {
   std::string json;
-  codec::json_writer{json}.begin_object().field("alg", algorithm).field("typ", type).field("kid", key).end_object();
-  return base64url(json);
+  json::json_writer{json}.begin_object().field("alg", algorithm).field("typ", type).field("kid", key).end_object();
+  return crypto::base64url(json);
 }
 
 std::int64_t seconds(wall_time t) {
@@ -78,7 +78,7 @@ wall_time at_second(std::uint64_t second) {
 
 std::string random_name(char prefix) {
   std::string name(1, prefix);
-  name += hex(random_bytes<4>());
+  name += hex(crypto::random_bytes<4>());
   return name;
 }
 
@@ -88,13 +88,13 @@ std::string hex_of(std::string_view bytes) {
   return hex(key);
 }
 
-void write_retired_key(codec::json_writer& w, std::string_view id, std::string_view bytes) {
+void write_retired_key(json::json_writer& w, std::string_view id, std::string_view bytes) {
   w.begin_object().field("kid", id).field("public", hex_of(bytes)).end_object();
 }
 
-void write_public_key(codec::json_writer& w, std::string_view id, std::string_view key) {
+void write_public_key(json::json_writer& w, std::string_view id, std::string_view key) {
   w.begin_object().field("kty", "OKP").field("crv", "Ed25519").field("use", "sig").field("alg", "EdDSA");
-  w.field("kid", id).field("x", base64url(key)).end_object();
+  w.field("kid", id).field("x", crypto::base64url(key)).end_object();
 }
 
 } // namespace
@@ -103,11 +103,11 @@ void write_public_key(codec::json_writer& w, std::string_view id, std::string_vi
 
 std::string key_ring::generate() {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("queue").begin_array();
-  w.begin_object().field("kid", random_name('q')).field("secret", hex(random_bytes<32>())).end_object();
+  w.begin_object().field("kid", random_name('q')).field("secret", hex(crypto::random_bytes<32>())).end_object();
   w.end_array().key("admission").begin_array();
-  w.begin_object().field("kid", random_name('a')).field("seed", hex(random_bytes<32>())).end_object();
+  w.begin_object().field("kid", random_name('a')).field("seed", hex(crypto::random_bytes<32>())).end_object();
   w.end_array().end_object();
   return text;
 }
@@ -116,18 +116,18 @@ std::string key_ring::renewed(std::string_view text) {
   auto ring = parse(text);
   if (!ring)
     return generate();
-  auto before = codec::parse_json(text);
-  auto fresh = codec::parse_json(generate());
+  auto before = json::parse_json(text);
+  auto fresh = json::parse_json(generate());
   std::string after;
-  codec::json_writer w{after};
-  auto copy_first = [&](const codec::document& from, std::string_view list) {
-    w.raw(codec::canonical_json(from.find(list)->items.front()));
+  json::json_writer w{after};
+  auto copy_first = [&](const json::document& from, std::string_view list) {
+    w.raw(json::canonical_json(from.find(list)->items.front()));
   };
   w.begin_object().key("queue").begin_array();
   copy_first(*fresh, "queue");
   copy_first(*before, "queue");
   if (const auto& keys = before->find("queue")->items; keys.size() > 1) // the very first key stays last: see `parse`
-    w.raw(codec::canonical_json(keys.back()));
+    w.raw(json::canonical_json(keys.back()));
   w.end_array().key("next").begin_array();
   copy_first(*fresh, "admission");
   w.end_array().key("admission").begin_array();
@@ -143,7 +143,7 @@ std::string key_ring::renewed(std::string_view text) {
 }
 
 std::optional<key_ring> key_ring::parse(std::string_view text) {
-  auto parsed = codec::parse_json(text);
+  auto parsed = json::parse_json(text);
   if (!parsed)
     return std::nullopt;
   key_ring ring;
@@ -171,9 +171,9 @@ std::optional<key_ring> key_ring::parse(std::string_view text) {
   };
   auto add_admission = [&](const std::string& id, const std::string& seed) {
     if (ring.admission_.size() < keys_in_force)
-      ring.admission_.push_back({id, ed25519_key{seed}});
+      ring.admission_.push_back({id, crypto::ed25519_key{seed}});
     else
-      add_retired(id, ed25519_key{seed}.public_key());
+      add_retired(id, crypto::ed25519_key{seed}.public_key());
   };
   auto set_next = [&](const std::string& id, const std::string& seed) {
     ring.next_id_ = id;
@@ -184,20 +184,20 @@ std::optional<key_ring> key_ring::parse(std::string_view text) {
   if (!ok || ring.queue_.empty() || ring.admission_.empty())
     return std::nullopt;
   if (ring.next_seed_.empty()) { // a first ring, or one of version 0.2: every node derives the same next key
-    auto derived = hmac_sha256{ring.queue_.front().secret}.sign("next admission key");
+    auto derived = crypto::hmac_sha256{ring.queue_.front().secret}.sign("next admission key");
     std::string seed{derived.data(), derived.size()};
-    set_next('a' + sha256_hex(seed).substr(0, 8), seed);
+    set_next('a' + crypto::sha256_hex(seed).substr(0, 8), seed);
   }
   return ring;
 }
 
 std::string key_ring::jwks() const {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("keys").begin_array();
   for (const auto& key : admission_)
     write_public_key(w, key.id, key.pair.public_key());
-  write_public_key(w, next_id_, ed25519_key{next_seed_}.public_key());
+  write_public_key(w, next_id_, crypto::ed25519_key{next_seed_}.public_key());
   w.end_array();
   if (!retired_.empty()) {
     w.key("retiredKeys").begin_array();
@@ -212,7 +212,7 @@ std::string key_ring::jwks() const {
 // ---- verified tokens -------------------------------------------------------------------------------------------------
 
 verified_tokens::verified_tokens() : table_(slots) {
-  fill_random(&seed_, sizeof(seed_));
+  crypto::fill_random(&seed_, sizeof(seed_));
 }
 
 bool verified_tokens::contains(std::string_view token) const {
@@ -251,12 +251,12 @@ std::string token_office::sign(const claims& c) {
   if (c.is == claims::kind::queue || c.is_internal) {
     auto tag = macs_.front().sign(token);
     token += '.';
-    append_base64url(token, {tag.data(), tag.size()});
+    crypto::append_base64url(token, {tag.data(), tag.size()});
     return token;
   }
   auto signature = keys_->admission().front().pair.sign(token);
   token += '.';
-  append_base64url(token, signature);
+  crypto::append_base64url(token, signature);
   verified_->add(token);
   return token;
 }
@@ -264,7 +264,7 @@ std::string token_office::sign(const claims& c) {
 std::string token_office::signing_input(const claims& c) const {
   std::string json;
   json.reserve(256);
-  codec::json_writer w{json};
+  json::json_writer w{json};
   w.begin_object().field("iss", issuer_).field("aud", c.audience).field("sub", c.user).field("tkt", c.ticket.value);
   if (c.is == claims::kind::admission)
     w.field("jti", to_text(c.id));
@@ -282,7 +282,7 @@ std::string token_office::signing_input(const claims& c) const {
   input.reserve(header.size() + json.size() * 4 / 3 + 100);
   input += header;
   input += '.';
-  append_base64url(input, json);
+  crypto::append_base64url(input, json);
   return input;
 }
 
@@ -296,7 +296,7 @@ result<claims> token_office::verify(std::string_view token) {
   auto header = token.substr(0, first);
   auto payload = token.substr(first + 1, last - first - 1);
   auto signed_part = token.substr(0, last);
-  auto signature = from_base64url(token.substr(last + 1));
+  auto signature = crypto::from_base64url(token.substr(last + 1));
   if (!signature)
     return invalid_token();
   // Accept only headers that equal one of our own byte for byte, so that a sender cannot choose algorithm, key or type.
@@ -305,7 +305,7 @@ result<claims> token_office::verify(std::string_view token) {
     if (!is_queue && header != internal_headers_[i])
       continue;
     auto tag = macs_[i].sign(signed_part);
-    if (!equal_secrets({tag.data(), tag.size()}, *signature))
+    if (!crypto::equal_secrets({tag.data(), tag.size()}, *signature))
       return invalid_token();
     return read(payload, is_queue ? claims::kind::queue : claims::kind::admission);
   }
@@ -323,7 +323,7 @@ result<claims> token_office::verify(std::string_view token) {
 }
 
 result<claims> token_office::read(std::string_view payload, claims::kind kind) const {
-  auto json = from_base64url(payload);
+  auto json = crypto::from_base64url(payload);
   if (!json)
     return invalid_token();
   claim_reader reader{*json};
@@ -348,4 +348,4 @@ result<claims> token_office::read(std::string_view payload, claims::kind kind) c
   return std::move(c);
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

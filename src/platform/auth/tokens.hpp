@@ -2,11 +2,11 @@
 // offline, unless the event has `internalTokens`).
 #pragma once
 
-#include "platform/auth/token_rules.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/result.hpp"
 #include "base/core/time/time.hpp"
 #include "base/crypto/crypto.hpp"
+#include "platform/auth/token_rules.hpp"
 
 #include <atomic>
 #include <cstdint>
@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// The cluster's signing keys: the current one of each kind signs, and it and the previous one verify. Immutable.
 class key_ring {
@@ -29,7 +29,7 @@ public:
 
   struct admission_key {
     std::string id;
-    ed25519_key pair;
+    crypto::ed25519_key pair;
   };
 
   /// A ring of new random keys as text, which `parse` reads. Seal it before it is stored.
@@ -120,10 +120,10 @@ private:
   std::string issuer_;
   std::uint32_t epoch_;
   std::shared_ptr<verified_tokens> verified_;
-  std::vector<hmac_sha256> macs_;          // one per queue key
+  std::vector<crypto::hmac_sha256> macs_;  // one per queue key
   std::vector<std::string> queue_headers_; // one per key, encoded; a token's header must equal one
   std::vector<std::string> admission_headers_;
   std::vector<std::string> internal_headers_; // of internal admission tokens, one per queue key
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

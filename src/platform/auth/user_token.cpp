@@ -1,32 +1,32 @@
 #include "platform/auth/user_token.hpp"
 
-#include "platform/auth/claim_groups.hpp"
-#include "base/json/document.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "platform/auth/claim_groups.hpp"
 
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
-using json_kind = codec::document::kind;
+using json_kind = json::document::kind;
 
-std::optional<codec::document> part_of(std::string_view text) {
-  auto bytes = from_base64url(text);
+std::optional<json::document> part_of(std::string_view text) {
+  auto bytes = crypto::from_base64url(text);
   if (!bytes)
     return std::nullopt;
-  auto parsed = codec::parse_json(*bytes);
+  auto parsed = json::parse_json(*bytes);
   if (!parsed || parsed->is != json_kind::object)
     return std::nullopt;
   return std::move(*parsed);
 }
 
 /// Seconds since 1970, perhaps with a fraction. Empty: not a number.
-std::optional<double> seconds_in(const codec::document& value) {
+std::optional<double> seconds_in(const json::document& value) {
   if (value.is == json_kind::integer)
     return static_cast<double>(value.integer);
   if (value.is == json_kind::real)
@@ -34,7 +34,7 @@ std::optional<double> seconds_in(const codec::document& value) {
   return std::nullopt;
 }
 
-std::string complaint_about_times(const codec::document& claims, wall_time now) {
+std::string complaint_about_times(const json::document& claims, wall_time now) {
   constexpr double clock_skew = 60;
   auto seconds = static_cast<double>(to_ms(now)) / 1000;
   const auto* expiry = claims.find("exp");
@@ -50,13 +50,13 @@ std::string complaint_about_times(const codec::document& claims, wall_time now) 
   return *begins - clock_skew > seconds ? "is not valid yet" : "";
 }
 
-std::string complaint_about_audience(const codec::document& claims, const domain::identity_provider& provider,
+std::string complaint_about_audience(const json::document& claims, const domain::identity_provider& provider,
                                      std::string_view event) {
   const auto* audience = claims.find("aud");
   auto names = [&](std::string_view name) {
     return audience != nullptr &&
            (audience->text == name ||
-            std::ranges::find(audience->items, name, &codec::document::text) != audience->items.end());
+            std::ranges::find(audience->items, name, &json::document::text) != audience->items.end());
   };
   if (provider.audiences.empty())
     return audience == nullptr || names(event) ? "" : "is for another audience than this event";
@@ -64,7 +64,7 @@ std::string complaint_about_audience(const codec::document& claims, const domain
 }
 
 /// Anybody can register somebody else's address with a provider that does not verify it. Some write the flag as text.
-bool has_unverified_email(const codec::document& claims) {
+bool has_unverified_email(const json::document& claims) {
   const auto* flag = claims.find("email_verified");
   return flag != nullptr && !flag->boolean && flag->text != "true";
 }
@@ -73,7 +73,7 @@ user_claim refused(const std::string& why, bool is_key_unknown = false) {
   return {{}, "X-User-Token " + why, is_key_unknown};
 }
 
-user_claim user_in(const codec::document& claims, const domain::identity_provider& provider) {
+user_claim user_in(const json::document& claims, const domain::identity_provider& provider) {
   auto name = provider.claim_of_user();
   if (name == "email" && has_unverified_email(claims))
     return refused("has an e-mail address that the identity provider has not verified");
@@ -96,7 +96,7 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
     return refused("must be a JWT that the organiser's site signed");
   auto header = part_of(token.substr(0, second));
   auto claims = part_of(token.substr(second + 1, third - second - 1));
-  auto signature = from_base64url(token.substr(third + 1));
+  auto signature = crypto::from_base64url(token.substr(third + 1));
   if (!header || !claims || !signature)
     return refused("is not a JWT");
   if (header->find("crit") != nullptr) // RFC 7515, 4.1.11
@@ -130,4 +130,4 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
   return claim;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

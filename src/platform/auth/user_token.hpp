@@ -1,17 +1,17 @@
 // The JWT with which the organiser's site or identity provider names a user.
 #pragma once
 
-#include "platform/auth/verification_key.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/definition/sale_settings.hpp"
 #include "domain/definition/identity_provider.hpp"
+#include "domain/definition/sale_settings.hpp"
+#include "platform/auth/verification_key.hpp"
 
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 struct user_claim {
   std::string user = {};
@@ -26,4 +26,4 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
                            const domain::identity_provider& provider, std::string_view event, wall_time now,
                            std::span<const domain::buyer_group_definition> groups = {});
 
-} // namespace sluice::http
+} // namespace sluice::auth

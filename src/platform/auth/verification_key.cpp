@@ -1,7 +1,7 @@
 #include "platform/auth/verification_key.hpp"
 
-#include "base/json/document.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 
 #include <algorithm>
 #include <array>
@@ -15,7 +15,7 @@
 #include <openssl/pem.h>
 #include <openssl/rsa.h>
 
-namespace sluice::http {
+namespace sluice::auth {
 
 namespace {
 
@@ -89,9 +89,9 @@ std::string as_der(std::string_view signature, std::size_t number_bytes) {
 }
 
 /// Some providers pad their base64url.
-std::string member_bytes(const codec::document& jwk, std::string_view name) {
+std::string member_bytes(const json::document& jwk, std::string_view name) {
   auto text = jwk.text_of(name);
-  return from_base64url(text.substr(0, text.find('='))).value_or("");
+  return crypto::from_base64url(text.substr(0, text.find('='))).value_or("");
 }
 
 EVP_PKEY* key_from(const char* type, OSSL_PARAM_BLD* builder) {
@@ -104,7 +104,7 @@ EVP_PKEY* key_from(const char* type, OSSL_PARAM_BLD* builder) {
 }
 
 /// Null for an unknown type, or damaged numbers.
-EVP_PKEY* key_in(const codec::document& jwk) {
+EVP_PKEY* key_in(const json::document& jwk) {
   auto type = jwk.text_of("kty");
   std::string curve{jwk.text_of("crv")};
   auto x = member_bytes(jwk, "x");
@@ -142,7 +142,7 @@ result<verification_key> verification_key::from_pem(std::string_view pem) {
 }
 
 result<std::vector<verification_key>> verification_key::from_key_set(std::string_view json) {
-  auto set = codec::parse_json(json);
+  auto set = json::parse_json(json);
   if (!set)
     return error{errc::bad_value, "the response is not JSON"};
   if (auto url = set->text_of("jwks_uri"); !url.empty())
@@ -191,4 +191,4 @@ bool verification_key::verifies(std::string_view algorithm, std::string_view tex
   return ok;
 }
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -10,7 +10,7 @@
 
 struct evp_pkey_st;
 
-namespace sluice::http {
+namespace sluice::auth {
 
 /// RSA of 2048 bits or more, P-256, P-384, P-521 or Ed25519. Immutable, so threads may share one.
 class verification_key {
@@ -38,4 +38,4 @@ private:
   std::string algorithm_; // the only one that its owner allows; empty: any that suits the key
 };
 
-} // namespace sluice::http
+} // namespace sluice::auth

@@ -1,1 +1,1 @@
-sluice_library(sluice_diagnosis SPEED background LINKS sluice_documents sluice_domain)
+sluice_library(sluice_diagnosis SPEED background LINKS sluice_json sluice_domain)

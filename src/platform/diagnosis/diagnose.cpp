@@ -107,7 +107,7 @@ void check_certificate(const certificate_observation& c, wall_time now, findings
   bool has_expired = *c.expires <= now;
   auto& f = add(out, has_expired ? code::certificate_expired : code::certificate_expiring,
                 "a certificate in " + c.file + (has_expired ? " expired on " : " expires on ") +
-                    codec::to_text(*c.expires) + ", after which TLS connections that depend on it fail",
+                    json::to_text(*c.expires) + ", after which TLS connections that depend on it fail",
                 "renew it, or remove it from the file if it is unused; the node reloads the file without a restart");
   f.subject = c.file;
   f.detail = c.name;
@@ -129,7 +129,7 @@ void check_backups(const backup_observation& b, findings& out) {
   if (b.is_overdue)
     add(out, code::backup_overdue,
         "this node's scheduled backup is overdue, and " +
-            (b.latest ? "its latest is of " + codec::to_text(*b.latest) : "it has none"),
+            (b.latest ? "its latest is of " + json::to_text(*b.latest) : "it has none"),
         "find the cause with: sluicectl backup create")
         .detail = b.failure;
 }

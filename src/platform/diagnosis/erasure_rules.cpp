@@ -21,7 +21,7 @@ findings diagnose_erasures(const std::vector<overdue_erasure>& overdue) {
   }
   add(out, code::erasure_overdue,
       "personal data is still stored after the deadline of " + counted(overdue.size(), "erasure") +
-          "; the oldest, of " + codec::to_text(oldest.requested) + ", " + cause,
+          "; the oldest, of " + json::to_text(oldest.requested) + ", " + cause,
       fix + "; see: sluicectl customer erasures");
   return out;
 }

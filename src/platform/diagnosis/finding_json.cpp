@@ -15,7 +15,7 @@ constexpr std::array<std::pair<std::string_view, std::string finding::*>, 5> tex
     {"detail", &finding::detail},
 }};
 
-std::string member_text(const codec::document& object, std::string_view name) {
+std::string member_text(const json::document& object, std::string_view name) {
   const auto* found = object.find(name);
   return found != nullptr ? found->text : std::string{};
 }
@@ -24,7 +24,7 @@ std::string member_text(const codec::document& object, std::string_view name) {
 
 std::string to_json(const findings& all) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_array();
   for (const auto& f : all) {
     w.begin_object().field("code", f.code).field("severity", name_of(f.severity)).field("scope", name_of(f.scope));
@@ -38,7 +38,7 @@ std::string to_json(const findings& all) {
   return text;
 }
 
-findings from_json(const codec::document& array) {
+findings from_json(const json::document& array) {
   findings all;
   for (const auto& item : array.items) {
     auto& f = all.emplace_back();

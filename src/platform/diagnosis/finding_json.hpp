@@ -11,6 +11,6 @@ namespace sluice::diagnosis {
 /// An array of objects. Empty texts are left out.
 std::string to_json(const findings& all);
 /// Reads such an array. Unknown codes are kept, and unknown members ignored.
-findings from_json(const codec::document& array);
+findings from_json(const json::document& array);
 
 } // namespace sluice::diagnosis

@@ -1,9 +1,9 @@
 // A stretch of one partition's feed, as its leader hands it to a reader on any node.
 #pragma once
 
-#include "cluster/partition/slots.hpp"
 #include "base/core/feed_offset.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/partition/slots.hpp"
 
 #include <map>
 #include <string>

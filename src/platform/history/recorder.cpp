@@ -1,10 +1,10 @@
 #include "platform/history/recorder.hpp"
 
-#include "cluster/partition/entry.hpp"
-#include "cluster/partition/state.hpp"
 #include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "cluster/partition/entry.hpp"
+#include "cluster/partition/state.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // Copies events' parts of a node's checkpoints and logs to its shelf, and deletes them when their time is over.
 #pragma once
 
-#include "platform/history/stretch.hpp"
 #include "base/storage/log_store.hpp"
+#include "platform/history/stretch.hpp"
 
 #include <deque>
 #include <set>

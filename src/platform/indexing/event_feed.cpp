@@ -5,7 +5,7 @@
 
 #include <stdexcept>
 
-namespace sluice::node {
+namespace sluice::indexing {
 
 namespace {
 
@@ -89,7 +89,7 @@ log_index event_feed::scan(log_index from, const on_fact& visit) const {
   return last;
 }
 
-result<proto::FeedPage> facts_page(storage::log_store& store, const question::facts& asked) {
+result<proto::FeedPage> facts_page(storage::log_store& store, const rpc::calls::facts& asked) {
   if (asked.first == 0)
     return error{errc::bad_value, "log indexes begin at 1"};
   proto::FeedPage page;
@@ -117,4 +117,4 @@ result<proto::FeedPage> facts_page(storage::log_store& store, const question::fa
   return page;
 }
 
-} // namespace sluice::node
+} // namespace sluice::indexing

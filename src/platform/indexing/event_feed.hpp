@@ -1,12 +1,12 @@
 // Reads an event's facts in order, from every partition the event has been in.
 #pragma once
 
-#include "cluster/partition/slots.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "base/storage/log_store.hpp"
+#include "cluster/partition/slots.hpp"
 #include "domain/facts.hpp"
 #include "platform/rpc/sale_reports_calls.hpp"
-#include "base/storage/log_store.hpp"
 
 #include <functional>
 #include <optional>
@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::indexing {
 
 /// One fact in the feed. `bytes` is valid only during the call to `visit`.
 struct told_fact {
@@ -32,7 +32,7 @@ struct event_feed {
   log_index since = 0;                      // first entry of its stay there; 0: it has always been there
   std::vector<partition::slot_stay> before; // earlier stays, oldest first
   /// Returns `facts_page` from the leader of that partition.
-  std::function<result<proto::FeedPage>(const question::facts&)> ask_leader;
+  std::function<result<proto::FeedPage>(const rpc::calls::facts&)> ask_leader;
   /// Waits until the store has the facts of everything that was published so far.
   std::function<void()> catch_up = [] {};
 
@@ -53,6 +53,6 @@ private:
 };
 
 /// One page of an event's facts from one partition's feed.
-result<proto::FeedPage> facts_page(storage::log_store& store, const question::facts& asked);
+result<proto::FeedPage> facts_page(storage::log_store& store, const rpc::calls::facts& asked);
 
-} // namespace sluice::node
+} // namespace sluice::indexing

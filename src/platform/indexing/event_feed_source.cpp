@@ -4,11 +4,9 @@
 
 namespace sluice::audit {
 
-namespace question = node::question;
-
 namespace {
 
-result<std::string> read_or_log(const event_feed_source::reader& read, const node::event_feed& feed) {
+result<std::string> read_or_log(const event_feed_source::reader& read, const indexing::event_feed& feed) {
   try {
     return read(feed);
   } catch (const std::exception& e) {
@@ -22,17 +20,17 @@ result<std::string> read_or_log(const event_feed_source::reader& read, const nod
 } // namespace
 
 event_feed_source::event_feed_source(const parts& p) : parts_{p} {
-  p.calls.answer_with<question::facts>([this](const question::facts& q, const auto& done) {
+  p.calls.answer_with<rpc::calls::facts>([this](const rpc::calls::facts& q, const auto& done) {
     auto serve = [this, q, done] {
       parts_.log.drain_feed();
-      done(node::facts_page(parts_.store, q));
+      done(indexing::facts_page(parts_.store, q));
     };
     if (!parts_.pools.serving_peers.run(std::move(serve)))
       done(rpc::declined());
   });
 }
 
-void event_feed_source::find(event_number event, std::function<void(std::optional<node::event_feed>)> done) const {
+void event_feed_source::find(event_number event, std::function<void(std::optional<indexing::event_feed>)> done) const {
   auto partition = parts_.routes.partition_of(event);
   auto replica = parts_.routes.local().handle_of(partition);
   if (!replica)
@@ -42,7 +40,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
       return done(std::nullopt); // a retry goes to the right node
     // A replay copies history up to the published index, which must include every entry applied before the request.
     parts_.statuses.publish(partition, core.status());
-    node::event_feed feed;
+    indexing::event_feed feed;
     feed.store = &parts_.store;
     feed.event = event;
     feed.partition = partition;
@@ -50,7 +48,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
       feed.since = s->since;
       feed.before = s->stays;
     }
-    feed.ask_leader = [this](const question::facts& q) { return parts_.calls.wait_for_leader(q.at, q); };
+    feed.ask_leader = [this](const rpc::calls::facts& q) { return parts_.calls.wait_for_leader(q.at, q); };
     feed.catch_up = [this] { parts_.log.drain_feed(); };
     done(std::move(feed));
   };
@@ -59,7 +57,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
 
 void event_feed_source::read(event_number event, reader read, rpc::on_text done) const {
   constexpr std::size_t waiting_max = 200; // each may take seconds
-  find(event, [this, read = std::move(read), done = std::move(done)](std::optional<node::event_feed> found) {
+  find(event, [this, read = std::move(read), done = std::move(done)](std::optional<indexing::event_feed> found) {
     if (!found)
       return done(rpc::declined());
     auto job = [feed = std::move(*found), read, done] { done(read_or_log(read, feed)); };

@@ -3,10 +3,10 @@
 
 #include "actors/partition_status_table.hpp"
 #include "actors/read_pools.hpp"
+#include "base/storage/log_writer.hpp"
 #include "platform/indexing/event_feed.hpp"
 #include "platform/rpc/on_text.hpp"
 #include "platform/rpc/questions.hpp"
-#include "base/storage/log_writer.hpp"
 
 namespace sluice::audit {
 
@@ -18,17 +18,17 @@ public:
     storage::log_writer& log;
     actors::cluster_router& routes;
     actors::partition_status_table& statuses;
-    node::questions& calls;
+    rpc::questions& calls;
     actors::read_pools& pools;
   };
 
-  using reader = std::function<result<std::string>(const node::event_feed&)>;
+  using reader = std::function<result<std::string>(const indexing::event_feed&)>;
 
   explicit event_feed_source(const parts& p);
 
   /// Passes on nothing unless this node leads the event: only its leader knows for certain where it has been. `done`
   /// must not block.
-  void find(event_number event, std::function<void(std::optional<node::event_feed>)> done) const;
+  void find(event_number event, std::function<void(std::optional<indexing::event_feed>)> done) const;
   /// Runs `read`, which may block, and passes its result to `done`. All reads run on the same thread.
   void read(event_number event, reader read, rpc::on_text done) const;
 

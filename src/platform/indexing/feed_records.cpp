@@ -1,7 +1,7 @@
 #include "platform/indexing/feed_records.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "base/core/entity.hpp"
+#include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::indexing {

@@ -1,8 +1,8 @@
 // Decodes the stored records of a partition's feed, but only the facts that a reader wants.
 #pragma once
 
-#include "platform/indexing/projection.hpp"
 #include "base/storage/log_store.hpp"
+#include "platform/indexing/projection.hpp"
 
 #include <memory>
 #include <vector>

@@ -1,8 +1,8 @@
 // Follows the feeds of this node's replicas and keeps the projections up to date.
 #pragma once
 
-#include "platform/indexing/projection.hpp"
 #include "base/storage/log_store.hpp"
+#include "platform/indexing/projection.hpp"
 
 #include <atomic>
 #include <condition_variable>

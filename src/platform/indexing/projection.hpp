@@ -1,8 +1,8 @@
 // A projection is data that a replica derives from its partitions' feeds and keeps on its shelf.
 #pragma once
 
-#include "domain/facts.hpp"
 #include "base/storage/shelf.hpp"
+#include "domain/facts.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -7,7 +7,7 @@
 #include <memory>
 #include <optional>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 /// Calls `begin` with a callback, and returns what that is given. Empty: `stopping` was set first, or the callback was dropped.
 template <class T, class Begin>
@@ -25,4 +25,4 @@ std::optional<T> awaited(const std::atomic<bool>& stopping, Begin&& begin) {
   return std::nullopt;
 }
 
-} // namespace sluice::node
+} // namespace sluice::rpc

@@ -4,7 +4,7 @@
 #include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To a partition's leader: list all slots that ever moved there or away. If two answers are equal, none moved in between.
 struct slots {
@@ -47,4 +47,4 @@ struct backup_part {
   proto::PullPart body;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To any node: the caller's demand. The answer is the called node's. Version 0.2 declines it.
 struct payment_demand {
@@ -33,4 +33,4 @@ struct payment_demand {
   static constexpr std::chrono::milliseconds timeout = 2s;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -22,28 +22,28 @@ bool read(std::string text, std::string& bytes) {
   return true;
 }
 
-std::string write(const question::accepted&) {
+std::string write(const calls::accepted&) {
   return "ok";
 }
 
-bool read(const std::string&, question::accepted&) {
+bool read(const std::string&, calls::accepted&) {
   return true; // released versions also send "!"
 }
 
-std::string write(const question::document& d) {
+std::string write(const calls::document& d) {
   return d.text;
 }
 
-bool read(std::string text, question::document& d) {
+bool read(std::string text, calls::document& d) {
   d.text = std::move(text);
   return true;
 }
 
-std::string write(const question::slots::answer& a) {
+std::string write(const calls::slots::answer& a) {
   return std::string{a.is_moving ? slots_moving : slots_settled} + a.history;
 }
 
-bool read(const std::string& text, question::slots::answer& a) {
+bool read(const std::string& text, calls::slots::answer& a) {
   a.is_moving = text.starts_with(slots_moving);
   if (!a.is_moving && !text.starts_with(slots_settled))
     return false;
@@ -51,32 +51,32 @@ bool read(const std::string& text, question::slots::answer& a) {
   return true;
 }
 
-std::string write(const question::heard::answer& a) {
+std::string write(const calls::heard::answer& a) {
   return marker + a.silences;
 }
 
-bool read(const std::string& text, question::heard::answer& a) {
+bool read(const std::string& text, calls::heard::answer& a) {
   if (!text.starts_with(marker))
     return false;
   a.silences = text.substr(1);
   return true;
 }
 
-std::string write(const question::warm::answer& a) {
+std::string write(const calls::warm::answer& a) {
   return a.problem.empty() ? std::string{node_is_warm} : a.problem;
 }
 
-bool read(std::string text, question::warm::answer& a) {
+bool read(std::string text, calls::warm::answer& a) {
   a.problem = text == node_is_warm ? std::string{} : std::move(text);
   return true;
 }
 
-std::string write(const question::feed_written& q) {
+std::string write(const calls::feed_written& q) {
   return q.known ? std::to_string(*q.known) : std::string{};
 }
 
-bool read(const std::string& text, question::feed_written& q) {
-  auto known = words::from_text<question::feed_written::answer>(text);
+bool read(const std::string& text, calls::feed_written& q) {
+  auto known = words::from_text<calls::feed_written::answer>(text);
   q.known = known ? std::optional{known->version} : std::nullopt;
   return known || text.empty();
 }
@@ -86,32 +86,32 @@ std::string write(const proto::FeedPage& page) {
   return bytes.empty() ? std::string{"\x10\x00", 2} : bytes; // an explicit `next` = 0
 }
 
-std::string reply<question::order_proof>::write(const result<question::document>& r) {
+std::string reply<calls::order_proof>::write(const result<calls::document>& r) {
   if (r)
     return r->text;
   return r.why().code == errc::not_found ? marker + r.why().detail : std::string{};
 }
 
-result<question::document> reply<question::order_proof>::read(std::string text) {
+result<calls::document> reply<calls::order_proof>::read(std::string text) {
   if (text.empty())
     return declined();
   if (text.starts_with(marker))
     return error{errc::not_found, text.substr(1)};
-  return question::document{std::move(text)};
+  return calls::document{std::move(text)};
 }
 
-std::string reply<question::sale>::write(const result<question::document>& r) {
+std::string reply<calls::sale>::write(const result<calls::document>& r) {
   return wire::write(
-      question::packed<sale_reply>{r ? sale_reply{errc::ok, r->text} : sale_reply{r.why().code, r.why().detail}});
+      calls::packed<sale_reply>{r ? sale_reply{errc::ok, r->text} : sale_reply{r.why().code, r.why().detail}});
 }
 
-result<question::document> reply<question::sale>::read(const std::string& text) {
-  question::packed<sale_reply> in;
+result<calls::document> reply<calls::sale>::read(const std::string& text) {
+  calls::packed<sale_reply> in;
   if (text.empty() || !wire::read(text, in))
     return declined();
   if (in.record.why != errc::ok)
     return error{in.record.why, std::move(in.record.text)};
-  return question::document{std::move(in.record.text)};
+  return calls::document{std::move(in.record.text)};
 }
 
 } // namespace sluice::rpc::encoding

@@ -1,6 +1,6 @@
 // The bytes of calls between nodes. Nodes of released versions read and write them, so they must not change.
 //
-// Arguments and answers are one line of words (core/words.hpp) or Protobuf bytes. A reply has no status field: an empty
+// Arguments and answers are one line of words (base/core/wire/words.hpp) or Protobuf bytes. A reply has no status field: an empty
 // reply stands for any error, so an answer that could be empty needs a marker. No other code knows these conventions.
 #pragma once
 
@@ -20,24 +20,22 @@
 
 namespace sluice::rpc::encoding {
 
-namespace question = node::question;
-
 // ---- values with an encoding of their own; `read` returns false for invalid bytes ----
 
 std::string write(const std::string& bytes);
 bool read(std::string text, std::string& bytes);
-std::string write(const question::accepted&);
-bool read(const std::string& text, question::accepted&);
-std::string write(const question::document& d);
-bool read(std::string text, question::document& d);
-std::string write(const question::slots::answer& a);
-bool read(const std::string& text, question::slots::answer& a);
-std::string write(const question::heard::answer& a);
-bool read(const std::string& text, question::heard::answer& a);
-std::string write(const question::warm::answer& a);
-bool read(std::string text, question::warm::answer& a);
-std::string write(const question::feed_written& q);
-bool read(const std::string& text, question::feed_written& q);
+std::string write(const calls::accepted&);
+bool read(const std::string& text, calls::accepted&);
+std::string write(const calls::document& d);
+bool read(std::string text, calls::document& d);
+std::string write(const calls::slots::answer& a);
+bool read(const std::string& text, calls::slots::answer& a);
+std::string write(const calls::heard::answer& a);
+bool read(const std::string& text, calls::heard::answer& a);
+std::string write(const calls::warm::answer& a);
+bool read(std::string text, calls::warm::answer& a);
+std::string write(const calls::feed_written& q);
+bool read(const std::string& text, calls::feed_written& q);
 std::string write(const proto::FeedPage& page);
 
 // ---- all other values ----
@@ -87,9 +85,9 @@ struct reply {
 
 /// Carries `not_found` with its detail.
 template <>
-struct reply<question::order_proof> {
-  static std::string write(const result<question::document>& r);
-  static result<question::document> read(std::string text);
+struct reply<calls::order_proof> {
+  static std::string write(const result<calls::document>& r);
+  static result<calls::document> read(std::string text);
 };
 
 struct sale_reply {
@@ -101,9 +99,9 @@ struct sale_reply {
 
 /// Carries every error.
 template <>
-struct reply<question::sale> {
-  static std::string write(const result<question::document>& r);
-  static result<question::document> read(const std::string& text);
+struct reply<calls::sale> {
+  static std::string write(const result<calls::document>& r);
+  static result<calls::document> read(const std::string& text);
 };
 
 } // namespace sluice::rpc::encoding

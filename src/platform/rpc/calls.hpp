@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 using namespace std::chrono_literals;
 
@@ -34,7 +34,7 @@ inline result<document> document_or_error(std::string text) {
   return document{std::move(text)};
 }
 
-/// Arguments or an answer in Protobuf's wire format (core/wire_format.hpp).
+/// Arguments or an answer in Protobuf's wire format (base/core/wire/wire_format.hpp).
 template <class Record>
 struct packed {
   Record record;
@@ -42,7 +42,7 @@ struct packed {
   static void fields(auto& m, auto& f) { f(1, m.record); }
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls
 
 namespace sluice::rpc {
 

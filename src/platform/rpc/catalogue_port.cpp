@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 namespace {
 
@@ -75,4 +75,4 @@ void catalogue_port::take(std::vector<partition::answer_out> answers, std::vecto
     call(std::move(reply));
 }
 
-} // namespace sluice::node
+} // namespace sluice::rpc

@@ -3,8 +3,8 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
-#include "formats/codec/message.hpp"
 #include "domain/replies.hpp"
+#include "formats/codec/message.hpp"
 
 #include <chrono>
 #include <functional>
@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 /// Thread-safe. Calls each `done` once, on any thread: with the reply, or with nullopt if none came within `patience`.
 class catalogue_port final : public actors::answer_port {
@@ -55,4 +55,4 @@ private:
   std::map<std::uint64_t, waiting> waiting_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::rpc

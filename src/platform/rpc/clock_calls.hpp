@@ -3,7 +3,7 @@
 
 #include "platform/rpc/calls.hpp"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To any member: its control::clock_report. Version 0.2 declines it.
 struct clock_time {
@@ -22,4 +22,4 @@ struct clock_time {
   static void fields(auto&, auto&) {}
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

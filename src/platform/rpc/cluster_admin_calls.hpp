@@ -4,7 +4,7 @@
 #include "cluster/partition/moves.hpp"
 #include "platform/rpc/calls.hpp"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To a partition's leader: begin to move a slot, or report the progress of its move.
 struct move {
@@ -82,4 +82,4 @@ struct know_event {
   static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.revision); }
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -2,7 +2,7 @@
 
 #include <pthread.h>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 command_port::command_port(actors::cluster_router& routes)
     : requester_{context_, routes, {}, in_flight_}, barriers_{routes} {
@@ -38,4 +38,4 @@ domain::reply command_port::wait_for(const std::function<void(on_reply)>& begin)
   return std::move(reply).value_or(domain::refusal{errc::shutting_down, "the node is stopping", {}});
 }
 
-} // namespace sluice::node
+} // namespace sluice::rpc

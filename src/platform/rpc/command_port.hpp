@@ -10,7 +10,7 @@
 
 #include <thread>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 /// To be made before any request goes through the router. Thread-safe.
 class command_port {
@@ -51,10 +51,10 @@ private:
   boost::asio::io_context context_{1};
   boost::asio::steady_timer timer_{context_};
   std::atomic<std::uint64_t> in_flight_{0};
-  http::requester requester_;
-  rpc::read_barriers barriers_;
+  requester requester_;
+  read_barriers barriers_;
   std::atomic<bool> stopping_{false};
   std::thread thread_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::rpc

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace sluice::support {
+namespace sluice::rpc {
 
 struct seat_ref {
   block_number block;
@@ -54,24 +54,24 @@ struct history_query {
   static void fields(auto& m, auto& f) { f(1, m.event)(2, m.hops)(3, m.user); }
 };
 
-} // namespace sluice::support
+} // namespace sluice::rpc
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To a partition's leader: look the text up in the customer index.
 struct find_customers {
-  using answer = packed<support::partition_matches>;
+  using answer = packed<partition_matches>;
   static constexpr std::string_view name = "find-customers";
   static constexpr std::chrono::milliseconds timeout = 3s;
-  packed<support::partition_query> body;
+  packed<partition_query> body;
 };
 
 /// To a partition's leader: read the feed for records that name the text as a user.
 struct scan_customers {
-  using answer = packed<support::partition_matches>;
+  using answer = packed<partition_matches>;
   static constexpr std::string_view name = "scan-customers";
   static constexpr auto timeout = report_timeout;
-  packed<support::partition_query> body;
+  packed<partition_query> body;
 };
 
 /// To the leader of the event: the user's history in it as JSON, which is `null` if there is none.
@@ -79,7 +79,7 @@ struct customer_history {
   using answer = document;
   static constexpr std::string_view name = "customer-history";
   static constexpr auto timeout = report_timeout;
-  packed<support::history_query> body;
+  packed<history_query> body;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To a partition's leader: a page of its feed.
 struct feed_page {
@@ -46,4 +46,4 @@ struct consumer_warnings {
   static void fields(auto&, auto&) {}
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// Which events of the partition's feed name a user, or whom the records of some events name.
 struct mentions {
@@ -75,4 +75,4 @@ struct purge_progress {
   static constexpr std::chrono::milliseconds timeout = default_timeout;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -7,7 +7,7 @@
 #include <atomic>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 /// To be made before any request goes through the router. Thread-safe.
 class event_port final : public actors::answer_port {
@@ -33,4 +33,4 @@ private:
   std::atomic<std::uint64_t> commands_{0};
 };
 
-} // namespace sluice::node
+} // namespace sluice::rpc

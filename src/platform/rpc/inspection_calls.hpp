@@ -4,7 +4,7 @@
 #include "platform/rpc/calls.hpp"
 #include "sluice/log_entry.pb.h"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To the leader of the entity's partition: its state as JSON. Fails if the entity is not active.
 struct entity {
@@ -24,4 +24,4 @@ struct edge {
   static void fields(auto& m, auto& f) { f(1, m.most); }
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -4,7 +4,7 @@
 #include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To any node: change the log level, if the body names one. The answer is the node's level as a JSON object.
 struct log_level {
@@ -14,4 +14,4 @@ struct log_level {
   proto::LogLevel body;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

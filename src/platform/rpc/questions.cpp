@@ -1,6 +1,6 @@
 #include "platform/rpc/questions.hpp"
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 void questions::answer(const std::string& name, const std::string& text, on_bytes done) const {
   auto known = handlers_.find(name);
@@ -16,4 +16,4 @@ void questions::send(node_id to, const std::string& name, const std::string& tex
   peers_->ask(to, name, text, std::move(done), timeout);
 }
 
-} // namespace sluice::node
+} // namespace sluice::rpc

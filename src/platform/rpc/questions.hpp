@@ -15,7 +15,7 @@
 #include <string>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::rpc {
 
 /// Makes calls and dispatches those of other nodes. A call to this node is encoded like any other, so that a caller gets
 /// the same result wherever the leader is. Thread-safe once all handlers are set.
@@ -38,7 +38,7 @@ public:
     handlers_[std::string{Question::name}] = [handler = std::move(handler)](const std::string& text, on_bytes done) {
       Question q;
       if (!rpc::encoding::read(text, q))
-        return done(reply::write(rpc::declined()));
+        return done(reply::write(declined()));
       handler(q, [done = std::move(done)](const result<typename Question::answer>& r) { done(reply::write(r)); });
     };
   }
@@ -49,7 +49,7 @@ public:
            std::chrono::milliseconds timeout = Question::timeout) {
     auto decode = [done = std::move(done)](std::optional<std::string> text) {
       if (!text)
-        return done(rpc::no_reply());
+        return done(no_reply());
       done(rpc::encoding::reply<Question>::read(std::move(*text)));
     };
     send(to, std::string{Question::name}, rpc::encoding::write(q), std::move(decode), timeout);
@@ -60,7 +60,7 @@ public:
   void ask_leader(partition_id partition, const Question& q, on_answer<Question> done) {
     auto leader = routes_.leader_of(partition);
     if (!leader && !routes_.local().handle_of(partition))
-      return done(rpc::no_leader()); // and there is no local replica to ask instead
+      return done(no_leader()); // and there is no local replica to ask instead
     ask(leader ? leader : self_, q, std::move(done));
   }
 
@@ -74,7 +74,7 @@ public:
     while (!stopping_ && std::chrono::steady_clock::now() < until)
       if (reply.wait_for(std::chrono::milliseconds{100}) == std::future_status::ready)
         return reply.get();
-    return rpc::no_reply();
+    return no_reply();
   }
 
   /// Ends all blocking calls.
@@ -98,4 +98,4 @@ private:
   std::map<std::string, std::function<void(const std::string&, on_bytes)>, std::less<>> handlers_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::rpc

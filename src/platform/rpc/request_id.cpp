@@ -6,7 +6,7 @@
 namespace sluice::rpc {
 
 std::string new_request_id() {
-  return hex(http::random_bytes<8>());
+  return hex(crypto::random_bytes<8>());
 }
 
 } // namespace sluice::rpc

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::rpc {
 
 namespace {
 
@@ -188,4 +188,4 @@ void requester::tick(std::chrono::steady_clock::time_point now) {
   }
 }
 
-} // namespace sluice::http
+} // namespace sluice::rpc

@@ -3,8 +3,8 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
-#include "formats/codec/message.hpp"
 #include "domain/replies.hpp"
+#include "formats/codec/message.hpp"
 
 #include <boost/asio/io_context.hpp>
 
@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::rpc {
 
 /// All calls except `take` on the thread that runs `context`. Each command or question gets exactly one `done`, with
 /// the answer or a refusal. Until the deadline, the requester retries after `not_leader`, and when a leader change may
@@ -101,4 +101,4 @@ private:
   std::vector<partition::refusal_out> refusals_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::rpc

@@ -4,7 +4,7 @@
 #include "platform/rpc/analytics_requests.hpp"
 #include "platform/rpc/calls.hpp"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 struct timeline {
   using answer = document;
@@ -34,4 +34,4 @@ struct sale_profile {
   event_number event() const { return body.record.event; }
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

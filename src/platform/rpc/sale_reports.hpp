@@ -25,7 +25,7 @@ public:
   /// Proves that a queue entry is in the last signed statement; `not_found` if it is not.
   virtual void order_proof(event_number event, ticket_number ticket, on_text done) = 0;
   /// Runs a search, replay, reconciliation, warm-up or rehearsal.
-  virtual void run(const http::sale_request& request, on_text done) = 0;
+  virtual void run(const sale_request& request, on_text done) = 0;
 };
 
 } // namespace sluice::rpc

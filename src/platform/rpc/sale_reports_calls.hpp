@@ -5,7 +5,7 @@
 #include "platform/rpc/sale_request.hpp"
 #include "sluice/fact.pb.h"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// Recount the event from its feed records.
 struct verify {
@@ -71,7 +71,7 @@ struct sale {
   using answer = document;
   static constexpr std::string_view name = "sale";
   static constexpr auto timeout = report_timeout;
-  packed<http::sale_request> body;
+  packed<sale_request> body;
 };
 
 /// To the leader of any partition the event was in: one page of its records, from log index `first` to `last`.
@@ -101,4 +101,4 @@ struct warm {
   static void fields(auto& m, auto& f) { f(1, m.event)(2, m.revision); }
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

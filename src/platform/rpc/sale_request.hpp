@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::rpc {
 
 enum class sale_task : std::uint8_t {
   search,
@@ -44,7 +44,7 @@ struct sale_request {
   // Of a search; a leader below feature level 5 ignores them:
   std::string reference;      // a reservation's id, the shop's order id, or one of the provider's ids
   bool lists_refunds = false; // instead of reservations; `state` is a refund's, or "owed"
-  // Of a report, with `place` as its area and `count` as its rows; see reports/report_query.hpp. Feature level 5.
+  // Of a report, with `place` as its area and `count` as its rows; see services/reports/report_query.hpp. Feature level 5.
   std::string report;
   std::string grouping;
   std::string cursor;
@@ -58,4 +58,4 @@ struct sale_request {
   }
 };
 
-} // namespace sluice::http
+} // namespace sluice::rpc

@@ -4,7 +4,7 @@
 #include "platform/rpc/calls.hpp"
 #include "sluice/peer.pb.h"
 
-namespace sluice::node::question {
+namespace sluice::rpc::calls {
 
 /// To any node: how long ago did you last see the owners of these queue entries?
 struct heard {
@@ -37,4 +37,4 @@ struct charge_kept {
   std::string body;
 };
 
-} // namespace sluice::node::question
+} // namespace sluice::rpc::calls

@@ -2,7 +2,7 @@
 
 #include "domain/feature_level.hpp"
 
-namespace sluice {
+namespace sluice::version {
 
 const char* program_version() {
   return SLUICE_VERSION;
@@ -13,4 +13,4 @@ std::string version_text() {
          std::to_string(domain::feature_level()) + ")";
 }
 
-} // namespace sluice
+} // namespace sluice::version

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace sluice {
+namespace sluice::version {
 
 /// The release number, such as "0.3.0".
 const char* program_version();
@@ -14,4 +14,4 @@ const char* program_commit();
 /// What `--version` prints: "0.3.0 (commit 1a2b3c4, feature level 5)".
 std::string version_text();
 
-} // namespace sluice
+} // namespace sluice::version

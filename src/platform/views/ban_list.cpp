@@ -2,7 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -22,7 +22,7 @@ ban_list::ban_list(const std::vector<domain::ban>& bans) : all_{bans} {
     const auto& client = all_[i].client;
     if (client.starts_with(of_user) || client.starts_with(of_device))
       names_.emplace(client, i);
-    else if (auto range = address_range::from(client))
+    else if (auto range = net::address_range::from(client))
       networks_[range->bits].emplace(range->first, i);
   }
 }
@@ -33,7 +33,7 @@ const domain::ban* ban_list::named(const std::string& client, wall_time now) con
 }
 
 const domain::ban* ban_list::find(std::string_view identity, std::string_view device,
-                                  const std::optional<client_address>& address, wall_time now) const {
+                                  const std::optional<net::client_address>& address, wall_time now) const {
   if (!identity.empty())
     if (const auto* b = named(std::string{of_user}.append(identity), now))
       return b;
@@ -55,7 +55,7 @@ std::string client_text(std::string_view typed) {
     return is_valid_user(typed.substr(of_user.size())) ? std::string{typed} : std::string{};
   if (typed.starts_with(of_device))
     return is_device(typed.substr(of_device.size())) ? std::string{typed} : std::string{};
-  auto range = address_range::from(typed);
+  auto range = net::address_range::from(typed);
   constexpr unsigned home = 64; // whoever has one address of IPv6 has many
   if (range && !range->first.is_v4() && typed.find('/') == std::string_view::npos)
     return range->first.network(32, home).text() + "/64";
@@ -63,8 +63,8 @@ std::string client_text(std::string_view typed) {
 }
 
 bool is_wide_network(std::string_view client) {
-  auto range = address_range::from(client);
+  auto range = net::address_range::from(client);
   return range && !client.starts_with(of_user) && range->written_bits() < (range->first.is_v4() ? 24 : 48);
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,8 +1,8 @@
 // Who is blocked, in a form that every call can be held against.
 #pragma once
 
-#include "domain/catalogue/catalogue_messages.hpp"
 #include "base/net/client_address.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
 
 #include <map>
 #include <optional>
@@ -11,7 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// Immutable.
 class ban_list {
@@ -25,14 +25,15 @@ public:
 
   /// The ban that still holds for one of them; null: none does.
   const domain::ban* find(std::string_view identity, std::string_view device,
-                          const std::optional<client_address>& address, wall_time now) const;
+                          const std::optional<net::client_address>& address, wall_time now) const;
 
 private:
   const domain::ban* named(const std::string& client, wall_time now) const;
 
   std::vector<domain::ban> all_;
-  std::unordered_map<std::string, std::size_t> names_;                                 // places in all_
-  std::map<unsigned, std::map<client_address, std::size_t>, std::greater<>> networks_; // by how many bits they have
+  std::unordered_map<std::string, std::size_t> names_; // places in all_
+  std::map<unsigned, std::map<net::client_address, std::size_t>, std::greater<>>
+      networks_; // by how many bits they have
 };
 
 /// The form in which a client is kept: "192.0.2.7", "192.0.2.0/24", "user:ann", "device:1f3a". Empty: it names none.
@@ -41,4 +42,4 @@ std::string client_text(std::string_view typed);
 /// Whether a client is a network so wide that strangers share it: a carrier's, say.
 bool is_wide_network(std::string_view client);
 
-} // namespace sluice::http
+} // namespace sluice::views

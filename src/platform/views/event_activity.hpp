@@ -1,8 +1,8 @@
 // Which events are in use, so that periodic jobs need not look at the others.
 #pragma once
 
-#include "base/core/time/clock_source.hpp"
 #include "base/core/ids.hpp"
+#include "base/core/time/clock_source.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// An event is idle after this long without a request or a change.
 inline constexpr std::chrono::seconds event_idle_time{60};
@@ -92,4 +92,4 @@ private:
   std::optional<steady_time> changed_at_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -4,7 +4,7 @@
 
 #include <zlib.h>
 
-namespace sluice::http {
+namespace sluice::views {
 
 std::string gzipped(std::string_view text, gzip_effort effort) {
   constexpr int gzip_window = 15 + 16;
@@ -26,4 +26,4 @@ std::string gzipped(std::string_view text, gzip_effort effort) {
   return out;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// How long somebody has been silent, in one byte: by the second at first, then by the minute.
 struct silence {
@@ -69,4 +69,4 @@ private:
   std::vector<std::int32_t> heard_; // by ticket
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

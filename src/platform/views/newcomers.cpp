@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -72,7 +72,7 @@ void newcomers::confirm(ticket_number ticket) {
     erase_if(known->second, [ticket](const slot& s) { return s.held.ticket == ticket; });
 }
 
-void newcomers::erase_if(client_address network, const std::function<bool(const slot&)>& is_over) {
+void newcomers::erase_if(net::client_address network, const std::function<bool(const slot&)>& is_over) {
   auto known = slots_.find(network);
   if (known == slots_.end())
     return;
@@ -88,4 +88,4 @@ void newcomers::erase_if(client_address network, const std::function<bool(const 
     slots_.erase(known);
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

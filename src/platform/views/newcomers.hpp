@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// For one event on one node. Reads no clock. Thread-safe.
 class newcomers {
@@ -26,7 +26,7 @@ public:
   static constexpr std::size_t visits_per_network_max = 4; // whose passes have not come back
 
   struct client {
-    client_address network;
+    net::client_address network;
     std::uint64_t agent = 0; // a hash of its User-Agent
   };
 
@@ -58,14 +58,14 @@ private:
   };
 
   /// With `lock_` held.
-  void erase_if(client_address network, const std::function<bool(const slot&)>& is_over);
+  void erase_if(net::client_address network, const std::function<bool(const slot&)>& is_over);
 
   std::mutex lock_;
-  std::map<client_address, std::vector<slot>> slots_;
-  std::map<ticket_number, client_address> networks_; // of the slots that have a ticket
-  std::map<std::string, time_point> proven_;         // users whose visit is being begun, and since when
+  std::map<net::client_address, std::vector<slot>> slots_;
+  std::map<ticket_number, net::client_address> networks_; // of the slots that have a ticket
+  std::map<std::string, time_point> proven_;              // users whose visit is being begun, and since when
   time_point minute_ends_{};
-  std::map<client_address, std::uint32_t> free_passes_; // in that minute
+  std::map<net::client_address, std::uint32_t> free_passes_; // in that minute
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

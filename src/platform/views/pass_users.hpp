@@ -10,7 +10,7 @@
 #include <mutex>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// For one event on one node. Holds only the visits that were used lately. Reads no clock. Thread-safe.
 class pass_users {
@@ -49,4 +49,4 @@ private:
   time_point next_sweep_{};
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

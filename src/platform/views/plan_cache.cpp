@@ -6,7 +6,7 @@
 
 #include <zlib.h>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -78,4 +78,4 @@ void plan_cache::release() {
   kept_.reset();
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -6,7 +6,7 @@
 #include <mutex>
 #include <string>
 
-namespace sluice::http {
+namespace sluice::views {
 
 class plan_view;
 
@@ -45,4 +45,4 @@ private:
   std::shared_ptr<const packed> packed_; // of the current plan; null until it is first released
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -10,7 +10,7 @@
 #include <set>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::views {
 
 // ---- plan_view -------------------------------------------------------------------------------------------------------
 
@@ -377,4 +377,4 @@ std::shared_ptr<event_view> read_models::view_of(event_number number) {
   return view;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -3,10 +3,11 @@
 
 #include "actors/messages.hpp"
 #include "base/core/time/clock_source.hpp"
+#include "base/net/unchecked_passes.hpp"
 #include "domain/publications.hpp"
 #include "platform/views/ban_list.hpp"
 #include "platform/views/event_activity.hpp"
-#include "platform/views/leader_news.hpp"
+#include "platform/views/leader_liveness.hpp"
 #include "platform/views/life_signs.hpp"
 #include "platform/views/newcomers.hpp"
 #include "platform/views/pass_users.hpp"
@@ -14,7 +15,6 @@
 #include "platform/views/seat_finder.hpp"
 #include "platform/views/serving_board.hpp"
 #include "platform/views/site_use.hpp"
-#include "base/net/unchecked_passes.hpp"
 
 #include <array>
 #include <atomic>
@@ -31,7 +31,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// The limit of polls where an event's file has none in force for identities.
 inline constexpr domain::call_limit steady_polls{
@@ -115,7 +115,7 @@ struct block_view {
 class event_view {
 public:
   /// `news` null: the view never becomes stale.
-  explicit event_view(event_number number, std::shared_ptr<const leader_news> news = nullptr,
+  explicit event_view(event_number number, std::shared_ptr<const leader_liveness> news = nullptr,
                       const clock_source& clock = machine_clock(), std::shared_ptr<active_events> active = nullptr)
       : number_{number}, news_{std::move(news)}, clock_{clock}, activity_{number, std::move(active)} {}
 
@@ -174,7 +174,7 @@ public:
 
   pass_users& visit_clients() { return visit_clients_; }
 
-  unchecked_passes& passed_unchecked() { return passed_unchecked_; }
+  net::unchecked_passes& passed_unchecked() { return passed_unchecked_; }
 
   /// See life_signs::silence_of.
   std::string silence(ticket_number first, ticket_number last) const;
@@ -196,7 +196,7 @@ private:
   void show_if_loaded();
 
   event_number number_;
-  std::shared_ptr<const leader_news> news_;
+  std::shared_ptr<const leader_liveness> news_;
   const clock_source& clock_;
   std::atomic<partition_id> source_{};
   mutable std::mutex lock_;
@@ -209,7 +209,7 @@ private:
   site_use visits_used_;
   newcomers new_visitors_;
   pass_users visit_clients_;
-  unchecked_passes passed_unchecked_;
+  net::unchecked_passes passed_unchecked_;
   std::atomic<bool> watches_presence_{false};
   std::vector<ticket_number> drawn_; // by the former number; see domain::tickets_drawn
   std::atomic<bool> has_draw_{false};
@@ -259,7 +259,7 @@ public:
   std::optional<domain::catalogue_entry> entry(std::string_view slug) const;
 
   /// Publications count as news by themselves. The node reports the other news, and the time that passes.
-  leader_news& news() { return *news_; }
+  leader_liveness& news() { return *news_; }
 
   /// Not thread-safe: to be called before any publication arrives.
   void add_listener(reservation_listener& listener) { listeners_.push_back(&listener); }
@@ -277,8 +277,8 @@ private:
   std::shared_ptr<const domain::ranking_update> ranking_ = std::make_shared<domain::ranking_update>();
   std::shared_ptr<const ban_list> bans_ = std::make_shared<ban_list>();
   std::vector<reservation_listener*> listeners_;
-  std::shared_ptr<leader_news> news_ = std::make_shared<leader_news>();
+  std::shared_ptr<leader_liveness> news_ = std::make_shared<leader_liveness>();
   std::shared_ptr<active_events> active_ = std::make_shared<active_events>(); // may name removed ones
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

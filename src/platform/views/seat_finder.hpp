@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// A hash table with linear probing, in one allocation: a node for each seat would take four times the memory, and
 /// leave the heap fragmented when the plan is released. Immutable.
@@ -49,4 +49,4 @@ private:
   std::vector<position> slots_; // block 0: empty
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

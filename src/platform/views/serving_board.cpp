@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-namespace sluice::http {
+namespace sluice::views {
 
 // ---- ticket_set ----------------------------------------------------------------------------------------------------
 
@@ -285,4 +285,4 @@ void serving_board::sample(std::chrono::steady_clock::time_point now) {
   admitted_last_minute_ = figures_.admitted_total - oldest;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

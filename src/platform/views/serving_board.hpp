@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// Counts its tickets in any range in logarithmic time.
 /// A bitmap, one bit per ticket, with a Fenwick tree over runs of 256 tickets (Fenwick, "A new data structure for
@@ -141,4 +141,4 @@ private:
   std::uint64_t wait_ms_total_ = 0;
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

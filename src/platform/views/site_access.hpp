@@ -6,7 +6,7 @@
 #include <chrono>
 #include <cstdint>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// How long a newcomer's request waits for the admission rate before it is sent to the queue.
 inline constexpr std::chrono::seconds instant_entry_wait{1};
@@ -36,4 +36,4 @@ inline bool has_room_now(const serving_board& board) {
          (ahead == 0 || is_within_rate(board, ahead + 1));
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// A bit a ticket. Thread-safe.
 class site_use {
@@ -40,4 +40,4 @@ private:
   std::vector<std::uint64_t> before_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 namespace {
 
 using domain::limit_scope;
 
-client_address network_of(const client_address& a, limit_scope scope) {
+net::client_address network_of(const net::client_address& a, limit_scope scope) {
   return scope == limit_scope::address ? a.network(32, 64) : a.network(24, 48);
 }
 
@@ -143,7 +143,7 @@ call_limits::count_for call_limits::purpose_of(std::span<const domain::call_limi
     return !other.dry_run && other.per == limit.per && other.method == limit.method;
   };
   // Early claims are counted without the built-in poll limit, so it may be missing from `limits`.
-  bool is_like_built_in = limit.call == steady_polls.call && is_twin(steady_polls);
+  bool is_like_built_in = limit.call == views::steady_polls.call && is_twin(views::steady_polls);
   bool has_twin = limit.dry_run && (is_like_built_in || std::any_of(limits.begin(), limits.end(), is_twin));
   return has_twin ? count_for::trial : count_for::limit;
 }
@@ -188,9 +188,9 @@ call_limits::verdict call_limits::count(std::span<const domain::call_limit> limi
     for (auto& state : states)
       state.told.left += state.told.fits ? 1 : 0;
   }
-  if (!is_only_built_in(limits))
+  if (!views::is_only_built_in(limits))
     v.fields = fields_for(states);
   return v;
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -1,12 +1,12 @@
 // Keeps clients within the limits of an event's file.
 #pragma once
 
-#include "services/abuse/edge_book.hpp"
-#include "services/abuse/spending.hpp"
-#include "base/core/time/clock_source.hpp"
 #include "base/core/ids.hpp"
+#include "base/core/time/clock_source.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/net/client_address.hpp"
+#include "services/abuse/edge_book.hpp"
+#include "services/abuse/spending.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -15,14 +15,14 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 /// Who calls, in every way that counts. Empty parts are not known, and their limits do not apply.
 struct caller {
   event_number event;
   std::string_view identity = {};
   std::string device = {};
-  std::optional<client_address> address = {};
+  std::optional<net::client_address> address = {};
 
   /// The part that a limit counts by, as the block list takes it.
   std::string named_by(domain::limit_scope scope) const;
@@ -71,10 +71,10 @@ private:
   /// 0: that part of the caller is not known.
   std::uint64_t client_of(const domain::call_limit& limit, const caller& who, count_for purpose);
 
-  keyed_hash hash_;
+  crypto::keyed_hash hash_;
   spending& spent_;
   edge_book& book_;
   const clock_source& clock_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <optional>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 namespace {
 
@@ -39,9 +39,9 @@ std::string_view piece(std::string_view& rest) {
   return first;
 }
 
-std::string signature(hmac_sha256& mac, event_number event, std::string_view user, std::string_view terms) {
+std::string signature(crypto::hmac_sha256& mac, event_number event, std::string_view user, std::string_view terms) {
   auto tag = mac.sign(std::to_string(event.value) + '/' + std::string{terms} + '/' + std::string{user});
-  return base64url({tag.data(), 16});
+  return crypto::base64url({tag.data(), 16});
 }
 
 bool solves(std::string_view task, std::string_view numbers, unsigned parts, unsigned bits) {
@@ -89,11 +89,11 @@ bool work_office::is_done(std::string_view answer, event_number event, std::stri
   auto terms = task.substr(0, task.size() - given.size() - 1);
   bool is_ours = false;
   for (auto& mac : macs_)
-    is_ours = is_ours || equal_secrets(signature(mac, event, user, terms), given);
+    is_ours = is_ours || crypto::equal_secrets(signature(mac, event, user, terms), given);
   auto since = wall_time_from_ms(static_cast<std::int64_t>(*seconds) * 1000);
   if (!is_ours || since + valid < now)
     return false;
   return solves(task, rest, work_task{}.parts, static_cast<unsigned>(*bits));
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

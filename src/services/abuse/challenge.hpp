@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 /// As a browser gets it: for each part from 0 on, a number n so that SHA-256 of seed, part and n begins with `bits` zeros, where
 /// the seed is SHA-256 of `text`, and part and n are 4 bytes each, the highest first.
@@ -33,7 +33,7 @@ public:
   bool is_done(std::string_view answer, event_number event, std::string_view user, wall_time now);
 
 private:
-  std::vector<hmac_sha256> macs_;
+  std::vector<crypto::hmac_sha256> macs_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

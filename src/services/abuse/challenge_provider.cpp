@@ -1,13 +1,13 @@
 #include "services/abuse/challenge_provider.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/text/ascii.hpp"
+#include "base/json/document.hpp"
 #include "base/net/http_client.hpp"
 #include "base/net/way_back.hpp"
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 namespace {
 
@@ -52,9 +52,9 @@ bool challenge_provider::is_away() const {
 challenge_provider::verdict challenge_provider::verdict_in(const std::string& body,
                                                            const std::vector<std::string>& hostnames) {
   using enum verdict;
-  auto parsed = codec::parse_json(body);
+  auto parsed = json::parse_json(body);
   const auto* success = parsed ? parsed->find("success") : nullptr;
-  if (success == nullptr || success->is != codec::document::kind::boolean)
+  if (success == nullptr || success->is != json::document::kind::boolean)
     return unknown;
   if (success->boolean) {
     auto host = ascii_lower_case(parsed->text_of("hostname"));
@@ -99,9 +99,9 @@ void challenge_provider::verify(const std::string& answer, const std::string& cl
   request.method = "POST";
   request.url = settings_.verify.text();
   request.headers = {"User-Agent: sluice", "Content-Type: application/x-www-form-urlencoded"};
-  request.body = "secret=" + percent_encoded(settings_.secret) + "&response=" + percent_encoded(answer);
+  request.body = "secret=" + net::percent_encoded(settings_.secret) + "&response=" + net::percent_encoded(answer);
   if (!client_address.empty())
-    request.body += "&remoteip=" + percent_encoded(client_address);
+    request.body += "&remoteip=" + net::percent_encoded(client_address);
   request.timeout = settings_.patience;
   auto on_response = [this, done, hostnames = std::move(hostnames)](const net::http_response& response) {
     bool has_verdict = response.is_success() || response.status == 400; // a wrong secret or answer gets 400
@@ -113,4 +113,4 @@ void challenge_provider::verify(const std::string& answer, const std::string& cl
     done(verdict::unknown);
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

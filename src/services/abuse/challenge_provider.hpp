@@ -14,7 +14,7 @@ namespace sluice::net {
 class async_http_client;
 }
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 /// Thread-safe. Ends with everything that waits when it is destroyed.
 class challenge_provider {
@@ -67,4 +67,4 @@ private:
   std::unique_ptr<net::async_http_client> client_; // last: its thread uses the members above
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -2,15 +2,15 @@
 
 #include "base/core/text/letters.hpp"
 
-namespace sluice::node {
+namespace sluice::abuse {
 
 namespace {
 
-bool keeps_off(http::edge_deed deed) {
-  return deed != http::edge_deed::seen && deed != http::edge_deed::passed;
+bool keeps_off(edge_deed deed) {
+  return deed != edge_deed::seen && deed != edge_deed::passed;
 }
 
-std::string busiest_since(const http::edge_book& book, event_number event, wall_time since, wall_time now) {
+std::string busiest_since(const edge_book& book, event_number event, wall_time since, wall_time now) {
   constexpr int named_max = 3;
   std::string text;
   int named = 0;
@@ -22,7 +22,7 @@ std::string busiest_since(const http::edge_book& book, event_number event, wall_
 
 } // namespace
 
-std::map<event_number, std::string> edge_audit::news(const http::edge_book& book, wall_time now) {
+std::map<event_number, std::string> edge_audit::news(const edge_book& book, wall_time now) {
   constexpr std::chrono::minutes every{10};
   constexpr std::size_t events_max = 10;
   std::map<event_number, decltype(told::calls)> totals;
@@ -38,11 +38,11 @@ std::map<event_number, std::string> edge_audit::news(const http::edge_book& book
     for (auto [deed, count] : calls)
       if (auto more = count - before.calls[deed]; more > 0)
         text += (text.empty() ? "" : ", ") + std::to_string(more) + " " +
-                std::string{http::edge_deed_words[static_cast<std::size_t>(deed)]};
+                std::string{edge_deed_words[static_cast<std::size_t>(deed)]};
     text += busiest_since(book, event, before.at, now);
     before = {now, calls};
   }
   return all;
 }
 
-} // namespace sluice::node
+} // namespace sluice::abuse

@@ -6,20 +6,20 @@
 #include <map>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::abuse {
 
 class edge_audit {
 public:
   /// What is new in `book`, by event: at once, then at most every ten minutes, and for ten events a call.
-  std::map<event_number, std::string> news(const http::edge_book& book, wall_time now);
+  std::map<event_number, std::string> news(const edge_book& book, wall_time now);
 
 private:
   struct told {
     wall_time at{};
-    std::map<http::edge_deed, std::uint64_t> calls;
+    std::map<edge_deed, std::uint64_t> calls;
   };
 
   std::map<event_number, told> told_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::abuse

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 edge_book::noted& edge_book::place_of(std::vector<noted>& all, std::uint64_t id, wall_time now) {
   auto first = all.begin() + static_cast<std::ptrdiff_t>(id % (all.size() / ways) * ways);
@@ -49,4 +49,4 @@ std::vector<edge_book::total> edge_book::totals() const {
   return all;
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

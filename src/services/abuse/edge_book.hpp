@@ -12,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 enum class edge_deed : std::uint8_t {
   limited = 0,
@@ -90,4 +90,4 @@ private:
   std::map<std::tuple<event_number, edge_deed, std::string>, std::uint64_t> totals_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -1,17 +1,17 @@
 #include "services/abuse/edge_report.hpp"
 
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "base/core/time/wall_clock.hpp"
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
-std::string edge_report(const abuse::state& state, const read_models& models, const std::string& node,
+std::string edge_report(const abuse::state& state, const views::read_models& models, const std::string& node,
                         std::size_t most) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   auto begin = [&](const edge_book::total& t) {
     auto event = models.find(t.event);
     auto plan = event ? event->summary() : nullptr;
@@ -28,8 +28,8 @@ std::string edge_report(const abuse::state& state, const read_models& models, co
     begin(c);
     w.field("client", c.who)
         .field("address", c.address)
-        .field("since", codec::to_text(c.since))
-        .field("last", codec::to_text(c.last))
+        .field("since", json::to_text(c.since))
+        .field("last", json::to_text(c.last))
         .end_object();
   }
   w.end_array().key("warnings").begin_array();
@@ -50,4 +50,4 @@ std::string edge_report(const abuse::state& state, const read_models& models, co
   return text;
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -1,14 +1,14 @@
 #include "services/abuse/edge_watch.hpp"
 
-#include "services/abuse/edge_report.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "platform/rpc/request_id.hpp"
+#include "services/abuse/edge_report.hpp"
 
 #include <algorithm>
 #include <memory>
 #include <mutex>
 
-namespace sluice::node {
+namespace sluice::abuse {
 
 namespace {
 
@@ -17,7 +17,7 @@ std::chrono::nanoseconds now() {
 }
 
 /// What other nodes say is checked like what clients say: a wrong number must not divide by zero.
-http::spending::spent spent_from(const proto::SpentCalls::Client& c) {
+spending::spent spent_from(const proto::SpentCalls::Client& c) {
   const auto& table = domain::limit_table;
   domain::call_limit limit;
   limit.most = std::clamp(c.most(), table[2].least, table[2].most);
@@ -29,17 +29,17 @@ http::spending::spent spent_from(const proto::SpentCalls::Client& c) {
 } // namespace
 
 edge_watch::edge_watch(parts p) : parts_{std::move(p)} {
-  parts_.asked->answer_with<question::spent>([edge = parts_.edge](const question::spent& q, const auto& done) {
+  parts_.asked->answer_with<rpc::calls::spent>([edge = parts_.edge](const rpc::calls::spent& q, const auto& done) {
     if (auto* state = edge())
       for (const auto& c : q.body.clients())
         state->spent.add(spent_from(c), now());
-    done(question::accepted{});
+    done(rpc::calls::accepted{});
   });
-  parts_.asked->answer_with<question::edge>([p = parts_](const question::edge& q, const auto& done) {
+  parts_.asked->answer_with<rpc::calls::edge>([p = parts_](const rpc::calls::edge& q, const auto& done) {
     auto* state = p.edge();
     if (state == nullptr)
       return done(rpc::declined());
-    done(question::document{http::edge_report(*state, *p.models, p.name, q.most)});
+    done(rpc::calls::document{edge_report(*state, *p.models, p.name, q.most)});
   });
 }
 
@@ -55,7 +55,7 @@ void edge_watch::tick() {
   auto news = state->spent.news(clients_max, now());
   if (news.empty() || others.empty())
     return;
-  question::spent q;
+  rpc::calls::spent q;
   for (const auto& s : news) {
     auto& c = *q.body.add_clients();
     c.set_client(s.client);
@@ -92,8 +92,8 @@ void edge_watch::reports(std::size_t most, std::function<void(std::vector<std::s
   auto r = std::make_shared<round>();
   r->missing = nodes.size();
   for (auto node : nodes)
-    parts_.asked->ask(node, question::edge{static_cast<std::uint32_t>(most)},
-                      [r, done](result<question::document> report) {
+    parts_.asked->ask(node, rpc::calls::edge{static_cast<std::uint32_t>(most)},
+                      [r, done](result<rpc::calls::document> report) {
                         std::unique_lock lock{r->lock};
                         if (report)
                           r->all.push_back(std::move(report->text));
@@ -106,4 +106,4 @@ void edge_watch::reports(std::size_t most, std::function<void(std::vector<std::s
                       });
 }
 
-} // namespace sluice::node
+} // namespace sluice::abuse

@@ -1,22 +1,22 @@
 // Nodes tell each other how much of their limits busy clients have used, and what they did at their edges.
 #pragma once
 
-#include "services/abuse/edge_audit.hpp"
-#include "services/abuse/state.hpp"
 #include "platform/rpc/questions.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/abuse/edge_audit.hpp"
+#include "services/abuse/state.hpp"
 
 #include <chrono>
 #include <functional>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::abuse {
 
 class edge_watch {
 public:
   struct parts {
-    questions* asked = nullptr;
-    const http::read_models* models = nullptr;
+    rpc::questions* asked = nullptr;
+    const views::read_models* models = nullptr;
     std::string name;                    // of this node
     std::function<abuse::state*()> edge; // null until this node serves
     std::function<std::vector<node_id>()> reachable_others;
@@ -44,4 +44,4 @@ private:
   edge_audit audit_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::abuse

@@ -5,9 +5,10 @@
 #include <algorithm>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
-key_refusals::verdict key_refusals::record(key_refusal why, const client_address& from, std::chrono::nanoseconds now) {
+key_refusals::verdict key_refusals::record(key_refusal why, const net::client_address& from,
+                                           std::chrono::nanoseconds now) {
   auto reason = static_cast<std::size_t>(why);
   auto client = from.network(32, 64).text();
   auto counter = [&client](std::uint64_t purpose) { return std::max<std::uint64_t>(hash_of(client, purpose), 1); };
@@ -33,4 +34,4 @@ std::uint64_t key_refusals::total(key_refusal why) const {
   return totals_[static_cast<std::size_t>(why)];
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

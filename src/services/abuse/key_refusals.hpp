@@ -1,8 +1,8 @@
 // Counts the API keys that a node refuses, and decides which refusals are logged and rate-limited.
 #pragma once
 
-#include "services/abuse/spending.hpp"
 #include "base/net/client_address.hpp"
+#include "services/abuse/spending.hpp"
 
 #include <array>
 #include <chrono>
@@ -10,7 +10,7 @@
 #include <mutex>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 enum class key_refusal : std::uint8_t { unknown, role, tls };
 
@@ -32,7 +32,7 @@ public:
   };
 
   /// A client is an IPv4 address, or an IPv6 network of 64 bits.
-  verdict record(key_refusal why, const client_address& from, std::chrono::nanoseconds now);
+  verdict record(key_refusal why, const net::client_address& from, std::chrono::nanoseconds now);
 
   std::uint64_t total(key_refusal why) const;
 
@@ -44,4 +44,4 @@ private:
   std::uint64_t unlogged_ = 0;
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 namespace {
 
@@ -65,7 +65,7 @@ void note_deed(call_limits& counts, machine_beat& beat, const caller& who, limit
     beat.hear(counts.id_of(who.device), machine_beat::clock::now());
 }
 
-suspicion suspicion_of(call_limits& counts, const machine_beat& beat, const caller& who, const request& r) {
+suspicion suspicion_of(call_limits& counts, const machine_beat& beat, const caller& who, const net::request& r) {
   suspicion found;
   auto add = [&](unsigned points, std::string_view reason) {
     found.points += points;
@@ -82,4 +82,4 @@ suspicion suspicion_of(call_limits& counts, const machine_beat& beat, const call
   return found;
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -1,8 +1,8 @@
 // Signs that a caller is a robot. None proves it: together they decide who has to show that they are none, and how much work that is.
 #pragma once
 
-#include "services/abuse/call_limits.hpp"
 #include "base/net/request.hpp"
+#include "services/abuse/call_limits.hpp"
 
 #include <array>
 #include <chrono>
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 /// Finds callers who act at the beat of a machine. People press a button at intervals that differ. Thread-safe.
 class machine_beat {
@@ -45,6 +45,6 @@ struct suspicion {
 void note_deed(call_limits& counts, machine_beat& beat, const caller& who, domain::limited_call what);
 
 /// Judges by what was noted on all nodes, and by how the request itself looks.
-suspicion suspicion_of(call_limits& counts, const machine_beat& beat, const caller& who, const request& r);
+suspicion suspicion_of(call_limits& counts, const machine_beat& beat, const caller& who, const net::request& r);
 
-} // namespace sluice::http
+} // namespace sluice::abuse

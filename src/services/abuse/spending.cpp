@@ -7,7 +7,7 @@
 #include <numeric>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 namespace {
 
@@ -108,7 +108,7 @@ spending::spending(std::size_t clients)
                                                               std::calloc(corners_ * ways, sizeof(entry)))} {
   if (!entries_)
     throw std::bad_alloc{};
-  fill_random(&node_, sizeof(node_));
+  crypto::fill_random(&node_, sizeof(node_));
 }
 
 spending::entry* spending::find(std::uint64_t client) {
@@ -212,4 +212,4 @@ void spending::add(const spent& s, nanoseconds now) {
   }
 }
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -11,7 +11,7 @@
 #include <mutex>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::abuse {
 
 /// Nodes tell each other about calls that others took; times are durations, so their clocks need not agree. Clients that meet in
 /// a full corner of the table are forgotten, those first who would soonest be free anyway. Thread-safe.
@@ -102,4 +102,4 @@ private:
   std::vector<listed> listed_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::abuse

@@ -13,12 +13,12 @@
 namespace sluice::abuse {
 
 struct state {
-  http::spending spent;
-  http::edge_book book;
-  http::machine_beat beat;
-  http::key_refusals refused_keys;
-  std::shared_ptr<http::challenge_provider> provider; // null: challenges are proof of work
-  std::atomic<bool> has_unnamed_proxy{false};         // a proxy on this machine that --trusted-proxy does not name
+  spending spent;
+  edge_book book;
+  machine_beat beat;
+  key_refusals refused_keys;
+  std::shared_ptr<challenge_provider> provider; // null: challenges are proof of work
+  std::atomic<bool> has_unnamed_proxy{false};   // a proxy on this machine that --trusted-proxy does not name
 };
 
 } // namespace sluice::abuse

@@ -1,7 +1,7 @@
 #include "services/admission/admission_job.hpp"
 
-#include "base/json/times.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -17,7 +17,7 @@ admission_job::admission_job(parts p)
 void admission_job::step(time_point now) {
   auto others = parts_.reachable_others();
   bool are_visitors_reconnecting = grace_.update(now, others);
-  std::vector<std::shared_ptr<http::event_view>> led;
+  std::vector<std::shared_ptr<views::event_view>> led;
   for (const auto& event : parts_.models.polled(polled_to_)) {
     visits_.look(now, *event);
     audit_unchecked(*event);
@@ -34,7 +34,7 @@ void admission_job::step(time_point now) {
 }
 
 /// Warns when the gate begins to fail open, and writes the audit entry once the event's partition has a leader again.
-void admission_job::audit_unchecked(http::event_view& event) const {
+void admission_job::audit_unchecked(views::event_view& event) const {
   auto plan = event.summary();
   if (!plan)
     return;
@@ -47,7 +47,7 @@ void admission_job::audit_unchecked(http::event_view& event) const {
   if (auto record = event.passed_unchecked().take())
     parts_.write_audit({"the gate let everybody pass", plan->definition().id, describe_unchecked(*record),
                         parts_.node_name,
-                        http::sha256_hex(parts_.node_name + codec::to_text(record->since)).substr(0, 32)});
+                        crypto::sha256_hex(parts_.node_name + json::to_text(record->since)).substr(0, 32)});
 }
 
 } // namespace sluice::admission

@@ -17,36 +17,36 @@ public:
   /// All functions are thread-safe and do not block.
   struct parts {
     std::string node_name;
-    http::read_models& models;
+    views::read_models& models;
     actors::router& routes;
-    node::questions& calls;
+    rpc::questions& calls;
     const audit::event_feed_source& feeds;
     actors::job_scheduler& jobs;
     std::function<bool(event_number)> leads;
     std::function<bool(event_number)> is_leaderless;
     std::function<std::vector<node_id>()> reachable_others;
     std::function<void(const domain::note_deed&)> write_audit;
-    std::function<void(event_number, node::sale_reading&)> read_node;
-    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    std::function<void(event_number, sale_reading&)> read_node;
+    std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     const payments::account_directory& accounts;
     payment_budget& budget;
   };
 
   explicit admission_job(parts p);
 
-  node::order_watch& order() { return order_; }
+  order_watch& order() { return order_; }
 
 private:
   void step(time_point now);
-  void audit_unchecked(http::event_view& event) const;
+  void audit_unchecked(views::event_view& event) const;
 
   parts parts_;
-  node::event_port commands_;
+  rpc::event_port commands_;
   reconnect_grace grace_;
-  node::presence_watch presence_;
-  node::outflow_watch outflow_;
-  node::order_watch order_;
-  node::visit_watch visits_;
+  presence_watch presence_;
+  outflow_watch outflow_;
+  order_watch order_;
+  visit_watch visits_;
   cap_controller caps_;
   event_number polled_to_{};
 };

@@ -9,8 +9,9 @@ namespace sluice::admission {
 namespace {
 
 /// Empty: the sale is over.
-std::optional<paying_event> paying_event_of(const http::event_view& event, const domain::event_definition& definition) {
-  return event.with_board([&](const http::serving_board& board) -> std::optional<paying_event> {
+std::optional<paying_event> paying_event_of(const views::event_view& event,
+                                            const domain::event_definition& definition) {
+  return event.with_board([&](const views::serving_board& board) -> std::optional<paying_event> {
     using enum domain::event_phase;
     const auto& f = board.figures();
     if (f.phase == closed)
@@ -27,7 +28,7 @@ std::optional<paying_event> paying_event_of(const http::event_view& event, const
 
 } // namespace
 
-void cap_controller::step(clock::time_point now, const std::vector<std::shared_ptr<http::event_view>>& events) {
+void cap_controller::step(clock::time_point now, const std::vector<std::shared_ptr<views::event_view>>& events) {
   struct reading {
     event_number number;
     paying_event event;

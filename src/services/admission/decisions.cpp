@@ -35,7 +35,7 @@ order_task next_order_task(const order_observation& o) {
   return is_outdated && o.since_last_statement >= interval_min ? order_task::sign_statement : order_task::none;
 }
 
-std::string describe_unchecked(const http::unchecked_record& record) {
+std::string describe_unchecked(const net::unchecked_record& record) {
   constexpr std::size_t named_max = 3;
   std::string clients;
   std::size_t named = 0;
@@ -43,8 +43,8 @@ std::string describe_unchecked(const http::unchecked_record& record) {
     clients += (named == 0 ? "" : ", ") + *it;
   if (named < record.clients.size())
     clients += " and others";
-  return std::to_string(record.requests) + " requests from " + codec::to_text(record.since) + " to " +
-         codec::to_text(record.last) + ", while the partition had no leader: " + clients;
+  return std::to_string(record.requests) + " requests from " + json::to_text(record.since) + " to " +
+         json::to_text(record.last) + ", while the partition had no leader: " + clients;
 }
 
 } // namespace sluice::admission

@@ -48,6 +48,6 @@ struct order_observation {
 order_task next_order_task(const order_observation& o);
 
 /// The detail of the audit entry about requests that the gate admitted unchecked (fail-open).
-std::string describe_unchecked(const http::unchecked_record& record);
+std::string describe_unchecked(const net::unchecked_record& record);
 
 } // namespace sluice::admission

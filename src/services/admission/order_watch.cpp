@@ -1,16 +1,16 @@
 #include "services/admission/order_watch.hpp"
 
-#include "services/admission/decisions.hpp"
-#include "services/audit/verify/fairness.hpp"
-#include "platform/auth/credentials.hpp"
-#include "platform/auth/order_proof.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "base/core/time/wall_clock.hpp"
+#include "platform/auth/credentials.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "services/admission/decisions.hpp"
+#include "services/audit/verify/fairness.hpp"
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 namespace {
 
@@ -23,11 +23,11 @@ struct stated {
 
 stated read_statement(const std::string& statement) {
   stated s;
-  auto parsed = codec::parse_json(http::text_of_statement(statement));
+  auto parsed = json::parse_json(auth::text_of_statement(statement));
   if (!parsed)
     return s;
-  std::vector<codec::document_error> ignored;
-  codec::object_reader r{*parsed, "", ignored};
+  std::vector<json::document_error> ignored;
+  json::object_reader r{*parsed, "", ignored};
   constexpr std::int64_t most = 0xFFFF'FFFF;
   std::uint32_t tickets = 0;
   r.read("tickets", tickets, 0, most).read("lastTicket", s.up_to, 0, most).read("final", s.is_last);
@@ -37,24 +37,24 @@ stated read_statement(const std::string& statement) {
 
 } // namespace
 
-void order_watch::look(clock::time_point now, const std::shared_ptr<http::event_view>& event) {
+void order_watch::look(clock::time_point now, const std::shared_ptr<views::event_view>& event) {
   auto plan = event->summary();
   if (!plan || !plan->definition().shows_order())
     return;
-  auto board = event->with_board([](const http::serving_board& b) { return b.figures(); });
+  auto board = event->with_board([](const views::serving_board& b) { return b.figures(); });
   auto said = read_statement(board.order_statement);
   auto& last = stated_[event->number()];
-  auto task = admission::next_order_task(
-      {.is_raffle_closed = board.raffle.at == domain::raffle_state::stage::closed,
-       .awaits_public_value = !plan->definition().raffle_value.empty() && board.raffle.value.empty(),
-       .is_sale_closed = board.phase == domain::event_phase::closed,
-       .last_ticket = board.last_ticket,
-       .last_ticket_signed = {said.up_to},
-       .is_statement_final = said.is_last,
-       .since_last_statement = now - last});
-  if (task == admission::order_task::none)
+  auto task =
+      next_order_task({.is_raffle_closed = board.raffle.at == domain::raffle_state::stage::closed,
+                       .awaits_public_value = !plan->definition().raffle_value.empty() && board.raffle.value.empty(),
+                       .is_sale_closed = board.phase == domain::event_phase::closed,
+                       .last_ticket = board.last_ticket,
+                       .last_ticket_signed = {said.up_to},
+                       .is_statement_final = said.is_last,
+                       .since_last_statement = now - last});
+  if (task == order_task::none)
     return;
-  bool draws = task == admission::order_task::draw_raffle;
+  bool draws = task == order_task::draw_raffle;
   if (!draws)
     last = now;
   {
@@ -64,7 +64,7 @@ void order_watch::look(clock::time_point now, const std::shared_ptr<http::event_
   }
   parts_.feeds->read(
       event->number(),
-      [this, event, draws](const event_feed& feed) {
+      [this, event, draws](const indexing::event_feed& feed) {
         draws ? draw(feed, *event) : state(feed, *event);
         return std::string{};
       },
@@ -74,7 +74,7 @@ void order_watch::look(clock::time_point now, const std::shared_ptr<http::event_
       });
 }
 
-order_watch::line& order_watch::read_on(const event_feed& feed, const http::credentials& secrets,
+order_watch::line& order_watch::read_on(const indexing::event_feed& feed, const auth::credentials& secrets,
                                         const std::string& event) {
   std::erase_if(lines_, [&](const auto& known) {
     auto view = parts_.models->find(known.first);
@@ -83,8 +83,8 @@ order_watch::line& order_watch::read_on(const event_feed& feed, const http::cred
   auto& l = lines_[feed.event];
   if (l.partition != feed.partition)
     l = line{feed.partition, {}, {}, 0}; // the event came back, or for the first time
-  http::order_secrets order{*secrets.keys};
-  feed.each_after(l.read, [&](const told_fact& f) {
+  auth::order_secrets order{*secrets.keys};
+  feed.each_after(l.read, [&](const indexing::told_fact& f) {
     if (const auto* joined = f.what ? std::get_if<domain::user_joined>(&*f.what) : nullptr) {
       l.marks.add(order.mark_of(feed.event, event, *joined));
       l.tickets.push_back(joined->ticket);
@@ -95,46 +95,46 @@ order_watch::line& order_watch::read_on(const event_feed& feed, const http::cred
   return l;
 }
 
-void order_watch::draw(const event_feed& feed, const http::event_view& event) {
+void order_watch::draw(const indexing::event_feed& feed, const views::event_view& event) {
   auto secrets = parts_.secrets();
   auto plan = event.plan();
   if (!secrets || !plan)
     return;
   const auto& l = read_on(feed, *secrets, plan->definition().id);
-  auto raffle = event.with_board([](const http::serving_board& b) { return b.figures().raffle; });
+  auto raffle = event.with_board([](const views::serving_board& b) { return b.figures().raffle; });
   auto entrants = std::upper_bound(l.tickets.begin(), l.tickets.end(), raffle.entrants) - l.tickets.begin();
   auto root = hex_of(l.marks.root(static_cast<std::size_t>(entrants)));
-  auto secret = http::order_secrets{*secrets->keys}.raffle_secret(feed.event);
-  parts_.commands->propose(feed.event, domain::draw_places{http::raffle_seed(secret, root, raffle.value), root});
+  auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event);
+  parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root});
 }
 
-void order_watch::state(const event_feed& feed, const http::event_view& event) {
+void order_watch::state(const indexing::event_feed& feed, const views::event_view& event) {
   auto secrets = parts_.secrets();
   auto plan = event.plan();
   if (!secrets || !plan)
     return;
-  auto [last, phase] = event.with_board([](const http::serving_board& b) {
+  auto [last, phase] = event.with_board([](const views::serving_board& b) {
     return std::pair{b.figures().last_ticket, b.figures().phase};
   });
   const auto& l = read_on(feed, *secrets, plan->definition().id);
   std::string json;
-  codec::json_writer w{json};
+  json::json_writer w{json};
   w.begin_object().field("iss", secrets->cluster_id).field("event", plan->definition().id);
-  w.field("at", codec::to_text(wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
+  w.field("at", json::to_text(wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
   w.field("root", hex_of(l.marks.root(l.marks.size())));
   if (phase == domain::event_phase::closed)
-    w.field("final", true).key("report").raw(fairness_of(feed, plan->definition().id));
+    w.field("final", true).key("report").raw(audit::fairness_of(feed, plan->definition().id));
   w.end_object();
-  parts_.commands->propose(feed.event, domain::state_order{http::signed_statement(*secrets->keys, json)});
+  parts_.commands->propose(feed.event, domain::state_order{auth::signed_statement(*secrets->keys, json)});
 }
 
-result<std::string> order_watch::proof(const event_feed& feed, ticket_number ticket) {
+result<std::string> order_watch::proof(const indexing::event_feed& feed, ticket_number ticket) {
   auto secrets = parts_.secrets();
   auto event = parts_.models->find(feed.event);
   auto plan = event ? event->plan() : nullptr;
   if (!secrets || !plan)
     return rpc::declined();
-  auto statement = event->with_board([](const http::serving_board& b) { return b.figures().order_statement; });
+  auto statement = event->with_board([](const views::serving_board& b) { return b.figures().order_statement; });
   auto said = read_statement(statement);
   const auto& l = read_on(feed, *secrets, plan->definition().id);
   auto found = std::lower_bound(l.tickets.begin(), l.tickets.end(), ticket);
@@ -145,7 +145,7 @@ result<std::string> order_watch::proof(const event_feed& feed, ticket_number tic
     return error{errc::not_found,
                  "the latest signed statement does not cover this ticket yet; a new one is issued every ten seconds"};
   std::string json;
-  codec::json_writer w{json};
+  json::json_writer w{json};
   w.begin_object().field("ticket", ticket.value).field("entry", index).field("entries", said.tickets);
   w.key("path").begin_array();
   for (const auto& beside : l.marks.path(index, said.tickets))
@@ -154,4 +154,4 @@ result<std::string> order_watch::proof(const event_feed& feed, ticket_number tic
   return json;
 }
 
-} // namespace sluice::node
+} // namespace sluice::admission

@@ -1,9 +1,9 @@
 // Signs the order of the queues led by this node, and draws their raffles.
 #pragma once
 
-#include "platform/indexing/event_feed_source.hpp"
-#include "platform/auth/credentials.hpp"
 #include "base/core/hash/merkle_tree.hpp"
+#include "platform/auth/credentials.hpp"
+#include "platform/indexing/event_feed_source.hpp"
 #include "platform/rpc/event_port.hpp"
 #include "platform/views/read_models.hpp"
 
@@ -17,25 +17,25 @@
 #include <string>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 /// Statements go into the event's log, so a new leader continues from them and all nodes show the same one.
 class order_watch {
 public:
   struct parts {
-    http::read_models* models = nullptr;
-    event_port* commands = nullptr;
-    std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+    views::read_models* models = nullptr;
+    rpc::event_port* commands = nullptr;
+    std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     const audit::event_feed_source* feeds = nullptr;
   };
 
   explicit order_watch(parts p) : parts_{std::move(p)} {}
 
   /// Call once a second for each event that this node leads, from one job.
-  void look(std::chrono::steady_clock::time_point now, const std::shared_ptr<http::event_view>& event);
+  void look(std::chrono::steady_clock::time_point now, const std::shared_ptr<views::event_view>& event);
 
   /// JSON with the Merkle path from a queue entry to the last statement. Call it within event_feed_source::read.
-  result<std::string> proof(const event_feed& feed, ticket_number ticket);
+  result<std::string> proof(const indexing::event_feed& feed, ticket_number ticket);
 
 private:
   using clock = std::chrono::steady_clock;
@@ -49,9 +49,9 @@ private:
   };
 
   /// `event`: its id, which is in every receipt.
-  line& read_on(const event_feed& feed, const http::credentials& secrets, const std::string& event);
-  void draw(const event_feed& feed, const http::event_view& event);
-  void state(const event_feed& feed, const http::event_view& event);
+  line& read_on(const indexing::event_feed& feed, const auth::credentials& secrets, const std::string& event);
+  void draw(const indexing::event_feed& feed, const views::event_view& event);
+  void state(const indexing::event_feed& feed, const views::event_view& event);
 
   parts parts_;
   std::map<event_number, clock::time_point> stated_; // used by `look` only
@@ -60,4 +60,4 @@ private:
   std::set<event_number> at_work_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::admission

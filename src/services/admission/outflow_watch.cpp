@@ -2,9 +2,9 @@
 
 #include "platform/views/json/views.hpp"
 
-namespace sluice::node {
+namespace sluice::admission {
 
-void outflow_watch::look(clock::time_point now, const http::event_view& event) {
+void outflow_watch::look(clock::time_point now, const views::event_view& event) {
   constexpr std::chrono::seconds at_most_every{10};
   auto plan = event.summary();
   if (!plan || !plan->definition().admission.adaptive)
@@ -18,9 +18,9 @@ void outflow_watch::look(clock::time_point now, const http::event_view& event) {
   r.least = admission.slowest();
   r.active_most = admission.max_active_users;
   r.hold_lasts = std::chrono::seconds{plan->definition().hold_ttl_seconds};
-  auto stock = http::stock_of(event, *plan);
+  auto stock = views::stock_of(event, *plan);
   r.hold_to_payment = checkouts_[event.number()].note(now, stock.held, stock.confirmed);
-  event.with_board([&](const http::serving_board& board) {
+  event.with_board([&](const views::serving_board& board) {
     const auto& f = board.figures();
     r.rate = f.admission.users_per_minute;
     r.is_capped = f.admission_cap > 0 && r.rate >= f.admission_cap;
@@ -35,4 +35,4 @@ void outflow_watch::look(clock::time_point now, const http::event_view& event) {
   }
 }
 
-} // namespace sluice::node
+} // namespace sluice::admission

@@ -1,28 +1,28 @@
 // Adjusts the admission rate of the adaptive queues that this node leads.
 #pragma once
 
-#include "services/admission/steering.hpp"
 #include "platform/rpc/event_port.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/admission/steering.hpp"
 
 #include <chrono>
 #include <functional>
 #include <map>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 /// Each decision goes into the event's log with its reason, so a new leader continues from it. Not thread-safe.
 class outflow_watch {
 public:
   struct parts {
-    event_port* commands = nullptr;
+    rpc::event_port* commands = nullptr;
     std::function<void(event_number, sale_reading&)> read_node; // what the node knows beside the event's board
   };
 
   explicit outflow_watch(parts p) : parts_{std::move(p)} {}
 
   /// Call once a second for each event that this node leads.
-  void look(std::chrono::steady_clock::time_point now, const http::event_view& event);
+  void look(std::chrono::steady_clock::time_point now, const views::event_view& event);
 
 private:
   using clock = std::chrono::steady_clock;
@@ -32,4 +32,4 @@ private:
   std::map<event_number, checkout_time> checkouts_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::admission

@@ -2,7 +2,7 @@
 
 namespace sluice::admission {
 
-using node::question::payment_demand;
+using rpc::calls::payment_demand;
 
 payment_budget::payment_budget(parts p) : parts_{std::move(p)} {
   parts_.calls.answer_with<payment_demand>([this](const payment_demand& q, const auto& done) {

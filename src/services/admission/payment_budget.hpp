@@ -4,9 +4,9 @@
 
 #include "actors/job_scheduler.hpp"
 #include "base/core/metrics.hpp"
-#include "services/payments/call_scheduler.hpp"
 #include "platform/rpc/budget_calls.hpp"
 #include "platform/rpc/questions.hpp"
+#include "services/payments/call_scheduler.hpp"
 
 namespace sluice::admission {
 
@@ -14,7 +14,7 @@ namespace sluice::admission {
 class payment_budget {
 public:
   struct parts {
-    node::questions& calls;
+    rpc::questions& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
     std::function<std::vector<node_id>()> reachable_others;
@@ -33,7 +33,7 @@ public:
 
 private:
   using clock = std::chrono::steady_clock;
-  using report = node::question::payment_demand::report;
+  using report = rpc::calls::payment_demand::report;
 
   struct peer_purchases {
     purchase_demands demand;

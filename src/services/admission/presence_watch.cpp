@@ -1,13 +1,13 @@
 #include "services/admission/presence_watch.hpp"
 
-#include "services/admission/decisions.hpp"
 #include "platform/views/json/views.hpp"
+#include "services/admission/decisions.hpp"
 
 #include <algorithm>
 #include <mutex>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 namespace {
 
@@ -19,7 +19,7 @@ constexpr std::size_t tickets_a_command = 10'000;
 
 /// One question to all nodes, until the last one has answered.
 struct presence_watch::round {
-  std::shared_ptr<http::event_view> event;
+  std::shared_ptr<views::event_view> event;
   span due;
   std::mutex lock;
   std::size_t missing = 0;
@@ -28,20 +28,20 @@ struct presence_watch::round {
 };
 
 presence_watch::presence_watch(parts p) : parts_{std::move(p)} {
-  parts_.asked->answer_with<question::heard>([models = parts_.models](const question::heard& q, const auto& done) {
+  parts_.asked->answer_with<rpc::calls::heard>([models = parts_.models](const rpc::calls::heard& q, const auto& done) {
     auto event = models->find(q.event);
     bool is_sound = event && q.first <= q.last && q.last.value - q.first.value < tickets_a_round;
-    done(question::heard::answer{is_sound ? event->silence(q.first, q.last) : std::string{}});
+    done(rpc::calls::heard::answer{is_sound ? event->silence(q.first, q.last) : std::string{}});
   });
 }
 
-void presence_watch::look(const std::shared_ptr<http::event_view>& event, const std::vector<node_id>& others) {
+void presence_watch::look(const std::shared_ptr<views::event_view>& event, const std::vector<node_id>& others) {
   if (auto due = due_soon(*event))
     begin(event, *due, others);
 }
 
-std::optional<presence_watch::span> presence_watch::due_soon(const http::event_view& event) {
-  auto due = event.with_board([](const http::serving_board& board) -> std::optional<span> {
+std::optional<presence_watch::span> presence_watch::due_soon(const views::event_view& event) {
+  auto due = event.with_board([](const views::serving_board& board) -> std::optional<span> {
     const auto& f = board.figures();
     using enum domain::event_phase;
     bool lets_in = f.phase == queueing || f.phase == open || f.phase == draining || f.phase == prequeue;
@@ -59,12 +59,12 @@ std::optional<presence_watch::span> presence_watch::due_soon(const http::event_v
     return s.first <= s.second ? std::optional{s} : std::nullopt;
   });
   // Before the sale: only once it is about to open, as places of people who are away do not last as long as others.
-  auto first = due ? http::look_up(event, due->first) : std::nullopt;
+  auto first = due ? views::look_up(event, due->first) : std::nullopt;
   bool is_early = first && first->phase == domain::event_phase::prequeue && first->wait.soonest_seconds > near.count();
   return is_early ? std::nullopt : due;
 }
 
-void presence_watch::begin(const std::shared_ptr<http::event_view>& event, const span& due,
+void presence_watch::begin(const std::shared_ptr<views::event_view>& event, const span& due,
                            std::vector<node_id> nodes) {
   nodes.push_back(parts_.asked->self());
   auto r = std::make_shared<round>();
@@ -72,13 +72,13 @@ void presence_watch::begin(const std::shared_ptr<http::event_view>& event, const
   r->due = due;
   r->missing = nodes.size();
   r->silence.assign(due.second.value - due.first.value + std::size_t{1}, '\xFF');
-  question::heard q{event->number(), due.first, due.second};
+  rpc::calls::heard q{event->number(), due.first, due.second};
   for (auto node : nodes)
-    parts_.asked->ask(node, q, [this, r](const result<question::heard::answer>& answer) {
+    parts_.asked->ask(node, q, [this, r](const result<rpc::calls::heard::answer>& answer) {
       std::unique_lock lock{r->lock};
       r->is_whole = r->is_whole && answer;
       if (answer)
-        admission::merge_silences(r->silence, answer->silences);
+        merge_silences(r->silence, answer->silences);
       if (--r->missing > 0)
         return;
       lock.unlock();
@@ -91,19 +91,19 @@ void presence_watch::end(const round& r) {
   domain::mark_away silent;
   auto setting = r.event->with_board([](const auto& board) { return board.figures().admission.away_after_seconds; });
   for (auto t = r.due.first; t <= r.due.second && silent.tickets.size() < tickets_a_command; ++t.value) {
-    auto silence = http::silence::seconds(static_cast<unsigned char>(r.silence[t.value - r.due.first.value]));
+    auto silence = views::silence::seconds(static_cast<unsigned char>(r.silence[t.value - r.due.first.value]));
     if (silence < setting)
       continue;
-    auto v = http::look_up(*r.event, t);
+    auto v = views::look_up(*r.event, t);
     if (!v || v->is_away || v->state != domain::ticket_state::waiting)
       continue;
     // When they last polled, they were told when to come again: by how long the wait was then. Two polls may be missed.
     v->wait.soonest_seconds += silence;
-    if (std::uint64_t{silence} * 1000 >= std::uint64_t{3} * http::poll_after_ms(*v))
+    if (std::uint64_t{silence} * 1000 >= std::uint64_t{3} * views::poll_after_ms(*v))
       silent.tickets.push_back(t);
   }
   if (!silent.tickets.empty())
     parts_.commands->propose(r.event->number(), silent);
 }
 
-} // namespace sluice::node
+} // namespace sluice::admission

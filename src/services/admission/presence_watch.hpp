@@ -10,23 +10,23 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 /// Asks all nodes when they last saw each visitor, since a visitor may use any of them. It asks only about entries whose
 /// turn is near, so the length of the queue does not matter.
 class presence_watch {
 public:
   struct parts {
-    http::read_models* models = nullptr;
-    event_port* commands = nullptr;
-    questions* asked = nullptr;
+    views::read_models* models = nullptr;
+    rpc::event_port* commands = nullptr;
+    rpc::questions* asked = nullptr;
   };
 
   /// Answers the call `heard`.
   explicit presence_watch(parts p);
 
   /// Call once a second for each event that this node leads. `others` are the reachable nodes.
-  void look(const std::shared_ptr<http::event_view>& event, const std::vector<node_id>& others);
+  void look(const std::shared_ptr<views::event_view>& event, const std::vector<node_id>& others);
 
 private:
   using span = std::pair<ticket_number, ticket_number>; // first and last
@@ -34,11 +34,11 @@ private:
   struct round;
 
   /// The entries whose turn comes within minutes.
-  static std::optional<span> due_soon(const http::event_view& event);
-  void begin(const std::shared_ptr<http::event_view>& event, const span& due, std::vector<node_id> nodes);
+  static std::optional<span> due_soon(const views::event_view& event);
+  void begin(const std::shared_ptr<views::event_view>& event, const span& due, std::vector<node_id> nodes);
   void end(const round& r);
 
   parts parts_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::admission

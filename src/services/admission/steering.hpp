@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 /// What is known of a sale and of those who serve it.
 struct sale_reading {
@@ -112,4 +112,4 @@ inline std::optional<steering_advice> advise(const sale_reading& r) {
   return steering_advice{faster, "payments and nodes keep up"};
 }
 
-} // namespace sluice::node
+} // namespace sluice::admission

@@ -4,16 +4,16 @@
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::admission {
 
-void visit_watch::look(clock::time_point now, http::event_view& event) {
+void visit_watch::look(clock::time_point now, views::event_view& event) {
   constexpr std::size_t visits_per_command = 10'000;
   auto plan = event.summary();
   if (!plan || plan->definition().gate != domain::gate_mode::renewed) {
     told_.erase(event.number());
     return;
   }
-  auto pause = admission::visit_report_interval(plan->definition().admission.active_ttl_seconds);
+  auto pause = visit_report_interval(plan->definition().admission.active_ttl_seconds);
   auto& told = told_[event.number()];
   if (now - told < pause)
     return;
@@ -26,4 +26,4 @@ void visit_watch::look(clock::time_point now, http::event_view& event) {
   }
 }
 
-} // namespace sluice::node
+} // namespace sluice::admission

@@ -7,21 +7,21 @@
 #include <chrono>
 #include <map>
 
-namespace sluice::node {
+namespace sluice::admission {
 
 /// Not thread-safe.
 class visit_watch {
 public:
-  explicit visit_watch(event_port& commands) : commands_{commands} {}
+  explicit visit_watch(rpc::event_port& commands) : commands_{commands} {}
 
   /// Call once a second for every event, whichever node leads it.
-  void look(std::chrono::steady_clock::time_point now, http::event_view& event);
+  void look(std::chrono::steady_clock::time_point now, views::event_view& event);
 
 private:
   using clock = std::chrono::steady_clock;
 
-  event_port& commands_;
+  rpc::event_port& commands_;
   std::map<event_number, clock::time_point> told_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::admission

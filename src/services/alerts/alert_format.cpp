@@ -1,9 +1,9 @@
 #include "services/alerts/alert_format.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/host_port.hpp"
 #include "base/core/text/letters.hpp"
+#include "base/json/times.hpp"
 #include "platform/diagnosis/finding_json.hpp"
 
 #include <algorithm>
@@ -20,12 +20,12 @@ std::string key_text(std::uint64_t key) {
   return text;
 }
 
-void write_translated(codec::json_writer& w, std::string_view name, const translated& text) {
+void write_translated(json::json_writer& w, std::string_view name, const translated& text) {
   w.key(name).begin_object().field("en", text.english).field("ko", text.korean).end_object();
 }
 
 /// File names and providers' answers need not be UTF-8.
-void write_outside_text(codec::json_writer& w, std::string_view name, const std::string& text) {
+void write_outside_text(json::json_writer& w, std::string_view name, const std::string& text) {
   if (!text.empty())
     w.field(name, on_one_line(text));
 }
@@ -48,10 +48,10 @@ std::string paragraph(const alert& a, const alert_settings& settings) {
   auto text = headline(a, l) + '\n';
   if (a.is_firing)
     text.append(text_of(a.finding.code).advice.in(l)).append("\n" + on_one_line(public_text(a.finding)) + '\n');
-  text.append(since.in(l)).append(codec::to_text(a.started_at) + '\n');
+  text.append(since.in(l)).append(json::to_text(a.started_at) + '\n');
   if (a.is_firing)
     return text + runbook_link(settings.runbook_url, a.finding.code) + '\n';
-  return text.append(until.in(l)).append(codec::to_text(a.resolved_at) + '\n');
+  return text.append(until.in(l)).append(json::to_text(a.resolved_at) + '\n');
 }
 
 } // namespace
@@ -67,7 +67,7 @@ std::string runbook_link(const std::string& runbook_url, std::string_view code) 
   return runbook_url + '#' + (code == test_code ? "test-alerts" : ascii_lower_case(std::string{code}));
 }
 
-void write_alerts(codec::json_writer& w, const std::vector<alert>& all, const alert_settings& settings) {
+void write_alerts(json::json_writer& w, const std::vector<alert>& all, const alert_settings& settings) {
   w.begin_array();
   for (const auto& a : all) {
     const auto& f = a.finding;
@@ -80,9 +80,9 @@ void write_alerts(codec::json_writer& w, const std::vector<alert>& all, const al
     write_outside_text(w, "message", f.message);
     write_outside_text(w, "fix", f.fix);
     write_outside_text(w, "detail", f.detail);
-    w.field("startedAt", codec::to_text(a.started_at));
+    w.field("startedAt", json::to_text(a.started_at));
     if (!a.is_firing)
-      w.field("resolvedAt", codec::to_text(a.resolved_at));
+      w.field("resolvedAt", json::to_text(a.resolved_at));
     w.field("runbook", runbook_link(settings.runbook_url, f.code)).end_object();
   }
   w.end_array();
@@ -103,10 +103,10 @@ message message_of(const std::vector<alert>& all, const origin& from, const aler
 std::string webhook_body(const std::vector<alert>& all, const origin& from, const alert_settings& settings,
                          wall_time now) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   bool is_firing = std::any_of(all.begin(), all.end(), [](const alert& a) { return a.is_firing; });
   w.begin_object().field("type", is_firing ? "alerts.firing" : "alerts.resolved");
-  w.field("timestamp", codec::to_text(now)).field("clusterId", from.cluster).field("node", from.node);
+  w.field("timestamp", json::to_text(now)).field("clusterId", from.cluster).field("node", from.node);
   w.field("text", message_of(all, from, settings).text).key("alerts");
   write_alerts(w, all, settings);
   w.end_object();
@@ -117,7 +117,7 @@ std::string webhook_body(const std::vector<alert>& all, const origin& from, cons
 
 std::string encode_open_alerts(const std::vector<open_alert>& all) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_array();
   for (const auto& [a, sent] : all) {
     w.begin_object().key("findings").raw(diagnosis::to_json({a.finding})).field("firing", a.is_firing);
@@ -135,13 +135,13 @@ std::string encode_open_alerts(const std::vector<open_alert>& all) {
 }
 
 std::vector<open_alert> decode_open_alerts(std::string_view text) {
-  static const codec::document absent;
-  auto member = [](const codec::document& object, std::string_view name) -> const codec::document& {
+  static const json::document absent;
+  auto member = [](const json::document& object, std::string_view name) -> const json::document& {
     const auto* found = object.find(name);
     return found != nullptr ? *found : absent;
   };
   std::vector<open_alert> all;
-  auto parsed = codec::parse_json(text);
+  auto parsed = json::parse_json(text);
   if (!parsed)
     return all;
   for (const auto& item : parsed->items) {

@@ -1,8 +1,8 @@
 // Alerts as JSON and as text. Pure functions.
 #pragma once
 
-#include "services/alerts/alert_settings.hpp"
 #include "base/json/document.hpp"
+#include "services/alerts/alert_settings.hpp"
 
 #include <string>
 #include <vector>
@@ -22,7 +22,7 @@ std::string own_runbook_url(const std::string& address, bool has_tls, const std:
 std::string runbook_link(const std::string& runbook_url, std::string_view code);
 
 /// An array, as in GET /admin/v1/alerts and in webhooks.
-void write_alerts(codec::json_writer& w, const std::vector<alert>& all, const alert_settings& settings);
+void write_alerts(json::json_writer& w, const std::vector<alert>& all, const alert_settings& settings);
 
 struct message {
   std::string subject{}; // one line

@@ -1,7 +1,7 @@
 #include "services/alerts/alert_machine.hpp"
 
-#include "services/alerts/visibility.hpp"
 #include "base/core/hash/hash.hpp"
+#include "services/alerts/visibility.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,11 +2,11 @@
 
 #include "base/core/hash/hash.hpp"
 #include "base/core/time/wall_clock.hpp"
-#include "services/delivery/receiver_client.hpp"
-#include "services/delivery/webhook.hpp"
 #include "base/net/response.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/version/version.hpp"
+#include "services/delivery/receiver_client.hpp"
+#include "services/delivery/webhook.hpp"
 
 namespace sluice::alerts {
 
@@ -52,7 +52,7 @@ void alert_sender::send(const destination& to, const std::vector<alert>& all, co
   r.method = "POST";
   r.url = to.url;
   r.body = webhook_body(all, from, settings_, now);
-  r.headers = http::webhook_fields(settings_.webhook_keys, "alert_" + rpc::new_request_id(), now, r.body);
+  r.headers = delivery::webhook_fields(settings_.webhook_keys, "alert_" + rpc::new_request_id(), now, r.body);
   r.headers.emplace_back("Content-Type: application/json");
   send_request(std::move(r), done);
 }
@@ -66,7 +66,7 @@ void alert_sender::send_heartbeat(const callback& done) {
 void alert_sender::send_request(net::http_request request, const callback& done) {
   auto route = delivery::route_to(request.url, outbound_);
   set_proxy(request, route, outbound_);
-  request.headers.push_back(std::string{"User-Agent: Sluice/"} + program_version());
+  request.headers.push_back(std::string{"User-Agent: Sluice/"} + version::program_version());
   request.timeout = request.connect_timeout = request_timeout;
   request.response_bytes_max = SIZE_MAX;
   request.on_body = [](std::string_view) { return true; };
@@ -77,7 +77,7 @@ void alert_sender::send_request(net::http_request request, const callback& done)
 
 void alert_sender::send_mail(const destination& to, const message& m, const callback& done) {
   auto route = delivery::route_to(to.url, outbound_);
-  http::notice content;
+  delivery::notice content;
   content.user = to.recipient;
   content.subject = m.subject;
   content.text = m.text;
@@ -87,7 +87,7 @@ void alert_sender::send_mail(const destination& to, const message& m, const call
   mail.needs_tls = !mail.login.empty() || (route.may_connect && !is_this_machine(route.host));
   mail.from = settings_.mail_sender;
   mail.to = to.recipient;
-  mail.text = http::mail_text(content, mail.from, "Sluice", "alert-" + rpc::new_request_id(), http::http_date());
+  mail.text = delivery::mail_text(content, mail.from, "Sluice", "alert-" + rpc::new_request_id(), net::http_date());
   set_proxy(mail, route, outbound_);
   auto finish = [done, host = route.host](const net::mail_response& r) { done(delivery::attempt_of(r, host).reason); };
   if (!client_.send_mail(std::move(mail), finish))

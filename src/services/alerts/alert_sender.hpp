@@ -1,9 +1,9 @@
 // Sends notifications and heartbeats.
 #pragma once
 
+#include "base/net/http_client.hpp"
 #include "services/alerts/alert_format.hpp"
 #include "services/delivery/receiver_address.hpp"
-#include "base/net/http_client.hpp"
 
 #include <functional>
 #include <string>

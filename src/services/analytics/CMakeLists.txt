@@ -1,1 +1,1 @@
-sluice_library(sluice_analytics SPEED background HEADERS asio LINKS sluice_indexing)
+sluice_library(sluice_analytics SPEED background HEADERS asio LINKS sluice_indexing sluice_views)

@@ -10,7 +10,7 @@ namespace sluice::analytics {
 
 namespace {
 
-void write_series(codec::json_writer& w, const timeline_series& series) {
+void write_series(json::json_writer& w, const timeline_series& series) {
   for (auto [name, level] :
        {std::pair{"waiting", &levels::waiting}, {"active", &levels::active}, {"held", &levels::held}}) {
     w.key(name).begin_array();
@@ -37,7 +37,7 @@ void write_series(codec::json_writer& w, const timeline_series& series) {
 }
 
 template <class T, class Shown>
-void write_bounds(codec::json_writer& w, const bounds<T>& b, const std::array<const char*, 3>& names, Shown shown) {
+void write_bounds(json::json_writer& w, const bounds<T>& b, const std::array<const char*, 3>& names, Shown shown) {
   if (b.low)
     w.field(names[0], shown(*b.low));
   if (b.likely)
@@ -46,16 +46,16 @@ void write_bounds(codec::json_writer& w, const bounds<T>& b, const std::array<co
     w.field(names[2], shown(*b.high));
 }
 
-void write_projection(codec::json_writer& w, const http::sale_state& sale, const sale_forecast& f) {
+void write_projection(json::json_writer& w, const views::sale_state& sale, const sale_forecast& f) {
   constexpr std::array basis_words{"NONE", "EARLIER_SALES", "THIS_SALE"};
   constexpr std::array outlook_words{"UNKNOWN", "UNLIKELY", "POSSIBLE", "LIKELY", "REACHED"};
-  w.field("basis", basis_words[static_cast<std::size_t>(f.basis)]).field("startsAt", codec::to_text(f.start));
+  w.field("basis", basis_words[static_cast<std::size_t>(f.basis)]).field("startsAt", json::to_text(f.start));
   w.key("waitSeconds").begin_object();
   write_bounds(w, f.wait, {"min", "likely", "max"}, [](seconds s) { return s.count(); });
   w.end_object();
   if (sale.sells) {
     w.key("sellOut").begin_object().field("outlook", outlook_words[static_cast<std::size_t>(f.outlook)]);
-    write_bounds(w, f.sell_out, {"earliest", "likely", "latest"}, [](wall_time t) { return codec::to_text(t); });
+    write_bounds(w, f.sell_out, {"earliest", "likely", "latest"}, [](wall_time t) { return json::to_text(t); });
     w.field("beforeEndOfQueue", f.sells_out_first).end_object();
   }
   if (f.queue.low) {
@@ -93,9 +93,9 @@ time_grid grid_for(const rpc::timeline_request& asked, const timeline_head& head
 std::string timeline_json(const domain::event_definition& event, const timeline_series& series, const totals& all,
                           wall_time now) {
   std::string text;
-  codec::json_writer w{text};
-  w.begin_object().field("event", event.id).field("currency", event.currency).field("asOf", codec::to_text(now));
-  w.field("from", codec::to_text(series.grid.from)).field("to", codec::to_text(series.grid.end()));
+  json::json_writer w{text};
+  w.begin_object().field("event", event.id).field("currency", event.currency).field("asOf", json::to_text(now));
+  w.field("from", json::to_text(series.grid.from)).field("to", json::to_text(series.grid.end()));
   w.field("stepSeconds", series.grid.step.count()).key("series").begin_object();
   write_series(w, series);
   w.end_object().key("funnel").begin_object();
@@ -104,11 +104,11 @@ std::string timeline_json(const domain::event_definition& event, const timeline_
   return text;
 }
 
-std::string forecast_json(const domain::event_definition& event, const http::sale_state& sale, const sale_forecast& f,
+std::string forecast_json(const domain::event_definition& event, const views::sale_state& sale, const sale_forecast& f,
                           wall_time now) {
   std::string text;
-  codec::json_writer w{text};
-  w.begin_object().field("event", event.id).field("asOf", codec::to_text(now)).field("timeZone", event.time_zone);
+  json::json_writer w{text};
+  w.begin_object().field("event", event.id).field("asOf", json::to_text(now)).field("timeZone", event.time_zone);
   w.field("phase", word_of(sale.phase));
   w.field("status", f.is_closed ? "CLOSED" : f.basis == forecast_basis::none ? "TOO_LITTLE_DATA" : "OK");
   w.key("settings").begin_object().field("usersPerMinute", f.users_per_minute).field("rateLowered", f.is_rate_lowered);

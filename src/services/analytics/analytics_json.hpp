@@ -1,8 +1,8 @@
 // The responses of `GET …/timeline` and `GET …/forecast`.
 #pragma once
 
-#include "services/analytics/forecast.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "services/analytics/forecast.hpp"
 
 #include <string>
 
@@ -13,7 +13,7 @@ time_grid grid_for(const rpc::timeline_request& asked, const timeline_head& head
 
 std::string timeline_json(const domain::event_definition& event, const timeline_series& series, const totals& all,
                           wall_time now);
-std::string forecast_json(const domain::event_definition& event, const http::sale_state& sale, const sale_forecast& f,
+std::string forecast_json(const domain::event_definition& event, const views::sale_state& sale, const sale_forecast& f,
                           wall_time now);
 
 } // namespace sluice::analytics

@@ -1,9 +1,9 @@
 #include "services/analytics/analytics_service.hpp"
 
+#include "base/core/wire/wire_format.hpp"
 #include "services/analytics/analytics_json.hpp"
 #include "services/analytics/earlier_sales.hpp"
 #include "services/analytics/timeline_writer.hpp"
-#include "base/core/wire/wire_format.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -13,12 +13,10 @@
 
 namespace sluice::analytics {
 
-namespace question = node::question;
-
 template <class Question>
 void analytics_service::ask_leader(const Question& q, rpc::on_text done) {
   parts_.calls.ask_leader(
-      parts_.routes.partition_of(q.event()), q, [done = std::move(done)](result<question::document> r) {
+      parts_.routes.partition_of(q.event()), q, [done = std::move(done)](result<rpc::calls::document> r) {
         if (r)
           return done(std::move(r->text));
         done(error{errc::node_not_ready,
@@ -39,7 +37,7 @@ void analytics_service::serve(const Question& q, job work, const on_document& do
     ++forwarded.body.record.hops;
     return parts_.calls.ask_leader(partition, forwarded, done);
   }
-  parts_.feeds.find(q.event(), [this, work = std::move(work), done](const std::optional<node::event_feed>& feed) {
+  parts_.feeds.find(q.event(), [this, work = std::move(work), done](const std::optional<indexing::event_feed>& feed) {
     if (!feed || !reader_.run([this, feed, work, done] { read(*feed, work, done); }, waiting_max))
       done(rpc::declined());
   });
@@ -47,38 +45,39 @@ void analytics_service::serve(const Question& q, job work, const on_document& do
 
 analytics_service::analytics_service(parts p) : parts_{std::move(p)} {
   parts_.follower.add(projection_);
-  parts_.calls.answer_with<question::timeline>([this](const question::timeline& q, const on_document& done) {
+  parts_.calls.answer_with<rpc::calls::timeline>([this](const rpc::calls::timeline& q, const on_document& done) {
     auto work = [asked = q.body.record](const led_event& event, const on_document& reply) {
       const auto& head = event.timeline.head();
       auto series = event.timeline.series(grid_for(asked, head, event.state.is_over(), event.now));
-      reply(question::document{timeline_json(event.definition, series, head.sums, event.now)});
+      reply(rpc::calls::document{timeline_json(event.definition, series, head.sums, event.now)});
     };
     serve(q, work, done);
   });
-  parts_.calls.answer_with<question::forecast>([this](const question::forecast& q, const on_document& done) {
+  parts_.calls.answer_with<rpc::calls::forecast>([this](const rpc::calls::forecast& q, const on_document& done) {
     serve(
         q,
         [this, q](const led_event& event, const on_document& reply) { answer_forecast(q.body.record, event, reply); },
         done);
   });
-  parts_.calls.answer_with<question::sale_profile>([this](const question::sale_profile& q, const on_document& done) {
-    auto work = [lead = seconds{q.body.record.lead_seconds}](const led_event& event, const on_document& reply) {
-      bool has_run_out = event.state.sells && event.state.stock.available == 0;
-      reply(question::document{wire::write(profile_of(event.timeline, event.now, has_run_out, lead))});
-    };
-    serve(q, work, done);
-  });
+  parts_.calls.answer_with<rpc::calls::sale_profile>(
+      [this](const rpc::calls::sale_profile& q, const on_document& done) {
+        auto work = [lead = seconds{q.body.record.lead_seconds}](const led_event& event, const on_document& reply) {
+          bool has_run_out = event.state.sells && event.state.stock.available == 0;
+          reply(rpc::calls::document{wire::write(profile_of(event.timeline, event.now, has_run_out, lead))});
+        };
+        serve(q, work, done);
+      });
 }
 
 void analytics_service::timeline(const rpc::timeline_request& request, rpc::on_text done) {
-  ask_leader(question::timeline{{request}}, std::move(done));
+  ask_leader(rpc::calls::timeline{{request}}, std::move(done));
 }
 
 void analytics_service::forecast(const rpc::forecast_request& request, rpc::on_text done) {
-  ask_leader(question::forecast{{request}}, std::move(done));
+  ask_leader(rpc::calls::forecast{{request}}, std::move(done));
 }
 
-void analytics_service::read(const node::event_feed& feed, const job& work, const on_document& done) {
+void analytics_service::read(const indexing::event_feed& feed, const job& work, const on_document& done) {
   constexpr milliseconds catch_up_max{500};
   auto view = parts_.models.find(feed.event);
   auto plan = view ? view->summary() : nullptr;
@@ -99,12 +98,12 @@ void analytics_service::read(const node::event_feed& feed, const job& work, cons
   }
   if (!timeline)
     return done(rpc::declined());
-  work({plan->definition(), http::sale_state::of(*view, *plan), std::move(*timeline), view->clock().wall()}, done);
+  work({plan->definition(), views::sale_state::of(*view, *plan), std::move(*timeline), view->clock().wall()}, done);
 }
 
-void analytics_service::recount_after_move(const node::event_feed& feed) {
+void analytics_service::recount_after_move(const indexing::event_feed& feed) {
   timeline_writer writer{feed.event, feed.since};
-  auto take = [&](const node::told_fact& f) {
+  auto take = [&](const indexing::told_fact& f) {
     if (f.what)
       writer.take(f.index, f.at, *f.what);
   };
@@ -124,15 +123,15 @@ void analytics_service::answer_forecast(const rpc::forecast_request& asked, cons
                                         const on_document& done) {
   if (!needs_earlier_sales(event.state, event.timeline)) {
     auto made = forecast_of(event.state, event.timeline, {}, asked, event.now);
-    return done(question::document{forecast_json(event.definition, event.state, made, event.now)});
+    return done(rpc::calls::document{forecast_json(event.definition, event.state, made, event.now)});
   }
   // This thread must not wait for the profiles: it also serves those that other nodes wait for.
   ask_earlier_sales(asked.event, event, [this, asked, done](std::vector<sale_profile> earlier) {
     auto work = [asked, earlier = std::move(earlier)](const led_event& again, const on_document& reply) {
       auto made = forecast_of(again.state, again.timeline, earlier, asked, again.now);
-      reply(question::document{forecast_json(again.definition, again.state, made, again.now)});
+      reply(rpc::calls::document{forecast_json(again.definition, again.state, made, again.now)});
     };
-    serve(question::forecast{{asked}}, work, done);
+    serve(rpc::calls::forecast{{asked}}, work, done);
   });
 }
 
@@ -154,8 +153,8 @@ void analytics_service::ask_earlier_sales(event_number event, const led_event& c
   all->missing = sales.size();
   all->done = std::move(done);
   for (auto sale : sales) {
-    question::sale_profile q{{{sale, 0, std::chrono::floor<seconds>(lead).count()}}};
-    parts_.calls.ask_leader(parts_.routes.partition_of(sale), q, [all](const result<question::document>& r) {
+    rpc::calls::sale_profile q{{{sale, 0, std::chrono::floor<seconds>(lead).count()}}};
+    parts_.calls.ask_leader(parts_.routes.partition_of(sale), q, [all](const result<rpc::calls::document>& r) {
       std::unique_lock lock{all->lock};
       if (sale_profile profile; r && wire::read(r->text, profile) && profile.visits_ended() >= visits_needed)
         all->profiles.push_back(std::move(profile));

@@ -2,14 +2,14 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "services/analytics/sale_profile.hpp"
-#include "services/analytics/timeline_projection.hpp"
 #include "platform/indexing/event_feed_source.hpp"
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/sale_analytics.hpp"
 #include "platform/rpc/sale_analytics_calls.hpp"
 #include "platform/views/estimates/limiting_factor.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/analytics/sale_profile.hpp"
+#include "services/analytics/timeline_projection.hpp"
 
 namespace sluice::analytics {
 
@@ -17,9 +17,9 @@ namespace sluice::analytics {
 class analytics_service final : public rpc::sale_analytics {
 public:
   struct parts {
-    const http::read_models& models;
+    const views::read_models& models;
     actors::cluster_router& routes;
-    node::questions& calls;
+    rpc::questions& calls;
     const audit::event_feed_source& feeds;
     indexing::follower& follower; // not started yet
     std::function<bool(const std::string& account)> is_provider_away;
@@ -35,13 +35,13 @@ public:
   void stop() { reader_.stop(); }
 
 private:
-  using on_document = std::function<void(result<node::question::document>)>;
+  using on_document = std::function<void(result<rpc::calls::document>)>;
   using on_profiles = std::function<void(std::vector<sale_profile>)>;
 
   /// An event that this node leads.
   struct led_event {
     const domain::event_definition& definition;
-    http::sale_state state;
+    views::sale_state state;
     timeline_reader timeline;
     wall_time now;
   };
@@ -54,9 +54,9 @@ private:
   template <class Question>
   void serve(const Question& q, job work, const on_document& done);
   /// Blocks.
-  void read(const node::event_feed& feed, const job& work, const on_document& done);
+  void read(const indexing::event_feed& feed, const job& work, const on_document& done);
   /// Blocks; throws if the records of an earlier stay cannot be read.
-  void recount_after_move(const node::event_feed& feed);
+  void recount_after_move(const indexing::event_feed& feed);
 
   void answer_forecast(const rpc::forecast_request& asked, const led_event& event, const on_document& done);
   /// Leaves out sales whose leaders do not answer.

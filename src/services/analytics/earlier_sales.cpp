@@ -7,7 +7,7 @@
 
 namespace sluice::analytics {
 
-std::vector<event_number> earlier_sales_of(const http::read_models& models, event_number event, wall_time now) {
+std::vector<event_number> earlier_sales_of(const views::read_models& models, event_number event, wall_time now) {
   constexpr std::size_t sales_max = 5;
   auto catalogue = models.catalogue();
   auto own = std::ranges::find(catalogue->events, event, &domain::catalogue_entry::number);
@@ -18,7 +18,7 @@ std::vector<event_number> earlier_sales_of(const http::read_models& models, even
     auto view = other.number == event ? nullptr : models.find(other.number);
     if (!view)
       continue;
-    view->with_board([&](const http::serving_board& board) {
+    view->with_board([&](const views::serving_board& board) {
       const auto& f = board.figures();
       bool is_over = f.phase == domain::event_phase::closed || f.phase == domain::event_phase::sold_out;
       bool is_old = f.opened != wall_time{} && f.opened <= now - std::chrono::days{1};

@@ -1,7 +1,7 @@
 #include "services/analytics/forecast.hpp"
 
-#include "services/analytics/forecast_inputs.hpp"
 #include "platform/views/estimates/vacancy_forecast.hpp"
+#include "services/analytics/forecast_inputs.hpp"
 
 #include <cmath>
 #include <limits>
@@ -48,7 +48,7 @@ public:
   double mean_visit() const { return lengths_.summary().mean; }
 
 private:
-  static http::survival_curve lengths_of(const starting_point& from, const buyer_behaviour& buyers, bound pace) {
+  static views::survival_curve lengths_of(const starting_point& from, const buyer_behaviour& buyers, bound pace) {
     auto curve = survival_of(buyers.visits);
     auto speed = estimate::around(1, buyers.pace_spread).*pace;
     for (auto& age : curve.ages)
@@ -61,9 +61,9 @@ private:
     return curve;
   }
 
-  http::vacancy_forecast::occupancy occupancy_of(const starting_point& from, const buyer_behaviour& buyers) const {
+  views::vacancy_forecast::occupancy occupancy_of(const starting_point& from, const buyer_behaviour& buyers) const {
     constexpr double sample_max = 256;
-    http::vacancy_forecast::occupancy room;
+    views::vacancy_forecast::occupancy room;
     room.cap = from.cap;
     room.active = from.active;
     room.rate = std::min(rate_, 1e9);
@@ -82,8 +82,8 @@ private:
   double rate_;
   double free_;
   double sigmas_;
-  http::survival_curve lengths_;
-  http::vacancy_forecast vacancies_;
+  views::survival_curve lengths_;
+  views::vacancy_forecast vacancies_;
 };
 
 /// Which end of each estimate a run takes.
@@ -175,7 +175,7 @@ seconds whole(double time) {
   return seconds{std::llround(time)};
 }
 
-void choose_settings(sale_forecast& f, const http::sale_state& sale, const rpc::forecast_request& asked) {
+void choose_settings(sale_forecast& f, const views::sale_state& sale, const rpc::forecast_request& asked) {
   auto wished = asked.rate.value_or(sale.configured_rate);
   f.users_per_minute = asked.rate.value_or(sale.admission.users_per_minute);
   if (sale.provider_rate > 0)
@@ -185,7 +185,7 @@ void choose_settings(sale_forecast& f, const http::sale_state& sale, const rpc::
   f.stock = asked.stock.value_or(sale.stock.available + sale.stock.held + sale.stock.confirmed);
 }
 
-starting_point start_of(const sale_forecast& f, const http::sale_state& sale, const sale_profile& own) {
+starting_point start_of(const sale_forecast& f, const views::sale_state& sale, const sale_profile& own) {
   const auto& a = sale.admission;
   bool is_off = a.mode == domain::admission_mode::off;
   starting_point from;
@@ -243,11 +243,11 @@ void project(sale_forecast& f, const starting_point& from, const buyer_behaviour
 
 } // namespace
 
-bool needs_earlier_sales(const http::sale_state& sale, const timeline_reader& timeline) {
+bool needs_earlier_sales(const views::sale_state& sale, const timeline_reader& timeline) {
   return sale.phase != domain::event_phase::closed && (sale.is_early() || timeline.head().sums.vacated < visits_needed);
 }
 
-sale_forecast forecast_of(const http::sale_state& sale, const timeline_reader& timeline,
+sale_forecast forecast_of(const views::sale_state& sale, const timeline_reader& timeline,
                           std::span<const sale_profile> earlier, const rpc::forecast_request& asked, wall_time now) {
   sale_forecast f;
   choose_settings(f, sale, asked);

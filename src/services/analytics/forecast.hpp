@@ -2,9 +2,9 @@
 // Reads no clock. It is not replicated and decides nothing in a sale, so it may use floating point.
 #pragma once
 
-#include "services/analytics/sale_profile.hpp"
 #include "platform/rpc/analytics_requests.hpp"
 #include "platform/views/estimates/limiting_factor.hpp"
+#include "services/analytics/sale_profile.hpp"
 
 #include <optional>
 #include <span>
@@ -49,9 +49,9 @@ struct sale_forecast {
 };
 
 /// Whether `forecast_of` would use the profiles of earlier sales.
-bool needs_earlier_sales(const http::sale_state& sale, const timeline_reader& timeline);
+bool needs_earlier_sales(const views::sale_state& sale, const timeline_reader& timeline);
 
-sale_forecast forecast_of(const http::sale_state& sale, const timeline_reader& timeline,
+sale_forecast forecast_of(const views::sale_state& sale, const timeline_reader& timeline,
                           std::span<const sale_profile> earlier, const rpc::forecast_request& asked, wall_time now);
 
 } // namespace sluice::analytics

@@ -93,11 +93,11 @@ buyer_behaviour behaviour_like(std::span<const sale_profile> earlier) {
   return b;
 }
 
-http::survival_curve survival_of(const std::vector<visit_bin>& table) {
+views::survival_curve survival_of(const std::vector<visit_bin>& table) {
   auto mean_seconds = [](std::int64_t ms, std::int64_t count) {
     return count > 0 ? real(ms) / real(count) / 1'000 : 0;
   };
-  http::survival_curve curve;
+  views::survival_curve curve;
   double at_risk = 0;
   for (const auto& bin : table) {
     at_risk += real(bin.ended + bin.open);

@@ -1,8 +1,8 @@
 // The estimates that a forecast rests on, each with the range in which the true value probably lies.
 #pragma once
 
-#include "services/analytics/sale_profile.hpp"
 #include "platform/views/estimates/visit_lengths.hpp"
+#include "services/analytics/sale_profile.hpp"
 
 #include <span>
 
@@ -32,7 +32,7 @@ buyer_behaviour behaviour_in(const sale_profile& sale, double away);
 buyer_behaviour behaviour_like(std::span<const sale_profile> earlier);
 
 /// The Kaplan-Meier estimate from a life table, without a `limit`.
-http::survival_curve survival_of(const std::vector<visit_bin>& table);
+views::survival_curve survival_of(const std::vector<visit_bin>& table);
 
 /// A queue, and arrivals that decay exponentially.
 struct expected_demand {

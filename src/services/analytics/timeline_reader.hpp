@@ -1,8 +1,8 @@
 // Reads an event's timeline from the shelf.
 #pragma once
 
-#include "services/analytics/timeline_records.hpp"
 #include "platform/indexing/projection.hpp"
+#include "services/analytics/timeline_records.hpp"
 
 #include <functional>
 #include <vector>

@@ -1,8 +1,8 @@
 #include "services/analytics/timeline_writer.hpp"
 
-#include "services/analytics/timeline_reader.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "domain/session/reservation.hpp"
+#include "services/analytics/timeline_reader.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // Counts the feed records of one event into its timeline. Deterministic, so every replica stores the same.
 #pragma once
 
-#include "services/analytics/timeline_records.hpp"
 #include "platform/indexing/projection.hpp"
+#include "services/analytics/timeline_records.hpp"
 
 #include <map>
 #include <optional>

@@ -30,35 +30,36 @@ void audit_jobs::stop() {
   reconciler_.stop();
 }
 
-void audit_jobs::run(const http::sale_request& request, const rpc::on_text& done) {
+void audit_jobs::run(const rpc::sale_request& request, const rpc::on_text& done) {
   switch (request.task) {
-  case http::sale_task::certificate:
-  case http::sale_task::deletion_check:
-  case http::sale_task::reconcile:
+  case rpc::sale_task::certificate:
+  case rpc::sale_task::deletion_check:
+  case rpc::sale_task::reconcile:
     return reconciler_.answer(request, done);
-  case http::sale_task::warm_up:
+  case rpc::sale_task::warm_up:
     return warm_up_.answer(request, done);
-  case http::sale_task::rehearse:
+  case rpc::sale_task::rehearse:
     return rehearsal_.answer(request, done);
-  case http::sale_task::search:
-  case http::sale_task::replay:
-  case http::sale_task::report:
+  case rpc::sale_task::search:
+  case rpc::sale_task::replay:
+  case rpc::sale_task::report:
     break;
   }
   parts_.feeds.read(
-      request.event, [this, request](const node::event_feed& feed) { return search_or_replay(feed, request); }, done);
+      request.event, [this, request](const indexing::event_feed& feed) { return search_or_replay(feed, request); },
+      done);
 }
 
-result<std::string> audit_jobs::search_or_replay(const node::event_feed& feed, const http::sale_request& request) {
+result<std::string> audit_jobs::search_or_replay(const indexing::event_feed& feed, const rpc::sale_request& request) {
   auto view = parts_.models.find(request.event);
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
     return rpc::declined();
-  if (request.task == http::sale_task::search)
-    return node::search_reservations(node::archive{parts_.store, feed}, *plan, request);
-  if (request.task == http::sale_task::report)
-    return node::report_page(node::archive{parts_.store, feed}, plan->placed(), request);
-  return node::replay_sale(feed, history_, *plan, request);
+  if (request.task == rpc::sale_task::search)
+    return search_reservations(archive{parts_.store, feed}, *plan, request);
+  if (request.task == rpc::sale_task::report)
+    return report_page(archive{parts_.store, feed}, plan->placed(), request);
+  return replay_sale(feed, history_, *plan, request);
 }
 
 } // namespace sluice::audit

@@ -14,18 +14,18 @@ class audit_jobs {
 public:
   struct parts {
     storage::rocks_store& store;
-    const http::read_models& models;
+    const views::read_models& models;
     actors::cluster_router& routes;
     const actors::partition_status_table& statuses;
-    node::questions& calls;
-    node::command_port& commands;
+    rpc::questions& calls;
+    rpc::command_port& commands;
     const event_feed_source& feeds;
     payments::account_directory& accounts;
     caf::actor_system& system; // for background jobs
     std::chrono::seconds reconcile_interval;
     std::chrono::seconds feed_retention; // 0: records never expire
     std::function<bool(event_number)> leads;
-    std::function<std::shared_ptr<const http::credentials>()> secrets;              // null until the node knows them
+    std::function<std::shared_ptr<const auth::credentials>()> secrets;              // null until the node knows them
     std::function<void(partition_id, const std::vector<log_index>&)> before_expiry; // of these feed records
   };
 
@@ -36,22 +36,22 @@ public:
   void stop();
 
   /// Runs an operator's request for an event that this node leads.
-  void run(const http::sale_request& request, const rpc::on_text& done);
+  void run(const rpc::sale_request& request, const rpc::on_text& done);
 
-  node::history_watch& history() { return history_; }
+  history_watch& history() { return history_; }
 
   /// See reconciler::is_restore_secured.
   bool is_restore_secured(bool has_unlisted) { return reconciler_.is_restore_secured(has_unlisted); }
 
 private:
-  result<std::string> search_or_replay(const node::event_feed& feed, const http::sale_request& request);
+  result<std::string> search_or_replay(const indexing::event_feed& feed, const rpc::sale_request& request);
 
   parts parts_;
   reconciler reconciler_;
-  node::warm_up warm_up_;
-  node::rehearsal rehearsal_;
-  node::history_watch history_;
-  node::housekeeping housekeeping_;
+  warm_up warm_up_;
+  rehearsal rehearsal_;
+  history_watch history_;
+  housekeeping housekeeping_;
 };
 
 } // namespace sluice::audit

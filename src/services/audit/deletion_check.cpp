@@ -5,11 +5,11 @@
 
 namespace sluice::audit {
 
-std::optional<error> event_still_needed(const http::event_view& event, const http::plan_view& plan, wall_time now) {
+std::optional<error> event_still_needed(const views::event_view& event, const views::plan_view& plan, wall_time now) {
   if (auto unfinished = unfinished_sale(event, plan))
     return unfinished;
   const auto& definition = plan.definition();
-  auto board = event.with_board([](const http::serving_board& b) { return b.figures(); });
+  auto board = event.with_board([](const views::serving_board& b) { return b.figures(); });
   if (board.refunds_failed > 0)
     return error{errc::event_in_sale, "money is owed; see: sluicectl refund list " + definition.id + " --owed"};
   if (board.sold > 0 && now < definition.starts_at && !board.cancellation)

@@ -6,7 +6,7 @@
 namespace sluice::audit {
 
 /// From the event's published state, which includes the checks of `unfinished_sale`.
-std::optional<error> event_still_needed(const http::event_view& event, const http::plan_view& plan, wall_time now);
+std::optional<error> event_still_needed(const views::event_view& event, const views::plan_view& plan, wall_time now);
 
 /// From all of the event's records. `seal`: the digest that they had when they were exported; empty: it is not compared.
 std::optional<error> records_still_needed(const reconciliation::sale_snapshot& sale, const std::string& seal);

@@ -1,15 +1,15 @@
 #include "services/audit/rehearsal.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/slot.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "domain/definition/placement.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -34,7 +34,7 @@ domain::event_definition hidden_copy(const domain::event_definition& of) {
 /// People who each join, claim their turn, and buy one seat or place while there are any.
 class crowd {
 public:
-  crowd(command_port& commands, const domain::placed_event& copy, std::uint64_t people)
+  crowd(rpc::command_port& commands, const domain::placed_event& copy, std::uint64_t people)
       : commands_{commands}, event_{copy.number}, people_{people} {
     for (const auto& block : copy.blocks)
       for (std::uint32_t i = 0; i < (block.area ? block.capacity : block.seats.size()) && wishes_.size() < people; ++i)
@@ -61,7 +61,7 @@ public:
 
   bool is_through() const { return finished_ == people_; }
 
-  void write(codec::json_writer& w) {
+  void write(json::json_writer& w) {
     w.field("people", people_)
         .field("sold", sold_.load())
         .field("failed", people_ - finished_)
@@ -108,15 +108,15 @@ private:
     auto ticket = step<domain::ticket_reply>("join", line, domain::join{user}, &why);
     if (!ticket)
       return why == errc::sold_out;
-    auto turn =
-        step<domain::visit_reply>("claim", line, domain::claim_turn{user, ticket->ticket, {http::random_bytes<16>()}});
+    auto turn = step<domain::visit_reply>("claim", line,
+                                          domain::claim_turn{user, ticket->ticket, {crypto::random_bytes<16>()}});
     return turn && (n >= wishes_.size() || buy(user, turn->id, wishes_[n]));
   }
 
   bool buy(const std::string& user, const admission_id& turn, const domain::wanted_part& wish) {
     constexpr int looks_max = 2'000;
     auto session = entity_ref::of_session(event_, user);
-    auto hold = make_routed_id<hold_id>(slot_of(event_), event_, http::random_bytes<14>());
+    auto hold = make_routed_id<hold_id>(slot_of(event_), event_, crypto::random_bytes<14>());
     auto held = step<domain::hold_reply>("hold", session, domain::request_hold{{"hold"}, turn, hold, {wish}});
     if (!held)
       return false;
@@ -133,7 +133,7 @@ private:
     return is_sold;
   }
 
-  command_port& commands_;
+  rpc::command_port& commands_;
   event_number event_;
   std::uint64_t people_;
   std::vector<domain::wanted_part> wishes_;
@@ -154,13 +154,13 @@ void rehearsal::stop() {
 
 void rehearsal::look() {
   for (const auto& copy : parts_.models->all(true))
-    if (copy->plan() && copy->with_board([](const http::serving_board& b) {
+    if (copy->plan() && copy->with_board([](const views::serving_board& b) {
           return b.known() && b.figures().opened + 2 * rehearsal_lasts_max < wall_now();
         }))
       worker_.run([this, copy] { remove(copy->number()); }, 1);
 }
 
-void rehearsal::answer(const http::sale_request& asked, const rpc::on_text& done) {
+void rehearsal::answer(const rpc::sale_request& asked, const rpc::on_text& done) {
   if (running_.exchange(true))
     return done(error{errc::action_not_allowed, "a rehearsal is running; wait for its end"});
   worker_.run([this, asked, done] {
@@ -182,7 +182,7 @@ void rehearsal::remove(event_number copy) const {
 event_number rehearsal::number_beside(event_number event) const {
   for (;;) {
     std::uint32_t random = 0;
-    http::fill_random(&random, sizeof random);
+    crypto::fill_random(&random, sizeof random);
     event_number copy{first_rehearsal.value + random % (consumers_group.value - first_rehearsal.value)};
     if (parts_.routes->assigned().partitions() == 1 ||
         parts_.routes->partition_of(copy) != parts_.routes->partition_of(event))
@@ -190,7 +190,7 @@ event_number rehearsal::number_beside(event_number event) const {
   }
 }
 
-result<std::string> rehearsal::run(const http::sale_request& asked) {
+result<std::string> rehearsal::run(const rpc::sale_request& asked) {
   auto view = parts_.models->find(asked.event);
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
@@ -208,13 +208,13 @@ result<std::string> rehearsal::run(const http::sale_request& asked) {
   crowd people{*parts_.commands, *copy, asked.count};
   people.run(stopping_);
   auto partition = parts_.routes->partition_of(number);
-  auto report = parts_.asked->wait_for_leader(partition, question::verify{number, 0, {}});
+  auto report = parts_.asked->wait_for_leader(partition, rpc::calls::verify{number, 0, {}});
   auto recount = report ? report->text : std::string{};
   remove(number);
-  auto parsed = codec::parse_json(recount, {.values_max = recount.size()});
+  auto parsed = json::parse_json(recount, {.values_max = recount.size()});
   bool adds_up = parsed && parsed->find("ok") != nullptr && parsed->find("ok")->boolean;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object()
       .field("event", plan->definition().id)
       .field("ok", adds_up && people.is_through())
@@ -225,4 +225,4 @@ result<std::string> rehearsal::run(const http::sale_request& asked) {
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

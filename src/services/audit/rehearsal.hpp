@@ -9,15 +9,15 @@
 #include "platform/rpc/sale_request.hpp"
 #include "platform/views/read_models.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Thread-safe. One at a time.
 class rehearsal {
 public:
   struct parts {
-    const http::read_models* models = nullptr;
-    command_port* commands = nullptr;
-    questions* asked = nullptr;
+    const views::read_models* models = nullptr;
+    rpc::command_port* commands = nullptr;
+    rpc::questions* asked = nullptr;
     actors::router* routes = nullptr;
   };
 
@@ -27,10 +27,10 @@ public:
 
   /// Once a second: removes copies that a node left behind.
   void look();
-  void answer(const http::sale_request& asked, const rpc::on_text& done);
+  void answer(const rpc::sale_request& asked, const rpc::on_text& done);
 
 private:
-  result<std::string> run(const http::sale_request& asked);
+  result<std::string> run(const rpc::sale_request& asked);
   event_number number_beside(event_number event) const;
   void remove(event_number copy) const;
 
@@ -40,4 +40,4 @@ private:
   actors::worker worker_{"rehearsal"};
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,10 +1,10 @@
 #include "services/audit/warm_up.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/slot.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
 #include "platform/rpc/request_id.hpp"
@@ -13,12 +13,12 @@
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
 /// What this node lacks to serve that revision of the event from memory; empty: nothing.
-std::string what_is_cold(const http::read_models& models, const question::warm& q) {
+std::string what_is_cold(const views::read_models& models, const rpc::calls::warm& q) {
   auto event = models.find(q.event);
   auto plan = event ? event->plan() : nullptr;
   if (!plan)
@@ -28,7 +28,7 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
   auto cancelled = domain::cancelled_areas(plan->placed());
   for (const auto& block : plan->placed().blocks) {
     bool is_whole = block.retired || std::ranges::binary_search(cancelled, block.number);
-    event->with_block(block.number, [&](const http::block_view& b) {
+    event->with_block(block.number, [&](const views::block_view& b) {
       is_whole =
           is_whole || (block.area ? b.counts.capacity() >= block.capacity
                                   : b.seats.size() == block.seats.size() && b.counts.capacity() == block.seats.size());
@@ -42,8 +42,8 @@ std::string what_is_cold(const http::read_models& models, const question::warm& 
 } // namespace
 
 warm_up::warm_up(parts p) : parts_{std::move(p)} {
-  parts_.asked->answer_with<question::warm>([this](const question::warm& q, const auto& done) {
-    done(question::warm::answer{what_is_cold(*parts_.models, q)});
+  parts_.asked->answer_with<rpc::calls::warm>([this](const rpc::calls::warm& q, const auto& done) {
+    done(rpc::calls::warm::answer{what_is_cold(*parts_.models, q)});
   });
 }
 
@@ -56,7 +56,7 @@ void warm_up::look() {
   worker_.run([this] { run_due(); }, 1);
 }
 
-void warm_up::answer(const http::sale_request& asked, const rpc::on_text& done) {
+void warm_up::answer(const rpc::sale_request& asked, const rpc::on_text& done) {
   constexpr std::size_t waiting_max = 20;
   if (!worker_.run([this, asked, done] { done(run(asked.event, asked.by)); }, waiting_max))
     done(error{errc::overloaded, "too many warm-ups are waiting"});
@@ -68,7 +68,7 @@ void warm_up::run_due() {
   std::erase_if(rests_until_, [](const auto& rest) { return rest.second <= std::chrono::steady_clock::now(); });
   for (const auto& event : parts_.models->polled(polled_to_)) {
     auto plan = event->summary();
-    auto [phase, last] = event->with_board([](const http::serving_board& b) {
+    auto [phase, last] = event->with_board([](const views::serving_board& b) {
       return std::pair{b.figures().phase, b.figures().warm.at};
     });
     bool is_before = phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue;
@@ -80,7 +80,7 @@ void warm_up::run_due() {
   }
 }
 
-void warm_up::check_nodes(const http::plan_view& plan, std::vector<finding>& to) {
+void warm_up::check_nodes(const views::plan_view& plan, std::vector<finding>& to) {
   std::set<node_id> leaders;
   for (std::uint32_t p = 0; p < parts_.routes->assigned().partitions(); ++p)
     leaders.insert(parts_.routes->leader_of({p}));
@@ -89,8 +89,8 @@ void warm_up::check_nodes(const http::plan_view& plan, std::vector<finding>& to)
   for (const auto& n : catalogue->nodes) {
     if (n.state == domain::node_state::removed)
       continue;
-    auto told = awaited<result<question::warm::answer>>(stopping_, [&](auto done) {
-      parts_.asked->ask(n.id, question::warm{plan.placed().number, plan.placed().revision}, done);
+    auto told = rpc::awaited<result<rpc::calls::warm::answer>>(stopping_, [&](auto done) {
+      parts_.asked->ask(n.id, rpc::calls::warm{plan.placed().number, plan.placed().revision}, done);
     });
     auto problem = told && *told ? (*told)->problem : "does not answer";
     to.push_back({"node " + n.name, problem.empty() ? "" : "node " + n.name + " " + problem, leaders.contains(n.id)});
@@ -105,8 +105,8 @@ std::string warm_up::payment_problem(const domain::placed_event& placed) {
   if (account->settings.redirects() && parts_.accounts->public_url().empty())
     return "the payment account " + name + " redirects buyers, and the leader has no --public-url";
   // A proxy cannot answer for the provider that it has no such payment.
-  auto unknown = make_routed_id<reservation_id>(slot_of(placed.number), placed.number, http::random_bytes<14>());
-  auto answer = awaited<domain::provider_answer>(stopping_, [&](auto done) {
+  auto unknown = make_routed_id<reservation_id>(slot_of(placed.number), placed.number, crypto::random_bytes<14>());
+  auto answer = rpc::awaited<domain::provider_answer>(stopping_, [&](auto done) {
     parts_.accounts->read(name, unknown, {{}, to_text(unknown)}, done);
   });
   if (answer && answer->fault == domain::call_fault::key_refused)
@@ -122,7 +122,7 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
   if (!plan)
     return error{errc::node_not_ready, "the event's leader is starting; try again"};
   const auto& d = plan->definition();
-  auto board = view->with_board([](const http::serving_board& b) { return b.figures(); });
+  auto board = view->with_board([](const views::serving_board& b) { return b.figures(); });
   // Any query keeps the event's entity in memory, so that the opening does not wait for a large plan to be decoded.
   parts_.commands->post(entity_ref::of_event(event), domain::ask_ticket{}, [](const domain::reply&) {});
   auto mistakes = domain::check(d, false);
@@ -145,7 +145,7 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
       spdlog::warn("sale.cold event={}: {}", d.id, failure);
   }
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("event", d.id).field("ok", failure.empty()).key("checks").begin_array();
   for (const auto& f : all)
     w.begin_object()
@@ -159,4 +159,4 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

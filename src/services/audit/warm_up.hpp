@@ -3,22 +3,22 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "services/payments/account_directory.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/on_text.hpp"
 #include "platform/rpc/questions.hpp"
 #include "platform/rpc/sale_request.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/payments/account_directory.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Thread-safe.
 class warm_up {
 public:
   struct parts {
-    const http::read_models* models = nullptr;
-    command_port* commands = nullptr;
-    questions* asked = nullptr;
+    const views::read_models* models = nullptr;
+    rpc::command_port* commands = nullptr;
+    rpc::questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     payments::account_directory* accounts = nullptr;
     std::function<bool(event_number)> leads;
@@ -30,7 +30,7 @@ public:
 
   /// Once a second.
   void look();
-  void answer(const http::sale_request& asked, const rpc::on_text& done);
+  void answer(const rpc::sale_request& asked, const rpc::on_text& done);
 
 private:
   struct finding {
@@ -42,7 +42,7 @@ private:
   void run_due();
   /// `by` is empty for the schedule, which logs only a result that differs from the last one.
   result<std::string> run(event_number event, const std::string& by);
-  void check_nodes(const http::plan_view& plan, std::vector<finding>& to);
+  void check_nodes(const views::plan_view& plan, std::vector<finding>& to);
   /// Why buyers could not pay through the event's account; empty: they can.
   std::string payment_problem(const domain::placed_event& placed);
 
@@ -53,4 +53,4 @@ private:
   actors::worker worker_{"warm-up"};
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,13 +1,13 @@
 #include "services/control/action_runner.hpp"
 
-#include "platform/auth/tokens.hpp"
-#include "services/control/local_partitions.hpp"
 #include "base/core/assert.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/feature_level.hpp"
 #include "domain/catalogue/lost_event.hpp"
+#include "domain/feature_level.hpp"
+#include "platform/auth/tokens.hpp"
 #include "platform/version/version.hpp"
+#include "services/control/local_partitions.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -36,7 +36,7 @@ policies action_runner::load_policies() const {
     stored.peers.push_back({p.node, p.name, p.address, p.disk});
   std::set<partition_id> departed;
   for (std::uint32_t p = 0; p < who.partitions; ++p)
-    if (parts_.store.get_fact(node::left_fact({p})) == "1")
+    if (parts_.store.get_fact(left_fact({p})) == "1")
       departed.insert(partition_id{p});
   policies loaded;
   loaded.membership = membership{std::move(stored)};
@@ -78,10 +78,10 @@ void action_runner::run(const propose_bootstrap& a, const controller_ref& reply_
   const auto& who = parts_.who;
   domain::found_cluster command;
   command.last_event = a.last_event;
-  command.cluster_id = "sluice-" + hex(http::random_bytes<6>());
-  command.wrapped_keys = http::seal(who.seal_key, http::key_ring::generate());
+  command.cluster_id = "sluice-" + hex(crypto::random_bytes<6>());
+  command.wrapped_keys = crypto::seal(who.seal_key, auth::key_ring::generate());
   if (!who.admin_key.empty())
-    command.admin_key_hash = http::sha256_hex(who.admin_key);
+    command.admin_key_hash = crypto::sha256_hex(who.admin_key);
   command.epoch = who.founding_epoch;
   command.recovered = parts_.store.get_fact("recovered").value_or(std::string{});
   if (!command.recovered.empty())
@@ -94,7 +94,7 @@ void action_runner::run(const propose_bootstrap& a, const controller_ref& reply_
   first.peer_address = parts_.network.address();
   first.http_address = parts_.http_address;
   first.disk = who.disk;
-  first.version = program_version();
+  first.version = version::program_version();
   first.feature_level = domain::feature_level();
   command.first = std::move(first);
   parts_.catalogue.propose(command, proposal_timeout, [reply_to](const std::optional<domain::reply>& reply) {
@@ -111,7 +111,7 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
   command.http_address = parts_.http_address;
   command.disk = who.disk;
   command.role = parts_.is_bridge ? domain::node_role::bridge : domain::node_role::member;
-  command.version = program_version();
+  command.version = version::program_version();
   command.feature_level = domain::feature_level();
   auto on_reply = [reply_to, self = who.self](const std::optional<domain::reply>& reply) {
     const auto* no = reply ? std::get_if<domain::refusal>(&*reply) : nullptr;
@@ -128,14 +128,14 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
 
 void action_runner::run(const store_founding& a) {
   const auto& who = parts_.who;
-  node::remember_cluster(parts_.store, a.value.cluster, a.value.epoch);
+  remember_cluster(parts_.store, a.value.cluster, a.value.epoch);
   parts_.network.links().set_self({who.self, who.name, who.disk, who.incarnation, a.value.cluster, a.value.epoch});
 }
 
 void action_runner::run(const store_feature_level& a) {
-  if (auto why = node::too_old_for(a.level); !why.empty())
+  if (auto why = too_old_for(a.level); !why.empty())
     fail_stop(why, __FILE__, __LINE__, "install the newer version and start it again");
-  node::remember_feature_level(parts_.store, a.level);
+  remember_feature_level(parts_.store, a.level);
   parts_.published.raise_feature_level(a.level);
 }
 
@@ -148,7 +148,7 @@ void action_runner::run(const set_peers& a) {
   peers.reserve(a.peers.size());
   for (const auto& p : a.peers)
     peers.push_back({p.node, p.name, p.address, p.disk});
-  node::remember_peers(parts_.store, peers);
+  remember_peers(parts_.store, peers);
   parts_.network.set_peers(peers);
 }
 
@@ -158,8 +158,8 @@ void action_runner::run(const confirm_following& a) {
 
 void action_runner::run(const store_removal&) {
   parts_.network.mark_removed();
-  if (parts_.store.get_fact(node::removed_fact) != "1")
-    parts_.store.put_fact(node::removed_fact, "1");
+  if (parts_.store.get_fact(removed_fact) != "1")
+    parts_.store.put_fact(removed_fact, "1");
   spdlog::warn("cluster.removed node={} name={}: it no longer serves requests; stop it. To bring it back, let it join "
                "with an empty data folder",
                parts_.who.self.value, parts_.who.name);
@@ -176,7 +176,7 @@ void action_runner::run(const change_replicas& a) {
 }
 
 void action_runner::run(const store_departure& a) {
-  parts_.store.put_fact(node::left_fact(a.partition), a.has_left ? "1" : "");
+  parts_.store.put_fact(left_fact(a.partition), a.has_left ? "1" : "");
   if (a.has_left)
     spdlog::info(
         "partition.left partition={} term={} index={}: other nodes hold it now, and this node's copy is outdated",

@@ -1,6 +1,7 @@
 // Connects the controller to a real node: observes it, and carries out the policies' actions.
 #pragma once
 
+#include "platform/rpc/catalogue_port.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/control/controller.hpp"
@@ -8,7 +9,6 @@
 #include "services/control/identity.hpp"
 #include "services/control/peer_network.hpp"
 #include "services/control/published_state.hpp"
-#include "platform/rpc/catalogue_port.hpp"
 
 #include <functional>
 #include <string>
@@ -20,14 +20,14 @@ namespace sluice::control {
 class action_runner final : public controller_port {
 public:
   struct parts {
-    node::identity who; // as of the start
+    identity who; // as of the start
     bool is_bridge = false;
     std::string http_address;
     storage::log_store& store;
     peer_network& network;
     actors::peer_desk& transport;
     actors::cluster_router& routes;
-    node::catalogue_port& catalogue;
+    rpc::catalogue_port& catalogue;
     cluster_observer& observer;
     event_locator& events;
     published_state& published;

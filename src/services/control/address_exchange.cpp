@@ -28,7 +28,7 @@ std::vector<peer_entry> entries_of(const std::vector<link::peer>& peers) {
 
 } // namespace
 
-address_exchange::address_exchange(const node::identity& who, const std::string& address, std::string join,
+address_exchange::address_exchange(const identity& who, const std::string& address, std::string join,
                                    link::links& links, storage::log_store& store)
     : cluster_key_{who.seal_key}, join_{std::move(join)}, links_{links}, store_{store},
       stored_{store.get_fact(address_claims_fact).value_or(std::string{})},

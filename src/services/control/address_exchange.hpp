@@ -1,10 +1,10 @@
 // Hosts the address book: gives the links the addresses to dial, and sends, receives and stores claims.
 #pragma once
 
+#include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/policy/address_book.hpp"
-#include "base/storage/log_store.hpp"
 
 #include <chrono>
 #include <mutex>
@@ -17,7 +17,7 @@ namespace sluice::control {
 class address_exchange {
 public:
   /// `address`: this node's. `join`: one more address to try while a peer is missing; may be empty.
-  address_exchange(const node::identity& who, const std::string& address, std::string join, link::links& links,
+  address_exchange(const identity& who, const std::string& address, std::string join, link::links& links,
                    storage::log_store& store);
 
   /// Has the links dial the stored peers.

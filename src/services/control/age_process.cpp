@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -89,4 +89,4 @@ void age_process::finish() {
   throw age_error{text.empty() ? "the program age was ended" : text.substr(0, text.find('\n'))};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -8,7 +8,7 @@
 
 #include <sys/types.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 struct age_error : std::runtime_error {
   using std::runtime_error::runtime_error;
@@ -38,4 +38,4 @@ private:
   int messages_ = -1;
 };
 
-} // namespace sluice::node
+} // namespace sluice::control

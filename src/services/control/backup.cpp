@@ -1,12 +1,12 @@
 #include "services/control/backup.hpp"
 
-#include "cluster/partition/slots.hpp"
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
-#include "services/control/backup_files.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "cluster/partition/slots.hpp"
+#include "services/control/backup_files.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>
@@ -18,7 +18,7 @@
 #include <stdexcept>
 #include <thread>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -45,7 +45,7 @@ void append_part(backup_file& out, const std::string& part) {
 
 std::string hash_of_file(const fs::path& path, std::uint64_t& bytes) {
   std::ifstream in{path, std::ios::binary};
-  http::sha256_stream hash;
+  crypto::sha256_stream hash;
   std::string some(1024 * 1024, '\0');
   bytes = 0;
   while (in.read(some.data(), static_cast<std::streamsize>(some.size())) || in.gcount() > 0) {
@@ -73,7 +73,7 @@ auto ask(const backup_request& request, partition_id partition, const Question& 
 std::optional<std::string> read_part(const backup_request& request, const proto::PullPart& pull) {
   auto until = std::chrono::steady_clock::now() + part_patience;
   for (;;) {
-    auto answer = ask(request, {pull.partition()}, question::backup_part{pull});
+    auto answer = ask(request, {pull.partition()}, rpc::calls::backup_part{pull});
     if (answer)
       return std::move(answer->text);
     if (std::chrono::steady_clock::now() >= until)
@@ -86,7 +86,7 @@ std::optional<std::string> read_part(const backup_request& request, const proto:
 /// replaces the checkpoint meanwhile; empty: done.
 std::string copy_partition(const backup_request& request, const fs::path& folder, partition_file& file) {
   partition_id partition{file.partition};
-  auto begun = ask(request, partition, question::begin_backup{partition});
+  auto begun = ask(request, partition, rpc::calls::begin_backup{partition});
   if (!begun || begun->checkpoint == 0)
     return "it has no leader";
   file.index = begun->index;
@@ -112,7 +112,7 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
       break;
   }
   pull.set_checkpoint(0);
-  static_cast<void>(ask(request, partition, question::backup_part{pull})); // checkpoint 0 releases the pin
+  static_cast<void>(ask(request, partition, rpc::calls::backup_part{pull})); // checkpoint 0 releases the pin
   out.sync();
   file.sha256 = hash_of_file(folder / file.name, file.bytes);
   return {};
@@ -120,11 +120,11 @@ std::string copy_partition(const backup_request& request, const fs::path& folder
 
 /// Where all slots are, one summary per partition. Partitions are copied one after the other, so an event that moves
 /// meanwhile would be in the backup twice or not at all: make_backup compares the summaries before and after.
-std::vector<question::slots::answer> slots_now(const backup_request& request) {
-  std::vector<question::slots::answer> all;
+std::vector<rpc::calls::slots::answer> slots_now(const backup_request& request) {
+  std::vector<rpc::calls::slots::answer> all;
   for (std::uint32_t p = 0; p < request.partitions; ++p) {
     for (int tries = 1; tries <= 10 && all.size() <= p; ++tries) {
-      if (auto summary = ask(request, {p}, question::slots{{p}}))
+      if (auto summary = ask(request, {p}, rpc::calls::slots{{p}}))
         all.push_back(std::move(*summary));
       else
         std::this_thread::sleep_for(std::chrono::milliseconds{300}); // an election may be under way
@@ -142,7 +142,7 @@ std::vector<question::slots::answer> slots_now(const backup_request& request) {
 std::string manifest_text(const backup_request& request, const std::string& id, const std::string& at,
                           const std::vector<partition_file>& files) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("format", request.recipients.empty() ? 1 : 2).field("id", id).field("createdAt", at);
   if (request.is_scheduled)
     w.field("scheduled", true);
@@ -184,7 +184,7 @@ std::vector<found_backup> find_backups(const fs::path& folder) {
     if (hidden || at->path().extension() == ".partial")
       continue;
     auto manifest = read_whole(at->path() / "manifest.json");
-    if (codec::parse_json(manifest))
+    if (json::parse_json(manifest))
       found.push_back({made, at->path().filename().string(), std::move(manifest)});
   }
   if (failed && failed != std::errc::no_such_file_or_directory) // the first backup creates the folder
@@ -198,8 +198,8 @@ std::vector<found_backup> find_backups(const fs::path& folder) {
 
 std::string make_backup(const backup_request& request) {
   auto now = wall_now();
-  auto at = codec::to_text(now);
-  auto id = "backup-" + at.substr(0, 10) + "-" + hex(http::random_bytes<4>());
+  auto at = json::to_text(now);
+  auto id = "backup-" + at.substr(0, 10) + "-" + hex(crypto::random_bytes<4>());
   auto partial = request.folder / (id + ".partial");
   std::error_code failed;
   fs::create_directories(partial, failed);
@@ -246,7 +246,7 @@ std::string make_backup(const backup_request& request) {
 std::string list_backups(const fs::path& folder) {
   auto found = find_backups(folder);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("folder", folder.string()).key("backups").begin_array();
   for (auto& [made, name, manifest] : found) {
     while (!manifest.empty() && manifest.back() == '\n')
@@ -257,12 +257,11 @@ std::string list_backups(const fs::path& folder) {
   return text;
 }
 
-std::vector<control::stored_backup> stored_backups(const fs::path& folder, const std::string& cluster,
-                                                   std::uint32_t epoch) {
-  std::vector<control::stored_backup> all;
+std::vector<stored_backup> stored_backups(const fs::path& folder, const std::string& cluster, std::uint32_t epoch) {
+  std::vector<stored_backup> all;
   for (const auto& b : find_backups(folder)) {
-    auto m = *codec::parse_json(b.manifest);
-    auto at = codec::time_from(m.text_of("createdAt"), "UTC");
+    auto m = *json::parse_json(b.manifest);
+    auto at = json::time_from(m.text_of("createdAt"), "UTC");
     const auto* its_epoch = m.find("epoch");
     // A backup whose folder an operator has renamed is theirs to delete.
     if (at && m.text_of("clusterId") == cluster && its_epoch != nullptr && its_epoch->integer == epoch)
@@ -293,4 +292,4 @@ void delete_backups(const fs::path& folder, const std::vector<std::string>& ids)
   }
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

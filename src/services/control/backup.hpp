@@ -2,10 +2,10 @@
 // from its leader into files with checksums. A restore fills an empty data folder, which then founds a new cluster.
 #pragma once
 
-#include "services/control/policy/backup_schedule.hpp"
 #include "base/core/ids.hpp"
-#include "platform/rpc/questions.hpp"
 #include "base/storage/log_store.hpp"
+#include "platform/rpc/questions.hpp"
+#include "services/control/policy/backup_schedule.hpp"
 
 #include <filesystem>
 #include <functional>
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// Name of a marker file that exists in a data folder while a restore into it is incomplete; sluicectl looks for it.
 constexpr const char* restore_begun = "restoring";
@@ -35,7 +35,7 @@ struct backup_request {
   std::uint32_t partitions = 0;
   std::string version;
   std::uint64_t reader = 0; // identifies this run to the leaders, which pin a checkpoint for each reader
-  questions* leaders = nullptr;
+  rpc::questions* leaders = nullptr;
   std::vector<std::string> recipients = {}; // age's public keys; empty: no encryption
   bool is_scheduled = false;
 };
@@ -48,8 +48,8 @@ std::string make_backup(const backup_request& request);
 std::string list_backups(const std::filesystem::path& folder);
 
 /// The backups of one cluster. Throws backup_storage_error.
-std::vector<control::stored_backup> stored_backups(const std::filesystem::path& folder, const std::string& cluster,
-                                                   std::uint32_t epoch);
+std::vector<stored_backup> stored_backups(const std::filesystem::path& folder, const std::string& cluster,
+                                          std::uint32_t epoch);
 /// Also deletes what interrupted backups have left more than a day ago. Logs its failures.
 void delete_backups(const std::filesystem::path& folder, const std::vector<std::string>& ids);
 
@@ -69,4 +69,4 @@ struct finished : std::runtime_error {
 /// cluster's id, as a confirmation. Throws `finished` when done, or start_failure with the reason and nothing changed.
 [[noreturn]] void recover_unsafe(storage::log_store& store, const std::string& cluster);
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -151,4 +151,4 @@ void sync_backup_folder(const std::filesystem::path& folder) {
     throw backup_storage_error{"write", folder, why};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -11,7 +11,7 @@
 #include <system_error>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// A failure of the backup folder or its disk. It lasts until an operator acts; the message names the cause and the fix.
 struct backup_storage_error : std::runtime_error {
@@ -60,4 +60,4 @@ private:
 /// Makes a folder's entries durable. Throws backup_storage_error.
 void sync_backup_folder(const std::filesystem::path& folder);
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,5 +1,6 @@
 #include "services/control/cluster.hpp"
 
+#include "domain/feature_level.hpp"
 #include "services/control/action_runner.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/controller.hpp"
@@ -7,18 +8,16 @@
 #include "services/control/join_requests.hpp"
 #include "services/control/local_partitions.hpp"
 #include "services/control/policy/capacity.hpp"
-#include "domain/feature_level.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::control {
 
 // ---- starting and stopping ------------------------------------------------------------------------------------------
 
 cluster::cluster(const cluster_options& settings, storage::log_store& store)
-    : settings_{settings}, store_{store}, network_{settings, store}, controller_{
-                                                                         std::make_unique<control::controller_ref>()} {}
+    : settings_{settings}, store_{store}, network_{settings, store}, controller_{std::make_unique<controller_ref>()} {}
 
 cluster::~cluster() {
   stop();
@@ -38,41 +37,41 @@ void cluster::attach(parts p) {
   };
   h.given_up = parts_.given_up;
   h.let_in = [this](const link::join_request& request, link::listener::on_joined done) {
-    control::handle_join_request({*parts_.who, *parts_.models, *catalogue_, network_, !settings_.cluster_tls.empty()},
-                                 request, std::move(done));
+    handle_join_request({*parts_.who, *parts_.models, *catalogue_, network_, !settings_.cluster_tls.empty()}, request,
+                        std::move(done));
   };
   h.addresses = [this](node_id from, const std::string& addresses) { network_.learn_addresses(from, addresses); };
   desk_ = std::make_unique<actors::peer_desk>(*parts_.routes, parts_.holds_replicas ? &store_ : nullptr, std::move(h));
   parts_.asked->connect(*desk_);
   desk_->connect(network_.links());
   parts_.routes->connect(network_.links());
-  catalogue_ = std::make_unique<catalogue_port>(*parts_.routes);
-  observer_ = std::make_unique<control::cluster_observer>(who.self, network_, *desk_, *parts_.routes, *parts_.models);
-  events_ = std::make_unique<control::event_locator>(*parts_.routes, *parts_.asked);
+  catalogue_ = std::make_unique<rpc::catalogue_port>(*parts_.routes);
+  observer_ = std::make_unique<cluster_observer>(who.self, network_, *desk_, *parts_.routes, *parts_.models);
+  events_ = std::make_unique<event_locator>(*parts_.routes, *parts_.asked);
   answer_operations();
 }
 
 void cluster::start() {
-  runner_ = std::make_unique<control::action_runner>(control::action_runner::parts{.who = *parts_.who,
-                                                                                   .is_bridge = settings_.bridge,
-                                                                                   .http_address = parts_.http_address,
-                                                                                   .store = store_,
-                                                                                   .network = network_,
-                                                                                   .transport = *desk_,
-                                                                                   .routes = *parts_.routes,
-                                                                                   .catalogue = *catalogue_,
-                                                                                   .observer = *observer_,
-                                                                                   .events = *events_,
-                                                                                   .published = published_,
-                                                                                   .replicas = parts_.replicas,
-                                                                                   .status = parts_.status});
-  control::controller_port* port = runner_.get();
-  auto spawned = parts_.system->spawn<caf::detached>(control::controller, port, runner_->load_policies());
+  runner_ = std::make_unique<action_runner>(action_runner::parts{.who = *parts_.who,
+                                                                 .is_bridge = settings_.bridge,
+                                                                 .http_address = parts_.http_address,
+                                                                 .store = store_,
+                                                                 .network = network_,
+                                                                 .transport = *desk_,
+                                                                 .routes = *parts_.routes,
+                                                                 .catalogue = *catalogue_,
+                                                                 .observer = *observer_,
+                                                                 .events = *events_,
+                                                                 .published = published_,
+                                                                 .replicas = parts_.replicas,
+                                                                 .status = parts_.status});
+  controller_port* port = runner_.get();
+  auto spawned = parts_.system->spawn<caf::detached>(controller, port, runner_->load_policies());
   running_controller_ = caf::actor_cast<caf::actor>(spawned);
-  *controller_ = control::controller_ref{spawned.address()};
-  network_.start(*parts_.who, *desk_, [this] { controller_->send(control::peer_connected{}); });
+  *controller_ = controller_ref{spawned.address()};
+  network_.start(*parts_.who, *desk_, [this] { controller_->send(peer_connected{}); });
   // Last, so that the peers from the store cannot overwrite those that the controller takes from the catalogue.
-  controller_->send(control::start_controller{});
+  controller_->send(start_controller{});
 }
 
 void cluster::stop_deciding() {
@@ -80,18 +79,17 @@ void cluster::stop_deciding() {
 }
 
 bool cluster::hand_over_all(const std::vector<partition::status>& seen) {
-  auto replicas = control::local_replicas(seen);
-  auto led = control::transferable_partitions(replicas);
+  auto replicas = local_replicas(seen);
+  auto led = transferable_partitions(replicas);
   auto view = observer_->view();
   for (auto partition : led)
-    control::tell_partition(*parts_.routes, partition,
-                            actors::hand_over{control::successor_of(view, replicas, partition)});
+    tell_partition(*parts_.routes, partition, actors::hand_over{successor_of(view, replicas, partition)});
   return led.empty();
 }
 
 void cluster::stop() {
   if (auto running = std::exchange(running_controller_, caf::actor{})) {
-    controller_->send(control::stop_controller{});
+    controller_->send(stop_controller{});
     caf::scoped_actor waiter{*parts_.system};
     waiter->wait_for(running);
   }
@@ -104,7 +102,7 @@ void cluster::stop() {
 
 bool cluster::is_removed() const {
   return network_.is_removed() ||
-         control::is_listed_as_removed(*parts_.models->catalogue(), parts_.who->founding_epoch, parts_.who->self);
+         is_listed_as_removed(*parts_.models->catalogue(), parts_.who->founding_epoch, parts_.who->self);
 }
 
 bool cluster::leads(event_number event) const {
@@ -133,7 +131,7 @@ std::string cluster::standing_still() const {
     if (e.defined && partitions.contains(parts_.routes->partition_of(e.number).value) &&
         events.size() < events_text_max)
       events += (events.empty() ? " (events: " : ", ") + e.slug;
-  return "no leader for partitions " + control::comma_separated(partitions) + (events.empty() ? "" : events + ")") +
+  return "no leader for partitions " + comma_separated(partitions) + (events.empty() ? "" : events + ")") +
          ": their events stand still until a majority of their voters is running; see: sluicectl cluster status";
 }
 
@@ -155,10 +153,10 @@ std::optional<wall_time> cluster::payments_away_since(const std::string& account
 }
 
 void cluster::note_full_nodes(std::vector<std::atomic<bool>>& partitions) const {
-  auto full = control::full_partitions(observer_->view());
+  auto full = full_partitions(observer_->view());
   for (std::size_t p = 0; p < full.size() && p < partitions.size(); ++p)
     if (full[p].has_value()) // without a report of its leader, the flag keeps its value
       partitions[p] = *full[p];
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

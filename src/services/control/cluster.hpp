@@ -5,17 +5,17 @@
 #include "actors/peer_desk.hpp"
 #include "cluster/link/links.hpp"
 #include "cluster/partition/core.hpp"
+#include "domain/publications.hpp"
+#include "platform/rpc/catalogue_port.hpp"
+#include "platform/rpc/cluster_admin.hpp"
+#include "platform/rpc/questions.hpp"
+#include "platform/views/read_models.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/peer_network.hpp"
 #include "services/control/published_state.hpp"
 #include "services/control/twin.hpp"
-#include "domain/publications.hpp"
-#include "platform/rpc/catalogue_port.hpp"
-#include "platform/rpc/cluster_admin.hpp"
-#include "platform/rpc/questions.hpp"
 #include "sluice/peer.pb.h"
-#include "platform/views/read_models.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -34,7 +34,7 @@ class controller_ref;
 class event_locator;
 } // namespace sluice::control
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// The node calls `look_for_twin`, `attach` and `start` while it starts, and `stop_deciding` and `stop` while it stops,
 /// each once and in this order. The other methods are thread-safe.
@@ -51,10 +51,10 @@ public:
     const identity* who = nullptr;
     caf::actor_system* system = nullptr;
     actors::cluster_router* routes = nullptr;
-    http::read_models* models = nullptr;
+    views::read_models* models = nullptr;
     std::string http_address;
     bool holds_replicas = true;
-    questions* asked = nullptr;
+    rpc::questions* asked = nullptr;
     std::function<void(partition_id, std::uint64_t)> given_up; // fetching a checkpoint of this number was abandoned
     // The controller calls these two on its own thread, from `start` until `stop`.
     std::function<std::vector<partition::status>()> replicas; // by partition; empty until all have reported
@@ -98,7 +98,7 @@ public:
   std::uint32_t feature_level() const { return published_.feature_level(); }
 
   /// The cluster's id and epoch. Unlike those in `identity`, they are current after a bootstrap.
-  control::founding stored_founding() const { return published_.stored_founding(); }
+  founding stored_founding() const { return published_.stored_founding(); }
 
   /// Whether this node has stored the catalogue's bootstrap. It must not become ready before: after a restart it would
   /// take its data folder for a new one.
@@ -127,10 +127,10 @@ public:
   std::string describe(std::string_view findings_json) const;
 
   /// The statuses of all nodes. Available after `attach`.
-  const control::cluster_observer& observer() const { return *observer_; }
+  const cluster_observer& observer() const { return *observer_; }
 
   /// The controller's decisions that other parts of the node obey.
-  const control::published_state& published() const { return published_; }
+  const published_state& published() const { return published_; }
 
   // ---- operators' requests (cluster_operations.cpp) ----
 
@@ -162,15 +162,15 @@ private:
   cluster_options settings_;
   storage::log_store& store_;
   parts parts_;
-  control::published_state published_;
-  control::peer_network network_;
+  published_state published_;
+  peer_network network_;
   std::unique_ptr<actors::peer_desk> desk_;
-  std::unique_ptr<catalogue_port> catalogue_;
-  std::unique_ptr<control::cluster_observer> observer_;
-  std::unique_ptr<control::event_locator> events_;
-  std::unique_ptr<control::action_runner> runner_;
-  std::unique_ptr<control::controller_ref> controller_; // for sending, from any thread
-  caf::actor running_controller_;                       // from `start` until `stop`
+  std::unique_ptr<rpc::catalogue_port> catalogue_;
+  std::unique_ptr<cluster_observer> observer_;
+  std::unique_ptr<event_locator> events_;
+  std::unique_ptr<action_runner> runner_;
+  std::unique_ptr<controller_ref> controller_; // for sending, from any thread
+  caf::actor running_controller_;              // from `start` until `stop`
 };
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -4,10 +4,10 @@
 #include "actors/cluster_router.hpp"
 #include "actors/peer_desk.hpp"
 #include "cluster/partition/core.hpp"
+#include "platform/views/read_models.hpp"
 #include "services/control/peer_network.hpp"
 #include "services/control/policy/observation.hpp"
 #include "sluice/peer.pb.h"
-#include "platform/views/read_models.hpp"
 
 #include <map>
 #include <memory>
@@ -23,7 +23,7 @@ using node_statuses = std::map<node_id, std::shared_ptr<const proto::NodeStatus>
 class cluster_observer {
 public:
   cluster_observer(node_id self, const peer_network& network, const actors::peer_desk& transport,
-                   const actors::cluster_router& routes, const http::read_models& models)
+                   const actors::cluster_router& routes, const views::read_models& models)
       : self_{self}, network_{network}, transport_{transport}, routes_{routes}, models_{models} {}
 
   void set_own_status(proto::NodeStatus status);
@@ -40,7 +40,7 @@ private:
   const peer_network& network_;
   const actors::peer_desk& transport_;
   const actors::cluster_router& routes_;
-  const http::read_models& models_;
+  const views::read_models& models_;
 
   mutable std::mutex lock_;
   std::shared_ptr<const proto::NodeStatus> own_ = std::make_shared<const proto::NodeStatus>();

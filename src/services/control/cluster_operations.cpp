@@ -13,7 +13,7 @@
 #include <memory>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -21,15 +21,15 @@ constexpr milliseconds transfer_timeout{3'000}; // below the bridge's own deadli
 constexpr milliseconds spread_timeout{500};
 constexpr milliseconds remove_timeout{1'500};
 
-rpc::move_state move_state_of(control::move_progress progress) {
+rpc::move_state move_state_of(move_progress progress) {
   switch (progress) {
-  case control::move_progress::begun:
+  case move_progress::begun:
     return rpc::move_state::begun;
-  case control::move_progress::under_way:
+  case move_progress::under_way:
     return rpc::move_state::under_way;
-  case control::move_progress::done:
+  case move_progress::done:
     return rpc::move_state::done;
-  case control::move_progress::impossible:
+  case move_progress::impossible:
     break;
   }
   return rpc::move_state::impossible;
@@ -40,22 +40,21 @@ rpc::move_state move_state_of(control::move_progress progress) {
 /// The parts of these requests that other nodes pass on to this one.
 void cluster::answer_operations() {
   auto& asked = *parts_.asked;
-  asked.answer_with<question::rebalance>([this](const auto&, const auto& done) {
-    controller_->send(control::rebalance_now{});
-    done(question::accepted{});
+  asked.answer_with<rpc::calls::rebalance>([this](const auto&, const auto& done) {
+    controller_->send(rebalance_now{});
+    done(rpc::calls::accepted{});
   });
-  asked.answer_with<question::transfer>([this](const question::transfer& q, const auto& done) {
+  asked.answer_with<rpc::calls::transfer>([this](const rpc::calls::transfer& q, const auto& done) {
     if (q.to == parts_.who->self) {
-      controller_->send(control::pin_leader{q.at});
+      controller_->send(pin_leader{q.at});
     } else {
-      auto to =
-          q.to ? q.to : control::successor_of(observer_->view(), control::local_replicas(parts_.replicas()), q.at);
-      control::tell_partition(*parts_.routes, q.at, actors::hand_over{to});
+      auto to = q.to ? q.to : successor_of(observer_->view(), local_replicas(parts_.replicas()), q.at);
+      tell_partition(*parts_.routes, q.at, actors::hand_over{to});
     }
-    done(question::accepted{});
+    done(rpc::calls::accepted{});
   });
-  asked.answer_with<question::know_event>([this](const question::know_event& q, const auto& done) {
-    await_event(q.slug, q.revision, [done] { done(question::accepted{}); });
+  asked.answer_with<rpc::calls::know_event>([this](const rpc::calls::know_event& q, const auto& done) {
+    await_event(q.slug, q.revision, [done] { done(rpc::calls::accepted{}); });
   });
 }
 
@@ -63,7 +62,7 @@ void cluster::await(std::function<bool()> condition, milliseconds timeout,
                     const std::function<void(bool in_time)>& done) {
   if (condition())
     return done(true);
-  if (!controller_->send(control::await_condition{std::move(condition), timeout, done}))
+  if (!controller_->send(await_condition{std::move(condition), timeout, done}))
     done(false);
 }
 
@@ -81,19 +80,19 @@ void cluster::note(const domain::note_deed& deed) {
 void cluster::transfer(partition_id partition, node_id to, rpc::on_done done) {
   auto from = parts_.routes->leader_of(partition);
   if (!from)
-    return done(control::no_leader_message(partition));
+    return done(no_leader_message(partition));
   auto pin = [this, partition](node_id leader) {
     if (leader)
-      parts_.asked->ask(leader, question::transfer{partition, leader}, [](const auto&) {});
+      parts_.asked->ask(leader, rpc::calls::transfer{partition, leader}, [](const auto&) {});
   };
   if (from == to) {
     pin(to);
     return done({});
   }
-  if (auto why = control::why_not_transfer(observer_->view(), from, to))
+  if (auto why = why_not_transfer(observer_->view(), from, to))
     return done("'" + observer_->name_of(to) + "' " + std::string{control::describe(*why)} +
                 ", so it would hand the partition over again; fix that first; see: sluicectl cluster status");
-  parts_.asked->ask(from, question::transfer{partition, to}, [](const auto&) {}); // no answer: see the wait below
+  parts_.asked->ask(from, rpc::calls::transfer{partition, to}, [](const auto&) {}); // no answer: see the wait below
   auto is_over = [this, partition, from, to] {
     auto leader = parts_.routes->leader_of(partition);
     return leader && (to ? leader == to : leader != from);
@@ -113,14 +112,14 @@ void cluster::transfer(partition_id partition, node_id to, rpc::on_done done) {
 }
 
 void cluster::rebalance(rpc::on_done done) {
-  controller_->send(control::rebalance_now{});
+  controller_->send(rebalance_now{});
   for (auto node : reachable_others())
-    parts_.asked->ask(node, question::rebalance{}, [](const auto&) {});
+    parts_.asked->ask(node, rpc::calls::rebalance{}, [](const auto&) {});
   done({});
 }
 
 void cluster::place(event_number event, on_placed done) {
-  events_->locate(event, [this, done = std::move(done)](const control::event_location& where) {
+  events_->locate(event, [this, done = std::move(done)](const event_location& where) {
     if (!where.at)
       return done(std::nullopt);
     done({{*where.at, observer_->name_of(parts_.routes->leader_of(*where.at)), where.moving_to}});
@@ -128,12 +127,12 @@ void cluster::place(event_number event, on_placed done) {
 }
 
 void cluster::move(event_number event, partition_id to, const rpc::on_moved& done) {
-  events_->move(event, to, [done](const control::move_result& result) { done(move_state_of(result.is), result.why); });
+  events_->move(event, to, [done](const move_result& result) { done(move_state_of(result.is), result.why); });
 }
 
 /// Waits a moment, since a new leader or the move of the last replica shows only in the next statuses.
 void cluster::may_remove(node_id node, rpc::on_done done) {
-  auto why_not = [this, node] { return control::why_not_remove(observer_->view(), node); };
+  auto why_not = [this, node] { return why_not_remove(observer_->view(), node); };
   await([why_not] { return why_not().empty(); }, remove_timeout,
         [why_not, done = std::move(done)](bool) { done(why_not()); });
 }
@@ -169,7 +168,7 @@ void cluster::spread(const std::string& slug, std::uint32_t revision, std::funct
   s->left = others.size();
   s->done = std::move(done);
   for (auto node : others)
-    parts_.asked->ask(node, question::know_event{slug, revision}, [s](const auto&) {
+    parts_.asked->ask(node, rpc::calls::know_event{slug, revision}, [s](const auto&) {
       if (--s->left == 0 && !s->told.exchange(true))
         s->done();
     });
@@ -180,4 +179,4 @@ void cluster::spread(const std::string& slug, std::uint32_t revision, std::funct
         });
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

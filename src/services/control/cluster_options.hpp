@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::control {
 
 struct cluster_options {
   std::filesystem::path data = "var";
@@ -22,4 +22,4 @@ struct cluster_options {
   bool insecure_peers = false; // allows other machines to connect as nodes without TLS
 };
 
-} // namespace sluice::node
+} // namespace sluice::control

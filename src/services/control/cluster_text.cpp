@@ -1,12 +1,12 @@
 // The cluster as JSON, from what this node sees and the latest statuses of the others.
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "platform/version/version.hpp"
 #include "services/control/cluster.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/partition_summary.hpp"
-#include "platform/version/version.hpp"
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -22,8 +22,7 @@ const char* word(domain::node_state state) {
   return "";
 }
 
-void write_node(codec::json_writer& w, const domain::node_entry& n, const control::node_statuses& known,
-                bool reachable) {
+void write_node(json::json_writer& w, const domain::node_entry& n, const node_statuses& known, bool reachable) {
   auto said = known.find(n.id);
   w.begin_object().field("id", n.id.value).field("name", n.name);
   w.field("role", n.role == domain::node_role::bridge ? "BRIDGE" : "MEMBER").field("state", word(n.state));
@@ -39,12 +38,12 @@ void write_node(codec::json_writer& w, const domain::node_entry& n, const contro
     w.field("loadPercent", s.load_percent()).field("memoryFull", s.memory_full());
     w.field("featureLevel", s.feature_level());
     if (s.payments_away_since_ms() > 0)
-      w.field("paymentProviderAwaySince", codec::to_text(wall_time_from_ms(s.payments_away_since_ms())));
+      w.field("paymentProviderAwaySince", json::to_text(wall_time_from_ms(s.payments_away_since_ms())));
   }
   w.end_object();
 }
 
-void write_partition(codec::json_writer& w, const control::partition_summary& p) {
+void write_partition(json::json_writer& w, const partition_summary& p) {
   const auto& s = *p.status;
   w.begin_object().field("id", p.id).field("leader", p.leader.value);
   w.field("term", s.term()).field("index", s.applied()).field("commitIndex", s.commit());
@@ -73,19 +72,19 @@ std::string cluster::describe(std::string_view findings_json) const {
   const auto& catalogue = view.catalogue;
   auto known = observer_->fresh_statuses();
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("clusterId", catalogue->cluster_id).field("epoch", catalogue->epoch);
-  w.field("version", program_version()).field("replication", catalogue->replication);
+  w.field("version", version::program_version()).field("replication", catalogue->replication);
   w.field("featureLevel", catalogue->feature_level).field("answeredBy", parts_.who->name);
   w.key("nodes").begin_array();
   for (const auto& n : catalogue->nodes)
-    write_node(w, n, known, control::is_responsive(view, n.id));
+    write_node(w, n, known, is_responsive(view, n.id));
   w.end_array();
   w.key("partitions").begin_array();
-  for (const auto& partition : control::summarise_partitions(known))
+  for (const auto& partition : summarise_partitions(known))
     write_partition(w, partition);
   w.end_array().key("findings").raw(findings_json).end_object();
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,8 +1,8 @@
 #include "services/control/event_locator.hpp"
 
+#include "base/core/slot.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/local_partitions.hpp"
-#include "base/core/slot.hpp"
 
 #include <optional>
 #include <string>
@@ -12,13 +12,12 @@ namespace sluice::control {
 
 namespace {
 
-namespace question = node::question;
-using node::questions;
+using rpc::questions;
 using prospect = partition::slot_prospect;
 
 // ---- replies, from their form on the wire ----
 
-std::optional<move_reply> reply_from(const result<question::move::answer>& answer) {
+std::optional<move_reply> reply_from(const result<rpc::calls::move::answer>& answer) {
   if (!answer)
     return std::nullopt;
   switch (answer->is) {
@@ -36,8 +35,8 @@ std::optional<move_reply> reply_from(const result<question::move::answer>& answe
   return move_reply{{move_progress::impossible, answer->why}};
 }
 
-std::optional<locate_reply> reply_from(const result<question::find::answer>& answer) {
-  using state = question::find::state;
+std::optional<locate_reply> reply_from(const result<rpc::calls::find::answer>& answer) {
+  using state = rpc::calls::find::state;
   if (!answer)
     return std::nullopt;
   switch (answer->is) {
@@ -57,49 +56,49 @@ std::optional<locate_reply> reply_from(const result<question::find::answer>& ans
 
 // ---- a leader's answers ----
 
-void answer_move(actors::cluster_router& routes, const question::move& q,
-                 const questions::on_answer<question::move>& done) {
+void answer_move(actors::cluster_router& routes, const rpc::calls::move& q,
+                 const questions::on_answer<rpc::calls::move>& done) {
   bool is_valid = q.slot.value < slot_count && q.to.value < routes.assigned().partitions();
   if (!is_valid || !routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   if (auto why = why_not_move(q.at, q.to, routed_leaders(routes)); !why.empty())
-    return done(question::move::answer{prospect::kind::impossible, {}, std::move(why)});
+    return done(rpc::calls::move::answer{prospect::kind::impossible, {}, std::move(why)});
   tell_partition(routes, q.at, actors::move_slot_to{{q.slot, q.to}, [done](const prospect& p) {
-                                                      done(question::move::answer{p.is, p.where, p.why});
+                                                      done(rpc::calls::move::answer{p.is, p.where, p.why});
                                                     }});
 }
 
-void answer_find(actors::cluster_router& routes, const question::find& q,
-                 const questions::on_answer<question::find>& done) {
+void answer_find(actors::cluster_router& routes, const rpc::calls::find& q,
+                 const questions::on_answer<rpc::calls::find>& done) {
   if (!q.event || !routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   auto look = [q, done](const partition::core& core) {
     using stage = partition::slot_state::stage;
-    using state = question::find::state;
+    using state = rpc::calls::find::state;
     const auto* s = core.slots().find(q.event);
     auto home = core.slots().home_of(q.event);
     if (!core.leading())
       done(rpc::not_the_leader());
     else if (core.slots().is_here(q.event))
-      done(question::find::answer{core.knows(q.event) ? state::here : state::nothing, q.at});
+      done(rpc::calls::find::answer{core.knows(q.event) ? state::here : state::nothing, q.at});
     else if (home)
-      done(question::find::answer{state::elsewhere, home->partition});
+      done(rpc::calls::find::answer{state::elsewhere, home->partition});
     else
-      done(question::find::answer{s->where == stage::leaving ? state::leaving : state::arriving, s->peer});
+      done(rpc::calls::find::answer{s->where == stage::leaving ? state::leaving : state::arriving, s->peer});
   };
   tell_partition(routes, q.at, actors::look_inside{std::move(look)});
 }
 
 /// Lists all slots that have ever moved to or from the partition. If a backup gets the same answer before and after
 /// copying, no slot moved in between.
-void answer_slots(actors::cluster_router& routes, const question::slots& q,
-                  const questions::on_answer<question::slots>& done) {
+void answer_slots(actors::cluster_router& routes, const rpc::calls::slots& q,
+                  const questions::on_answer<rpc::calls::slots>& done) {
   if (!routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   auto look = [done](const partition::core& core) {
     if (!core.leading())
       return done(rpc::not_the_leader());
-    question::slots::answer summary{core.status().moving_slots > 0, {}};
+    rpc::calls::slots::answer summary{core.status().moving_slots > 0, {}};
     for (const auto& [slot, s] : core.slots().all())
       summary.history +=
           " " + std::to_string(slot.value) + ":" + std::to_string(s.peer.value) + "/" + std::to_string(s.since);
@@ -110,10 +109,10 @@ void answer_slots(actors::cluster_router& routes, const question::slots& q,
 
 } // namespace
 
-event_locator::event_locator(actors::cluster_router& routes, node::questions& calls) : routes_{routes}, calls_{calls} {
-  calls_.answer_with<question::move>([this](const auto& q, const auto& done) { answer_move(routes_, q, done); });
-  calls_.answer_with<question::find>([this](const auto& q, const auto& done) { answer_find(routes_, q, done); });
-  calls_.answer_with<question::slots>([this](const auto& q, const auto& done) { answer_slots(routes_, q, done); });
+event_locator::event_locator(actors::cluster_router& routes, rpc::questions& calls) : routes_{routes}, calls_{calls} {
+  calls_.answer_with<rpc::calls::move>([this](const auto& q, const auto& done) { answer_move(routes_, q, done); });
+  calls_.answer_with<rpc::calls::find>([this](const auto& q, const auto& done) { answer_find(routes_, q, done); });
+  calls_.answer_with<rpc::calls::slots>([this](const auto& q, const auto& done) { answer_slots(routes_, q, done); });
 }
 
 void event_locator::locate(event_number event, const on_located& done, int attempt) {
@@ -121,7 +120,7 @@ void event_locator::locate(event_number event, const on_located& done, int attem
   auto leader = routes_.leader_of(at);
   if (!leader)
     return done({});
-  calls_.ask(leader, question::find{at, event}, [this, event, at, attempt, done](const auto& answer) {
+  calls_.ask(leader, rpc::calls::find{at, event}, [this, event, at, attempt, done](const auto& answer) {
     auto next = after_locate(at, attempt, reply_from(answer));
     if (next.redirect)
       routes_.learn({slot_of(event), at, *next.redirect});
@@ -136,14 +135,15 @@ void event_locator::move(event_number event, partition_id to, const on_moved& do
   auto leader = routes_.leader_of(at);
   if (!leader)
     return done({move_progress::impossible, no_leader_message(at)});
-  calls_.ask(leader, question::move{at, slot_of(event), to}, [this, event, at, to, attempt, done](const auto& answer) {
-    auto next = after_move(attempt, reply_from(answer));
-    if (next.redirect)
-      routes_.learn({slot_of(event), at, *next.redirect});
-    if (next.result)
-      return done(*next.result);
-    move(event, to, done, attempt + 1);
-  });
+  calls_.ask(leader, rpc::calls::move{at, slot_of(event), to},
+             [this, event, at, to, attempt, done](const auto& answer) {
+               auto next = after_move(attempt, reply_from(answer));
+               if (next.redirect)
+                 routes_.learn({slot_of(event), at, *next.redirect});
+               if (next.result)
+                 return done(*next.result);
+               move(event, to, done, attempt + 1);
+             });
 }
 
 } // namespace sluice::control

@@ -8,7 +8,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 folder_lock::folder_lock(const std::filesystem::path& folder) {
   std::error_code ec;
@@ -30,4 +30,4 @@ folder_lock::~folder_lock() {
   ::close(folder_);
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <stdexcept>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// Why a node cannot start. The text tells an operator what to fix; the node has served nothing yet.
 struct start_failure : std::runtime_error {
@@ -23,4 +23,4 @@ private:
   int folder_ = -1;
 };
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,13 +1,13 @@
 #include "services/control/identity.hpp"
 
-#include "formats/codec/message.hpp"
-#include "services/control/folder_lock.hpp"
-#include "services/control/incarnation.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
-#include "sluice/peer.pb.h"
+#include "formats/codec/message.hpp"
 #include "platform/version/version.hpp"
+#include "services/control/folder_lock.hpp"
+#include "services/control/incarnation.hpp"
+#include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>
 
@@ -21,7 +21,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -91,7 +91,7 @@ void read_seal_key(const std::filesystem::path& data, identity& id) {
          " is missing; without it the signing keys cannot be read: restore it from your backup, or copy it from "
          "another node");
   } else {
-    auto bytes = http::random_bytes<32>();
+    auto bytes = crypto::random_bytes<32>();
     write_secret(file, hex(bytes));
     id.seal_key.assign(bytes.begin(), bytes.end());
   }
@@ -106,7 +106,7 @@ void read_admin_key(const std::filesystem::path& data, identity& id) {
   } else if (auto text = read_secret(file)) {
     id.admin_key = std::move(*text);
   } else if (is_needed) {
-    id.admin_key = "slk_" + base32(http::random_bytes<25>());
+    id.admin_key = "slk_" + base32(crypto::random_bytes<25>());
     write_secret(file, id.admin_key);
   }
 }
@@ -121,13 +121,13 @@ std::vector<link::peer> peers_from(const google::protobuf::RepeatedPtrField<prot
 proto::Joined ask_cluster(const cluster_options& settings, const identity& id, const std::string& peer_address,
                           const std::string& http_address) {
   domain::join_cluster request;
-  request.token_hash = http::sha256_hex(settings.join_token);
+  request.token_hash = crypto::sha256_hex(settings.join_token);
   request.name = id.name;
   request.peer_address = peer_address;
   request.http_address = http_address;
   request.disk = id.disk;
   request.role = settings.bridge ? domain::node_role::bridge : domain::node_role::member;
-  request.version = program_version();
+  request.version = version::program_version();
   request.feature_level = domain::feature_level();
   proto::Hello hello;
   hello.set_protocol(1);
@@ -182,7 +182,7 @@ std::string too_old_for(std::uint32_t level) {
 std::uint64_t disk_id(storage::log_store& store) {
   if (!store.get_fact("disk")) {
     std::uint64_t disk = 0;
-    http::fill_random(&disk, sizeof(disk));
+    crypto::fill_random(&disk, sizeof(disk));
     store.put_fact("disk", std::to_string(disk));
   }
   return number_fact(store, "disk", 0);
@@ -245,7 +245,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
 
 void found_restored(storage::log_store& store, const std::string& name, std::uint32_t partitions, std::uint32_t epoch) {
   std::uint64_t disk = 0;
-  http::fill_random(&disk, sizeof(disk));
+  crypto::fill_random(&disk, sizeof(disk));
   store.put_fact("disk", std::to_string(disk));
   store.put_fact("name", name);
   store.put_fact("partitions", std::to_string(partitions));
@@ -280,4 +280,4 @@ void remember_peers(storage::log_store& store, const std::vector<link::peer>& pe
   store.put_fact("peers", known.SerializeAsString());
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,17 +1,17 @@
 // A node's identity: the key files in its data folder, and the facts its store has kept since it founded or joined.
 #pragma once
 
-#include "cluster/link/links.hpp"
-#include "services/control/cluster_options.hpp"
 #include "base/core/ids.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/link/links.hpp"
+#include "services/control/cluster_options.hpp"
 
 #include <cstdint>
 #include <filesystem>
 #include <string>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::control {
 
 struct identity {
   node_id self;
@@ -62,4 +62,4 @@ void remember_peers(storage::log_store& store, const std::vector<link::peer>& pe
 /// Writes a file that only its owner can read, atomically and durably. Throws start_failure.
 void write_secret(const std::filesystem::path& file, const std::string& text);
 
-} // namespace sluice::node
+} // namespace sluice::control

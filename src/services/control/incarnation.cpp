@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -23,7 +23,7 @@ std::uint64_t new_incarnation(storage::log_store& store, std::uint32_t generatio
   auto starts = stored_starts(store) + 1;
   store.put_fact(starts_fact, std::to_string(starts));
   std::uint16_t random = 0;
-  http::fill_random(&random, sizeof(random));
+  crypto::fill_random(&random, sizeof(random));
   return std::uint64_t{generation} << generation_shift | starts << starts_shift | random;
 }
 
@@ -37,4 +37,4 @@ void skip_incarnations(storage::log_store& store, std::uint64_t own, std::uint64
     store.put_fact(starts_fact, std::to_string(starts));
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// Counts this start durably. The result is higher than that of every earlier process under this name, also on earlier
 /// disks, unless the disk was rolled back.
@@ -19,4 +19,4 @@ std::uint64_t lowest_of_same_start(std::uint64_t incarnation);
 /// other nodes, which remember it, would prove the same rollback again after the next restart.
 void skip_incarnations(storage::log_store& store, std::uint64_t own, std::uint64_t forgotten);
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,8 +1,8 @@
 #include "services/control/join_requests.hpp"
 
+#include "base/crypto/crypto.hpp"
 #include "formats/codec/message.hpp"
 #include "services/control/policy/peer_address.hpp"
-#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
 
 #include <spdlog/spdlog.h>
@@ -68,7 +68,7 @@ void handle_join_request(const join_context& context, const link::join_request& 
   // The node must present the token itself, since its hash is in logs and backups. Older programs send only the hash;
   // from feature level 4 on they cannot join.
   if (!request.token.empty() || catalogue->feature_level >= 4)
-    command->token_hash = http::sha256_hex(request.token);
+    command->token_hash = crypto::sha256_hex(request.token);
   if (!catalogue->founded)
     return done({}, "this cluster is not founded yet; try again");
   if (auto why = why_not_admit(command->peer_address, context.who.name, context.network.address()); !why.empty())

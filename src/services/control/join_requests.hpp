@@ -2,17 +2,17 @@
 #pragma once
 
 #include "cluster/link/links.hpp"
-#include "services/control/identity.hpp"
-#include "services/control/peer_network.hpp"
 #include "platform/rpc/catalogue_port.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/control/identity.hpp"
+#include "services/control/peer_network.hpp"
 
 namespace sluice::control {
 
 struct join_context {
-  const node::identity& who;
-  const http::read_models& models;
-  node::catalogue_port& catalogue;
+  const identity& who;
+  const views::read_models& models;
+  rpc::catalogue_port& catalogue;
   const peer_network& network;
   bool uses_tls = false;
 };

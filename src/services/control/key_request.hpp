@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// In the data folder. One line: the key's SHA-256 in hex. The key itself is never stored there.
 constexpr const char* key_request_file = "admin-key.request";
@@ -14,4 +14,4 @@ inline std::string recovered_key_name(std::string_view hash) {
   return "recovered-" + std::string{hash.substr(0, 8)};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,8 +1,8 @@
 #include "services/control/peer_network.hpp"
 
+#include "base/core/assert.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/policy/peer_address.hpp"
-#include "base/core/assert.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -30,12 +30,12 @@ bool is_loopback(const std::string& address) {
 
 } // namespace
 
-peer_network::peer_network(const node::cluster_options& settings, storage::log_store& store)
-    : settings_{settings}, store_{store}, address_{settings.peer_address}, is_removed_{store.get_fact(
-                                                                                           node::removed_fact) == "1"} {
+peer_network::peer_network(const cluster_options& settings, storage::log_store& store)
+    : settings_{settings}, store_{store}, address_{settings.peer_address}, is_removed_{store.get_fact(removed_fact) ==
+                                                                                       "1"} {
   if (settings_.cluster_tls.empty() && !is_loopback(settings_.peer_listen)) {
     if (!settings_.insecure_peers)
-      throw node::start_failure{
+      throw start_failure{
           "nodes on different machines need TLS: give --cluster-ca, --cluster-cert and --cluster-key "
           "(`sluicectl cluster certs` makes them), or allow unencrypted connections with --insecure-peers"};
     spdlog::warn("peer.insecure listen={}: anyone who reaches this port can read and change everything; protect it "
@@ -45,7 +45,7 @@ peer_network::peer_network(const node::cluster_options& settings, storage::log_s
   try {
     bind();
   } catch (const std::runtime_error& e) {
-    throw node::start_failure{e.what()};
+    throw start_failure{e.what()};
   }
   if (address_.empty())
     address_ = settings_.peer_listen.substr(0, settings_.peer_listen.rfind(':') + 1) + std::to_string(links_->port());
@@ -53,7 +53,7 @@ peer_network::peer_network(const node::cluster_options& settings, storage::log_s
   check_address(is_new);
   // The member that is asked to admit this node probes its address first. Without a cluster id, the links refuse peers.
   if (is_new && !settings_.join.empty()) {
-    links_->set_self({{}, settings_.name, node::disk_id(store_), 0, {}, 0});
+    links_->set_self({{}, settings_.name, disk_id(store_), 0, {}, 0});
     links_->start();
   }
 }
@@ -66,7 +66,7 @@ void peer_network::check_address(bool is_new) const {
                                   .has_peers = !store_.get_fact("peers").value_or(std::string{}).empty(),
                                   .previous = store_.get_fact("peer-address")});
   if (decision.what == address_decision::action::refuse)
-    throw node::start_failure{decision.message};
+    throw start_failure{decision.message};
   if (decision.what == address_decision::action::warn)
     spdlog::warn("peer.undialable address={}: {}", address_, decision.message);
 }
@@ -89,7 +89,7 @@ void peer_network::bind() {
   links_ = std::make_unique<link::links>(options, listener);
 }
 
-void peer_network::check_for_duplicate(const node::identity& who, node::home_folder& folder) {
+void peer_network::check_for_duplicate(const identity& who, home_folder& folder) {
   auto previous = store_.get_fact("peer-address");
   // If this process listens on the previous address itself, no other one can.
   if (previous && previous != address_ &&
@@ -102,7 +102,7 @@ void peer_network::check_for_duplicate(const node::identity& who, node::home_fol
     store_.put_fact("peer-port", std::to_string(links_->port()));
 }
 
-void peer_network::start(const node::identity& who, link::listener& transport, std::function<void()> on_connected) {
+void peer_network::start(const identity& who, link::listener& transport, std::function<void()> on_connected) {
   on_connected_ = std::move(on_connected);
   addresses_ = std::make_unique<address_exchange>(who, address_, settings_.join, *links_, store_);
   transport_ = &transport;

@@ -1,12 +1,12 @@
 // The port on which other nodes reach this one, and the connections to them.
 #pragma once
 
+#include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
 #include "services/control/address_exchange.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/twin.hpp"
-#include "base/storage/log_store.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -24,17 +24,17 @@ namespace sluice::control {
 class peer_network final : private link::listener {
 public:
   /// Binds the port, but contacts nobody yet. Throws start_failure, also for an address that no other node could dial.
-  peer_network(const node::cluster_options& settings, storage::log_store& store);
+  peer_network(const cluster_options& settings, storage::log_store& store);
 
   /// Where other nodes reach this one, as host:port.
   const std::string& address() const { return address_; }
 
   /// Asks at this node's previous address whether another process runs as this node, on a copy of its data folder.
   /// Throws start_failure if so, or if `folder` is an outdated copy.
-  void check_for_duplicate(const node::identity& who, node::home_folder& folder);
+  void check_for_duplicate(const identity& who, home_folder& folder);
 
   /// Connects to `who.peers` and accepts connections. `on_connected` is called whenever a connection to a peer opens.
-  void start(const node::identity& who, link::listener& transport, std::function<void()> on_connected);
+  void start(const identity& who, link::listener& transport, std::function<void()> on_connected);
 
   // ---- after `start`; see address_exchange ----
 
@@ -66,7 +66,7 @@ private:
   void addresses_received(node_id from, const std::string& addresses) override;
   void asked_to_join(const link::join_request& request, on_joined done) override;
 
-  node::cluster_options settings_;
+  cluster_options settings_;
   storage::log_store& store_;
   std::string address_;
   std::atomic<link::listener*> transport_{nullptr};

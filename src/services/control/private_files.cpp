@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::string not_for_us(const fs::path& data) {
   return {};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// Makes new files of this process inaccessible to other users. Call it before any file is created.
 void make_files_private();
@@ -18,4 +18,4 @@ std::size_t close_to_others(const std::filesystem::path& data, const std::filesy
 /// The first path in the data folder or its store that this process may not access, and why; empty: it may access all.
 std::string not_for_us(const std::filesystem::path& data);
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <map>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -139,4 +139,4 @@ void recover_unsafe(storage::log_store& store, const std::string& cluster) {
                                : gone + "Lost events are removed from the list: apply their definitions again")};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,19 +1,19 @@
-#include "cluster/partition/wire.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
+#include "base/storage/snapshot_sink.hpp"
+#include "cluster/partition/wire.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
 #include "services/control/identity.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
 #include "sluice/peer.pb.h"
-#include "base/storage/snapshot_sink.hpp"
 
 #include <algorithm>
 #include <fstream>
 #include <sstream>
 #include <stdexcept>
 
-namespace sluice::node {
+namespace sluice::control {
 
 namespace {
 
@@ -42,16 +42,16 @@ struct manifest {
   throw std::runtime_error{where.string() + ": " + why};
 }
 
-const codec::document& need(const fs::path& file, const codec::document& in, std::string_view name,
-                            codec::document::kind kind) {
+const json::document& need(const fs::path& file, const json::document& in, std::string_view name,
+                           json::document::kind kind) {
   const auto* value = in.find(name);
   if (value == nullptr || value->is != kind)
     refuse(file, "is not a valid backup manifest: '" + std::string{name} + "' is missing or has the wrong type");
   return *value;
 }
 
-std::uint64_t number(const fs::path& file, const codec::document& in, std::string_view name) {
-  const auto& value = need(file, in, name, codec::document::kind::integer);
+std::uint64_t number(const fs::path& file, const json::document& in, std::string_view name) {
+  const auto& value = need(file, in, name, json::document::kind::integer);
   if (value.integer < 0)
     refuse(file, "'" + std::string{name} + "' is negative");
   return static_cast<std::uint64_t>(value.integer);
@@ -64,21 +64,21 @@ manifest read_manifest(const fs::path& backup) {
     refuse(backup, "is not a backup: it has no manifest.json");
   std::ostringstream text;
   text << in.rdbuf();
-  auto parsed = codec::parse_json(text.str());
+  auto parsed = json::parse_json(text.str());
   if (!parsed)
     refuse(file, "is damaged");
   manifest m;
-  m.id = need(file, *parsed, "id", codec::document::kind::string).text;
+  m.id = need(file, *parsed, "id", json::document::kind::string).text;
   m.is_encrypted = parsed->find("encryption") != nullptr;
   m.epoch = static_cast<std::uint32_t>(number(file, *parsed, "epoch"));
-  for (const auto& p : need(file, *parsed, "partitions", codec::document::kind::array).items) {
+  for (const auto& p : need(file, *parsed, "partitions", json::document::kind::array).items) {
     backed_up b;
     b.partition = static_cast<std::uint32_t>(number(file, p, "id"));
-    b.file = backup / fs::path{need(file, p, "file", codec::document::kind::string).text}.filename();
+    b.file = backup / fs::path{need(file, p, "file", json::document::kind::string).text}.filename();
     b.index = number(file, p, "index");
     b.term = number(file, p, "term");
     b.bytes = number(file, p, "bytes");
-    b.sha256 = need(file, p, "sha256", codec::document::kind::string).text;
+    b.sha256 = need(file, p, "sha256", json::document::kind::string).text;
     if (b.partition != m.partitions.size())
       refuse(file, "does not list its partitions in order");
     m.partitions.push_back(std::move(b));
@@ -92,7 +92,7 @@ void check_file(const backed_up& b) {
   std::ifstream in{b.file, std::ios::binary};
   if (!in)
     refuse(b.file, "is missing");
-  http::sha256_stream hash;
+  crypto::sha256_stream hash;
   std::string some(1024 * 1024, '\0');
   std::uint64_t bytes = 0;
   while (in.read(some.data(), static_cast<std::streamsize>(some.size())) || in.gcount() > 0) {
@@ -177,4 +177,4 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
   found_restored(store, name, static_cast<std::uint32_t>(m.partitions.size()), m.epoch + 1);
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -1,6 +1,6 @@
 #include "services/control/restore_decision.hpp"
 
-namespace sluice::node {
+namespace sluice::control {
 
 restore_decision decide_restore(const restore_inputs& in) {
   using action = restore_decision::action;
@@ -30,4 +30,4 @@ restore_decision decide_restore(const restore_inputs& in) {
           "--config FILE --restore BACKUP --exit-after-restore"};
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

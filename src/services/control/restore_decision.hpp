@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::control {
 
 struct restore_inputs {
   bool on_command_line = false; // --restore
@@ -24,4 +24,4 @@ struct restore_decision {
 
 restore_decision decide_restore(const restore_inputs& in);
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -9,8 +9,8 @@ namespace {
 
 /// Uses a derived key, since `cluster_key` itself encrypts the signing keys.
 std::string address_signature(const std::string& claims, std::string_view cluster_key) {
-  auto key = http::hmac_sha256{cluster_key}.sign("sluice peer addresses");
-  auto signature = http::hmac_sha256{std::string_view{key.data(), key.size()}}.sign(claims);
+  auto key = crypto::hmac_sha256{cluster_key}.sign("sluice peer addresses");
+  auto signature = crypto::hmac_sha256{std::string_view{key.data(), key.size()}}.sign(claims);
   return {signature.data(), signature.size()};
 }
 
@@ -35,7 +35,7 @@ std::optional<std::vector<address_claim>> verify_addresses(const std::string& by
   proto::SignedAddresses message;
   proto::AddressClaims all;
   if (!message.ParseFromString(bytes) ||
-      !http::equal_secrets(message.signature(), address_signature(message.claims(), cluster_key)) ||
+      !crypto::equal_secrets(message.signature(), address_signature(message.claims(), cluster_key)) ||
       !all.ParseFromString(message.claims()))
     return std::nullopt;
   std::vector<address_claim> claims;

@@ -14,7 +14,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-namespace sluice::node {
+namespace sluice::control {
 
 disk_lock::disk_lock(std::uint64_t disk) {
   // An abstract socket name: it has no file, is unique within the network namespace, and ends with the process.
@@ -69,4 +69,4 @@ void home_folder::settle() {
   store_.put_fact("folder", here_);
 }
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 
-namespace sluice::node {
+namespace sluice::control {
 
 /// A lock on a data folder's disk id, which copies of the folder share. One process per machine can hold it. Held for
 /// the node's life; the kernel releases it even after kill -9.
@@ -45,4 +45,4 @@ private:
 /// Name of the store's fact that marks an outdated copy. `recover_unsafe` clears it: the copy is all that is left then.
 constexpr const char* outdated_fact = "outdated-copy";
 
-} // namespace sluice::node
+} // namespace sluice::control

@@ -8,7 +8,7 @@ namespace sluice::delivery {
 
 namespace {
 
-std::size_t bytes_of(const http::feed_line& line) {
+std::size_t bytes_of(const feed_line& line) {
   return line.json.size() + (line.for_customer ? line.for_customer->text.size() : 0);
 }
 
@@ -54,10 +54,10 @@ void backlog::index(rank r, delivery_job& job) {
     ready_[r] = &job;
 }
 
-backlog::rank backlog::append(std::shared_ptr<const http::feed_line> line) {
+backlog::rank backlog::append(std::shared_ptr<const feed_line> line) {
   auto& job = jobs_[next_];
   const auto& id = line->id;
-  job.outcome = {http::fact_text(id), id.partition, line->event, line->type, {}};
+  job.outcome = {fact_text(id), id.partition, line->event, line->type, {}};
   job.passes[id.partition] = {id.index, id.item + 1, id.at};
   window_bytes_ += bytes_of(*line);
   job.line = std::move(line);
@@ -116,7 +116,7 @@ void backlog::forget_unfetched(rank r) {
     unfetched_events_.erase(unfetched_events_.find(jobs_.at(r).outcome.event));
 }
 
-void backlog::set_record(rank r, std::shared_ptr<const http::feed_line> line) {
+void backlog::set_record(rank r, std::shared_ptr<const feed_line> line) {
   forget_unfetched(r);
   auto& job = jobs_.at(r);
   if (job.line && has_lane(job) && !is_finished(job)) // the buyer may have an alias by now

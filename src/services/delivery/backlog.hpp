@@ -1,8 +1,8 @@
 // The records that one webhook's sender holds in memory, and which of them may be sent next.
 #pragma once
 
-#include "services/delivery/feed_port.hpp"
 #include "domain/catalogue/consumers_messages.hpp"
+#include "services/delivery/feed_port.hpp"
 
 #include <map>
 #include <memory>
@@ -20,7 +20,7 @@ enum class job_stage : std::uint8_t {
 };
 
 struct delivery_job {
-  std::shared_ptr<const http::feed_line> line; // null: a letter whose record is not fetched yet
+  std::shared_ptr<const feed_line> line; // null: a letter whose record is not fetched yet
   domain::fact_outcome outcome;
   job_stage stage = job_stage::queued;
   bool is_retry = false;
@@ -43,7 +43,7 @@ public:
   void clear(bool has_lanes);
 
   /// Adds a record to the end of the window.
-  rank append(std::shared_ptr<const http::feed_line> line);
+  rank append(std::shared_ptr<const feed_line> line);
   /// The offset reaches `positions` with the window's last record. False: the window is empty.
   bool extend(const feed_offset& positions);
   /// Moves the window's first job out of it. It stays as a letter, or is dropped.
@@ -52,7 +52,7 @@ public:
   /// Makes the letters equal to the stored ones, and keeps what is known of each. Invalidates their ranks.
   void set_letters(const std::vector<domain::letter>& stored);
   /// Gives a job its record, or a newer copy of it.
-  void set_record(rank r, std::shared_ptr<const http::feed_line> line);
+  void set_record(rank r, std::shared_ptr<const feed_line> line);
 
   void start(rank r);
   /// Call once the job has its `outcome`. A failure that will be retried keeps blocking its lane.

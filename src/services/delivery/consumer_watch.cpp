@@ -2,14 +2,14 @@
 
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
-#include "platform/diagnosis/observation.hpp"
 #include "domain/catalogue/consumers.hpp"
+#include "platform/diagnosis/observation.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
 namespace {
 
@@ -62,8 +62,8 @@ void write_consumer_metrics(metrics::scrape& out, const std::vector<consumer_fig
 } // namespace
 
 consumer_watch::consumer_watch(parts p) : parts_{std::move(p)}, senders_{parts_.sending} {
-  using asked = question::consumer_warnings;
-  parts_.asked->answer_with<asked>([this](const asked&, const questions::on_answer<asked>& done) {
+  using asked = rpc::calls::consumer_warnings;
+  parts_.asked->answer_with<asked>([this](const asked&, const rpc::questions::on_answer<asked>& done) {
     done(asked::answer{{figures().empty() ? std::vector<std::string>{} : warnings()}});
   });
   parts_.metrics->add([this](metrics::scrape& out) { write_consumer_metrics(out, figures()); });
@@ -100,8 +100,8 @@ void consumer_watch::lead() {
 
 void consumer_watch::follow() {
   senders_.keep({});
-  auto told = awaited<result<question::consumer_warnings::answer>>(stopping_, [&](auto done) {
-    parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), question::consumer_warnings{}, done);
+  auto told = rpc::awaited<result<rpc::calls::consumer_warnings::answer>>(stopping_, [&](auto done) {
+    parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), rpc::calls::consumer_warnings{}, done);
   });
   std::lock_guard lock{lock_};
   figures_.clear();
@@ -112,7 +112,7 @@ void consumer_watch::measure(const std::vector<domain::consumer>& all) {
   std::vector<feed_offset> offsets(all.size());
   std::transform(all.begin(), all.end(), offsets.begin(), [](const auto& c) { return c.offset; });
   auto lags =
-      awaited<std::vector<milliseconds>>(stopping_, [&](auto done) { parts_.sending.feed->lags(offsets, done); });
+      rpc::awaited<std::vector<milliseconds>>(stopping_, [&](auto done) { parts_.sending.feed->lags(offsets, done); });
   std::vector<consumer_figures> measured;
   std::vector<std::string> doubts;
   for (std::size_t i = 0; lags && i < all.size(); ++i) {
@@ -122,7 +122,7 @@ void consumer_watch::measure(const std::vector<domain::consumer>& all) {
     auto& f = measured.emplace_back(consumer_figures{
         c.name, (*lags)[i], dead, c.letters.size() - dead, c.members.size(), c.delivered, c.skipped, {}});
     if (c.terms.is_webhook())
-      f.standing = domain::standing_of(c, http::unseal(parts_.sending.seal_key, c.terms.sealed_secret).has_value());
+      f.standing = domain::standing_of(c, crypto::unseal(parts_.sending.seal_key, c.terms.sealed_secret).has_value());
     f.has_late_notices = has_late_notices(c, f.lag);
     warn_of(f, doubts);
   }
@@ -144,4 +144,4 @@ std::vector<std::string> consumer_watch::warnings() const {
   return warnings_;
 }
 
-} // namespace sluice::node
+} // namespace sluice::delivery

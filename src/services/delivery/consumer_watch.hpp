@@ -4,12 +4,12 @@
 
 #include "actors/worker.hpp"
 #include "base/core/metrics.hpp"
-#include "services/delivery/webhook_dispatcher.hpp"
 #include "platform/rpc/questions.hpp"
+#include "services/delivery/webhook_dispatcher.hpp"
 
 #include <mutex>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
 struct consumer_figures {
   std::string name;
@@ -27,8 +27,8 @@ struct consumer_figures {
 class consumer_watch {
 public:
   struct parts {
-    delivery::webhook_dispatcher::parts sending;
-    questions* asked = nullptr;
+    webhook_dispatcher::parts sending;
+    rpc::questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     metrics::registry* metrics = nullptr;
   };
@@ -52,11 +52,11 @@ private:
 
   parts parts_;
   std::atomic<bool> stopping_{false};
-  delivery::webhook_dispatcher senders_;
+  webhook_dispatcher senders_;
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   std::vector<std::string> warnings_;
   actors::worker worker_{"consumers"};
 };
 
-} // namespace sluice::node
+} // namespace sluice::delivery

@@ -1,7 +1,7 @@
 #include "services/delivery/delivery_policy.hpp"
 
-#include "services/delivery/webhook.hpp"
 #include "platform/views/json/fact_view.hpp"
+#include "services/delivery/webhook.hpp"
 
 #include <algorithm>
 
@@ -14,7 +14,7 @@ constexpr std::uint32_t notice_concurrency = 256;
 constexpr std::uint32_t mail_concurrency = 10;
 
 bool is_notice_type(const std::string& word) {
-  return word == http::notice_type;
+  return word == views::notice_type;
 }
 
 bool takes_only_notices(const domain::consumer_terms& terms) {
@@ -22,20 +22,20 @@ bool takes_only_notices(const domain::consumer_terms& terms) {
          (!terms.types.empty() && std::all_of(terms.types.begin(), terms.types.end(), is_notice_type));
 }
 
-bool is_selected_by_type(const http::feed_line& line, const domain::consumer_terms& terms) {
+bool is_selected_by_type(const feed_line& line, const domain::consumer_terms& terms) {
   return terms.types.empty() || std::any_of(terms.types.begin(), terms.types.end(),
-                                            [&](const auto& word) { return http::names_type(word, line.type); });
+                                            [&](const auto& word) { return views::names_type(word, line.type); });
 }
 
 } // namespace
 
-disposition disposition_of_user_id(const http::notice& n) {
+disposition disposition_of_user_id(const notice& n) {
   if (!n.is_vouched)
     return {handling::unaddressed,
             "mail needs an address from the checkout, or an event with identity keyed or signed"};
   if (n.user.find('@') == std::string::npos)
     return {handling::unaddressed, "the user's id is not an e-mail address"};
-  if (!http::is_mail_address(n.user))
+  if (!is_mail_address(n.user))
     return {handling::undeliverable, "the user's id is not an ASCII e-mail address; notify the user another way"};
   return {};
 }
@@ -56,11 +56,11 @@ bool takes_notices(const domain::consumer_terms& terms) {
   return terms.is_mail() || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
 }
 
-disposition disposition_of(const http::feed_line& line, const domain::consumer_terms& terms, wall_time now,
+disposition disposition_of(const feed_line& line, const domain::consumer_terms& terms, wall_time now,
                            bool has_turn_ended) {
   bool is_selected = is_selected_by_type(line, terms);
   // A receiver that asked for the record itself gets it however late. An unreadable one may have been of any type.
-  if (!terms.is_mail() && (is_selected || !takes_notices(terms) || line.type == http::unreadable_type))
+  if (!terms.is_mail() && (is_selected || !takes_notices(terms) || line.type == views::unreadable_type))
     return {line.json.empty() ? handling::ignore : handling::send};
   bool is_wanted = is_selected || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
   if (!is_wanted || !(line.for_customer || line.has_lost_notice))

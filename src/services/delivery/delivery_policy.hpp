@@ -1,8 +1,8 @@
 // What a webhook's terms mean for its records: how many go out at a time, in which order, and which are not sent.
 #pragma once
 
-#include "services/delivery/feed_port.hpp"
 #include "domain/catalogue/consumers_messages.hpp"
+#include "services/delivery/feed_port.hpp"
 
 #include <cstdint>
 #include <string_view>
@@ -33,10 +33,10 @@ struct disposition {
 };
 
 /// Whether mail can go to the user's id.
-disposition disposition_of_user_id(const http::notice& n);
+disposition disposition_of_user_id(const notice& n);
 
 /// `has_turn_ended`: the feed has shown the end of the turn that the line announces.
-disposition disposition_of(const http::feed_line& line, const domain::consumer_terms& terms, wall_time now,
+disposition disposition_of(const feed_line& line, const domain::consumer_terms& terms, wall_time now,
                            bool has_turn_ended);
 
 } // namespace sluice::delivery

@@ -1,16 +1,16 @@
 #include "services/delivery/feed_lines.hpp"
 
-#include "base/json/document.hpp"
-#include "formats/codec/fact.hpp"
-#include "base/json/times.hpp"
 #include "base/core/time/wall_clock.hpp"
-#include "services/delivery/feed_text.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "formats/codec/fact.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 #include "platform/views/json/fact_view.hpp"
+#include "services/delivery/feed_text.hpp"
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
 namespace {
 
@@ -21,7 +21,7 @@ bool is_of_an_event(const feed::found_fact& f) {
 }
 
 /// Sets the fields by which a webhook orders records and drops outdated notices.
-void describe_recipient(http::feed_line& line, event_number event, const domain::fact& what) {
+void describe_recipient(feed_line& line, event_number event, const domain::fact& what) {
   std::visit(
       [&](const auto& f) {
         if constexpr (requires { f.user; })
@@ -29,10 +29,10 @@ void describe_recipient(http::feed_line& line, event_number event, const domain:
       },
       what);
   if (const auto* called = std::get_if<domain::user_called>(&what)) {
-    line.turn = http::turn_id{event, called->ticket};
+    line.turn = turn_id{event, called->ticket};
     line.claim_before = called->claim_before;
   } else if (const auto* ended = std::get_if<domain::ticket_ended>(&what)) {
-    line.turn = http::turn_id{event, ended->ticket};
+    line.turn = turn_id{event, ended->ticket};
     line.is_turn_end = true;
   } else if (const auto* listed = std::get_if<domain::waiting_entry_moved>(&what)) {
     if (listed->state == domain::waiting_state::offered)
@@ -42,7 +42,7 @@ void describe_recipient(http::feed_line& line, event_number event, const domain:
 
 } // namespace
 
-feed_lines::feed_lines(const http::read_models& models, const http::feed_request& request, http::feed_batch& to,
+feed_lines::feed_lines(const views::read_models& models, const feed_request& request, feed_batch& to,
                        const std::string& public_url)
     : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {
   if (catalogue_->ticket_secret.empty()) // its leader runs an older version
@@ -77,14 +77,14 @@ const feed_lines::event_names& feed_lines::names_of(event_number event) {
 bool feed_lines::is_early(const feed::found_fact& f, const event_names& names,
                           const std::optional<domain::fact>& what) const {
   constexpr std::chrono::seconds spreads_within{5};
-  bool lacks_names = names.plan ? what && !http::can_name(*names.plan, *what) : names.id.empty();
+  bool lacks_names = names.plan ? what && !views::can_name(*names.plan, *what) : names.id.empty();
   return is_of_an_event(f) && (names.is_listed || (lacks_names && std::chrono::abs(now_ - f.at) < spreads_within));
 }
 
-bool feed_lines::is_wanted(const http::feed_line& line) const {
+bool feed_lines::is_wanted(const feed_line& line) const {
   const auto& types = request_.types;
   return types.empty() || std::any_of(types.begin(), types.end(), [&](const auto& word) {
-           return http::names_type(word, line.type) || (word == http::notice_type && line.for_customer);
+           return views::names_type(word, line.type) || (word == views::notice_type && line.for_customer);
          });
 }
 
@@ -102,13 +102,13 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
     awaits_names_ = true;
     return feed::verdict::not_yet;
   }
-  http::feed_line line{f.id, names.id, what ? http::type_of(*what) : std::string{http::unreadable_type}, {}, {}, {}};
+  feed_line line{f.id, names.id, what ? views::type_of(*what) : std::string{views::unreadable_type}, {}, {}, {}};
   line.number = f.event;
   if (what && names.plan)
-    line.for_customer = http::notice_of(*what, names.plan->placed(), links_);
+    line.for_customer = notice_of(*what, names.plan->placed(), links_);
   if (what) {
     describe_recipient(line, f.event, *what);
-    line.has_lost_notice = !names.plan && http::has_notice(*what);
+    line.has_lost_notice = !names.plan && has_notice(*what);
   }
   bool is_selected = !what || (!is_another && is_wanted(line)); // one that is unreadable may have been anything
   if (is_selected)
@@ -121,35 +121,35 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
                                                                             : feed::verdict::go_on;
 }
 
-void feed_lines::write(http::feed_line& line, const feed::found_fact& f, const std::optional<domain::fact>& what,
-                       const http::plan_view* plan) const {
+void feed_lines::write(feed_line& line, const feed::found_fact& f, const std::optional<domain::fact>& what,
+                       const views::plan_view* plan) const {
   line.json.reserve(512);
-  codec::json_writer w{line.json};
+  json::json_writer w{line.json};
   w.begin_object()
-      .field("id", http::fact_text(f.id))
+      .field("id", fact_text(f.id))
       .field("type", line.type)
       .field("schema", 1)
-      .field("timestamp", codec::to_text(f.at));
+      .field("timestamp", json::to_text(f.at));
   if (!line.event.empty())
     w.field("event", line.event);
   if (is_of_an_event(f))
     w.field("eventNumber", f.event.value).field("version", f.version).field("ordinal", f.id.item);
   w.key("data").begin_object();
   if (what)
-    http::write_fact_data(w, *what, plan);
+    views::write_fact_data(w, *what, plan);
   w.end_object();
   if (const auto& n = line.for_customer)
     w.key("notice")
         .begin_object()
-        .field("userId", http::buyer_of(n->user))
+        .field("userId", views::buyer_of(n->user))
         .field("subject", n->subject)
         .field("text", n->text)
         .end_object();
   if (request_.with_offsets) {
-    line.offset = http::offset_text(batch_.offset, catalogue_->cluster_id);
+    line.offset = offset_text(batch_.offset, catalogue_->cluster_id);
     w.field("offset", line.offset);
   }
   w.end_object();
 }
 
-} // namespace sluice::node
+} // namespace sluice::delivery

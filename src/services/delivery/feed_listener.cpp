@@ -54,7 +54,7 @@ struct feed_listener::shared_state {
 
 class listener_host final : public listener_actor::base {
 public:
-  listener_host(caf::actor_config& cfg, std::shared_ptr<feed_listener::shared_state> shared, node::questions* calls,
+  listener_host(caf::actor_config& cfg, std::shared_ptr<feed_listener::shared_state> shared, rpc::questions* calls,
                 const actors::cluster_router* routes)
       : listener_actor::base{cfg}, shared_{std::move(shared)}, calls_{calls}, routes_{routes} {}
 
@@ -97,7 +97,7 @@ private:
     for (auto reader : actions.resume)
       resumes_.extract(reader).mapped()();
     for (const auto& p : actions.polls)
-      calls_->ask(p.node, node::question::feed_written{p.known},
+      calls_->ask(p.node, rpc::calls::feed_written{p.known},
                   [host = listener_actor{this}, from = p.node](const auto& reply) {
                     caf::anon_send(host, poll_ended{from, reply ? std::optional{reply->version} : std::nullopt});
                   });
@@ -116,7 +116,7 @@ private:
   }
 
   std::shared_ptr<feed_listener::shared_state> shared_;
-  node::questions* calls_;
+  rpc::questions* calls_;
   const actors::cluster_router* routes_;
   waiting_readers readers_;
   std::map<std::uint64_t, std::function<void()>> resumes_;
@@ -125,7 +125,7 @@ private:
   std::uint64_t last_timer_ = 0;
 };
 
-feed_listener::feed_listener(caf::actor_system& system, node::questions& calls, const actors::cluster_router& routes)
+feed_listener::feed_listener(caf::actor_system& system, rpc::questions& calls, const actors::cluster_router& routes)
     : shared_{std::make_shared<shared_state>()}, handle_{std::make_unique<handle>()} {
   handle_->actor = caf::actor_cast<listener_actor>(system.spawn<listener_host>(shared_, &calls, &routes));
 }

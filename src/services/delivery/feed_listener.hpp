@@ -16,7 +16,7 @@ namespace sluice::delivery {
 class feed_listener {
 public:
   /// `system` must outlive the calls that are open through `calls`.
-  feed_listener(caf::actor_system& system, node::questions& calls, const actors::cluster_router& routes);
+  feed_listener(caf::actor_system& system, rpc::questions& calls, const actors::cluster_router& routes);
   ~feed_listener();
 
   /// Take this value before reading, and pass it to `await`: records written in between are then not missed.

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 struct feed_request {
   feed_offset after;
@@ -68,4 +68,4 @@ public:
   virtual void lags(std::vector<feed_offset> offsets, std::function<void(std::vector<milliseconds>)> done) = 0;
 };
 
-} // namespace sluice::http
+} // namespace sluice::delivery

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <mutex>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
 namespace {
 
@@ -53,7 +53,7 @@ void feed_reader::gather(const std::vector<feed::page_request>& wanted, std::fun
   g->done = std::move(done);
   for (const auto& one : wanted)
     parts_.asked->ask_leader(
-        one.partition, question::feed_page{{one}}, [this, g, partition = one.partition](auto page) {
+        one.partition, rpc::calls::feed_page{{one}}, [this, g, partition = one.partition](auto page) {
           std::lock_guard lock{g->lock};
           if (page)
             g->pages.emplace(partition, std::move(page->record));
@@ -62,7 +62,7 @@ void feed_reader::gather(const std::vector<feed::page_request>& wanted, std::fun
         });
 }
 
-void feed_reader::read(http::feed_request request, std::function<void(result<http::feed_batch>)> done) {
+void feed_reader::read(feed_request request, std::function<void(result<feed_batch>)> done) {
   constexpr std::size_t usual_fact_bytes = 48;
   auto bytes = static_cast<std::uint32_t>(request.limit * usual_fact_bytes);
   auto r = std::make_shared<reading>(reading{std::move(request), std::move(done), clock::now(), bytes});
@@ -71,7 +71,7 @@ void feed_reader::read(http::feed_request request, std::function<void(result<htt
   begin_round(r);
 }
 
-void feed_reader::finish(const reading_ptr& r, result<http::feed_batch> outcome) {
+void feed_reader::finish(const reading_ptr& r, result<feed_batch> outcome) {
   --readings_;
   r->done(std::move(outcome));
 }
@@ -96,7 +96,7 @@ void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
     return finish(r,
                   error{errc::offset_gone,
                         "the records after this offset are older than --feed-retention: read again with from=start"});
-  http::feed_batch batch;
+  feed_batch batch;
   batch.offset = r->request.after;
   feed_lines lines{*parts_.models, r->request, batch, parts_.public_url};
   batch.has_more = feed::merge(pages, batch.offset, r->request.mine, [&](const auto& f) { return lines.take(f); });
@@ -123,15 +123,15 @@ void feed_reader::end_round(const reading_ptr& r, const feed::pages& pages) {
   });
 }
 
-void feed_reader::find(const feed::fact_id& id, std::function<void(result<http::feed_line>)> done) {
+void feed_reader::find(const feed::fact_id& id, std::function<void(result<feed_line>)> done) {
   error unknown{errc::not_found, "the feed has no record with this id"};
   if (id.partition.value >= partitions())
     return done(unknown);
   feed::page_request within{id.partition, {id.index, 1, id.at}, 0};
   gather({within}, [this, id, unknown, done = std::move(done)](const feed::pages& pages) {
-    http::feed_request any;
+    feed_request any;
     any.with_offsets = false;
-    http::feed_batch batch;
+    feed_batch batch;
     feed_lines lines{*parts_.models, any, batch, parts_.public_url};
     for (const auto& [partition, p] : pages)
       for (const auto& record : p.records)
@@ -179,4 +179,4 @@ void feed_reader::lags(std::vector<feed_offset> offsets, std::function<void(std:
     });
 }
 
-} // namespace sluice::node
+} // namespace sluice::delivery

@@ -3,21 +3,21 @@
 #pragma once
 
 #include "actors/worker.hpp"
-#include "services/delivery/feed_listener.hpp"
-#include "services/delivery/feed_port.hpp"
 #include "platform/rpc/questions.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/delivery/feed_listener.hpp"
+#include "services/delivery/feed_port.hpp"
 
 #include <atomic>
 #include <chrono>
 
-namespace sluice::node {
+namespace sluice::delivery {
 
-class feed_reader final : public http::feed_port {
+class feed_reader final : public feed_port {
 public:
   struct parts {
-    const http::read_models* models = nullptr;
-    questions* asked = nullptr;
+    const views::read_models* models = nullptr;
+    rpc::questions* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     std::chrono::seconds retention{}; // 0: facts never expire
     std::string public_url = {};      // for the links in notices
@@ -31,8 +31,8 @@ public:
   /// No callback runs after it.
   void stop();
 
-  void read(http::feed_request request, std::function<void(result<http::feed_batch>)> done) override;
-  void find(const feed::fact_id& id, std::function<void(result<http::feed_line>)> done) override;
+  void read(feed_request request, std::function<void(result<feed_batch>)> done) override;
+  void find(const feed::fact_id& id, std::function<void(result<feed_line>)> done) override;
   void locate(wall_time until, std::function<void(result<feed_offset>)> done) override;
   void lags(std::vector<feed_offset> offsets, std::function<void(std::vector<milliseconds>)> done) override;
 
@@ -40,8 +40,8 @@ private:
   using clock = std::chrono::steady_clock;
 
   struct reading {
-    http::feed_request request;
-    std::function<void(result<http::feed_batch>)> done;
+    feed_request request;
+    std::function<void(result<feed_batch>)> done;
     clock::time_point began;
     std::uint32_t page_bytes = 0;
     std::uint64_t changes = 0; // feed_listener::changes before its last round
@@ -57,13 +57,13 @@ private:
   void gather(const std::vector<feed::page_request>& wanted, std::function<void(const feed::pages&)> done);
   void begin_round(const reading_ptr& r);
   void end_round(const reading_ptr& r, const feed::pages& pages);
-  void finish(const reading_ptr& r, result<http::feed_batch> outcome);
+  void finish(const reading_ptr& r, result<feed_batch> outcome);
   bool has_expired(const feed::pages& pages) const;
 
   parts parts_;
   std::atomic<std::size_t> readings_{0};
-  delivery::feed_listener listener_;
+  feed_listener listener_;
   actors::worker reader_{"feed", 5};
 };
 
-} // namespace sluice::node
+} // namespace sluice::delivery

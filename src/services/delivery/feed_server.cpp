@@ -2,16 +2,14 @@
 
 namespace sluice::delivery {
 
-namespace question = node::question;
-
 feed_server::feed_server(const parts& p) : parts_{p} {
-  p.calls.answer_with<question::feed_page>(
-      [this](const question::feed_page& q, const on_page& done) { serve_page(q.body.record, done); });
-  p.calls.answer_with<question::feed_written>([this](const question::feed_written& q, const auto& done) {
-    version_.await(q.known, [done](std::uint64_t version) { done(question::feed_written::answer{version}); });
+  p.calls.answer_with<rpc::calls::feed_page>(
+      [this](const rpc::calls::feed_page& q, const on_page& done) { serve_page(q.body.record, done); });
+  p.calls.answer_with<rpc::calls::feed_written>([this](const rpc::calls::feed_written& q, const auto& done) {
+    version_.await(q.known, [done](std::uint64_t version) { done(rpc::calls::feed_written::answer{version}); });
   });
   // Reply well before the caller's timeout.
-  p.jobs.every(question::feed_written::timeout / 2, "feed long polls", [this](auto) { version_.release_waiters(); });
+  p.jobs.every(rpc::calls::feed_written::timeout / 2, "feed long polls", [this](auto) { version_.release_waiters(); });
 }
 
 void feed_server::serve_page(const feed::page_request& request, const on_page& done) const {
@@ -25,7 +23,7 @@ void feed_server::serve_page(const feed::page_request& request, const on_page& d
     auto fill = [this, request, done, page = std::move(page)]() mutable {
       parts_.log.drain_feed();
       feed::fill_page(page, parts_.store, request);
-      done(question::feed_page::answer{std::move(page)});
+      done(rpc::calls::feed_page::answer{std::move(page)});
     };
     if (!parts_.pools.serving_peers.run(std::move(fill)))
       done(error{errc::overloaded, "too many pages of the feed are waiting to be read"});

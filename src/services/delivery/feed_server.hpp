@@ -3,10 +3,10 @@
 
 #include "actors/job_scheduler.hpp"
 #include "actors/read_pools.hpp"
-#include "services/delivery/feed_version.hpp"
-#include "platform/rpc/questions.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/log_writer.hpp"
+#include "platform/rpc/questions.hpp"
+#include "services/delivery/feed_version.hpp"
 
 namespace sluice::delivery {
 
@@ -17,7 +17,7 @@ public:
     storage::log_store& store;
     storage::log_writer& log;
     actors::cluster_router& routes;
-    node::questions& calls;
+    rpc::questions& calls;
     actors::read_pools& pools;
     actors::job_scheduler& jobs;
   };
@@ -28,7 +28,7 @@ public:
   void records_appended() { version_.advance(); }
 
 private:
-  using on_page = node::questions::on_answer<node::question::feed_page>;
+  using on_page = rpc::questions::on_answer<rpc::calls::feed_page>;
 
   void serve_page(const feed::page_request& request, const on_page& done) const;
 

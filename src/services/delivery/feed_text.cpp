@@ -6,7 +6,7 @@
 
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 namespace {
 
@@ -27,13 +27,13 @@ std::string offset_text(const feed_offset& offset, std::string_view cluster) {
   wire::writer{bytes}.content(written_offset<const feed_offset&>{offset});
   bytes += mark_of(bytes);
   std::string text = "o"; // never a dash first: offsets are arguments of commands
-  append_base64url(text, bytes);
+  crypto::append_base64url(text, bytes);
   return text;
 }
 
 result<feed_offset> offset_from(std::string_view text, std::string_view cluster) {
   error unreadable{errc::bad_value, "this is not a valid offset: pass it exactly as the feed returned it"};
-  auto bytes = text.starts_with('o') ? from_base64url(text.substr(1)) : std::nullopt;
+  auto bytes = text.starts_with('o') ? crypto::from_base64url(text.substr(1)) : std::nullopt;
   if (!bytes || bytes->size() < 2 * mark_size)
     return unreadable;
   auto body = std::string_view{*bytes}.substr(0, bytes->size() - mark_size);
@@ -71,4 +71,4 @@ std::optional<feed::fact_id> fact_id_from(std::string_view text) {
   return id.index != 0 && fact_text(id) == text ? std::optional{id} : std::nullopt;
 }
 
-} // namespace sluice::http
+} // namespace sluice::delivery

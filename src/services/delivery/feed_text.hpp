@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 /// Opaque, and safe in URLs. It names the cluster and has a checksum: one that was cut or mistyped never skips facts.
 std::string offset_text(const feed_offset& offset, std::string_view cluster);
@@ -18,4 +18,4 @@ result<feed_offset> offset_from(std::string_view text, std::string_view cluster)
 std::string fact_text(const feed::fact_id& id);
 std::optional<feed::fact_id> fact_id_from(std::string_view text);
 
-} // namespace sluice::http
+} // namespace sluice::delivery

@@ -1,7 +1,7 @@
 #include "services/delivery/mail_budget.hpp"
 
-#include "base/core/text/ascii.hpp"
 #include "base/core/hash/hash.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <iterator>
 #include <string>
@@ -20,7 +20,7 @@ std::string mailbox_of(std::string_view address) {
 
 } // namespace
 
-bool mail_budget::take(host_time now, std::string_view address, http::notice_cause cause, std::string_view record) {
+bool mail_budget::take(host_time now, std::string_view address, notice_cause cause, std::string_view record) {
   while (!order_.empty() && (now - order_.front().first >= period || order_.size() >= mails_remembered)) {
     sent_.erase(order_.front().second);
     order_.pop_front();

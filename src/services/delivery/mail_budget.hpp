@@ -19,12 +19,10 @@ public:
   static constexpr std::size_t mails_remembered = 200'000;
 
   /// For one mailbox in any `period`. Separate, so that a flood of free bookings cannot keep out a paid one's mail.
-  static constexpr std::size_t limit_of(http::notice_cause cause) {
-    return cause == http::notice_cause::buyer ? 20 : 100;
-  }
+  static constexpr std::size_t limit_of(notice_cause cause) { return cause == notice_cause::buyer ? 20 : 100; }
 
   /// Whether the mail for this feed record may go out. A retry is not counted again.
-  bool take(host_time now, std::string_view address, http::notice_cause cause, std::string_view record);
+  bool take(host_time now, std::string_view address, notice_cause cause, std::string_view record);
 
 private:
   using mail = std::pair<std::uint64_t, std::uint64_t>; // hashes of mailbox and cause, and of the record's id

@@ -1,14 +1,14 @@
 #include "services/delivery/notice.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 namespace {
 
@@ -339,7 +339,7 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
       to.text.append(label).append(": ").append(value).append("\n");
   };
   bool has_area = std::ranges::any_of(told.parts, &domain::priced_part::area); // a course or a product is no seat
-  auto when = [&](wall_time t) { return codec::local_digits(t, d.time_zone); };
+  auto when = [&](wall_time t) { return json::local_digits(t, d.time_zone); };
   line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
   if (const auto* moved = told.moved) {
     const auto& change = moved->change;
@@ -433,4 +433,4 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   return made;
 }
 
-} // namespace sluice::http
+} // namespace sluice::delivery

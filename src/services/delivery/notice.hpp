@@ -10,7 +10,7 @@
 #include <span>
 #include <string>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 /// Who can cause a notice, and at what cost. Each cause has its own limit of mails to one address.
 enum class notice_cause : std::uint8_t { buyer, payment, organiser };
@@ -41,4 +41,4 @@ std::string parts_text(std::span<const domain::priced_part> parts, const domain:
 /// Whether the record has a notice in an event that sends notices.
 bool has_notice(const domain::fact& f);
 
-} // namespace sluice::http
+} // namespace sluice::delivery

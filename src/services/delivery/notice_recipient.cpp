@@ -10,28 +10,28 @@ namespace sluice::delivery {
 namespace {
 
 /// Empty: the address gets this mail.
-std::string_view why_not_mailed(const domain::buyer_contact& contact, const http::feed_line& line, mail_budget& budget,
+std::string_view why_not_mailed(const domain::buyer_contact& contact, const feed_line& line, mail_budget& budget,
                                 host_time now) {
   const auto& n = *line.for_customer;
-  if (!http::is_mail_address(contact.email))
+  if (!is_mail_address(contact.email))
     return "the buyer gave no e-mail address";
   if (n.is_vouched && n.user == contact.email)
     return {};
   if (contact.muted)
     return "the buyer's client had asked for too many mails";
-  if (!budget.take(now, contact.email, n.cause, http::fact_text(line.id)))
+  if (!budget.take(now, contact.email, n.cause, fact_text(line.id)))
     return "the address has had too many mails within 24 hours";
   return {};
 }
 
 } // namespace
 
-bool needs_contact(const http::feed_line& line, const domain::consumer_terms& terms) {
+bool needs_contact(const feed_line& line, const domain::consumer_terms& terms) {
   return line.for_customer && line.for_customer->asks_contact && takes_notices(terms);
 }
 
-std::variant<http::feed_line, attempt> address_notice(http::feed_line line, bool is_mail, const domain::reply& contact,
-                                                      mail_budget& budget, host_time now) {
+std::variant<feed_line, attempt> address_notice(feed_line line, bool is_mail, const domain::reply& contact,
+                                                mail_budget& budget, host_time now) {
   const auto* known = std::get_if<domain::contact_reply>(&contact);
   if (known == nullptr)
     return attempt{attempt_status::postponed, "the event's leader did not say which address the buyer gave"};
@@ -42,7 +42,7 @@ std::variant<http::feed_line, attempt> address_notice(http::feed_line line, bool
     return attempt{attempt_status::skipped, std::string{why_not}};
   } else if (why_not.empty() && line.json.ends_with("}}")) { // the notice is the record's last member
     std::string member = ",";
-    codec::json_writer{member}.field("email", known->contact.email);
+    json::json_writer{member}.field("email", known->contact.email);
     line.json.insert(line.json.size() - 2, member);
   }
   return line;

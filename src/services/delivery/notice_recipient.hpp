@@ -1,21 +1,21 @@
 // Decides where a notice goes, once the buyer's session has said which address they gave. No I/O.
 #pragma once
 
+#include "domain/replies.hpp"
 #include "services/delivery/attempt.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/mail_budget.hpp"
-#include "domain/replies.hpp"
 
 #include <variant>
 
 namespace sluice::delivery {
 
 /// Whether the session must be asked before this webhook gets the line.
-bool needs_contact(const http::feed_line& line, const domain::consumer_terms& terms);
+bool needs_contact(const feed_line& line, const domain::consumer_terms& terms);
 
 /// The line to send, or why nothing is sent. For mail, the notice's `user` becomes the address; for a request, the notice in the
 /// JSON gains `email` if the address may get mail. `contact` is the answer to `ask_contact`.
-std::variant<http::feed_line, attempt> address_notice(http::feed_line line, bool is_mail, const domain::reply& contact,
-                                                      mail_budget& budget, host_time now);
+std::variant<feed_line, attempt> address_notice(feed_line line, bool is_mail, const domain::reply& contact,
+                                                mail_budget& budget, host_time now);
 
 } // namespace sluice::delivery

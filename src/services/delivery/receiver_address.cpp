@@ -34,7 +34,7 @@ bool is_among(const std::string& host, const std::vector<std::string>& hosts) {
 receiver_route route_to(const std::string& url, const outbound_settings& settings) {
   auto host = url_part_of(url, CURLUPART_HOST);
   bool is_direct = settings.proxy.empty() || is_among(host, settings.direct) || is_among("*", settings.direct);
-  return {host, is_among(host, settings.allowed) ? net::address_filter{} : http::is_public, !is_direct};
+  return {host, is_among(host, settings.allowed) ? net::address_filter{} : net::is_public, !is_direct};
 }
 
 std::string complaint_about_receiver(const std::string& url, const std::vector<std::string>& allowed) {
@@ -45,8 +45,8 @@ std::string complaint_about_receiver(const std::string& url, const std::vector<s
     return "must be an address such as https://shop.example/hooks, or smtp://mail.example:587 for mail";
   if (!url_part_of(url, CURLUPART_USER).empty() || !url_part_of(url, CURLUPART_PASSWORD).empty())
     return "must not have a user or password: requests are signed, and a mail server's login is the secret";
-  auto address = http::client_address::from(host);
-  bool is_private = address ? !http::is_public(*address) : is_among(host, {"localhost"});
+  auto address = net::client_address::from(host);
+  bool is_private = address ? !net::is_public(*address) : is_among(host, {"localhost"});
   return is_private && !is_among(host, allowed) ? private_host_text(host) : std::string{};
 }
 

@@ -3,11 +3,11 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/net/response.hpp"
+#include "domain/privacy/free_text.hpp"
+#include "platform/version/version.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/webhook.hpp"
-#include "domain/privacy/free_text.hpp"
-#include "base/net/response.hpp"
-#include "platform/version/version.hpp"
 
 #include <algorithm>
 
@@ -32,16 +32,16 @@ attempt forbidden_attempt(const std::string& host) {
 }
 
 net::http_request signed_request(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                                 const http::feed_line& line) {
+                                 const feed_line& line) {
   auto now = wall_now();
-  std::vector<std::string> keys{http::webhook_key(secrets.current).value_or("")};
-  if (auto previous = http::webhook_key(secrets.previous); previous && now < terms.previous_secret_until)
+  std::vector<std::string> keys{webhook_key(secrets.current).value_or("")};
+  if (auto previous = webhook_key(secrets.previous); previous && now < terms.previous_secret_until)
     keys.push_back(*previous);
   net::http_request r;
   r.method = "POST";
-  r.headers = http::webhook_fields(keys, http::fact_text(line.id), now, line.json);
+  r.headers = webhook_fields(keys, fact_text(line.id), now, line.json);
   r.headers.emplace_back("Content-Type: application/json");
-  r.headers.push_back(std::string{"User-Agent: Sluice/"} + program_version());
+  r.headers.push_back(std::string{"User-Agent: Sluice/"} + version::program_version());
   r.body = line.json;
   r.timeout = r.connect_timeout = receiver_timeout;
   r.response_bytes_max = SIZE_MAX;
@@ -51,14 +51,13 @@ net::http_request signed_request(const domain::consumer_terms& terms, const rece
 }
 
 net::mail_request notice_mail(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                              const http::feed_line& line, bool is_allowed_host) {
+                              const feed_line& line, bool is_allowed_host) {
   net::mail_request m;
   m.login = secrets.current;
   m.needs_tls = !m.login.empty() || !is_allowed_host;
   m.from = terms.sender;
   m.to = line.for_customer->user;
-  m.text =
-      http::mail_text(*line.for_customer, terms.sender, terms.sender_name, http::fact_text(line.id), http::http_date());
+  m.text = mail_text(*line.for_customer, terms.sender, terms.sender_name, fact_text(line.id), net::http_date());
   return m;
 }
 
@@ -112,8 +111,8 @@ attempt attempt_of(const net::mail_response& response, const std::string& host) 
 receiver_client::receiver_client(outbound_settings settings)
     : settings_{std::move(settings)}, client_{4 * requests_max, receiver_connections_kept} {}
 
-void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                           const http::feed_line& line, std::uint64_t group, const callback& done) {
+void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
+                           std::uint64_t group, const callback& done) {
   auto route = route_to(terms.url, settings_);
   auto routed = [&](auto request) {
     request.url = terms.url;

@@ -1,11 +1,11 @@
 // Sends one record to a webhook's receiver, as a signed request or as mail, and interprets the answer.
 #pragma once
 
+#include "base/net/http_client.hpp"
+#include "domain/catalogue/consumers_messages.hpp"
 #include "services/delivery/attempt.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/receiver_address.hpp"
-#include "domain/catalogue/consumers_messages.hpp"
-#include "base/net/http_client.hpp"
 
 namespace sluice::delivery {
 
@@ -29,7 +29,7 @@ public:
   explicit receiver_client(outbound_settings settings);
 
   /// Never blocks. Calls `done` once, on any thread, unless the client stops.
-  void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const http::feed_line& line,
+  void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
             std::uint64_t group, const callback& done);
 
   void cancel(std::uint64_t group) { client_.cancel(group); }

@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 namespace {
 
 constexpr std::string_view secret_prefix = "whsec_";
 
 std::string padded_base64(std::string_view bytes) {
-  auto text = base64url(bytes);
+  auto text = crypto::base64url(bytes);
   std::replace(text.begin(), text.end(), '-', '+');
   std::replace(text.begin(), text.end(), '_', '/');
   return text.append((4 - text.size() % 4) % 4, '=');
@@ -47,7 +47,7 @@ std::string mailbox_text(const std::string& name, const std::string& address) {
 } // namespace
 
 std::string new_webhook_secret() {
-  auto bytes = random_bytes<32>();
+  auto bytes = crypto::random_bytes<32>();
   return std::string{secret_prefix} + padded_base64(std::string{bytes.begin(), bytes.end()});
 }
 
@@ -58,7 +58,7 @@ std::optional<std::string> webhook_key(std::string_view secret) {
   std::string text{secret.substr(0, secret.find('='))};
   std::replace(text.begin(), text.end(), '+', '-');
   std::replace(text.begin(), text.end(), '/', '_');
-  auto key = from_base64url(text);
+  auto key = crypto::from_base64url(text);
   return key && key->size() >= 24 && key->size() <= 64 && padded_base64(*key) == secret ? key : std::nullopt;
 }
 
@@ -68,7 +68,7 @@ std::vector<std::string> webhook_fields(const std::vector<std::string>& keys, co
   auto content = id + '.' + seconds + '.' + body;
   std::string signatures = "webhook-signature:";
   for (const auto& key : keys) {
-    auto signature = hmac_sha256{key}.sign(content);
+    auto signature = crypto::hmac_sha256{key}.sign(content);
     signatures.append(" v1,").append(padded_base64({signature.data(), signature.size()}));
   }
   return {"webhook-id: " + id, "webhook-timestamp: " + seconds, std::move(signatures)};
@@ -102,4 +102,4 @@ std::string mail_text(const notice& what, const std::string& sender, const std::
   return text;
 }
 
-} // namespace sluice::http
+} // namespace sluice::delivery

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::delivery {
 
 /// "whsec_" and 32 random bytes in base64.
 std::string new_webhook_secret();
@@ -24,4 +24,4 @@ bool is_mail_address(std::string_view text);
 std::string mail_text(const notice& what, const std::string& sender, const std::string& sender_name,
                       const std::string& id, std::string_view date);
 
-} // namespace sluice::http
+} // namespace sluice::delivery

@@ -3,12 +3,12 @@
 #include "actors/exceptions.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "domain/privacy/erasure_progress.hpp"
+#include "platform/rpc/request_id.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/notice_recipient.hpp"
 #include "services/delivery/receiver_client.hpp"
 #include "services/delivery/webhook_sender.hpp"
-#include "domain/privacy/erasure_progress.hpp"
-#include "platform/rpc/request_id.hpp"
 
 #include <caf/all.hpp>
 #include <spdlog/spdlog.h>
@@ -190,7 +190,7 @@ private:
       spdlog::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
   }
 
-  void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const http::feed_line& line) {
+  void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const feed_line& line) {
     client_->send(hosted.machine.terms(), hosted.secrets, line, sender,
                   answer_to<attempt>(sender, [number](auto& s, const auto& at, const attempt& a) {
                     s.machine.on_sent(at, number, a);
@@ -204,7 +204,7 @@ private:
       if (s.cancellations != cancellations)
         return;
       auto addressed = address_notice(*order.line, s.machine.terms().is_mail(), reply, s.budget, at.steady);
-      if (const auto* line = std::get_if<http::feed_line>(&addressed))
+      if (const auto* line = std::get_if<feed_line>(&addressed))
         send_line(sender, s, order.number, *line);
       else
         s.machine.on_sent(at, order.number, std::get<attempt>(addressed));
@@ -233,21 +233,21 @@ private:
     if (told == nullptr || told->consumers.empty() || !told->consumers.front().terms.is_webhook())
       return s.machine.on_hook(at, nullptr, false);
     const auto& hook = told->consumers.front();
-    auto secret = http::unseal(key, hook.terms.sealed_secret);
-    s.secrets = {secret.value_or(""), http::unseal(key, hook.terms.sealed_previous_secret).value_or("")};
+    auto secret = crypto::unseal(key, hook.terms.sealed_secret);
+    s.secrets = {secret.value_or(""), crypto::unseal(key, hook.terms.sealed_previous_secret).value_or("")};
     s.machine.on_hook(at, &hook, secret.has_value());
   }
 
   void call_feed(std::uint64_t sender, sender_actions& actions) {
-    using batch = result<http::feed_batch>;
-    using line = result<http::feed_line>;
+    using batch = result<feed_batch>;
+    using line = result<feed_line>;
     if (auto& order = actions.read)
       parts_.feed->read(std::move(order->request),
                         answer_to<batch>(sender, [number = order->number](auto& s, const auto& at, batch b) {
                           s.machine.on_read(at, number, std::move(b));
                         }));
     for (const auto& record : actions.finds)
-      parts_.feed->find(http::fact_id_from(record).value_or(feed::fact_id{}),
+      parts_.feed->find(fact_id_from(record).value_or(feed::fact_id{}),
                         answer_to<line>(sender, [record](auto& s, const auto& at, line l) {
                           s.machine.on_found(at, record, std::move(l));
                         }));

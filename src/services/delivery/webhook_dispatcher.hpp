@@ -2,10 +2,10 @@
 // the receivers, and never blocks.
 #pragma once
 
-#include "services/delivery/feed_port.hpp"
-#include "services/delivery/receiver_address.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/delivery/feed_port.hpp"
+#include "services/delivery/receiver_address.hpp"
 
 #include <caf/fwd.hpp>
 
@@ -19,9 +19,9 @@ class webhook_dispatcher {
 public:
   struct parts {
     caf::actor_system* system = nullptr; // must outlive the calls that are open through the two ports
-    node::command_port* commands = nullptr;
-    http::feed_port* feed = nullptr;
-    const http::read_models* models = nullptr;
+    rpc::command_port* commands = nullptr;
+    feed_port* feed = nullptr;
+    const views::read_models* models = nullptr;
     std::string seal_key;
     outbound_settings outbound;
   };

@@ -1,8 +1,8 @@
 #include "services/delivery/webhook_sender.hpp"
 
-#include "services/delivery/feed_text.hpp"
 #include "domain/catalogue/consumers.hpp"
 #include "domain/privacy/free_text.hpp"
+#include "services/delivery/feed_text.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -112,7 +112,7 @@ void webhook_sender::on_reported(const sender_time& now, const domain::reply& re
   report_.reset();
 }
 
-void webhook_sender::remember_ended(const http::turn_id& turn) {
+void webhook_sender::remember_ended(const turn_id& turn) {
   if (ended_turns_.insert(turn).second)
     ended_order_.push_back(turn);
   if (ended_order_.size() > ended_turns_max) {
@@ -121,7 +121,7 @@ void webhook_sender::remember_ended(const http::turn_id& turn) {
   }
 }
 
-void webhook_sender::on_read(const sender_time& now, std::uint64_t number, result<http::feed_batch> batch) {
+void webhook_sender::on_read(const sender_time& now, std::uint64_t number, result<feed_batch> batch) {
   if (batch) // also of a read from before a restart
     for (const auto& line : batch->lines)
       if (line.is_turn_end)
@@ -136,10 +136,10 @@ void webhook_sender::on_read(const sender_time& now, std::uint64_t number, resul
   for (auto& line : batch->lines) {
     if (disposition_now(now, line).what == handling::ignore)
       continue;
-    if (auto letter = backlog_.rank_of(http::fact_text(line.id))) // after a rewind
+    if (auto letter = backlog_.rank_of(fact_text(line.id))) // after a rewind
       backlog_.at(*letter).due = {};
     else
-      backlog_.at(backlog_.append(std::make_shared<const http::feed_line>(std::move(line)))).purge_version =
+      backlog_.at(backlog_.append(std::make_shared<const feed_line>(std::move(line)))).purge_version =
           read_purge_version_;
   }
   read_to_ = std::move(batch->offset);
@@ -147,7 +147,7 @@ void webhook_sender::on_read(const sender_time& now, std::uint64_t number, resul
     passed_ = read_to_;
 }
 
-void webhook_sender::on_found(const sender_time& now, const std::string& id, result<http::feed_line> line) {
+void webhook_sender::on_found(const sender_time& now, const std::string& id, result<feed_line> line) {
   auto asked = finding_.extract(id);
   auto rank = backlog_.rank_of(id);
   if (asked.empty() || !rank)
@@ -162,7 +162,7 @@ void webhook_sender::on_found(const sender_time& now, const std::string& id, res
   job.purge_version = asked.mapped();
   if (line) {
     bool is_outdated = job.stage == job_stage::sending && line->json != job.line->json;
-    backlog_.set_record(*rank, std::make_shared<const http::feed_line>(std::move(*line)));
+    backlog_.set_record(*rank, std::make_shared<const feed_line>(std::move(*line)));
     if (is_outdated)
       cancel_sends(now);
   } else if (job.stage == job_stage::queued) {
@@ -228,7 +228,7 @@ sender_actions webhook_sender::step(const sender_time& now, std::size_t requests
   return std::exchange(actions_, {});
 }
 
-disposition webhook_sender::disposition_now(const sender_time& now, const http::feed_line& line) const {
+disposition webhook_sender::disposition_now(const sender_time& now, const feed_line& line) const {
   return disposition_of(line, hook_.terms, now.wall, line.turn && ended_turns_.contains(*line.turn));
 }
 

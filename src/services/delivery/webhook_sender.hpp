@@ -1,10 +1,10 @@
 // Decides what one webhook reads, sends and commits. A pure state machine: webhook_dispatcher carries out its actions.
 #pragma once
 
+#include "domain/replies.hpp"
 #include "services/delivery/delivery_policy.hpp"
 #include "services/delivery/progress_report.hpp"
 #include "services/delivery/receiver_breaker.hpp"
-#include "domain/replies.hpp"
 
 #include <deque>
 
@@ -20,12 +20,12 @@ struct sender_time {
 
 struct read_order {
   std::uint64_t number = 0;
-  http::feed_request request;
+  feed_request request;
 };
 
 struct send_order {
   std::uint64_t number = 0;
-  std::shared_ptr<const http::feed_line> line;
+  std::shared_ptr<const feed_line> line;
 };
 
 /// The host answers each action exactly once, except for cancelled sends.
@@ -55,8 +55,8 @@ public:
   /// The answer to `ask`; null if there was none.
   void on_hook(const sender_time& now, const domain::consumer* hook, bool has_secret);
   void on_reported(const sender_time& now, const domain::reply& reply);
-  void on_read(const sender_time& now, std::uint64_t number, result<http::feed_batch> batch);
-  void on_found(const sender_time& now, const std::string& id, result<http::feed_line> line);
+  void on_read(const sender_time& now, std::uint64_t number, result<feed_batch> batch);
+  void on_found(const sender_time& now, const std::string& id, result<feed_line> line);
   void on_sent(const sender_time& now, std::uint64_t number, const attempt& result);
 
   /// Call after each input, and ten times a second. `requests_max` is this webhook's share of the node's connections.
@@ -83,8 +83,8 @@ private:
   bool continues(const domain::consumer& hook) const;
   bool is_running(const sender_time& now) const;
 
-  void remember_ended(const http::turn_id& turn);
-  disposition disposition_now(const sender_time& now, const http::feed_line& line) const;
+  void remember_ended(const turn_id& turn);
+  disposition disposition_now(const sender_time& now, const feed_line& line) const;
   /// Settles a queued job that is not to be sent. False: it is to be sent.
   bool withdraw(const sender_time& now, backlog::rank rank);
 
@@ -138,8 +138,8 @@ private:
   std::map<std::uint64_t, request> sending_;
   receiver_breaker breaker_;
   host_time retries_yield_until_{};
-  std::set<http::turn_id> ended_turns_; // the latest ones
-  std::deque<http::turn_id> ended_order_;
+  std::set<turn_id> ended_turns_; // the latest ones
+  std::deque<turn_id> ended_order_;
 };
 
 } // namespace sluice::delivery

@@ -1,9 +1,9 @@
 #include "services/payments/account_check.hpp"
 
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
 #include "base/core/text/near_word.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 #include "domain/payment/restores.hpp"
 #include "services/payments/call_budget.hpp"
 
@@ -142,7 +142,7 @@ check_item judge_refusal(const refused_call& refused, const account_state& after
   if (std::ranges::none_of(after.refused_calls, is_same))
     return {"calls", check_verdict::ok, refused.calls + " are accepted again"};
   return {"calls", check_verdict::warning,
-          with_detail(refused.calls + " were refused since " + codec::to_text(refused.since) + " (" +
+          with_detail(refused.calls + " were refused since " + json::to_text(refused.since) + " (" +
                           std::to_string(refused.count) + " in a row)",
                       refused.reason),
           "see PAYMENT_CALLS_REFUSED in docs/runbook.md"};
@@ -166,7 +166,7 @@ check_item judge_webhooks(const account_settings& account, const account_state& 
     return {"webhooks", check_verdict::warning, with_detail("this node rejected one", state.webhook_problem),
             "compare webhook-secret-file with the endpoint's signing secret, and check this machine's clock"};
   return {"webhooks", check_verdict::ok,
-          state.last_webhook ? "this node last accepted one at " + codec::to_text(*state.last_webhook)
+          state.last_webhook ? "this node last accepted one at " + json::to_text(*state.last_webhook)
                              : "this node has received none since it started"};
 }
 
@@ -186,7 +186,7 @@ std::string_view account_state_word(const account_state& s) {
   return s.answers ? "OK" : "IDLE";
 }
 
-void write_account(codec::json_writer& w, const account_settings& a, const account_state& s,
+void write_account(json::json_writer& w, const account_settings& a, const account_state& s,
                    const std::string& public_url) {
   w.field("name", label_of_account(a.name)).field("provider", provider_word(a.provider)).field("url", a.url);
   w.field("mode", domain::word_of(a.mode == domain::account_mode::unknown && s.is_sandbox ? domain::account_mode::test
@@ -251,7 +251,7 @@ std::vector<check_item> judge_account(const account_settings& account, const che
 std::string check_json(const account_settings& account, const check_evidence& evidence) {
   auto items = judge_account(account, evidence);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
   write_account(w, account, evidence.state, evidence.public_url);
   w.field("ok", std::none_of(items.begin(), items.end(), [](const auto& i) { return i.is == check_verdict::failed; }));
@@ -268,7 +268,7 @@ std::string check_json(const account_settings& account, const check_evidence& ev
 
 std::string accounts_json(const account_directory& accounts) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("accounts").begin_array();
   for (const auto& a : accounts.all()) {
     w.begin_object();

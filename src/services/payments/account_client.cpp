@@ -1,8 +1,8 @@
 #include "services/payments/account_client.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "services/payments/account_check.hpp"
 
 #include <algorithm>
@@ -315,7 +315,7 @@ void account_client::tick(bool is_used, bool is_probe_wanted) {
 
 void account_client::probe(bool is_counted) {
   auto used = current();
-  exchange next{used, used->dialect->probe(), call_priority::read, {http::provider_watch::probe_timeout}};
+  exchange next{used, used->dialect->probe(), call_priority::read, {provider_watch::probe_timeout}};
   next.finish = [this, is_counted](const exchange& e, const call_result& r) {
     if (is_counted)
       note_answer(e, call_purpose::capture, r, probe_answer_from(*e.used, r, parts_.clock().wall));
@@ -332,7 +332,7 @@ void account_client::ask_identity() {
   next.finish = [this](const exchange& e, const call_result& r) {
     if (r.failure != call_failure::none || r.reply.status == 429 || r.reply.status >= 500)
       return;
-    auto body = codec::parse_json(r.reply.body);
+    auto body = json::parse_json(r.reply.body);
     const auto* id = r.reply.status == 200 && body ? body->find("id") : nullptr;
     std::lock_guard lock{lock_};
     if (e.used->settings.secret != current_->settings.secret)
@@ -388,7 +388,7 @@ void account_client::check_list(const std::shared_ptr<check_run>& run, domain::l
     if (!e.used->settings.redirects() || run->evidence.public_url.empty())
       return run->finish();
     check_page(run, trial_page_request(e.used->settings, run->evidence.public_url, parts_.clock().wall,
-                                       http::random_bytes<14>()));
+                                       crypto::random_bytes<14>()));
   };
   start(std::move(next));
 }
@@ -422,7 +422,7 @@ void account_client::check_page(const std::shared_ptr<check_run>& run, const act
 std::string account_client::fingerprint_of(const std::string& secret) const {
   if (secret.empty())
     return {};
-  auto mac = http::hmac_sha256{parts_.fingerprint_key}.sign("payment key fingerprint\n" + secret);
+  auto mac = crypto::hmac_sha256{parts_.fingerprint_key}.sign("payment key fingerprint\n" + secret);
   return hex({reinterpret_cast<const std::uint8_t*>(mac.data()), 4});
 }
 

@@ -61,7 +61,7 @@ private:
   bool redirects_;
   bool checks_key_first_; // before the first payment
   bool may_be_sandbox_;
-  http::provider_watch reachability_;
+  provider_watch reachability_;
   refusal_watch refusals_;
   account_state state_;
   std::optional<wall_time> failing_since_;

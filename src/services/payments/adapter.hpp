@@ -1,5 +1,5 @@
 // Translates between Sluice's calls and one provider's HTTP API. Adapters are pure: no I/O, no clock, no state but the account's
-// settings. Each call is one HTTP request; what to call next is decided by domain/charge_course.hpp and by the reconciler.
+// settings. Each call is one HTTP request; what to call next is decided by domain/payment/charge_course.hpp and by the reconciler.
 #pragma once
 
 #include "actors/provider_port.hpp"

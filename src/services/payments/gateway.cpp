@@ -1,7 +1,7 @@
 #include "services/payments/gateway.hpp"
 
-#include "base/core/time/wall_clock.hpp"
 #include "base/core/text/web_address.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "services/payments/curl_transport.hpp"
 #include "services/payments/provider_client.hpp"
 

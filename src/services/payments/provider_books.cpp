@@ -2,7 +2,7 @@
 
 #include "services/reconciliation/metadata.hpp"
 
-namespace sluice::node {
+namespace sluice::payments {
 
 namespace {
 
@@ -32,7 +32,7 @@ void provider_front::call(actors::provider_request request, std::function<void(d
     return done(rehearsed(request.step));
   auto event = request.parts.empty() ? nullptr : models_.find(request.reservation.event());
   if (auto plan = event ? event->plan() : nullptr) {
-    auto key = event->with_board([](const http::serving_board& b) { return b.figures().sale_key; });
+    auto key = event->with_board([](const views::serving_board& b) { return b.figures().sale_key; });
     request.metadata = reconciliation::payment_metadata(reconciliation::sale_name(plan->definition().id, key),
                                                         plan->placed(), request.parts);
   } else if (!request.parts.empty() && !request.inquire) { // a restore finds a payment only by its metadata
@@ -41,4 +41,4 @@ void provider_front::call(actors::provider_request request, std::function<void(d
   provider_.call(std::move(request), std::move(done));
 }
 
-} // namespace sluice::node
+} // namespace sluice::payments

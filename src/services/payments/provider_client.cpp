@@ -13,7 +13,7 @@
 
 namespace sluice::payments {
 
-using http::tcp_socket;
+using net::tcp_socket;
 
 namespace {
 

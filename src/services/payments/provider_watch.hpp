@@ -5,7 +5,7 @@
 
 #include <optional>
 
-namespace sluice::http {
+namespace sluice::payments {
 
 class provider_watch {
 public:
@@ -52,4 +52,4 @@ private:
   host_time probe_at_{};
 };
 
-} // namespace sluice::http
+} // namespace sluice::payments

@@ -2,28 +2,28 @@
 #pragma once
 
 #include "actors/read_pools.hpp"
-#include "services/audit/archive/history_watch.hpp"
+#include "base/storage/log_writer.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/questions.hpp"
-#include "base/storage/log_writer.hpp"
+#include "services/audit/archive/history_watch.hpp"
 
 namespace sluice::privacy {
 
 struct context {
   storage::rocks_store& store;
   storage::log_writer& log;
-  const http::read_models& models;
+  const views::read_models& models;
   actors::cluster_router& routes;
   actors::partition_status_table& statuses;
-  node::questions& calls;
-  node::command_port& commands;
+  rpc::questions& calls;
+  rpc::command_port& commands;
   actors::read_pools& pools;
   indexing::follower& indexes;
-  node::history_watch& history;
+  audit::history_watch& history;
   std::function<bool(event_number)> leads;
-  std::function<std::shared_ptr<const http::credentials>()> secrets; // null until the node knows them
+  std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
   std::function<void()> forget_clients;                              // see edge_book::forget_users
 };
 

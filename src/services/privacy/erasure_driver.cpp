@@ -1,7 +1,7 @@
 #include "services/privacy/erasure_driver.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "domain/privacy/free_text.hpp"
+#include "formats/codec/fact.hpp"
 #include "services/privacy/purge_timing.hpp"
 
 #include <algorithm>
@@ -115,7 +115,7 @@ result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round
 }
 
 std::optional<error> erasure_driver::erase_in(partition_id partition, attempt& a) {
-  node::question::mentions::search search{partition, 0, a.request.user, a.request.events};
+  rpc::calls::mentions::search search{partition, 0, a.request.user, a.request.events};
   do {
     auto page = cluster_.find(search);
     if (!page)

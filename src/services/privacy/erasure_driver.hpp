@@ -27,8 +27,8 @@ public:
   virtual domain::reply ask_retention(event_number event) = 0;
   virtual domain::reply note_retention(event_number event, ticket_number last_entry) = 0;
   virtual domain::reply redact_letters(const std::string& user) = 0;
-  virtual result<node::question::mentions::page> find(const node::question::mentions::search& search) = 0;
-  virtual bool log_step(const node::question::erasure_step::request& step) = 0;
+  virtual result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) = 0;
+  virtual bool log_step(const rpc::calls::erasure_step::request& step) = 0;
 };
 
 /// Runs on the catalogue's leader. It keeps nothing that matters: every step can be repeated, by any node, after any failure.

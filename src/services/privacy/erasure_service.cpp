@@ -13,7 +13,7 @@
 namespace sluice::privacy {
 
 erasure_service::erasure_service(context node)
-    : node_{std::move(node)}, driver_{*this, [] { return hex(http::random_bytes<16>()); }} {}
+    : node_{std::move(node)}, driver_{*this, [] { return hex(crypto::random_bytes<16>()); }} {}
 
 void erasure_service::tick() {
   if (catalogue()->feature_level < domain::erasure_level)
@@ -72,7 +72,7 @@ void erasure_service::trace(const std::string& user, on_traces done) {
 result<std::vector<rpc::customer_trace>> erasure_service::traces_of(const std::string& user) {
   std::set<event_number> events;
   for (partition_id p{0}; p.value < partitions(); ++p.value) {
-    node::question::mentions::search search{p, 0, user, {}};
+    rpc::calls::mentions::search search{p, 0, user, {}};
     do {
       auto page = find(search);
       if (!page)
@@ -141,15 +141,15 @@ domain::reply erasure_service::redact_letters(const std::string& user) {
   return node_.commands.send(entity_ref::of_consumers(), domain::redact_letters{user});
 }
 
-result<node::question::mentions::page> erasure_service::find(const node::question::mentions::search& search) {
-  auto answer = node_.calls.wait_for_leader(search.partition, node::question::mentions{{search}});
+result<rpc::calls::mentions::page> erasure_service::find(const rpc::calls::mentions::search& search) {
+  auto answer = node_.calls.wait_for_leader(search.partition, rpc::calls::mentions{{search}});
   if (!answer)
     return answer.why();
   return std::move(answer->record);
 }
 
-bool erasure_service::log_step(const node::question::erasure_step::request& step) {
-  return bool{node_.calls.wait_for_leader(step.partition, node::question::erasure_step{{step}})};
+bool erasure_service::log_step(const rpc::calls::erasure_step::request& step) {
+  return bool{node_.calls.wait_for_leader(step.partition, rpc::calls::erasure_step{{step}})};
 }
 
 } // namespace sluice::privacy

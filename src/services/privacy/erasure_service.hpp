@@ -1,11 +1,11 @@
 // Hosts this module in a node: the driver, the purges, and the calls of routes and other nodes.
 #pragma once
 
+#include "platform/rpc/erasures.hpp"
 #include "services/privacy/erasure_driver.hpp"
 #include "services/privacy/partition_service.hpp"
 #include "services/privacy/purge_job.hpp"
 #include "services/privacy/purge_timing.hpp"
-#include "platform/rpc/erasures.hpp"
 
 namespace sluice::privacy {
 
@@ -40,8 +40,8 @@ private:
   domain::reply ask_retention(event_number event) override;
   domain::reply note_retention(event_number event, ticket_number last_entry) override;
   domain::reply redact_letters(const std::string& user) override;
-  result<node::question::mentions::page> find(const node::question::mentions::search& search) override;
-  bool log_step(const node::question::erasure_step::request& step) override;
+  result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) override;
+  bool log_step(const rpc::calls::erasure_step::request& step) override;
 
   void drive();
   void look_at_retention();

@@ -1,7 +1,7 @@
 #include "services/privacy/feed_mentions.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
 
 namespace sluice::privacy {

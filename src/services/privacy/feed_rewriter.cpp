@@ -1,8 +1,8 @@
 #include "services/privacy/feed_rewriter.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "formats/codec/fact.hpp"
 #include "sluice/fact.pb.h"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 // `users_erased` record last, so any copy of the feed, after a crash or in a snapshot or backup, has either the work or its result.
 #pragma once
 
-#include "domain/facts.hpp"
 #include "base/storage/log_store.hpp"
+#include "domain/facts.hpp"
 
 #include <functional>
 #include <map>

@@ -1,33 +1,31 @@
 #include "services/privacy/partition_service.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "base/crypto/crypto.hpp"
+#include "formats/codec/fact.hpp"
 #include "services/privacy/feed_mentions.hpp"
 #include "services/privacy/session_mentions.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::privacy {
 
-namespace question = node::question;
-
 partition_service::partition_service(const context& node, const purge_job& purges) : node_{node} {
-  node.calls.answer_with<question::mentions>([this](const question::mentions& q, const auto& done) {
+  node.calls.answer_with<rpc::calls::mentions>([this](const rpc::calls::mentions& q, const auto& done) {
     constexpr std::size_t waiting_max = 100;
-    auto read = [this, search = q.body.record, done] { done(question::mentions::answer{find(search)}); };
+    auto read = [this, search = q.body.record, done] { done(rpc::calls::mentions::answer{find(search)}); };
     if (!led(q.body.record.partition) || !reader_.run(std::move(read), waiting_max))
       done(rpc::not_the_leader());
   });
-  node.calls.answer_with<question::erasure_step>(
-      [this](const question::erasure_step& q, auto done) { log_step(q.body.record, std::move(done)); });
-  node.calls.answer_with<question::purge_progress>(
-      [this, &purges](const question::purge_progress& q, const auto& done) {
+  node.calls.answer_with<rpc::calls::erasure_step>(
+      [this](const rpc::calls::erasure_step& q, auto done) { log_step(q.body.record, std::move(done)); });
+  node.calls.answer_with<rpc::calls::purge_progress>(
+      [this, &purges](const rpc::calls::purge_progress& q, const auto& done) {
         if (auto status = led(q.partition))
-          return done(question::purge_progress::answer{status->applied, purges.rewritten()});
+          return done(rpc::calls::purge_progress::answer{status->applied, purges.rewritten()});
         done(rpc::not_the_leader());
       });
 }
 
-question::mentions::page partition_service::find(const question::mentions::search& search) const {
+rpc::calls::mentions::page partition_service::find(const rpc::calls::mentions::search& search) const {
   node_.log.drain_feed();
   auto found = search.user.empty() ? find_everybody(node_.store, search.partition, search.after,
                                                     {search.events.begin(), search.events.end()})
@@ -40,7 +38,7 @@ question::mentions::page partition_service::find(const question::mentions::searc
           history_names(node_.store, event, search.user))
         found.users[event].insert(search.user);
   }
-  question::mentions::page page{{}, found.next};
+  rpc::calls::mentions::page page{{}, found.next};
   for (const auto& [event, users] : found.users)
     page.found.push_back({event, {users.begin(), users.end()}});
   return page;
@@ -55,15 +53,15 @@ std::set<event_number> partition_service::events_with_session(partition_id parti
   return find_sessions(node_.store, partition, status.checkpoint_index, status.applied, events, user);
 }
 
-void partition_service::log_step(const question::erasure_step::request& request,
-                                 node::questions::on_answer<question::erasure_step> done) {
+void partition_service::log_step(const rpc::calls::erasure_step::request& request,
+                                 rpc::questions::on_answer<rpc::calls::erasure_step> done) {
   auto record = codec::decode_fact(request.record);
   bool is_valid = request.record.empty() || (record && std::holds_alternative<domain::users_erased>(*record));
   // An older program would stop at this step.
   if (!is_valid || !led(request.partition) || node_.models.catalogue()->feature_level < domain::erasure_level)
     return done(rpc::declined());
   std::uint64_t token = 0;
-  http::fill_random(&token, sizeof token);
+  crypto::fill_random(&token, sizeof token);
   proto::PartitionStep step;
   step.mutable_erasure()->set_token(token);
   step.mutable_erasure()->set_event(request.event.value);
@@ -73,9 +71,9 @@ void partition_service::log_step(const question::erasure_step::request& request,
   p.body = step.SerializeAsString();
   node_.statuses.await(
       request.partition, [token](const partition::status& s) { return s.erasure_token == token; },
-      std::chrono::steady_clock::now() + question::erasure_step::timeout - std::chrono::seconds{1},
+      std::chrono::steady_clock::now() + rpc::calls::erasure_step::timeout - std::chrono::seconds{1},
       [done = std::move(done)](const std::optional<partition::status>& executed) {
-        done(executed ? result<question::accepted>{question::accepted{}} : rpc::declined());
+        done(executed ? result<rpc::calls::accepted>{rpc::calls::accepted{}} : rpc::declined());
       });
   node_.routes.local().propose(request.partition, {std::move(p)});
 }

@@ -1,9 +1,9 @@
-// Answers the calls of rpc/erasure_calls.hpp for the partitions that this node leads.
+// Answers the calls of platform/rpc/erasure_calls.hpp for the partitions that this node leads.
 #pragma once
 
+#include "platform/rpc/erasure_calls.hpp"
 #include "services/privacy/context.hpp"
 #include "services/privacy/purge_job.hpp"
-#include "platform/rpc/erasure_calls.hpp"
 
 #include <set>
 
@@ -16,10 +16,10 @@ public:
   void stop() { reader_.stop(); }
 
 private:
-  node::question::mentions::page find(const node::question::mentions::search& search) const;
+  rpc::calls::mentions::page find(const rpc::calls::mentions::search& search) const;
   std::set<event_number> events_with_session(partition_id partition, const std::string& user) const;
-  void log_step(const node::question::erasure_step::request& request,
-                node::questions::on_answer<node::question::erasure_step> done);
+  void log_step(const rpc::calls::erasure_step::request& request,
+                rpc::questions::on_answer<rpc::calls::erasure_step> done);
   /// Empty: this node does not lead the partition.
   std::optional<partition::status> led(partition_id partition) const;
 

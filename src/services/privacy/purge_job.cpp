@@ -1,11 +1,11 @@
 #include "services/privacy/purge_job.hpp"
 
-#include "platform/auth/order_proof.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "domain/privacy/free_text.hpp"
+#include "platform/auth/order_proof.hpp"
+#include "platform/rpc/erasure_calls.hpp"
 #include "services/privacy/feed_rewriter.hpp"
 #include "services/privacy/purge_timing.hpp"
-#include "platform/rpc/erasure_calls.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -121,13 +121,13 @@ std::string purge_job::rewrite_feeds(purge& p) {
   for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
     if (!has_replica(partition))
       continue;
-    auto leader = node_.calls.wait_for_leader(partition, node::question::purge_progress{partition});
+    auto leader = node_.calls.wait_for_leader(partition, rpc::calls::purge_progress{partition});
     if (!leader)
       return "the leader of " + partition_text(partition);
     auto is_ready = [applied = leader->applied](const partition::status& s) {
       return s.applied >= applied && !s.owes_trim && !s.fetching;
     };
-    auto own = node::awaited<std::optional<partition::status>>(stopping_, [&](auto done) {
+    auto own = rpc::awaited<std::optional<partition::status>>(stopping_, [&](auto done) {
       node_.statuses.await(partition, is_ready, clock::now() + std::chrono::seconds{2}, std::move(done));
     });
     if (!own || !*own)
@@ -135,7 +135,7 @@ std::string purge_job::rewrite_feeds(purge& p) {
     checkpoints[partition] = (*own)->checkpoint_index;
   }
   p.snapshots = installed_snapshots();
-  http::order_secrets order{*secrets->keys};
+  auth::order_secrets order{*secrets->keys};
   auto catalogue = node_.models.catalogue();
   std::map<event_number, std::string> ids;
   auto mark_of = [&](event_number event, const domain::user_joined& joined) {
@@ -162,7 +162,7 @@ std::string purge_job::rewrite_feeds(purge& p) {
 /// Archives and snapshots are made from the leaders' feeds, and would bring the names back.
 std::string purge_job::await_leaders(const purge& p) const {
   for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value) {
-    auto leader = node_.calls.wait_for_leader(partition, node::question::purge_progress{partition});
+    auto leader = node_.calls.wait_for_leader(partition, rpc::calls::purge_progress{partition});
     if (!leader || leader->rewritten < p.round)
       return "the leader of " + partition_text(partition) + " to rewrite its feed";
   }
@@ -175,7 +175,7 @@ std::string purge_job::drop_derived_data(const purge& p) {
     return events.contains(event) || !node_.models.exists(event) || !has_replica(node_.routes.partition_of(event));
   };
   node_.history.forget(is_affected);
-  auto is_dropped = node::awaited<bool>(stopping_, [&](auto done) {
+  auto is_dropped = rpc::awaited<bool>(stopping_, [&](auto done) {
     node_.pools.waiting_for_peers.run([&store = node_.store, is_affected, done] { // the thread that uses archives
       for (auto event : events_on(store, storage::shelf_part::archives))
         if (is_affected(event))

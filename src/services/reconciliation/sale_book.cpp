@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::reconciliation {
 
 namespace {
 
@@ -157,4 +157,4 @@ const booking* sale_book::find(const reservation_id& id) const {
   return known == by_id_.end() ? nullptr : &all_[known->second];
 }
 
-} // namespace sluice::node
+} // namespace sluice::reconciliation

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::reconciliation {
 
 struct booking {
   /// The last record, with its parts also where the record is from before feature level 4. Later records keep `parts`,
@@ -57,4 +57,4 @@ private:
   std::map<hold_id, std::vector<domain::priced_part>> pinned_; // until their reservation is made, in the same entry
 };
 
-} // namespace sluice::node
+} // namespace sluice::reconciliation

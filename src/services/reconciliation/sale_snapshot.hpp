@@ -14,9 +14,6 @@
 
 namespace sluice::reconciliation {
 
-using node::booking;
-using node::sale_book;
-
 /// Begins the detail of the "mismatch" record by which an event remembers that it may have payments that no provider
 /// lists. Stored in logs: never change it.
 constexpr std::string_view unlisted_mark = "unlisted payments: ";

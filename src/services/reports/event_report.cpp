@@ -1,7 +1,7 @@
 #include "services/reports/event_report.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/session/reservation.hpp"
 
@@ -52,7 +52,7 @@ public:
   const std::string& starts() const { return starts_; }
 
   std::string time(wall_time at) const {
-    return codec::zoned_text(std::chrono::floor<std::chrono::seconds>(at), event_.definition.time_zone);
+    return json::zoned_text(std::chrono::floor<std::chrono::seconds>(at), event_.definition.time_zone);
   }
 
   std::string category_id(std::uint32_t number) const {
@@ -104,7 +104,7 @@ void add_period(row& to, dimension d, wall_time at, const event_names& names) {
     text.replace(minutes_at, 5, "00:00");
   else
     text.replace(seconds_at, 2, "00");
-  to.order.push_back(to_ms(codec::time_from(text, "UTC").value_or(at)));
+  to.order.push_back(to_ms(json::time_from(text, "UTC").value_or(at)));
   to.cells.emplace_back(d == dimension::day ? text.substr(0, date_size) : text);
 }
 

@@ -15,7 +15,7 @@ std::string_view title_of(const column& c, const text_options& options) {
   return options.is_korean ? c.korean : c.english;
 }
 
-void write_json_rows(codec::json_writer& w, const std::vector<column>& columns, const std::vector<row>& rows) {
+void write_json_rows(json::json_writer& w, const std::vector<column>& columns, const std::vector<row>& rows) {
   w.begin_array();
   for (const auto& r : rows) {
     w.begin_object();
@@ -61,7 +61,7 @@ void append_csv_cell(std::string& out, column_type type, const cell& c, std::str
 std::string json_of(const report& r, std::string_view time_zone, const text_options& options) {
   constexpr std::array<std::string_view, 6> type_words{"text", "date", "time", "count", "money", "boolean"};
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("report", word_of(r.kind)).field("timeZone", time_zone).key("columns").begin_array();
   for (const auto& c : r.columns) {
     w.begin_object().field("key", c.key).field("type", type_words.at(static_cast<std::size_t>(c.type)));

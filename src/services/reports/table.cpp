@@ -8,7 +8,7 @@ namespace sluice::reports {
 
 std::string encode_page(const page& p) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("next", p.next).key("rows").begin_array();
   for (const auto& r : p.rows) {
     w.begin_array();
@@ -27,7 +27,7 @@ std::string encode_page(const page& p) {
 
 result<page> decode_page(std::string_view text, std::size_t columns) {
   const error unreadable{errc::node_not_ready, "the event's leader has another version; try again after the upgrade"};
-  auto parsed = codec::parse_json(text, {.values_max = text.size()});
+  auto parsed = json::parse_json(text, {.values_max = text.size()});
   const auto* rows = parsed ? parsed->find("rows") : nullptr;
   if (rows == nullptr)
     return unreadable;
@@ -37,7 +37,7 @@ result<page> decode_page(std::string_view text, std::size_t columns) {
     for (const auto& value : written.items)
       if (r.cells.size() == columns)
         r.order.push_back(value.integer);
-      else if (value.is == codec::document::kind::integer)
+      else if (value.is == json::document::kind::integer)
         r.cells.emplace_back(value.integer);
       else
         r.cells.emplace_back(value.text);

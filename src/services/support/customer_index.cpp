@@ -1,8 +1,8 @@
 #include "services/support/customer_index.hpp"
 
-#include "base/core/text/ascii.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/hash/sha256.hpp"
+#include "base/core/text/ascii.hpp"
 #include "services/reconciliation/sale_book.hpp"
 #include "services/support/search_terms.hpp"
 
@@ -34,7 +34,7 @@ std::string term_prefix(std::string_view text) {
   return std::string{"T"}.append(digest.begin(), digest.begin() + 8);
 }
 
-std::string seat_prefix(event_number event, seat_ref seat) {
+std::string seat_prefix(event_number event, rpc::seat_ref seat) {
   std::string key{"P"};
   for (auto number : {event.value, seat.block.value, seat.seat})
     append_be(key, number);
@@ -72,7 +72,7 @@ record_pointer pointer_in(std::string_view value) {
 }
 
 void add_terms(const indexing::feed_item& item, index_entries& entries) {
-  const auto* reservation = node::reservation_in(item.what);
+  const auto* reservation = reconciliation::reservation_in(item.what);
   for (const auto& term : terms_of(item.what)) {
     auto key = term_prefix(term.text);
     append_be(key, item.event.value);
@@ -85,7 +85,7 @@ void add_terms(const indexing::feed_item& item, index_entries& entries) {
 void add_parts(const indexing::feed_item& item, const reservation_id& id, std::string key,
                const std::vector<domain::priced_part>& parts, index_entries& entries) {
   auto value = pointer_to(item);
-  auto add_tickets = [&](seat_ref seat, std::uint32_t count) {
+  auto add_tickets = [&](rpc::seat_ref seat, std::uint32_t count) {
     for (auto number : {seat.block.value, seat.seat, count})
       append_be(value, number);
   };
@@ -121,7 +121,7 @@ index_entries entries_of(std::span<const indexing::feed_item> items) {
   for (std::size_t at = 0; at < items.size(); ++at) {
     const auto& item = items[at];
     add_terms(item, entries);
-    if (const auto* id = node::reservation_in(item.what))
+    if (const auto* id = reconciliation::reservation_in(item.what))
       if (auto key = key_for_change(item, *id); !key.empty())
         add_parts(item, *id, std::move(key), parts_given(items, at), entries);
   }
@@ -213,7 +213,7 @@ void find_term(const indexing::section& index, std::string_view text, event_numb
   visit_pointers(index, prefix, visit);
 }
 
-void find_seat(const indexing::section& index, event_number event, seat_ref seat, const pointer_visitor& visit) {
+void find_seat(const indexing::section& index, event_number event, rpc::seat_ref seat, const pointer_visitor& visit) {
   visit_pointers(index, seat_prefix(event, seat), visit);
 }
 

@@ -34,12 +34,12 @@ using pointer_visitor = std::function<bool(const record_pointer&)>;
 /// Visits records that may have this term, in any letter case, until `visit` returns false. `event` 0: all.
 void find_term(const indexing::section& index, std::string_view text, event_number event, const pointer_visitor& visit);
 /// The same for records that gave the seat to a reservation.
-void find_seat(const indexing::section& index, event_number event, seat_ref seat, const pointer_visitor& visit);
+void find_seat(const indexing::section& index, event_number event, rpc::seat_ref seat, const pointer_visitor& visit);
 
 struct indexed_reservation {
   reservation_id id;
-  record_pointer latest;                          // that names its present owner
-  std::map<seat_ref, std::uint32_t> tickets = {}; // at least as many as it ever had; an area's are for seat 0
+  record_pointer latest;                               // that names its present owner
+  std::map<rpc::seat_ref, std::uint32_t> tickets = {}; // at least as many as it ever had; an area's are for seat 0
 };
 
 std::optional<indexed_reservation> find_reservation(const indexing::section& index, const reservation_id& id);

@@ -1,10 +1,10 @@
 #include "services/support/customer_service.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "services/support/search_terms.hpp"
 
@@ -14,8 +14,6 @@
 
 namespace sluice::support {
 
-namespace question = node::question;
-
 namespace {
 
 constexpr std::size_t waiting_calls_max = 2'000; // a request makes one for each partition
@@ -24,12 +22,12 @@ constexpr std::size_t history_events_max = 100; // an export has all
 constexpr std::string_view no_history = "null";
 
 /// By id or as BLOCK-ROW-NUMBER, in any letter case. Event files can have put a seat into several blocks.
-std::vector<seat_ref> seats_called(const http::plan_view& plan, const std::string& text) {
+std::vector<rpc::seat_ref> seats_called(const views::plan_view& plan, const std::string& text) {
   auto wanted = ascii_lower_case(text);
   auto is_wanted = [&](const std::string& name) {
     return name.size() == wanted.size() && ascii_lower_case(name) == wanted;
   };
-  std::vector<seat_ref> found;
+  std::vector<rpc::seat_ref> found;
   for (const auto& block : plan.placed().blocks) {
     auto prefix = (block.name.empty() ? block.id : block.name) + '-';
     bool has_prefix = wanted.starts_with(ascii_lower_case(prefix));
@@ -41,11 +39,11 @@ std::vector<seat_ref> seats_called(const http::plan_view& plan, const std::strin
   return found;
 }
 
-void write_ban(codec::json_writer& w, const domain::catalogue_update& catalogue, const std::string& user) {
+void write_ban(json::json_writer& w, const domain::catalogue_update& catalogue, const std::string& user) {
   auto ban = std::ranges::find(catalogue.bans, "user:" + user, &domain::ban::client);
   if (ban == catalogue.bans.end())
     return;
-  w.key("blocked").begin_object().field("until", codec::to_text(ban->until));
+  w.key("blocked").begin_object().field("until", json::to_text(ban->until));
   w.field("reason", ban->reason).field("by", ban->by).end_object();
 }
 
@@ -63,11 +61,11 @@ struct customer_service::history_round {
 };
 
 customer_service::customer_service(const parts& p) : parts_{p}, local_{p.store, p.indexes} {
-  serve<question::find_customers>(
+  serve<rpc::calls::find_customers>(
       lookups_, [this](const auto& query) { return local_.find(query, parts_.models.catalogue()->ticket_secret); });
-  serve<question::scan_customers>(scans_, [this](const auto& query) { return local_.scan(query, stopping_); });
-  p.calls.answer_with<question::customer_history>(
-      [this](const question::customer_history& q, const on_document& done) { serve_history(q.body.record, done); });
+  serve<rpc::calls::scan_customers>(scans_, [this](const auto& query) { return local_.scan(query, stopping_); });
+  p.calls.answer_with<rpc::calls::customer_history>(
+      [this](const rpc::calls::customer_history& q, const on_document& done) { serve_history(q.body.record, done); });
 }
 
 void customer_service::stop() {
@@ -90,7 +88,7 @@ struct partition_round {
 } // namespace
 
 template <class Question>
-void customer_service::ask_partitions(partition_query query, search_result found, on_found done) {
+void customer_service::ask_partitions(rpc::partition_query query, search_result found, on_found done) {
   auto partitions = parts_.routes.assigned().partitions();
   auto shared = std::make_shared<partition_round>();
   shared->open = partitions;
@@ -119,7 +117,7 @@ void customer_service::ask_partitions(partition_query query, search_result found
 }
 
 void customer_service::search(const rpc::customer_request& request, rpc::on_text done) {
-  partition_query query{{}, request.text, request.event};
+  rpc::partition_query query{{}, request.text, request.event};
   if (auto view = request.event ? parts_.models.find(request.event) : nullptr)
     if (auto plan = view->plan())
       query.seats = seats_called(*plan, request.text);
@@ -129,35 +127,35 @@ void customer_service::search(const rpc::customer_request& request, rpc::on_text
   auto scan_if_needed = [this, query, is_thorough = request.is_thorough, answer](search_result found) {
     bool may_have_only_queued = query.event && query.seats.empty() && found.matches.empty();
     if ((is_thorough || may_have_only_queued) && is_valid_user(query.text))
-      return ask_partitions<question::scan_customers>(query, std::move(found), answer);
+      return ask_partitions<rpc::calls::scan_customers>(query, std::move(found), answer);
     answer(std::move(found));
   };
-  ask_partitions<question::find_customers>(query, {}, std::move(scan_if_needed));
+  ask_partitions<rpc::calls::find_customers>(query, {}, std::move(scan_if_needed));
 }
 
 void customer_service::history(const rpc::customer_request& request, rpc::on_text done) {
   auto round = std::make_shared<history_round>(history_round{request.text, false, std::move(done)});
   auto collect = [this, round](search_result found) { collect_histories(round, std::move(found)); };
-  partition_query query{{}, request.text, {}, {}, true};
+  rpc::partition_query query{{}, request.text, {}, {}, true};
   if (request.event) {
     round->unasked = {request.event};
     ask_next_history(round);
   } else if (request.is_thorough) {
-    ask_partitions<question::scan_customers>(query, {}, collect);
+    ask_partitions<rpc::calls::scan_customers>(query, {}, collect);
   } else {
-    ask_partitions<question::find_customers>(query, {}, collect);
+    ask_partitions<rpc::calls::find_customers>(query, {}, collect);
   }
 }
 
 void customer_service::export_all(const std::string& user, rpc::on_text done) {
   auto round = std::make_shared<history_round>(history_round{user, true, std::move(done)});
-  ask_partitions<question::scan_customers>(
+  ask_partitions<rpc::calls::scan_customers>(
       {{}, user, {}, {}, true}, {}, [this, round](search_result found) { collect_histories(round, std::move(found)); });
 }
 
 std::string customer_service::reference_of(const std::string& user) const {
   constexpr std::size_t size = 10;
-  auto mac = http::hmac_sha256{"customer " + parts_.models.catalogue()->ticket_secret}.sign(user);
+  auto mac = crypto::hmac_sha256{"customer " + parts_.models.catalogue()->ticket_secret}.sign(user);
   return "cus_" + base32({reinterpret_cast<const std::uint8_t*>(mac.data()), size});
 }
 
@@ -177,7 +175,7 @@ void customer_service::ask_next_history(const std::shared_ptr<history_round>& ro
     return round->done(finish(*round));
   auto event = round->unasked.back();
   round->unasked.pop_back();
-  auto take = [this, round, event](result<question::document> answer) {
+  auto take = [this, round, event](result<rpc::calls::document> answer) {
     if (!answer)
       round->missing.push_back(event);
     else if (answer->text != no_history)
@@ -186,7 +184,7 @@ void customer_service::ask_next_history(const std::shared_ptr<history_round>& ro
     if (!lookups_.run([this, round] { ask_next_history(round); }))
       round->done(error{errc::overloaded, "too many searches are waiting; try again"});
   };
-  parts_.calls.ask_leader(parts_.routes.partition_of(event), question::customer_history{{{event, 0, round->user}}},
+  parts_.calls.ask_leader(parts_.routes.partition_of(event), rpc::calls::customer_history{{{event, 0, round->user}}},
                           std::move(take));
 }
 
@@ -197,10 +195,10 @@ result<std::string> customer_service::finish(const history_round& round) const {
     return error{errc::node_not_ready, "the export would be incomplete, because a partition did not answer or runs an "
                                        "older version; try again, and see `sluicectl cluster status`"};
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("userId", round.user).field("reference", reference_of(round.user));
   if (round.is_export)
-    w.field("exportedAt", codec::to_text(wall_now()));
+    w.field("exportedAt", json::to_text(wall_now()));
   write_ban(w, *catalogue, round.user);
   w.key("events").begin_array();
   for (const auto& history : round.histories)
@@ -220,8 +218,9 @@ result<std::string> customer_service::finish(const history_round& round) const {
 // ---- answering ----
 
 template <class Question>
-void customer_service::serve(actors::worker& thread, std::function<partition_matches(const partition_query&)> compute) {
-  using on_answer = node::questions::on_answer<Question>;
+void customer_service::serve(actors::worker& thread,
+                             std::function<rpc::partition_matches(const rpc::partition_query&)> compute) {
+  using on_answer = rpc::questions::on_answer<Question>;
   auto handle = [this, &thread, compute = std::move(compute)](const Question& q, const on_answer& done) {
     const auto& query = q.body.record;
     auto replica = parts_.routes.local().handle_of(query.partition);
@@ -238,27 +237,27 @@ void customer_service::serve(actors::worker& thread, std::function<partition_mat
   parts_.calls.answer_with<Question>(std::move(handle));
 }
 
-void customer_service::serve_history(const history_query& query, const on_document& done) {
+void customer_service::serve_history(const rpc::history_query& query, const on_document& done) {
   // This node may know better than the caller where the event is.
   auto partition = parts_.routes.partition_of(query.event);
   auto leader = parts_.routes.leader_of(partition);
   if (leader && leader != parts_.calls.self() && query.hops < history_hops_max)
-    return parts_.calls.ask_leader(partition, question::customer_history{{{query.event, query.hops + 1, query.user}}},
+    return parts_.calls.ask_leader(partition, rpc::calls::customer_history{{{query.event, query.hops + 1, query.user}}},
                                    done);
-  parts_.feeds.find(query.event, [this, user = query.user, done](std::optional<node::event_feed> feed) {
+  parts_.feeds.find(query.event, [this, user = query.user, done](std::optional<indexing::event_feed> feed) {
     if (!feed || !scans_.run([this, feed = *feed, user, done] { done(read_history(feed, user)); }, waiting_calls_max))
       done(rpc::declined());
   });
 }
 
-result<question::document> customer_service::read_history(const node::event_feed& feed, const std::string& user) {
+result<rpc::calls::document> customer_service::read_history(const indexing::event_feed& feed, const std::string& user) {
   auto view = parts_.models.find(feed.event);
   auto plan = view ? view->plan() : nullptr;
   if (!plan && parts_.models.exists(feed.event))
     return rpc::declined(); // still loading
   customer_history history{user};
   auto read = [&](std::string_view needle, const std::function<void(log_index, wall_time, const domain::fact&)>& take) {
-    feed.each_earlier([&](const node::told_fact& f) {
+    feed.each_earlier([&](const indexing::told_fact& f) {
       if (f.what)
         take(f.index, f.at, *f.what);
     });
@@ -288,8 +287,8 @@ result<question::document> customer_service::read_history(const node::event_feed
   if (stopping_)
     return rpc::declined();
   if (!history.is_known())
-    return question::document{std::string{no_history}};
-  return question::document{history_json(history, event_id_of(*parts_.models.catalogue(), feed.event), plan.get())};
+    return rpc::calls::document{std::string{no_history}};
+  return rpc::calls::document{history_json(history, event_id_of(*parts_.models.catalogue(), feed.event), plan.get())};
 }
 
 } // namespace sluice::support

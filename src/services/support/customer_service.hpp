@@ -14,9 +14,9 @@ public:
   struct parts {
     storage::log_store& store;
     indexing::follower& indexes;
-    const http::read_models& models;
+    const views::read_models& models;
     actors::cluster_router& routes;
-    node::questions& calls;
+    rpc::questions& calls;
     const audit::event_feed_source& feeds;
   };
 
@@ -32,19 +32,19 @@ public:
 private:
   struct history_round;
   using on_found = std::function<void(search_result)>;
-  using on_document = node::questions::on_answer<node::question::customer_history>;
+  using on_document = rpc::questions::on_answer<rpc::calls::customer_history>;
 
   /// Adds the answers to `found`.
   template <class Question>
-  void ask_partitions(partition_query query, search_result found, on_found done);
+  void ask_partitions(rpc::partition_query query, search_result found, on_found done);
   void collect_histories(const std::shared_ptr<history_round>& round, search_result found);
   void ask_next_history(const std::shared_ptr<history_round>& round);
   result<std::string> finish(const history_round& round) const;
 
   template <class Question>
-  void serve(actors::worker& thread, std::function<partition_matches(const partition_query&)> compute);
-  void serve_history(const history_query& query, const on_document& done);
-  result<node::question::document> read_history(const node::event_feed& feed, const std::string& user);
+  void serve(actors::worker& thread, std::function<rpc::partition_matches(const rpc::partition_query&)> compute);
+  void serve_history(const rpc::history_query& query, const on_document& done);
+  result<rpc::calls::document> read_history(const indexing::event_feed& feed, const std::string& user);
 
   parts parts_;
   partition_search local_;

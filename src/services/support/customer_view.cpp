@@ -1,7 +1,7 @@
 #include "services/support/customer_view.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -14,29 +14,29 @@ namespace {
 
 constexpr std::size_t listed_matches_max = 200;
 
-void write_text(codec::json_writer& w, std::string_view name, std::string_view text) {
+void write_text(json::json_writer& w, std::string_view name, std::string_view text) {
   if (!text.empty())
     w.field(name, text);
 }
 
-void write_match(codec::json_writer& w, const customer_match& match, const domain::catalogue_update& catalogue) {
+void write_match(json::json_writer& w, const rpc::customer_match& match, const domain::catalogue_update& catalogue) {
   w.begin_object().field("event", event_id_of(catalogue, match.event));
   auto event = std::ranges::find(catalogue.events, match.event, &domain::catalogue_entry::number);
   if (event == catalogue.events.end())
     w.field("deleted", true);
   else
     w.field("eventName", event->name)
-        .field("startsAt", codec::to_text(event->starts_at))
+        .field("startsAt", json::to_text(event->starts_at))
         .field("timeZone", event->time_zone);
   w.field("matchedBy", match.matched_by);
   if (match.reservation)
     w.field("reservationId", to_text(*match.reservation));
-  w.field("at", codec::to_text(match.at)).end_object();
+  w.field("at", json::to_text(match.at)).end_object();
 }
 
 struct history_writer {
-  codec::json_writer& w;
-  const http::plan_view* plan;
+  json::json_writer& w;
+  const views::plan_view* plan;
 
   void item(const domain::line_item& item, bool with_price) const {
     w.begin_object();
@@ -84,13 +84,13 @@ struct history_writer {
   }
 
   void entry(const history_entry& e) const {
-    w.begin_object().field("at", codec::to_text(e.at)).field("code", e.code);
+    w.begin_object().field("at", json::to_text(e.at)).field("code", e.code);
     if (e.queue_entry)
       w.field("ticketNumber", e.queue_entry.value);
     if (e.party_size > 0)
       w.field("partySize", e.party_size);
     if (!e.groups.empty())
-      http::write_buyer_groups(w, e.groups);
+      views::write_buyer_groups(w, e.groups);
     if (e.hold)
       w.field("holdId", to_text(*e.hold));
     if (e.reservation)
@@ -111,7 +111,7 @@ struct history_writer {
     write_text(w, "email", e.email);
     write_text(w, "name", e.name);
     if (e.until != wall_time{})
-      w.field("until", codec::to_text(e.until));
+      w.field("until", json::to_text(e.until));
     w.end_object();
   }
 
@@ -123,10 +123,10 @@ struct history_writer {
     write_text(w, "by", r.by);
     write_text(w, "failure", r.failure);
     write_text(w, "providerId", r.provider_id);
-    w.field("createdAt", codec::to_text(r.created)).end_object();
+    w.field("createdAt", json::to_text(r.created)).end_object();
   }
 
-  void reservation(const node::booking& b, const customer_contact* contact) const {
+  void reservation(const reconciliation::booking& b, const customer_contact* contact) const {
     const auto& r = b.last;
     w.begin_object().field("reservationId", to_text(r.reservation)).field("state", word_of(r.state));
     write_text(w, "reason", r.reason);
@@ -135,7 +135,7 @@ struct history_writer {
     currency(r.currency);
     bool can_refund = r.state == domain::reservation_state::confirmed || !b.refunds.empty();
     w.field("refundableAmount", can_refund ? b.left() : 0);
-    http::write_payment_fields(w, r);
+    views::write_payment_fields(w, r);
     if (b.dispute != domain::dispute_state::none)
       w.field("dispute", word_of(b.dispute));
     if (contact != nullptr) {
@@ -146,8 +146,8 @@ struct history_writer {
     for (const auto& one : b.refunds)
       refund(r.reservation, one);
     w.end_array()
-        .field("createdAt", codec::to_text(b.created))
-        .field("updatedAt", codec::to_text(b.changed))
+        .field("createdAt", json::to_text(b.created))
+        .field("updatedAt", json::to_text(b.changed))
         .end_object();
   }
 };
@@ -162,7 +162,7 @@ std::string event_id_of(const domain::catalogue_update& catalogue, event_number 
   return former != catalogue.former_events.end() ? former->slug : std::to_string(event.value);
 }
 
-void write_gaps(codec::json_writer& w, const search_result& found) {
+void write_gaps(json::json_writer& w, const search_result& found) {
   auto write_list = [&](std::string_view name, const std::set<partition_id>& partitions) {
     w.key(name).begin_array();
     for (auto partition : partitions)
@@ -175,7 +175,7 @@ void write_gaps(codec::json_writer& w, const search_result& found) {
 
 std::string search_json(search_result found, const domain::catalogue_update& catalogue) {
   std::ranges::sort(found.matches, std::greater{}, [](const auto& m) { return std::tie(m.at, m.event, m.user); });
-  std::vector<std::vector<const customer_match*>> customers;
+  std::vector<std::vector<const rpc::customer_match*>> customers;
   std::set<std::tuple<std::string_view, event_number, std::optional<reservation_id>>>
       listed; // a moved event matches twice
   for (const auto& match : found.matches) {
@@ -189,7 +189,7 @@ std::string search_json(search_result found, const domain::catalogue_update& cat
     (same == customers.end() ? customers.emplace_back() : *same).push_back(&match);
   }
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("customers").begin_array();
   for (const auto& matches : customers) {
     w.begin_object().field("userId", matches.front()->user).key("matches").begin_array();
@@ -202,16 +202,16 @@ std::string search_json(search_result found, const domain::catalogue_update& cat
   return text;
 }
 
-std::string history_json(const customer_history& history, const std::string& event, const http::plan_view* plan) {
+std::string history_json(const customer_history& history, const std::string& event, const views::plan_view* plan) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   history_writer write{w, plan};
   w.begin_object().field("event", event);
   if (plan == nullptr) {
     w.field("deleted", true).field("timeZone", "UTC");
   } else {
     const auto& d = plan->definition();
-    w.field("eventName", d.name).field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone);
+    w.field("eventName", d.name).field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone);
   }
   w.key("reservations").begin_array();
   for (const auto& b : history.bookings())

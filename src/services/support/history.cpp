@@ -2,8 +2,8 @@
 
 #include "base/core/text/ascii.hpp"
 #include "domain/payment/dispute_failures.hpp"
-#include "services/support/search_terms.hpp"
 #include "platform/views/json/exchange_view.hpp"
+#include "services/support/search_terms.hpp"
 
 #include <algorithm>
 
@@ -55,7 +55,7 @@ void customer_history::survey(const domain::fact& f) {
   if (!names_user(f, user_))
     return;
   is_known_ = true;
-  if (const auto* id = node::reservation_in(f))
+  if (const auto* id = reconciliation::reservation_in(f))
     reservations_.insert(*id);
   if (const auto* moved = std::get_if<domain::reservation_moved>(&f))
     holds_.insert(moved->hold);
@@ -67,7 +67,7 @@ void customer_history::take(log_index index, wall_time at, const domain::fact& f
   index_ = index;
   at_ = at;
   survey(f); // it may be newer than the first pass
-  const auto* id = node::reservation_in(f);
+  const auto* id = reconciliation::reservation_in(f);
   const auto* stock = std::get_if<domain::stock_moved>(&f);
   if ((id != nullptr && reservations_.contains(*id)) || (stock != nullptr && holds_.contains(stock->hold)))
     book_.take(at, f);
@@ -83,7 +83,7 @@ void customer_history::take(log_index index, wall_time at, const domain::fact& f
       f);
 }
 
-std::vector<node::booking> customer_history::bookings() const {
+std::vector<reconciliation::booking> customer_history::bookings() const {
   auto own = book_.all();
   std::erase_if(own, [this](const auto& b) { return b.last.user != user_; });
   return own;
@@ -298,7 +298,7 @@ void customer_history::tell(const domain::items_exchanged& m) {
 }
 
 void customer_history::tell(const domain::waiting_entry_moved& m) {
-  auto& added = add(http::record_type_of(m));
+  auto& added = add(views::record_type_of(m));
   added.wish = m.wish;
   added.parts = m.parts;
   added.by = m.by;

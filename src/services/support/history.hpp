@@ -59,7 +59,7 @@ public:
   bool is_truncated() const { return is_truncated_; }
 
   /// Those that the user owns now, oldest first.
-  std::vector<node::booking> bookings() const;
+  std::vector<reconciliation::booking> bookings() const;
   /// The latest that was given for the reservation; null if none was.
   const customer_contact* contact_of(const reservation_id& id) const;
 
@@ -109,7 +109,7 @@ private:
   std::map<ticket_number, queue_place> queue_;
   std::map<hold_id, log_index> held_in_;
   std::set<reservation_id> confirmed_;
-  node::sale_book book_;
+  reconciliation::sale_book book_;
   std::map<reservation_id, customer_contact> contacts_;
   std::vector<history_entry> entries_;
   bool is_truncated_ = false;

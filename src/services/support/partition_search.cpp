@@ -1,11 +1,11 @@
 #include "services/support/partition_search.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "formats/tickets/ticket_codes.hpp"
 #include "platform/indexing/feed_records.hpp"
+#include "platform/views/json/fact_view.hpp"
 #include "services/reconciliation/sale_book.hpp"
 #include "services/support/search_terms.hpp"
-#include "formats/tickets/ticket_codes.hpp"
-#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -15,7 +15,7 @@ namespace sluice::support {
 
 namespace {
 
-bool has_seat(const std::vector<domain::priced_part>& parts, seat_ref seat) {
+bool has_seat(const std::vector<domain::priced_part>& parts, rpc::seat_ref seat) {
   return std::ranges::any_of(parts, [&](const auto& part) {
     return part.block == seat.block &&
            std::ranges::find(part.seats, seat.seat, &domain::held_seat::seat) != part.seats.end();
@@ -34,7 +34,7 @@ bool has_short_code(const indexed_reservation& r, const std::string& code, ticke
 class index_lookup {
 public:
   index_lookup(storage::log_store& feeds, const customer_index& index, indexing::section keys,
-               const partition_query& query)
+               const rpc::partition_query& query)
       : feeds_{feeds}, index_{index}, keys_{std::move(keys)}, query_{query} {}
 
   void by_term() {
@@ -44,17 +44,17 @@ public:
         for (const auto& term : terms_of(item.what))
           if (query_.is_user ? term.kind == "userId" && term.text == query_.text
                              : ascii_lower_case(term.text) == wanted)
-            add(item, term.kind, term.is_personal ? nullptr : node::reservation_in(item.what));
+            add(item, term.kind, term.is_personal ? nullptr : reconciliation::reservation_in(item.what));
       return !found.is_truncated;
     });
   }
 
-  void by_seat(seat_ref seat) {
+  void by_seat(rpc::seat_ref seat) {
     find_seat(keys_, query_.event, seat, [&](const record_pointer& pointer) {
       auto items = facts_at(pointer);
       for (std::size_t at = 0; at < items.size(); ++at)
         if (has_seat(parts_given(items, at), seat))
-          add(items[at], "seat", node::reservation_in(items[at].what));
+          add(items[at], "seat", reconciliation::reservation_in(items[at].what));
       return !found.is_truncated;
     });
   }
@@ -66,7 +66,7 @@ public:
       add(*item, kind, &r.id);
   }
 
-  partition_matches found;
+  rpc::partition_matches found;
 
 private:
   std::vector<indexing::feed_item> facts_at(const record_pointer& pointer) {
@@ -80,7 +80,7 @@ private:
   std::optional<indexing::feed_item> latest_fact(const indexed_reservation& r) {
     auto items = facts_at(r.latest);
     auto last = std::find_if(items.rbegin(), items.rend(), [&](const auto& item) {
-      const auto* id = node::reservation_in(item.what);
+      const auto* id = reconciliation::reservation_in(item.what);
       return id != nullptr && *id == r.id;
     });
     return last == items.rend() ? std::nullopt : std::optional{std::move(*last)};
@@ -90,12 +90,12 @@ private:
   std::string owner_of(const indexing::feed_item& item, const reservation_id* reservation) {
     auto indexed = reservation != nullptr ? find_reservation(keys_, *reservation) : std::nullopt;
     auto later = indexed && indexed->latest.index > item.index ? latest_fact(*indexed) : std::nullopt;
-    return http::buyer_of(*user_in(later ? later->what : item.what));
+    return views::buyer_of(*user_in(later ? later->what : item.what));
   }
 
   void add(const indexing::feed_item& item, std::string_view kind, const reservation_id* reservation) {
-    customer_match match{owner_of(item, reservation), item.event, std::string{kind},
-                         reservation != nullptr ? std::optional{*reservation} : std::nullopt, item.at};
+    rpc::customer_match match{owner_of(item, reservation), item.event, std::string{kind},
+                              reservation != nullptr ? std::optional{*reservation} : std::nullopt, item.at};
     if (!added_.emplace(match.user, match.event, match.reservation).second)
       return;
     auto most = query_.is_user ? partition_search::user_events_max : partition_search::matches_max;
@@ -107,14 +107,14 @@ private:
   storage::log_store& feeds_;
   const customer_index& index_;
   indexing::section keys_;
-  const partition_query& query_;
+  const rpc::partition_query& query_;
   indexing::record_reader record_;
   std::set<std::tuple<std::string, event_number, std::optional<reservation_id>>> added_;
 };
 
 } // namespace
 
-partition_matches partition_search::find(const partition_query& query, std::string_view ticket_secret) {
+rpc::partition_matches partition_search::find(const rpc::partition_query& query, std::string_view ticket_secret) {
   bool is_indexed = indexes_.catch_up(query.partition);
   auto keys = indexes_.section_of(index_, query.partition);
   index_lookup lookup{feeds_, index_, keys, query};
@@ -136,8 +136,8 @@ partition_matches partition_search::find(const partition_query& query, std::stri
   return std::move(lookup.found);
 }
 
-partition_matches partition_search::scan(const partition_query& query, const std::atomic<bool>& stopping) {
-  partition_matches found;
+rpc::partition_matches partition_search::scan(const rpc::partition_query& query, const std::atomic<bool>& stopping) {
+  rpc::partition_matches found;
   std::set<event_number> events;
   auto needle = encoded_user(query.text);
   indexing::record_reader record;

@@ -20,11 +20,11 @@ public:
 
   /// Uses the index, which has everybody who began a payment, booked, left an address or joined a waiting list. Short codes
   /// need the cluster's `ticket_secret`.
-  partition_matches find(const partition_query& query, std::string_view ticket_secret);
+  rpc::partition_matches find(const rpc::partition_query& query, std::string_view ticket_secret);
 
   /// Reads the whole feed, or the records of `query.event`, and takes the text as a user id. Also finds people who only
   /// queued. The result is truncated if `stopping` is set.
-  partition_matches scan(const partition_query& query, const std::atomic<bool>& stopping);
+  rpc::partition_matches scan(const rpc::partition_query& query, const std::atomic<bool>& stopping);
 
 private:
   storage::log_store& feeds_;

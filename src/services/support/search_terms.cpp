@@ -1,7 +1,7 @@
 #include "services/support/search_terms.hpp"
 
-#include "base/core/text/ascii.hpp"
 #include "base/core/overloaded.hpp"
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/payment/refund_messages.hpp"
 

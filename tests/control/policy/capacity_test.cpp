@@ -1,6 +1,6 @@
 // Which partitions reject joins.
-#include "services/control/policy/capacity.hpp"
 #include "control/policy/fixture.hpp"
+#include "services/control/policy/capacity.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 // Locating and moving an event from the replies of partition leaders.
-#include "services/control/policy/event_mover.hpp"
 #include "control/policy/fixture.hpp"
+#include "services/control/policy/event_mover.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
 // Which nodes may lead, and which cannot serve because of a broken link.
+#include "control/policy/fixture.hpp"
 #include "services/control/policy/connectivity.hpp"
 #include "services/control/policy/fitness.hpp"
-#include "control/policy/fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 // The comparison of settings, and when a node may call or must probe its payment provider.
-#include "services/control/policy/fitness.hpp"
 #include "control/policy/fixture.hpp"
+#include "services/control/policy/fitness.hpp"
 #include "services/control/policy/provider_guard.hpp"
 #include "services/control/policy/shared_settings.hpp"
 

@@ -1,10 +1,10 @@
 // Encodes commands, and gives some of them a field with any value that a reader accepts.
 #pragma once
 
-#include "formats/codec/message.hpp"
 #include "domain/any_commands/dice.hpp"
 #include "domain/any_commands/entry_host.hpp"
 #include "domain/feature_level.hpp"
+#include "formats/codec/message.hpp"
 #include "support/random_record.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
 // Best available and seats kept off sale, through the machines of an event.
+#include "domain/seating/drawn_hall.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/seat_block.hpp"
-#include "domain/seating/drawn_hall.hpp"
 #include "support/group.hpp"
 
 #include <set>

@@ -14,7 +14,7 @@ from programs import PROGRAMS, REPOSITORY
 from readers import MailSink, Member, ask, facts, letters
 from released import RELEASED, why_no_release
 
-PATHS = json.loads((REPOSITORY / "src/web/buyer/openapi.json").read_text())["paths"]
+PATHS = json.loads((REPOSITORY / "src/api/web/buyer/openapi.json").read_text())["paths"]
 
 
 def name():

@@ -1,7 +1,7 @@
 """Everything at once: customers on three nodes, and a nemesis with a seed that kills, freezes, parts, starves and wipes them.
 Afterwards the customers' history, the logs of all replicas, every node and the provider's ledger tell one story.
 
-    python3 tests/e2e/nemesis_test.py --minutes 30 --seed 8 [--plain] [--relays]
+    tests/e2e/run nemesis_test --minutes 30 --seed 8 [--plain] [--relays]
 
 A fault this machine does not allow is reported as skipped. A run in which too little succeeded, in which a fault was left out or
 did nothing that could be seen, or in which nobody noticed anything, proves nothing and fails as INVALID."""

@@ -157,7 +157,7 @@ class Django(Case):
         port, tls_port = free_port(), free_port()
         log = cls.home / "django.log"
         with open(log, "ab") as output:
-            site = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", PYTHON, REPOSITORY / "tests/e2e/django_site.py", cls.home, str(port),
+            site = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", PYTHON, REPOSITORY / "tests/e2e/lib/django_site.py", cls.home, str(port),
                                      str(tls_port)], stdout=output, stderr=output)
         cls.addClassCleanup(site.wait)
         cls.addClassCleanup(site.kill)

@@ -13,7 +13,7 @@ import time
 
 from web import Client, EventStream
 
-REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
+REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
 PROGRAMS = pathlib.Path(os.environ.get("SLUICE_BIN") or REPOSITORY / "build" / "bin").resolve()
 PORTS = range(10_000, 32_000)  # below those the kernel gives to outgoing connections
 

@@ -1,8 +1,8 @@
 // Does to a stopped node what no checksum tells. What failing memory might have done: the state one partition keeps is
 // another's no more. Or what somebody might have done who would like the past to be another: a text in its facts is another
 // of the same length.   spoil-state STORE-FOLDER PARTITION [TEXT OTHER-TEXT]
-#include "sluice/log_entry.pb.h"
 #include "base/storage/rocks_store.hpp"
+#include "sluice/log_entry.pb.h"
 
 #include <cstdio>
 #include <cstdlib>

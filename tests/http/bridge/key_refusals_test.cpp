@@ -9,7 +9,7 @@ namespace key_refusals_test {
 using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
-using http::key_refusal;
+using abuse::key_refusal;
 
 namespace {
 
@@ -23,8 +23,8 @@ struct guessed_node {
   test_node node;
 };
 
-http::client_address address(const std::string& text) {
-  return *http::client_address::from(text);
+net::client_address address(const std::string& text) {
+  return *net::client_address::from(text);
 }
 
 } // namespace
@@ -58,7 +58,7 @@ TEST_CASE_METHOD(guessed_node, "refused keys: every route that takes a key count
 }
 
 TEST_CASE("refused keys: the log has a bounded number of lines, and counts the rest", "[http][keys]") {
-  http::key_refusals refusals;
+  abuse::key_refusals refusals;
   CHECK(refusals.record(key_refusal::unknown, address("2001:db8::1"), 1h).is_logged);
   CHECK_FALSE(refusals.record(key_refusal::unknown, address("2001:db8::2"), 1h).is_logged);
   CHECK(refusals.record(key_refusal::role, address("2001:db8::1"), 1h).unlogged == 1);

@@ -192,7 +192,7 @@ TEST_CASE("burst cache: only a burst of calls shares a value, and only for 100 m
 }
 
 TEST_CASE("limits: those per address and of streams grow with the node, unless they are set", "[http][limits]") {
-  http::server_limits limits;
+  net::server_limits limits;
   limits.connections_max = 1'000;
   CHECK(limits.connections_per_address_allowed() == 4'096);
   CHECK(limits.streams_allowed() == 50'000);

@@ -1,6 +1,6 @@
 // Idle events: what they keep in memory, what wakes them, and that nobody can tell the difference.
-#include "base/core/event_filter.hpp"
 #include "api/http/bridge_services.hpp"
+#include "base/core/event_filter.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
@@ -19,9 +19,9 @@ namespace {
 struct quiet_node {
   quiet_node() { node.put_event("show", R"("activeTtlSeconds":100)"); }
 
-  http::read_models& models() { return node.services().models; }
+  views::read_models& models() { return node.services().models; }
 
-  std::shared_ptr<http::event_view> show() { return models().find("show"); }
+  std::shared_ptr<views::event_view> show() { return models().find("show"); }
 
   bool has_seats_in_memory() { return !show()->summary()->placed().blocks.front().seats.empty(); }
 
@@ -61,7 +61,7 @@ TEST_CASE_METHOD(quiet_node, "idle events: routes answer as before, and a buyer 
 
 TEST_CASE_METHOD(quiet_node, "idle events: lists and background reads wake nothing", "[http][idle]") {
   auto listed = node.get("/api/v1/events").body;
-  std::weak_ptr<const http::plan_view> plan = show()->plan();
+  std::weak_ptr<const views::plan_view> plan = show()->plan();
   auto placed = show()->plan()->placed();
   node.pass(63s);
   CHECK(plan.expired());
@@ -117,7 +117,7 @@ TEST_CASE("idle events: one with open money or a problem stays active", "[http][
       [](domain::board_update& u) { u.charges_open = 1; }, [](domain::board_update& u) { u.found.count = 1; },
       [](domain::board_update& u) { u.warm.failure = "no provider"; });
   quiet_node quiet;
-  http::event_view view{{7}, nullptr, quiet.node.services().clock};
+  views::event_view view{{7}, nullptr, quiet.node.services().clock};
   domain::board_update update;
   update.full = true;
   update.phase = domain::event_phase::scheduled;

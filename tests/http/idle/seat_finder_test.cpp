@@ -14,7 +14,7 @@ TEST_CASE("seat_finder: it finds the first seat with an id that is not retired",
   auto seats = GENERATE(0U, 1U, 7U, 64U, 500U);
   std::mt19937 random{seats};
   domain::placed_event placed;
-  std::map<std::string, http::seat_finder::position> model;
+  std::map<std::string, views::seat_finder::position> model;
   for (std::uint32_t number = 1; number <= 3; ++number) {
     auto& block = placed.blocks.emplace_back();
     block.number = {number};
@@ -26,8 +26,8 @@ TEST_CASE("seat_finder: it finds the first seat with an id that is not retired",
         model.try_emplace(seat.id, block.number, s);
     }
   }
-  http::seat_finder finder{placed};
-  std::map<std::string, http::seat_finder::position> found;
+  views::seat_finder finder{placed};
+  std::map<std::string, views::seat_finder::position> found;
   for (int id = 0; id < 2'000; ++id)
     if (auto position = finder.find(std::to_string(id)))
       found.emplace(std::to_string(id), *position);

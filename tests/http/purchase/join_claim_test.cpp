@@ -21,7 +21,7 @@ http_response join_and_claim(customer& who, const std::string& more = {}) {
 }
 
 std::string header_of(const std::string& token) {
-  return sluice::http::from_base64url(token.substr(0, token.find('.'))).value();
+  return sluice::crypto::from_base64url(token.substr(0, token.find('.'))).value();
 }
 
 } // namespace

@@ -2,10 +2,10 @@
 // the same answer.
 #pragma once
 
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_money.hpp"
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
 #include "domain/replies.hpp"

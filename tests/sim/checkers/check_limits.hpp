@@ -3,9 +3,9 @@
 #pragma once
 
 #include "sim/checkers/check_chairs.hpp"
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
 #include "domain/facts.hpp"

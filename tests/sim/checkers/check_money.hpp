@@ -7,8 +7,8 @@
 #include "sim/checkers/booking.hpp"
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/history.hpp"
-#include "sim/scene.hpp"
 #include "sim/provider/sim_provider.hpp"
+#include "sim/scene.hpp"
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"

@@ -1,8 +1,8 @@
 #include "sim/checkers/check_refusals.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "formats/codec/message.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
+#include "formats/codec/message.hpp"
 
 #include <set>
 #include <utility>

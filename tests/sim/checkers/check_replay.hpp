@@ -2,12 +2,12 @@
 // left a leader must be in it for ever.
 #pragma once
 
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/digest.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
-#include "cluster/raft/types.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/raft/types.hpp"
 
 #include <map>
 #include <optional>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "sim/checkers/check_limits.hpp"
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_stock.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
 #include "domain/facts.hpp"

@@ -4,8 +4,8 @@
 
 #include "sim/checkers/check_chairs.hpp"
 #include "sim/checkers/check_cluster.hpp"
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/sales/exchange_reader.hpp"
 #include "sim/scene.hpp"
 

@@ -24,7 +24,7 @@ enum class role : std::uint8_t {
 role role_of(const domain::event_message& told) {
   if (const auto* removal = std::get_if<domain::put_off_removal>(&told))
     return removal->steps > 0 ? role::waits : role::decides;
-  if (const auto* erasure = std::get_if<domain::put_off_erasure>(&told))
+  if (const auto* erasure = std::get_if<domain::deferred_erasure>(&told))
     return erasure->steps > 0 ? role::waits : role::decides;
   return std::holds_alternative<domain::session_released>(told) ? role::erases : role::other;
 }

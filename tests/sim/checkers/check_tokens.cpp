@@ -9,7 +9,7 @@ void token_checker::answered(node_id bridge, const domain::event_definition& d, 
   const auto* visit = std::get_if<domain::visit_reply>(&r);
   if (ticket != nullptr && m.get_if<domain::join>() != nullptr)
     queue_tokens_[{to.event, ticket->ticket}] =
-        http::queue_token_times(now, std::chrono::seconds{d.admission.waiting_ttl_seconds});
+        auth::queue_token_times(now, std::chrono::seconds{d.admission.waiting_ttl_seconds});
   if (const auto* claim = m.get_if<domain::claim_turn>(); claim != nullptr && visit != nullptr) {
     if (auto held = queue_tokens_.find({to.event, claim->ticket}); held != queue_tokens_.end())
       present(held->second, now, "a claim");
@@ -24,9 +24,9 @@ void token_checker::answered(node_id bridge, const domain::event_definition& d, 
 void token_checker::issue_admission(wall_time now, const domain::event_definition& d, event_number event,
                                     const domain::visit_reply& visit) {
   std::chrono::seconds ttl{d.admission.active_ttl_seconds};
-  http::token_times logged{visit.claimed, visit.expires};
+  auth::token_times logged{visit.claimed, visit.expires};
   auto token = admission_tokens_[{event, visit.id}] =
-      http::admission_token_times(now, logged, ttl, d.gate == domain::gate_mode::renewed);
+      auth::admission_token_times(now, logged, ttl, d.gate == domain::gate_mode::renewed);
   run_.counts[deed::token_redated] += token == logged ? 0 : 1;
   constexpr std::chrono::seconds leeway{30};    // as in tools/gate/server.mjs
   constexpr std::chrono::minutes visit_max{65}; // the longest visit here, plus the hour by which a setting may change
@@ -37,8 +37,8 @@ void token_checker::issue_admission(wall_time now, const domain::event_definitio
 }
 
 /// The state machine granted the request, so the ticket is live.
-void token_checker::present(const http::token_times& token, wall_time now, const char* what) {
-  if (http::has_expired(token.expires, now, [] { return true; }))
+void token_checker::present(const auth::token_times& token, wall_time now, const char* what) {
+  if (auth::has_expired(token.expires, now, [] { return true; }))
     run_.fail("tokens", std::string{what} + " with a live ticket is refused because its token has expired");
 }
 

@@ -3,10 +3,10 @@
 
 #include "sim/scene.hpp"
 
-#include "platform/auth/token_rules.hpp"
 #include "base/core/entity.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/replies.hpp"
+#include "platform/auth/token_rules.hpp"
 
 #include "support/any_message.hpp"
 
@@ -27,11 +27,11 @@ public:
 private:
   void issue_admission(wall_time now, const domain::event_definition& d, event_number event,
                        const domain::visit_reply& visit);
-  void present(const http::token_times& token, wall_time now, const char* what);
+  void present(const auth::token_times& token, wall_time now, const char* what);
 
   scene& run_;
-  std::map<std::pair<event_number, ticket_number>, http::token_times> queue_tokens_;
-  std::map<std::pair<event_number, admission_id>, http::token_times> admission_tokens_;
+  std::map<std::pair<event_number, ticket_number>, auth::token_times> queue_tokens_;
+  std::map<std::pair<event_number, admission_id>, auth::token_times> admission_tokens_;
 };
 
 } // namespace sluice::simulation

@@ -6,7 +6,6 @@
 #include "sim/checkers/check_cluster.hpp"
 #include "sim/checkers/check_joins.hpp"
 #include "sim/checkers/check_limits.hpp"
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_money.hpp"
 #include "sim/checkers/check_refusals.hpp"
 #include "sim/checkers/check_replay.hpp"
@@ -14,10 +13,11 @@
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/check_tokens.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/privacy/erased_people.hpp"
+#include "sim/provider/sim_provider.hpp"
 #include "sim/sales/sales_checkers.hpp"
 #include "sim/scene.hpp"
-#include "sim/provider/sim_provider.hpp"
 
 #include "cluster/partition/types.hpp"
 

@@ -5,10 +5,10 @@
 #include "sim/clients/client.hpp"
 #include "sim/clients/definitions.hpp"
 #include "sim/clients/page_buyers.hpp"
-#include "sim/scene.hpp"
 #include "sim/clients/shop.hpp"
-#include "sim/hosts/sim_cluster.hpp"
 #include "sim/clients/user_client.hpp"
+#include "sim/hosts/sim_cluster.hpp"
+#include "sim/scene.hpp"
 
 #include "support/any_message.hpp"
 

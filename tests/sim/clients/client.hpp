@@ -3,8 +3,8 @@
 #pragma once
 
 #include "sim/checkers/checkers.hpp"
-#include "sim/scene.hpp"
 #include "sim/hosts/sim_cluster.hpp"
+#include "sim/scene.hpp"
 
 #include "support/any_message.hpp"
 

@@ -3,8 +3,8 @@
 // in any size, or not at all.
 #pragma once
 
-#include "sim/clients/client.hpp"
 #include "platform/feed/merge.hpp"
+#include "sim/clients/client.hpp"
 
 #include <array>
 

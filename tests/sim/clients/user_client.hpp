@@ -5,9 +5,9 @@
 #include "sim/clients/client.hpp"
 #include "sim/clients/operator_client.hpp"
 #include "sim/clients/page_buyers.hpp"
+#include "sim/clients/shop.hpp"
 #include "sim/sales/sale_wishes.hpp"
 #include "sim/scene.hpp"
-#include "sim/clients/shop.hpp"
 
 #include "support/any_message.hpp"
 

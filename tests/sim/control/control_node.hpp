@@ -52,7 +52,7 @@ struct sim_node {
     control::leader_balancer balancer;
     control::provider_guard guard;
     control::settings_verdict verdict;
-    http::provider_watch watch;
+    payments::provider_watch watch;
     std::map<partition_id, std::pair<log_term, host_time>> legacy_tenures;
     bool is_probing = false;
     bool is_serving = false;

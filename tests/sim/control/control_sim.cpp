@@ -31,7 +31,7 @@ cluster_plan plan_from(simulation::chance& random, planted_bug bug) {
   return {.partitions = random.one_of(partitions),
           .replication = random.one_of(replication),
           .takes_card_numbers = random.below(3) == 0,
-          .call_timeout = random.coin() ? http::provider_watch::probe_timeout : milliseconds{0},
+          .call_timeout = random.coin() ? payments::provider_watch::probe_timeout : milliseconds{0},
           .bug = bug};
 }
 

@@ -5,8 +5,8 @@
 #include "sim/hosts/peer_net.hpp"
 #include "sim/scene.hpp"
 
-#include "cluster/partition/types.hpp"
 #include "base/storage/snapshot_source.hpp"
+#include "cluster/partition/types.hpp"
 
 #include <map>
 

@@ -2,8 +2,8 @@
 // the facts of the sale.
 #pragma once
 
-#include "sim/checkers/checkers.hpp"
 #include "platform/history/recorder.hpp"
+#include "sim/checkers/checkers.hpp"
 #include "sim/hosts/sim_cluster.hpp"
 #include "support/memory_shelf.hpp"
 

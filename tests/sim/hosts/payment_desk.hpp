@@ -1,10 +1,10 @@
-// The desk of one node: carries charges to the provider, each on the course of domain/charge_course.hpp. Knows nothing after
+// The desk of one node: carries charges to the provider, each on the course of domain/payment/charge_course.hpp. Knows nothing after
 // a crash; open charges then come again.
 #pragma once
 
 #include "sim/hosts/node_clock.hpp"
-#include "sim/scene.hpp"
 #include "sim/provider/sim_provider.hpp"
+#include "sim/scene.hpp"
 
 #include "base/core/entity.hpp"
 #include "domain/effects.hpp"

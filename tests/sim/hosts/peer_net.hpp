@@ -4,8 +4,8 @@
 
 #include "sim/scene.hpp"
 
-#include "cluster/partition/types.hpp"
 #include "base/storage/snapshot_source.hpp"
+#include "cluster/partition/types.hpp"
 
 #include <array>
 #include <memory>

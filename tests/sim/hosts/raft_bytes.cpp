@@ -1,7 +1,7 @@
 #include "sim/hosts/raft_bytes.hpp"
 
-#include "cluster/partition/core.hpp"
 #include "base/core/planted.hpp"
+#include "cluster/partition/core.hpp"
 
 #include <charconv>
 

@@ -1,8 +1,8 @@
 // Raft's writes and starts as the node's store keeps them.
 #pragma once
 
-#include "cluster/partition/types.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/partition/types.hpp"
 
 namespace sluice::simulation {
 

@@ -5,11 +5,11 @@
 #include "sim/hosts/sim_cluster.hpp"
 #include "sim/hosts/sim_node.hpp"
 
+#include "base/core/overloaded.hpp"
+#include "base/core/planted.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
-#include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 

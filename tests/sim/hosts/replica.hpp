@@ -2,16 +2,16 @@
 // in any order, after any delay, as mailboxes would have it.
 #pragma once
 
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_refusals.hpp"
 #include "sim/checkers/check_supersteps.hpp"
 #include "sim/checkers/digest.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/hosts/entry_packer.hpp"
 #include "sim/scene.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "cluster/partition/core.hpp"
 #include "base/storage/log_store.hpp"
+#include "cluster/partition/core.hpp"
 
 #include <deque>
 #include <limits>

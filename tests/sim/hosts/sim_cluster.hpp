@@ -3,9 +3,9 @@
 
 #include "sim/checkers/checkers.hpp"
 #include "sim/hosts/peer_net.hpp"
-#include "sim/scene.hpp"
 #include "sim/hosts/sim_node.hpp"
 #include "sim/provider/sim_provider.hpp"
+#include "sim/scene.hpp"
 
 #include "cluster/partition_map.hpp"
 

@@ -4,10 +4,10 @@
 #include "sim/wording.hpp"
 
 #include "actors/slot_source.hpp"
+#include "base/storage/rejoin.hpp"
 #include "cluster/wire.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/reply.hpp"
-#include "base/storage/rejoin.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // One node: its disk, its clocks, its writers, its replicas, its bridge and its desk; crashes, pauses and restarts.
 #pragma once
 
-#include "sim/hosts/bridge.hpp"
 #include "sim/checkers/checkers.hpp"
+#include "sim/hosts/bridge.hpp"
 #include "sim/hosts/clock_host.hpp"
 #include "sim/hosts/disk_writer.hpp"
 #include "sim/hosts/fetcher.hpp"
@@ -10,9 +10,9 @@
 #include "sim/hosts/payment_desk.hpp"
 #include "sim/hosts/peer_net.hpp"
 #include "sim/hosts/replica.hpp"
-#include "sim/scene.hpp"
 #include "sim/hosts/sim_disk.hpp"
 #include "sim/provider/sim_provider.hpp"
+#include "sim/scene.hpp"
 
 #include "support/any_message.hpp"
 

@@ -1,8 +1,8 @@
 // The small parts of the simulator: chance, slabs, logs, disks.
 #pragma once
 
-#include "cluster/raft/types.hpp"
 #include "base/core/hash/hash.hpp"
+#include "cluster/raft/types.hpp"
 
 #include <algorithm>
 #include <cstring>

@@ -1,9 +1,9 @@
 // Who has which item, at which ticket type and price, as the feed tells it. The other checkers of this folder read it.
 #pragma once
 
-#include "sim/checkers/queue/check_line.hpp"
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_line.hpp"
 #include "sim/sales/naive_rules.hpp"
 #include "sim/scene.hpp"
 

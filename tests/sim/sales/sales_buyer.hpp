@@ -3,8 +3,8 @@
 #pragma once
 
 #include "sim/clients/client.hpp"
-#include "sim/sales/sale_wishes.hpp"
 #include "sim/clients/user_client.hpp"
+#include "sim/sales/sale_wishes.hpp"
 
 namespace sluice::simulation {
 

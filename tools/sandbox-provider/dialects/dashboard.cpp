@@ -17,11 +17,11 @@ constexpr std::size_t webhook_endpoints_max = 16;
 /// Lets `read` take the body's fields, and refuses a body with a wrong or unknown one.
 template <class Read>
 void read_control(const api_call& call, const Read& read) {
-  auto body = codec::parse_json(call.request.body.empty() ? "{}" : call.request.body);
-  if (!body || body->is != codec::document::kind::object)
+  auto body = json::parse_json(call.request.body.empty() ? "{}" : call.request.body);
+  if (!body || body->is != json::document::kind::object)
     throw api_error{dashboard_error(400, "the body must be a JSON object")};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   read(r);
   r.finish();
   if (!mistakes.empty())
@@ -34,10 +34,10 @@ api_reply show_habits(const api_call& call) {
   return {200, habits_json(call.state.behaviour())};
 }
 
-template <void (*Read)(codec::object_reader&, habits&)>
+template <void (*Read)(json::object_reader&, habits&)>
 api_reply change_habits(const api_call& call) {
   auto wanted = call.state.settings();
-  read_control(call, [&](codec::object_reader& r) { Read(r, wanted.behaviour); });
+  read_control(call, [&](json::object_reader& r) { Read(r, wanted.behaviour); });
   call.state.configure(std::move(wanted));
   return show_habits(call);
 }
@@ -60,7 +60,7 @@ bool is_loopback_url(const std::string& url) {
 api_reply add_endpoint(const api_call& call) {
   auto wanted = call.state.settings();
   webhook_endpoint endpoint;
-  read_control(call, [&](codec::object_reader& r) {
+  read_control(call, [&](json::object_reader& r) {
     read_word(r, "dialect", endpoint.speaks, dialect_words, true);
     r.read("url", endpoint.url, true).read("secret", endpoint.secret);
     if (!is_loopback_url(endpoint.url))
@@ -89,7 +89,7 @@ std::string_view ledger_state(const checkout& c) {
   return c.captures > 0 && c.refundable() == 0 ? "REFUNDED" : word_for(c.phase, by_phase);
 }
 
-void write_ledger_entry(codec::json_writer& w, const store& state, const checkout& c) {
+void write_ledger_entry(json::json_writer& w, const store& state, const checkout& c) {
   w.begin_object().field("dialect", word_for(c.speaks, dialect_words)).field("id", c.id);
   w.field("paymentId", c.payment_id).field("reference", c.reference).field("url", state.page_url(c));
   w.field("state", ledger_state(c)).field("currency", c.currency).field("amount", c.amount);
@@ -106,7 +106,7 @@ void write_ledger_entry(codec::json_writer& w, const store& state, const checkou
 
 api_reply show_payments(const api_call& call) {
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_object().key("payments").begin_array();
   auto reference = form_value(call.request.query, "reference");
   for (const auto& c : call.state.checkouts())
@@ -118,7 +118,7 @@ api_reply show_payments(const api_call& call) {
 
 api_reply show_deliveries(const api_call& call) {
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_object().key("deliveries").begin_array();
   for (const auto& d : call.state.deliveries()) {
     const auto& e = call.state.events().at(d.event_number - 1);
@@ -141,7 +141,7 @@ api_reply change_payment(const api_call& call) {
     return dashboard_error(404, "no payment has this id or reference");
   Change(call, *c);
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   write_ledger_entry(w, call.state, *c);
   return reply;
 }
@@ -153,7 +153,7 @@ void require_stripe(const checkout& c) {
 
 void refund_by_hand(const api_call& call, const checkout& c) {
   refund wanted;
-  read_control(call, [&](codec::object_reader& r) { r.read("amount", wanted.amount, 1, 1'000'000'000'000); });
+  read_control(call, [&](json::object_reader& r) { r.read("amount", wanted.amount, 1, 1'000'000'000'000); });
   if (c.speaks == dialect::stripe)
     return stripe::add_refund(call.state, c, std::move(wanted), call.now);
   wanted.reason = "Canceled in the dashboard";
@@ -164,7 +164,7 @@ void settle_by_bank(const api_call& call, const checkout& c) {
   require_stripe(c);
   auto status = refund_status::succeeded;
   auto number = c.refunds.size();
-  read_control(call, [&](codec::object_reader& r) {
+  read_control(call, [&](json::object_reader& r) {
     read_word(r, "status", status, refund_status_words, true);
     r.read("number", number, 1, 1'000'000);
   });
@@ -176,7 +176,7 @@ void settle_by_bank(const api_call& call, const checkout& c) {
 void dispute_by_bank(const api_call& call, const checkout& c) {
   require_stripe(c);
   std::string status = "needs_response";
-  read_control(call, [&](codec::object_reader& r) {
+  read_control(call, [&](json::object_reader& r) {
     r.read("status", status);
     const std::string statuses = "warning_needs_response warning_under_review warning_closed needs_response "
                                  "under_review appeal_needs_response appeal_under_review won lost";
@@ -187,7 +187,7 @@ void dispute_by_bank(const api_call& call, const checkout& c) {
 }
 
 void expire_early(const api_call& call, const checkout& c) {
-  read_control(call, [](codec::object_reader&) {});
+  read_control(call, [](json::object_reader&) {});
   if (!c.is_open() && c.phase != checkout_phase::authorised)
     throw api_error{dashboard_error(409, "only an open or authorised payment can expire")};
   time_out(call.state, c, call.now);
@@ -216,7 +216,7 @@ std::span<const api_route> dashboard_routes() {
 
 api_reply dashboard_error(unsigned status, std::string_view message) {
   api_reply reply{status};
-  codec::json_writer{reply.body}.begin_object().field("error", message).end_object();
+  json::json_writer{reply.body}.begin_object().field("error", message).end_object();
   return reply;
 }
 

@@ -40,8 +40,8 @@ std::vector<std::string_view> levels_of(std::string_view key) {
   return levels;
 }
 
-bool insert_pair(codec::document& root, std::string_view key, std::string value) {
-  using kind = codec::document::kind;
+bool insert_pair(json::document& root, std::string_view key, std::string value) {
+  using kind = json::document::kind;
   auto levels = levels_of(key);
   if (levels.empty() || levels.size() > form_levels_max)
     return false;
@@ -53,7 +53,7 @@ bool insert_pair(codec::document& root, std::string_view key, std::string value)
     auto name = level.empty() ? std::to_string(at->fields.size()) : std::string{level};
     auto found = std::find_if(at->fields.begin(), at->fields.end(), [&](const auto& f) { return f.name == name; });
     if (found == at->fields.end())
-      found = at->fields.insert(found, codec::document_field{name, {}});
+      found = at->fields.insert(found, json::document_field{name, {}});
     at = &found->value;
   }
   if (at->is == kind::object)
@@ -65,12 +65,12 @@ bool insert_pair(codec::document& root, std::string_view key, std::string value)
 
 } // namespace
 
-std::optional<codec::document> parse_form(std::string_view text) {
+std::optional<json::document> parse_form(std::string_view text) {
   auto pairs = split(text, '&');
   if (pairs.size() > form_pairs_max)
     return std::nullopt;
-  codec::document root;
-  root.is = codec::document::kind::object;
+  json::document root;
+  root.is = json::document::kind::object;
   for (auto pair : pairs) {
     if (pair.empty())
       continue;

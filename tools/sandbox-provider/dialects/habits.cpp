@@ -26,7 +26,7 @@ std::optional<api_fault> habits::take_fault(api_step step) {
   return taken;
 }
 
-void read_habits(codec::object_reader& r, habits& h) {
+void read_habits(json::object_reader& r, habits& h) {
   r.read("callsPerSecond", h.calls_per_second, 0, setting_max);
   r.read("endpointCallsPerSecond", h.endpoint_calls_per_second, 0, setting_max);
   r.read("keyRevoked", h.key_revoked).read("revokedKey", h.revoked_key).read("listLagMs", h.list_lag, 0, setting_max);
@@ -40,7 +40,7 @@ void read_habits(codec::object_reader& r, habits& h) {
     r.fail("currency", "must be three letters, or empty");
 }
 
-void read_fault(codec::object_reader& r, habits& h) {
+void read_fault(json::object_reader& r, habits& h) {
   planned_fault planned;
   read_word(r, "step", planned.step, api_step_words, true);
   read_word(r, "fault", planned.fault, api_fault_words, true);
@@ -52,7 +52,7 @@ void read_fault(codec::object_reader& r, habits& h) {
 
 std::string habits_json(const habits& h) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("callsPerSecond", h.calls_per_second);
   w.field("endpointCallsPerSecond", h.endpoint_calls_per_second).field("keyRevoked", h.key_revoked);
   w.field("revokedKey", h.revoked_key)

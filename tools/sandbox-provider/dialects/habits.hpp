@@ -1,8 +1,8 @@
 // The faults and limits that control calls set for the Stripe and Toss Payments dialects.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/core/time/time.hpp"
+#include "base/json/document.hpp"
 
 #include <array>
 #include <cstdint>
@@ -81,9 +81,9 @@ struct habits {
 
 /// Reads a field that must be one of `words`; a missing one leaves `to` as it is.
 template <class Enum, std::size_t Size>
-void read_word(codec::object_reader& r, std::string_view name, Enum& to,
-               const std::array<std::string_view, Size>& words, bool required = false) {
-  const auto* given = r.take(name, codec::document::kind::string, required);
+void read_word(json::object_reader& r, std::string_view name, Enum& to, const std::array<std::string_view, Size>& words,
+               bool required = false) {
+  const auto* given = r.take(name, json::document::kind::string, required);
   if (given == nullptr)
     return;
   std::string known;
@@ -98,9 +98,9 @@ void read_word(codec::object_reader& r, std::string_view name, Enum& to,
 }
 
 /// Changes the settings that the reader's object names.
-void read_habits(codec::object_reader& r, habits& h);
+void read_habits(json::object_reader& r, habits& h);
 /// Appends the fault that the reader's object describes.
-void read_fault(codec::object_reader& r, habits& h);
+void read_fault(json::object_reader& r, habits& h);
 
 std::string habits_json(const habits& h);
 

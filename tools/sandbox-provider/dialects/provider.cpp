@@ -150,7 +150,7 @@ api_reply provider::handle_once(const dialect_api& api, const api_route& route, 
     if (request.idempotency_key.size() > api.key_length_max)
       return api.refuse(refusal::key_too_long);
     // Stripe's keys belong to the account, and Toss's to one URL.
-    record.key = http::sha256_hex((api.speaks == dialect::toss ? request.path : "") + " " + request.idempotency_key);
+    record.key = crypto::sha256_hex((api.speaks == dialect::toss ? request.path : "") + " " + request.idempotency_key);
     record.fingerprint = api.fingerprint(request);
     if (const auto* first = state_.reply_for(record.key);
         first != nullptr && call.now < first->created + api.key_lifetime) {

@@ -11,7 +11,7 @@ namespace sluice::sandbox::dialects {
 
 class record_writer {
 public:
-  explicit record_writer(codec::json_writer& out) : out_{out} {}
+  explicit record_writer(json::json_writer& out) : out_{out} {}
 
   template <class Value>
   record_writer& operator()(std::string_view name, const Value& value) {
@@ -58,13 +58,13 @@ public:
   }
 
 private:
-  codec::json_writer& out_;
+  json::json_writer& out_;
 };
 
 /// A missing field keeps its default.
 class record_reader {
 public:
-  explicit record_reader(const codec::document& object) : object_{object} {}
+  explicit record_reader(const json::document& object) : object_{object} {}
 
   template <class Value>
   record_reader& operator()(std::string_view name, Value& value) {
@@ -74,18 +74,18 @@ public:
   }
 
   template <class Value>
-  static void read(const codec::document& from, std::optional<Value>& value) {
+  static void read(const json::document& from, std::optional<Value>& value) {
     read(from, value.emplace());
   }
 
   template <class Value>
-  static void read(const codec::document& from, std::vector<Value>& values) {
+  static void read(const json::document& from, std::vector<Value>& values) {
     for (const auto& item : from.items)
       read(item, values.emplace_back());
   }
 
   template <class Value>
-  static void read(const codec::document& from, Value& value) {
+  static void read(const json::document& from, Value& value) {
     if constexpr (std::is_same_v<Value, bool>) {
       value = from.boolean;
     } else if constexpr (std::is_same_v<Value, wall_time>) {
@@ -104,7 +104,7 @@ public:
   }
 
 private:
-  const codec::document& object_;
+  const json::document& object_;
 };
 
 } // namespace sluice::sandbox::dialects

@@ -19,7 +19,7 @@ const Record& upsert(std::deque<Record>& all, Record record) {
 } // namespace
 
 std::string store::new_id(std::string_view id_prefix) {
-  return std::string{id_prefix} + http::sha256_hex(salt_ + std::to_string(++ids_made_)).substr(0, 24);
+  return std::string{id_prefix} + crypto::sha256_hex(salt_ + std::to_string(++ids_made_)).substr(0, 24);
 }
 
 const checkout* store::find(std::string_view id) const {
@@ -93,14 +93,14 @@ std::string store::take_changes() {
       changes_.replies.empty() && !changes_.settings)
     return {};
   std::string line;
-  codec::json_writer w{line};
+  json::json_writer w{line};
   record_writer{w}.write(changes_);
   changes_ = {};
   return line + '\n';
 }
 
 bool store::replay(std::string_view line) {
-  auto parsed = codec::parse_json(line, {.values_max = line.size()});
+  auto parsed = json::parse_json(line, {.values_max = line.size()});
   if (!parsed || parsed->find("checkouts") == nullptr)
     return false;
   change_set journalled;

@@ -44,7 +44,7 @@ object_ref find_object(const api_call& call, object_kind kind, std::string_view 
 
 api_reply object_reply(const api_call& call, const object_ref& object, const expansions& expand) {
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   write_object(w, call.state, object, expand);
   return reply;
 }
@@ -127,7 +127,7 @@ api_reply get_balance(const api_call& call, params& p) {
     if (c.speaks == dialect::stripe)
       by_currency[c.currency] += c.dispute_status == "lost" ? 0 : c.refundable();
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_object().field("object", "balance").field("livemode", false).key("available").begin_array();
   for (const auto& [currency, amount] : by_currency)
     w.begin_object().field("amount", amount).field("currency", currency).end_object();
@@ -169,7 +169,7 @@ bool accepts_key(std::string_view authorization) {
 
 std::string fingerprint_of(const api_request& r) {
   auto form = parse_form(form_of(r));
-  return http::sha256_hex(r.path + (form ? codec::canonical_json(*form) : form_of(r)));
+  return crypto::sha256_hex(r.path + (form ? json::canonical_json(*form) : form_of(r)));
 }
 
 api_reply with_header(api_reply reply, const char* name, const char* value) {

@@ -48,7 +48,7 @@ struct list_entry {
 
 /// `entries` are oldest first; `write` gets an index into them.
 api_reply page_reply(const api_call& call, const paging& page, const std::vector<list_entry>& entries,
-                     const std::function<void(codec::json_writer&, std::size_t)>& write) {
+                     const std::function<void(json::json_writer&, std::size_t)>& write) {
   bool goes_to_newer = !page.ending_before.empty();
   const auto& cursor = goes_to_newer ? page.ending_before : page.starting_after;
   auto at = std::find_if(entries.begin(), entries.end(), [&](const list_entry& e) { return e.id == cursor; });
@@ -67,7 +67,7 @@ api_reply page_reply(const api_call& call, const paging& page, const std::vector
   if (goes_to_newer)
     std::reverse(found.begin(), found.end());
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_object().field("object", "list").key("data").begin_array();
   for (auto i : found)
     write(w, i);
@@ -113,7 +113,7 @@ api_reply list_objects(const api_call& call, params& p, object_kind kind) {
     entries.push_back({object.id(), page.includes(object.created()) && object.created() + lag <= call.now &&
                                         (status.empty() || session_status(*object.of) == status)});
   return page_reply(call, page, entries,
-                    [&](codec::json_writer& w, std::size_t i) { write_object(w, call.state, objects[i], expand); });
+                    [&](json::json_writer& w, std::size_t i) { write_object(w, call.state, objects[i], expand); });
 }
 
 api_reply list_events(const api_call& call, params& p) {
@@ -138,7 +138,7 @@ api_reply list_events(const api_call& call, params& p) {
     entries.push_back(
         {e.id, e.speaks == dialect::stripe && is_listed && page.includes(e.created) && is_wanted(e.type)});
   }
-  return page_reply(call, page, entries, [&](codec::json_writer& w, std::size_t i) { w.raw(events[i].body); });
+  return page_reply(call, page, entries, [&](json::json_writer& w, std::size_t i) { w.raw(events[i].body); });
 }
 
 } // namespace sluice::sandbox::dialects::stripe

@@ -20,7 +20,7 @@ std::optional<object_kind> linked_kind(object_kind from, std::string_view field)
 
 class object_writer {
 public:
-  object_writer(codec::json_writer& w, const store& state, const object_ref& object, const expansions& expand)
+  object_writer(json::json_writer& w, const store& state, const object_ref& object, const expansions& expand)
       : w_{w}, state_{state}, object_{object}, c_{*object.of}, expand_{expand} {}
 
   void write() {
@@ -183,7 +183,7 @@ private:
     w_.field("submission_method", "not_submitted").end_object();
   }
 
-  codec::json_writer& w_;
+  json::json_writer& w_;
   const store& state_;
   const object_ref& object_;
   const checkout& c_;
@@ -241,13 +241,13 @@ bool can_expand(object_kind kind, std::string_view path) {
   return linked && (dot == std::string_view::npos || can_expand(*linked, path.substr(dot + 1)));
 }
 
-void write_object(codec::json_writer& w, const store& state, const object_ref& object, const expansions& expand) {
+void write_object(json::json_writer& w, const store& state, const object_ref& object, const expansions& expand) {
   object_writer{w, state, object, expand}.write();
 }
 
 std::string event_json(const store& state, const event& e, const object_ref& object) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("id", e.id).field("object", "event").field("api_version", api_version);
   w.field("created", unix_seconds(e.created)).key("data").begin_object();
   write_object(w.key("object"), state, object, {});

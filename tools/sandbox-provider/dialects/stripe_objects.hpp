@@ -29,7 +29,7 @@ using expansions = std::vector<std::string>;
 
 bool can_expand(object_kind kind, std::string_view path);
 
-void write_object(codec::json_writer& w, const store& state, const object_ref& object, const expansions& expand);
+void write_object(json::json_writer& w, const store& state, const object_ref& object, const expansions& expand);
 std::string event_json(const store& state, const event& e, const object_ref& object);
 
 std::string_view session_status(const checkout& c);

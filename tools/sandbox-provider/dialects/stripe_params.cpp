@@ -8,7 +8,7 @@ namespace sluice::sandbox::dialects::stripe {
 
 api_reply error_reply(unsigned status, const error_body& e) {
   api_reply reply{status};
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_object().key("error").begin_object();
   if (!e.code.empty())
     w.field("code", e.code);
@@ -29,14 +29,14 @@ std::string params::name_of(std::string_view name) const {
   return path_.empty() ? std::string{name} : path_ + "[" + std::string{name} + "]";
 }
 
-const codec::document* params::take(std::string_view name) {
+const json::document* params::take(std::string_view name) {
   read_.emplace(name);
   return object_->find(name);
 }
 
 bool params::is_nested(std::string_view name) const {
   const auto* found = object_->find(name);
-  return found != nullptr && found->is == codec::document::kind::object;
+  return found != nullptr && found->is == json::document::kind::object;
 }
 
 params& params::require(std::string_view name) {
@@ -90,7 +90,7 @@ std::optional<std::int64_t> params::integer(std::string_view name, std::int64_t 
 }
 
 params params::object(std::string_view name) {
-  static const codec::document absent;
+  static const json::document absent;
   const auto* found = take(name);
   if (found != nullptr && !is_nested(name))
     reject({"Invalid object or array: " + name_of(name), {}, name_of(name)});

@@ -20,7 +20,7 @@ api_reply error_reply(unsigned status, const error_body& e);
 /// Reads one level of a form, which must outlive it. Every function throws api_error for a wrong value.
 class params {
 public:
-  explicit params(const codec::document& object, std::string path = {}) : object_{&object}, path_{std::move(path)} {}
+  explicit params(const json::document& object, std::string path = {}) : object_{&object}, path_{std::move(path)} {}
 
   bool has(std::string_view name) const { return object_->find(name) != nullptr; }
 
@@ -46,10 +46,10 @@ public:
   std::string name_of(std::string_view name) const;
 
 private:
-  const codec::document* take(std::string_view name);
+  const json::document* take(std::string_view name);
   params array(std::string_view name, std::size_t count_max);
 
-  const codec::document* object_;
+  const json::document* object_;
   std::string path_;
   std::set<std::string, std::less<>> read_;
 };

@@ -1,6 +1,6 @@
 // Toss Payments' routes, keys and general errors.
-#include "base/json/times.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "sandbox-provider/dialects/form.hpp"
 #include "sandbox-provider/dialects/toss_payments.hpp"
 #include "sandbox-provider/dialects/words.hpp"
@@ -29,18 +29,18 @@ api_reply payment_not_found() {
 /// Lets `read` take the body's fields, and refuses a body with a wrong or unknown one.
 template <class Read>
 void read_body(const api_request& request, const Read& read) {
-  auto body = codec::parse_json(request.body);
-  if (!request.content_type.starts_with("application/json") || !body || body->is != codec::document::kind::object)
+  auto body = json::parse_json(request.body);
+  if (!request.content_type.starts_with("application/json") || !body || body->is != json::document::kind::object)
     invalid_request("The body must be a JSON object, sent as application/json.");
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   read(r);
   r.finish();
   if (!mistakes.empty())
     invalid_request(mistakes.front().pointer + " " + mistakes.front().detail);
 }
 
-std::string read_text(codec::object_reader& r, std::string_view name, std::size_t length_max, bool required = true) {
+std::string read_text(json::object_reader& r, std::string_view name, std::size_t length_max, bool required = true) {
   std::string text;
   r.read(name, text, required);
   if ((required && text.empty()) || characters_in(text) > length_max)
@@ -48,18 +48,18 @@ std::string read_text(codec::object_reader& r, std::string_view name, std::size_
   return text;
 }
 
-std::string read_url(codec::object_reader& r, std::string_view name) {
+std::string read_url(json::object_reader& r, std::string_view name) {
   auto url = read_text(r, name, 2'000);
   if (!is_web_url(url))
     r.fail(name, "must be an http or https URL");
   return url;
 }
 
-text_map read_metadata(codec::object_reader& r) {
+text_map read_metadata(json::object_reader& r) {
   text_map values;
-  if (const auto* given = r.take("metadata", codec::document::kind::object))
+  if (const auto* given = r.take("metadata", json::document::kind::object))
     for (const auto& [name, value] : given->fields) {
-      if (values.size() == 5 || characters_in(name) > 40 || value.is != codec::document::kind::string ||
+      if (values.size() == 5 || characters_in(name) > 40 || value.is != json::document::kind::string ||
           characters_in(value.text) > 2'000)
         r.fail("metadata", "can have 5 keys of 40 characters, with strings of 2000 characters");
       values[name] = value.text;
@@ -93,7 +93,7 @@ api_reply post_payment(const api_call& call) {
   c.speaks = dialect::toss;
   c.currency = "KRW";
   c.language = "ko";
-  read_body(call.request, [&](codec::object_reader& r) {
+  read_body(call.request, [&](json::object_reader& r) {
     if (!is_among(read_text(r, "method", 100), "CARD 카드"))
       r.fail("method", "must be CARD in the sandbox");
     r.read("amount", c.amount, 1, won_max, true).read("currency", c.currency);
@@ -124,7 +124,7 @@ api_reply post_confirm(const api_call& call) {
   std::string payment_key;
   std::string order_id;
   std::int64_t amount = 0;
-  read_body(call.request, [&](codec::object_reader& r) {
+  read_body(call.request, [&](json::object_reader& r) {
     payment_key = read_text(r, "paymentKey", 200);
     order_id = read_text(r, "orderId", 64);
     r.read("amount", amount, 1, won_max, true);
@@ -141,7 +141,7 @@ api_reply post_confirm(const api_call& call) {
 api_reply post_cancel(const api_call& call) {
   refund wanted;
   std::optional<std::int64_t> expected_balance;
-  read_body(call.request, [&](codec::object_reader& r) {
+  read_body(call.request, [&](json::object_reader& r) {
     wanted.reason = read_text(r, "cancelReason", 200);
     r.read("cancelAmount", wanted.amount, 1, won_max).read("refundableAmount", expected_balance, 0, won_max);
   });
@@ -171,7 +171,7 @@ wall_time read_date(const api_request& request, const std::string& name) {
   auto text = form_value(request.query, name);
   if (text.size() == 10)
     text += "T00:00:00";
-  auto at = codec::time_from(text + "+09:00", "UTC");
+  auto at = json::time_from(text + "+09:00", "UTC");
   if (!at)
     invalid_request(name + " must be a time in Korea, such as 2030-06-21T20:00:00.");
   return *at;
@@ -226,7 +226,7 @@ api_reply get_transactions(const api_call& call) {
     ++next;
   }
   api_reply reply;
-  codec::json_writer w{reply.body};
+  json::json_writer w{reply.body};
   w.begin_array();
   for (; next != all.end() && next->at <= until && room > 0; ++next) {
     if (next->at < from)
@@ -260,7 +260,7 @@ bool accepts_key(std::string_view authorization) {
   std::string encoded{authorization.substr(scheme.size())};
   std::replace(encoded.begin(), encoded.end(), '+', '-');
   std::replace(encoded.begin(), encoded.end(), '/', '_');
-  auto login = http::from_base64url(encoded.substr(0, encoded.find('=')));
+  auto login = crypto::from_base64url(encoded.substr(0, encoded.find('=')));
   return login && login->ends_with(':') && (login->starts_with("test_sk_") || login->starts_with("test_gsk_"));
 }
 

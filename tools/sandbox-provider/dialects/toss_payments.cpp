@@ -17,13 +17,13 @@ constexpr std::string_view no_funds_message = "The card has insufficient funds o
 void change_status(store& state, checkout changed, wall_time now) {
   const auto& c = state.put(std::move(changed));
   event e{0, dialect::toss, state.new_id("toss_"), "PAYMENT_STATUS_CHANGED", c.reference, {}, now};
-  codec::json_writer w{e.body};
+  json::json_writer w{e.body};
   w.begin_object().field("eventType", e.type).field("createdAt", korean_time(now).substr(0, 19) + ".000000");
   w.key("data").raw(payment_json(state, c)).end_object();
   publish(state, std::move(e));
 }
 
-void write_cancels(codec::json_writer& w, const checkout& c) {
+void write_cancels(json::json_writer& w, const checkout& c) {
   if (c.refunds.empty()) {
     w.null();
     return;
@@ -44,12 +44,12 @@ void write_cancels(codec::json_writer& w, const checkout& c) {
 
 api_reply error_reply(unsigned status, std::string_view code, std::string_view message) {
   api_reply reply{status};
-  codec::json_writer{reply.body}.begin_object().field("code", code).field("message", message).end_object();
+  json::json_writer{reply.body}.begin_object().field("code", code).field("message", message).end_object();
   return reply;
 }
 
 std::string korean_time(wall_time t) {
-  return codec::to_text(t + std::chrono::hours{9}).substr(0, 19) + "+09:00";
+  return json::to_text(t + std::chrono::hours{9}).substr(0, 19) + "+09:00";
 }
 
 std::string_view status_after(const checkout& c, std::size_t cancels) {
@@ -69,7 +69,7 @@ std::string payment_json(const store& state, const checkout& c) {
   auto balance = c.amount - c.refunded();
   auto vat = (balance + 5) / 11;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("mId", "sandbox").field("version", "2022-11-16").field("type", "NORMAL");
   w.field("paymentKey", c.id).field("orderId", c.reference).field("orderName", c.title);
   w.field("status", status_after(c, c.refunds.size())).field("currency", c.currency).field("country", "KR");

@@ -42,7 +42,7 @@ void traffic::record(const call_label& label, const api_request& request, const 
   count.limited += reply.status == 429 ? 1 : 0;
   if (requests_.size() == requests_kept)
     requests_.pop_front();
-  codec::json_writer w{requests_.emplace_back()};
+  json::json_writer w{requests_.emplace_back()};
   w.begin_object().field("dialect", word_for(label.speaks, dialect_words));
   w.field("step", word_for(label.step, api_step_words)).field("endpoint", label.endpoint);
   w.field("method", request.method).field("target", request.path + (request.query.empty() ? "" : "?") + request.query);
@@ -52,7 +52,7 @@ void traffic::record(const call_label& label, const api_request& request, const 
 
 std::string traffic::calls_json() const {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("endpoints").begin_array();
   for (const auto& [route, count] : counters_) {
     w.begin_object().field("dialect", word_for(count.speaks, dialect_words)).field("endpoint", route.first);
@@ -65,7 +65,7 @@ std::string traffic::calls_json() const {
 
 std::string traffic::requests_json() const {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("requests").begin_array();
   for (const auto& request : requests_)
     w.raw(request);

@@ -12,7 +12,7 @@ namespace {
 
 std::string signature_header(std::string_view secret, const std::string& body, wall_time now) {
   auto timestamp = std::to_string(to_ms(now) / 1'000);
-  auto mac = http::hmac_sha256{secret}.sign(timestamp + "." + body);
+  auto mac = crypto::hmac_sha256{secret}.sign(timestamp + "." + body);
   return "Stripe-Signature: t=" + timestamp + ",v1=" + hex(std::bit_cast<std::array<std::uint8_t, 32>>(mac));
 }
 

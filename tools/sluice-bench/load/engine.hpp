@@ -2,9 +2,9 @@
 // measured lives on the same cores.
 #pragma once
 
-#include "sluice-bench/results/histogram.hpp"
 #include "sluice-bench/load/schedule.hpp"
 #include "sluice-bench/load/workload.hpp"
+#include "sluice-bench/results/histogram.hpp"
 
 #include <array>
 #include <atomic>

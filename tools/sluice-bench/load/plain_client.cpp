@@ -12,10 +12,10 @@
 
 namespace sluice::bench {
 
-codec::document plain_answer::json() const {
-  codec::json_limits generous;
+json::document plain_answer::json() const {
+  json::json_limits generous;
   generous.values_max = 20'000'000;
-  auto parsed = codec::parse_json(body, generous);
+  auto parsed = json::parse_json(body, generous);
   if (!parsed)
     throw std::runtime_error{"the answer is not JSON: " + body.substr(0, 200)};
   return std::move(*parsed);

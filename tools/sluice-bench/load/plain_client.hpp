@@ -19,7 +19,7 @@ struct plain_answer {
   std::string body;
 
   /// The body as JSON; throws if it is none.
-  codec::document json() const;
+  json::document json() const;
   std::string text(std::string_view field) const;
   /// The value of a header field, spelled as the node spells it; empty if there is none.
   std::string header(const std::string& name) const;

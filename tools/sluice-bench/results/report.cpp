@@ -31,7 +31,7 @@ double in_seconds(nanoseconds t) {
   return static_cast<double>(t.count()) / 1e9;
 }
 
-void write_latency(codec::json_writer& w, const histogram& h) {
+void write_latency(json::json_writer& w, const histogram& h) {
   auto ms = [&](std::string_view name, nanoseconds t) { w.key(name).raw(json_number(in_seconds(t) * 1e3)); };
   w.begin_object().field("count", h.count());
   ms("minMs", h.min());
@@ -44,7 +44,7 @@ void write_latency(codec::json_writer& w, const histogram& h) {
   w.end_object();
 }
 
-void write_stage(codec::json_writer& w, const stage_report& s) {
+void write_stage(json::json_writer& w, const stage_report& s) {
   const auto& f = s.figures;
   w.begin_object().field("name", s.name).field("loop", s.wanted_rate ? "open" : "closed");
   if (s.wanted_rate)
@@ -168,14 +168,14 @@ void report::add(const std::string& name, double value, const std::string& unit)
 
 void report::add(const std::string& name, const std::string& text) {
   std::string quoted;
-  codec::append_json(quoted, text);
+  json::append_json(quoted, text);
   say("  " + name + ": " + text);
   figures_.push_back({name, std::move(quoted), text});
 }
 
 void report::add(const std::string& name, const histogram& times) {
   std::string json;
-  codec::json_writer w{json};
+  json::json_writer w{json};
   write_latency(w, times);
   auto shown = "p50 " + in_ms(times.at(0.5)) + ", p95 " + in_ms(times.at(0.95)) + ", p99 " + in_ms(times.at(0.99)) +
                ", max " + in_ms(times.max()) + " (" + grouped(static_cast<double>(times.count())) + ")";
@@ -191,7 +191,7 @@ void report::set_failed(const std::string& why) {
 int report::finish() const {
   if (!json_file_.empty()) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("command", command_).field("ok", failures_.empty());
     w.key("failures").begin_array();
     for (const auto& f : failures_)

@@ -1,9 +1,9 @@
-// The people of one client process. Each makes the requests of the buyer pages (src/web/buyer), with their timeouts and
-// backoff (src/web/connection).
+// The people of one client process. Each makes the requests of the buyer pages (src/api/web/buyer), with their timeouts and
+// backoff (src/api/web/connection).
 #pragma once
 
-#include "sluice-bench/scenarios/onsale_ledger.hpp"
 #include "sluice-bench/load/schedule.hpp"
+#include "sluice-bench/scenarios/onsale_ledger.hpp"
 
 #include <cstddef>
 #include <string>

@@ -3,12 +3,12 @@
 #include "node/node.hpp"
 #include "sluice-bench/fixtures/in_process.hpp"
 #include "sluice-bench/fixtures/node_under_test.hpp"
+#include "sluice-bench/load/visitor.hpp"
 #include "sluice-bench/options.hpp"
 #include "sluice-bench/results/report.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/setup.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
-#include "sluice-bench/load/visitor.hpp"
 
 #include <CLI/CLI.hpp>
 

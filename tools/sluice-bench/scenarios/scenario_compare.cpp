@@ -1,7 +1,7 @@
 // yardstick and compare: the node beside nginx, in the same run and thus on the same machine in the same mood.
+#include "sluice-bench/fixtures/yardstick.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
-#include "sluice-bench/fixtures/yardstick.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -20,8 +20,8 @@ double cpu_seconds() {
   return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_nsec) / 1e9;
 }
 
-std::vector<http::caller> callers(std::uint32_t count) {
-  std::vector<http::caller> all(count);
+std::vector<abuse::caller> callers(std::uint32_t count) {
+  std::vector<abuse::caller> all(count);
   for (std::uint32_t i = 0; i < count; ++i) {
     all[i].event = event_number{1};
     all[i].device = "device-" + std::to_string(i % (count / 2 + 1));
@@ -36,9 +36,9 @@ int measure_limits(const options& o, std::uint32_t clients) {
   using enum domain::limit_scope;
   using domain::limited_call;
   report r{"inprocess limits", o.json_file};
-  http::spending spent;
-  http::edge_book book;
-  http::call_limits limits{"secret", spent, book, machine_clock()};
+  abuse::spending spent;
+  abuse::edge_book book;
+  abuse::call_limits limits{"secret", spent, book, machine_clock()};
   auto all = callers(clients);
   auto tell = [&](const std::string& what, const std::string& name, const std::vector<domain::call_limit>& wanted) {
     constexpr std::uint32_t rounds = 5;

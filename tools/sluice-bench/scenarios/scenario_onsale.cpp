@@ -1,6 +1,6 @@
 // onsale: the whole opening of a sale on a cluster, with one open stream per person and two nodes killed.
-#include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/fixtures/local_cluster.hpp"
+#include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/scenarios/onsale_crowd.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
@@ -319,7 +319,7 @@ private:
   std::int64_t peak_streams_ = 0;
   double machine_cpu_ = 0; // before the run
   time_point said_;
-  codec::document proof_; // the response of `verify`
+  json::document proof_; // the response of `verify`
 };
 
 int run_sale(settings s) {

@@ -1,6 +1,6 @@
 // sellout: many users buy an event empty, and then everything is counted twice.
-#include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/results/seat_book.hpp"
+#include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
 
 #include "sluicectl/events/event_text.hpp"

@@ -9,7 +9,7 @@ namespace sluice::bench {
 
 std::string event_file(const event_wish& wish) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("id", wish.id).field("name", "Load test " + wish.id).field("venue", "Bench hall");
   w.field("startsAt", "2035-06-01T19:30:00Z").field("currency", "EUR");
   w.key("categories")
@@ -73,7 +73,7 @@ event_stock read_stock(plain_client& client, const std::string& event) {
   if (const auto* currency = told.find("currency"))
     stock.currency = currency->text;
   auto available = client.must("GET", path + "/availability").json();
-  auto number = [](const codec::document& d, std::string_view name) {
+  auto number = [](const json::document& d, std::string_view name) {
     const auto* found = d.find(name);
     return found ? static_cast<std::uint64_t>(found->integer) : 0;
   };

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "sluice-bench/fixtures/node_under_test.hpp"
-#include "sluice-bench/results/report.hpp"
-#include "sluice-bench/scenarios/setup.hpp"
 #include "sluice-bench/load/token_loads.hpp"
 #include "sluice-bench/load/visitor.hpp"
+#include "sluice-bench/results/report.hpp"
+#include "sluice-bench/scenarios/setup.hpp"
 
 #include <functional>
 #include <memory>

@@ -3,8 +3,8 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
-#include "sluicectl/cli/fields.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
+#include "sluicectl/cli/fields.hpp"
 
 #include <map>
 #include <memory>
@@ -27,7 +27,7 @@ struct booking_arguments {
   std::string idempotency_key;
 };
 
-void write_best_seats(codec::json_writer& w, const booking_arguments& a) {
+void write_best_seats(json::json_writer& w, const booking_arguments& a) {
   w.key("best").begin_object().field("quantity", a.best).field("wheelchair", a.wheelchair);
   w.field("allowSplit", a.allows_split).field("category", a.category);
   if (!a.ticket_types.empty()) {
@@ -57,7 +57,7 @@ void create_booking(const settings& s, const booking_arguments& a) {
   if (a.items.empty() && a.best == 0)
     throw failure{exit_code::usage, "name what to book with --items, --best or both"};
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object();
   if (!a.items.empty())
     write_typed_items(w, "items", a.items);
@@ -72,7 +72,7 @@ void create_booking(const settings& s, const booking_arguments& a) {
   if (a.amount)
     w.field("amount", expected_total(api, a.event, *a.amount));
   w.end_object();
-  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
   auto told = post_with_retries(api, "/admin/v1/events/" + a.event + "/reservations", body,
                                 "to book at most once, repeat the command with --idempotency-key " + key);

@@ -1,8 +1,8 @@
 // event cancel and area cancel.
-#include "sluicectl/cli/confirmation.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
-#include "sluicectl/cli/fields.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -11,11 +11,11 @@ namespace sluice::ctl {
 
 namespace {
 
-std::string money_in_stats(const codec::document& stats, std::int64_t amount) {
+std::string money_in_stats(const json::document& stats, std::int64_t amount) {
   return printable(money(amount, text_in(stats, "currency")));
 }
 
-void begin_cancellation(admin_api& api, const refund_arguments& a, const codec::document& stats) {
+void begin_cancellation(admin_api& api, const refund_arguments& a, const json::document& stats) {
   if (a.reason.empty())
     throw failure{exit_code::usage, "event cancel needs --reason, for the audit log"};
   if (!a.yes)
@@ -32,7 +32,7 @@ void begin_cancellation(admin_api& api, const refund_arguments& a, const codec::
   api.send(verb::post, "/admin/v1/events/" + a.subject + "/actions/cancel", f.json());
 }
 
-std::string cancellation_line(const codec::document& stats, const codec::document& progress_so_far) {
+std::string cancellation_line(const json::document& stats, const json::document& progress_so_far) {
   auto done = [&](std::string_view all, std::string_view left) {
     return std::max<std::int64_t>(number_in(progress_so_far, all) - number_in(progress_so_far, left), 0);
   };
@@ -44,7 +44,7 @@ std::string cancellation_line(const codec::document& stats, const codec::documen
          ", failed refunds: " + figure_in(stats, "refundsFailed");
 }
 
-void check_nothing_is_left(const std::string& event, const codec::document& stats) {
+void check_nothing_is_left(const std::string& event, const json::document& stats) {
   if (number_in(stats, "refundsFailed") > 0)
     throw failure{exit_code::refused, money_in_stats(stats, number_in(stats, "moneyOwed")) +
                                           " is owed; see: sluicectl refund list " + event + " --owed"};
@@ -56,7 +56,7 @@ void check_nothing_is_left(const std::string& event, const codec::document& stat
 }
 
 /// The area's element in the `areas` of an event or of its availability.
-const codec::document& area_in(const codec::document& event, const refund_arguments& a) {
+const json::document& area_in(const json::document& event, const refund_arguments& a) {
   const auto& areas = list_in(event, "areas");
   auto found =
       std::find_if(areas.begin(), areas.end(), [&](const auto& area) { return text_in(area, "id") == a.area; });

@@ -22,7 +22,7 @@ struct customer_arguments {
 
 admin_api::answer ask_about_customer(admin_api& api, const std::string& route, const customer_arguments& a) {
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field(route == "search" ? "query" : "userId", a.text);
   if (!a.event.empty())
     w.field("event", a.event);
@@ -32,7 +32,7 @@ admin_api::answer ask_about_customer(admin_api& api, const std::string& route, c
   return api.send(verb::post, "/admin/v1/customers/" + route, body, "searching", true);
 }
 
-std::string partitions_listed(const codec::document& answer, std::string_view name) {
+std::string partitions_listed(const json::document& answer, std::string_view name) {
   std::string text;
   for (const auto& partition : list_in(answer, name))
     text += (text.empty() ? "" : ", ") + std::to_string(partition.integer);
@@ -40,7 +40,7 @@ std::string partitions_listed(const codec::document& answer, std::string_view na
 }
 
 /// A script must not take a partial result for the whole.
-void require_complete_answer(const codec::document& answer) {
+void require_complete_answer(const json::document& answer) {
   if (flag_in(answer, "truncated"))
     say("sluicectl: there is more than is shown; narrow it down with --event");
   std::string gaps;
@@ -55,7 +55,7 @@ void require_complete_answer(const codec::document& answer) {
                   "the result may be incomplete" + gaps + "; try again, and see: sluicectl cluster status"};
 }
 
-void print_event_history(const codec::document& event) {
+void print_event_history(const json::document& event) {
   auto zone = text_in(event, "timeZone");
   auto name = flag_in(event, "deleted") ? "deleted" : text_in(event, "eventName");
   put_line("\n" + printable(text_in(event, "event") + " (" + name + "), times in " + zone));
@@ -69,7 +69,7 @@ void print_event_history(const codec::document& event) {
     put_line("  (later entries are left out)");
 }
 
-void print_customer_history(const codec::document& customer) {
+void print_customer_history(const json::document& customer) {
   put_line("customer " +
            printable(text_in(customer, "userId") + " (in the audit log: " + text_in(customer, "reference") + ")"));
   if (const auto* ban = customer.find("blocked"))
@@ -138,7 +138,7 @@ std::vector<std::string> customers_to_export(admin_api& api, const customer_argu
     throw failure{exit_code::refused, "too many bookings have this address; list their customers with `sluicectl "
                                       "find ADDRESS --event ID`, and export each by its id"};
   require_complete_answer(found.body);
-  auto has_address = [&](const codec::document& match) {
+  auto has_address = [&](const json::document& match) {
     auto by = text_in(match, "matchedBy");
     return by == "email" || (by == "userId" && a.email.find('@') != std::string::npos);
   };
@@ -154,7 +154,7 @@ std::vector<std::string> customers_to_export(admin_api& api, const customer_argu
 
 std::string export_of_address(const std::string& email, const std::vector<std::string>& customers) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("email", email).key("customers").begin_array();
   for (const auto& customer : customers)
     w.raw(customer);

@@ -28,7 +28,7 @@ struct erase_arguments {
 /// The user ids that `sluicectl find` lists for the text.
 std::vector<std::string> users_matching(admin_api& api, const std::string& text, bool is_thorough) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("query", text).field("thorough", is_thorough).end_object();
+  json::json_writer{body}.begin_object().field("query", text).field("thorough", is_thorough).end_object();
   auto found = api.send(verb::post, "/admin/v1/customers/search", body, "searching", true);
   if (!list_in(found.body, "missingPartitions").empty() || !list_in(found.body, "indexingPartitions").empty())
     throw failure{exit_code::not_ready, "not all partitions could be searched; nothing was erased, try again"};
@@ -78,7 +78,7 @@ std::string erasure_question(const erase_arguments& a) {
 
 admin_api::answer post_erasure(admin_api& api, const erase_arguments& a, bool is_dry_run) {
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field(a.event.empty() ? "userId" : "event", a.event.empty() ? a.user : a.event);
   if (a.is_forced)
     w.field("force", true);
@@ -86,7 +86,7 @@ admin_api::answer post_erasure(admin_api& api, const erase_arguments& a, bool is
   return api.send(verb::post, erasures_path, body, "reading the feed", true);
 }
 
-void show_affected_events(const codec::document& plan) {
+void show_affected_events(const json::document& plan) {
   if (auto user = text_in(plan, "userId"); !user.empty())
     put_line("customer " + printable(user));
   table t{{"EVENT", "VALID TICKETS", "OPEN"}};
@@ -103,7 +103,7 @@ void show_affected_events(const codec::document& plan) {
     put_line("the tickets stay valid, but Sluice can no longer send them, or tell their holder of a change");
 }
 
-std::string erasure_progress(const codec::document& e) {
+std::string erasure_progress(const json::document& e) {
   auto state = text_in(e, "state");
   if (state == "FINISHED")
     return "finished: no node's data folder has the data";
@@ -116,7 +116,7 @@ std::string erasure_progress(const codec::document& e) {
 }
 
 /// Replaces the text in `a.user` by the user id that the dry run found, so that the erasure is of exactly that customer.
-void take_found_customer(admin_api& api, erase_arguments& a, const codec::document& plan) {
+void take_found_customer(admin_api& api, erase_arguments& a, const json::document& plan) {
   auto user = text_in(plan, "userId"); // nodes of version 0.3 leave it out
   if (user.empty() && list_in(plan, "events").empty())
     throw failure{exit_code::refused, "no customer matches, so nothing was erased; check the spelling with `sluicectl "

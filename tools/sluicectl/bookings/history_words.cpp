@@ -90,7 +90,7 @@ std::string words_for(std::span<const code_words> known, const std::string& code
   return found == known.end() ? code : std::string{found->second};
 }
 
-std::string history_value(const codec::document& entry, std::string_view name, const std::string& time_zone) {
+std::string history_value(const json::document& entry, std::string_view name, const std::string& time_zone) {
   if (name == "number")
     return figure_in(entry, "ticketNumber");
   if (name == "party")
@@ -112,7 +112,7 @@ std::string history_value(const codec::document& entry, std::string_view name, c
 
 } // namespace
 
-std::string items_in_words(const codec::document& holder, std::string_view name) {
+std::string items_in_words(const json::document& holder, std::string_view name) {
   std::string text;
   std::int64_t unnamed = 0; // of a deleted event
   for (const auto& item : list_in(holder, name)) {
@@ -133,7 +133,7 @@ std::string items_in_words(const codec::document& holder, std::string_view name)
   return text;
 }
 
-std::string history_in_words(const codec::document& entry, const std::string& time_zone) {
+std::string history_in_words(const json::document& entry, const std::string& time_zone) {
   auto pattern = words_for(history_sentences, text_in(entry, "code"));
   std::string text;
   std::string_view rest{pattern};

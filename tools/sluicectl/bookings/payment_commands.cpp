@@ -17,7 +17,7 @@ std::string as_plain_words(const std::string& word) {
   return printable(text);
 }
 
-void print_account_check(const codec::document& checked) {
+void print_account_check(const json::document& checked) {
   put_line("account " + printable(text_in(checked, "name")) + ": " + printable(text_in(checked, "provider")) + " at " +
            printable(text_in(checked, "url")));
   for (const auto& item : list_in(checked, "checks")) {

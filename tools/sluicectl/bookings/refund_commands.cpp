@@ -1,12 +1,12 @@
 // reservation show, assign and exchange; refund create, retry, resolve and list.
 #include "sluicectl/bookings/refund_commands.hpp"
 
-#include "sluicectl/cli/confirmation.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -21,7 +21,7 @@ std::string reservation_path(const std::string& id) {
 }
 
 /// "A-1-1,A-1-2" or "floor × 2" or "A-1-1 (child),parking × 1", of a reservation or a refund.
-std::string tickets_in(const codec::document& d) {
+std::string tickets_in(const json::document& d) {
   std::string text;
   for (const auto& item : list_in(d, "items")) {
     auto seat = text_in(item, "seat");
@@ -39,7 +39,7 @@ std::string tickets_in(const codec::document& d) {
   return printable(text);
 }
 
-std::string amount_in(const codec::document& d, std::string_view name, const codec::document& reservation) {
+std::string amount_in(const json::document& d, std::string_view name, const json::document& reservation) {
   return printable(money(number_in(d, name), text_in(reservation, "currency")));
 }
 
@@ -49,7 +49,7 @@ table refund_table(const std::string& time_zone) {
 }
 
 /// `of` has the reservation's user and currency.
-void add_refund(table& to, const codec::document& refund, const codec::document& of, const std::string& time_zone) {
+void add_refund(table& to, const json::document& refund, const json::document& of, const std::string& time_zone) {
   auto state = text_in(refund, "state");
   if (auto code = text_in(refund, "failure"); !code.empty())
     state += " (" + code + ")";
@@ -59,7 +59,7 @@ void add_refund(table& to, const codec::document& refund, const codec::document&
           printable(text_in(refund, "reason"))});
 }
 
-std::string reservation_summary(const codec::document& r) {
+std::string reservation_summary(const json::document& r) {
   auto user = text_in(r, "userId");
   return printable("Reservation " + text_in(r, "reservationId") + (user.empty() ? "" : " of " + user) + " for " +
                    text_in(r, "event") + " is " + text_in(r, "state")) +
@@ -68,14 +68,14 @@ std::string reservation_summary(const codec::document& r) {
 }
 
 /// The last lines of a confirmation that may refund a part of this reservation.
-std::string refund_effects(const codec::document& reservation) {
+std::string refund_effects(const json::document& reservation) {
   auto method = text_in(reservation, "method");
   bool is_paid_outside = method == "external" || method == "box_office";
   return std::string{is_paid_outside ? "\nSluice only records the refund: you must return the money." : ""} +
          "\nThe buyer gets a notice if the event sends any. It cannot be undone.";
 }
 
-const codec::document& refund_called(const codec::document& reservation, const std::string& id) {
+const json::document& refund_called(const json::document& reservation, const std::string& id) {
   const auto& all = list_in(reservation, "refunds");
   auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) { return text_in(refund, "id") == id; });
   if (found == all.end())
@@ -143,7 +143,7 @@ std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const st
 }
 
 /// The first seat, or the area's places, that the command names and the reservation lacks. Empty: it has them all.
-std::string missing_tickets(const refund_arguments& a, const codec::document& reservation) {
+std::string missing_tickets(const refund_arguments& a, const json::document& reservation) {
   for (const auto& seat : a.seats)
     if (std::ranges::none_of(list_in(reservation, "seats"), [&](const auto& d) { return text_in(d, "id") == seat; }))
       return "the seat " + printable(seat);
@@ -158,7 +158,7 @@ std::string missing_tickets(const refund_arguments& a, const codec::document& re
 
 } // namespace
 
-void print_reservation(const codec::document& r) {
+void print_reservation(const json::document& r) {
   auto zone = text_in(r, "timeZone");
   table shown{{"RESERVATION", printable(text_in(r, "reservationId"))}};
   auto row = [&](const char* label, const std::string& value) {
@@ -218,7 +218,7 @@ admin_api::answer post_with_retries(admin_api& api, const std::string& target, c
     }
 }
 
-std::string write_typed_items(codec::json_writer& w, const std::string& name, const std::vector<std::string>& items) {
+std::string write_typed_items(json::json_writer& w, const std::string& name, const std::vector<std::string>& items) {
   std::string all;
   w.key(name).begin_array();
   for (const auto& item : items) {
@@ -260,7 +260,7 @@ void assign_reservation(const settings& s, const refund_arguments& a) {
 
 void exchange_items(const settings& s, const refund_arguments& a) {
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   auto give = write_typed_items(w.begin_object(), "give", a.give);
   auto take = write_typed_items(w, "take", a.take);
   w.field("reason", a.reason).end_object();
@@ -273,7 +273,7 @@ void exchange_items(const settings& s, const refund_arguments& a) {
                 refund_effects(before),
             "yes");
   }
-  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
   auto told = post_with_retries(api, reservation_path(a.subject) + "/exchange", body,
                                 "to exchange at most once, repeat the command with --idempotency-key " + key);
@@ -288,7 +288,7 @@ void create_refund(const settings& s, const refund_arguments& a) {
   bool cancels = a.all_seats || (a.seats.empty() && a.area.empty() && !amount);
 
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field("reason", a.reason).field("allSeats", cancels).key("seats").begin_array();
   std::string tickets;
   for (const auto& seat : a.seats) {
@@ -329,7 +329,7 @@ void create_refund(const settings& s, const refund_arguments& a) {
     }
     confirm("refund create", reservation_summary(before) + effect, "yes");
   }
-  auto key = a.idempotency_key.empty() ? hex(http::random_bytes<12>()) : a.idempotency_key;
+  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
   api.set_idempotency_key(key);
   report_refund(s, api,
                 post_with_retries(api, reservation_path(a.subject) + "/refunds", body,

@@ -37,12 +37,12 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries);
 void list_refunds(const settings& s, const refund_arguments& a);
 
 // What other commands about reservations use too.
-void print_reservation(const codec::document& r);
+void print_reservation(const json::document& r);
 /// For a request that takes effect once, however often it is sent. `advice` is added if the outcome stays unknown.
 admin_api::answer post_with_retries(admin_api& api, const std::string& target, const std::string& body,
                                     const std::string& advice);
 /// Writes items that were typed as SEAT or AREA:QUANTITY, each with an optional @TYPE. Returns them as one text.
-std::string write_typed_items(codec::json_writer& w, const std::string& name, const std::vector<std::string>& items);
+std::string write_typed_items(json::json_writer& w, const std::string& name, const std::vector<std::string>& items);
 /// Empty if the key is valid.
 std::string complaint_about_idempotency_key(const std::string& key);
 

@@ -1,9 +1,9 @@
 #include "sluicectl/bookings/report_command.hpp"
 
 #include "domain/money.hpp"
-#include "sluicectl/events/event_series.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
+#include "sluicectl/events/event_series.hpp"
 
 #include <algorithm>
 #include <array>
@@ -85,7 +85,7 @@ struct shown_column {
 };
 
 /// A terminal is narrow, so what files need for sorting and joining is left out.
-std::vector<shown_column> columns_to_show(const codec::document& page, const report_arguments& a, bool is_series) {
+std::vector<shown_column> columns_to_show(const json::document& page, const report_arguments& a, bool is_series) {
   constexpr std::array<std::string_view, 10> for_files{"category", "ticketType", "area",      "seat",       "startsAt",
                                                        "orderId",  "bookedAt",   "checkedIn", "replacedBy", "by"};
   std::vector<shown_column> shown;
@@ -99,7 +99,7 @@ std::vector<shown_column> columns_to_show(const codec::document& page, const rep
   return shown;
 }
 
-std::vector<std::string> cells_to_show(const codec::document& row, const std::vector<shown_column>& columns) {
+std::vector<std::string> cells_to_show(const json::document& row, const std::vector<shown_column>& columns) {
   constexpr std::size_t without_offset = 19;
   std::vector<std::string> cells;
   cells.reserve(columns.size());

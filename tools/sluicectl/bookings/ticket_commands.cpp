@@ -18,7 +18,7 @@ struct ticket_arguments {
 };
 
 /// "Stalls, row A, seat 1 (Child)"
-std::string ticket_place_in(const codec::document& ticket) {
+std::string ticket_place_in(const json::document& ticket) {
   auto text = text_in(ticket, "name");
   if (ticket.find("seat") != nullptr)
     text += ", row " + text_in(ticket, "row") + ", seat " + text_in(ticket, "number");
@@ -30,7 +30,7 @@ std::string ticket_place_in(const codec::document& ticket) {
 void list_tickets(const settings& s, const ticket_arguments& a) {
   admin_api api{s};
   table shown{{"SHORT CODE", "FOR", "STATUS", "CHECKED IN (UTC)", "BY", "SCAN ID"}};
-  const codec::document none;
+  const json::document none;
   admin_api::answer page;
   do {
     page = api.get("/admin/v1/reservations/" + a.subject + "/tickets?from=" + figure_in(page.body, "next"));
@@ -56,17 +56,17 @@ void list_tickets(const settings& s, const ticket_arguments& a) {
 
 void resend_tickets(const settings& s, const ticket_arguments& a) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("email", a.email).end_object();
+  json::json_writer{body}.begin_object().field("email", a.email).end_object();
   admin_api{s}.send(verb::post, "/admin/v1/reservations/" + a.subject + "/mail", body);
   std::string result;
-  codec::json_writer{result}.begin_object().field("reservationId", a.subject).field("result", "queued").end_object();
+  json::json_writer{result}.begin_object().field("reservationId", a.subject).field("result", "queued").end_object();
   put_line(s.json ? result : "reservation " + a.subject + ": its mail is queued; see: sluicectl webhook list");
 }
 
 void send_scan(const settings& s, const ticket_arguments& a, bool is_undo) {
-  auto scan_id = a.scan_id.empty() ? base32(http::random_bytes<10>()) : a.scan_id;
+  auto scan_id = a.scan_id.empty() ? base32(crypto::random_bytes<10>()) : a.scan_id;
   std::string body;
-  codec::json_writer{body}.begin_object().field("code", a.code).field("scanId", scan_id).end_object();
+  json::json_writer{body}.begin_object().field("code", a.code).field("scanId", scan_id).end_object();
   auto told =
       admin_api{s}.send(verb::post, "/api/v1/door/events/" + a.subject + "/check-ins" + (is_undo ? "/undo" : ""), body);
   const auto* ticket = told.body.find("ticket");

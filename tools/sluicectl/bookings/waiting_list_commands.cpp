@@ -1,7 +1,7 @@
 #include "sluicectl/bookings/waiting_list_commands.hpp"
 
-#include "sluicectl/feed/feed_commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 namespace sluice::ctl {
 
@@ -11,7 +11,7 @@ std::string waiting_list_path(const std::string& event) {
   return "/admin/v1/events/" + event + "/waiting-list";
 }
 
-std::string note_about_entry(const codec::document& entry, const std::string& time_zone) {
+std::string note_about_entry(const json::document& entry, const std::string& time_zone) {
   if (const auto* offer = entry.find("offer"))
     return "until " + local_time_in(*offer, "expiresAt", time_zone);
   if (auto code = text_in(entry, "skippedFor"); !code.empty())

@@ -52,7 +52,7 @@ std::string read_key(const fs::path& file) {
   return checked_key(std::move(key), file.string());
 }
 
-std::string retry_hint(const codec::document& problem) {
+std::string retry_hint(const json::document& problem) {
   const auto* ms = problem.find("retryAfterMs");
   if (ms == nullptr || ms->integer <= 0)
     return {};
@@ -67,7 +67,7 @@ std::string retry_hint(const codec::document& problem) {
   return has_advice ? std::string{} : "; try again" + delay;
 }
 
-std::string text_of(const codec::document& d, std::string_view name) {
+std::string text_of(const json::document& d, std::string_view name) {
   const auto* found = d.find(name);
   return found ? found->text : std::string{};
 }
@@ -130,8 +130,8 @@ admin_api::answer admin_api::exchange(verb method, const std::string& target, co
   return a;
 }
 
-codec::document admin_api::parsed(unsigned status, std::string_view text) const {
-  auto read = codec::parse_json(text, {.depth_max = 64, .values_max = 8'000'000});
+json::document admin_api::parsed(unsigned status, std::string_view text) const {
+  auto read = json::parse_json(text, {.depth_max = 64, .values_max = 8'000'000});
   if (!read)
     throw failure{exit_code::refused, address().text() + " answered " + std::to_string(status) +
                                           " without JSON, so it is probably not a Sluice node; check --url"};
@@ -147,9 +147,9 @@ admin_api::answer admin_api::get_text(const std::string& target, const std::stri
   return a;
 }
 
-std::vector<codec::document> admin_api::get_lines(const std::string& target, const std::string& doing) {
+std::vector<json::document> admin_api::get_lines(const std::string& target, const std::string& doing) {
   auto a = get_text(target, doing);
-  std::vector<codec::document> lines;
+  std::vector<json::document> lines;
   for (std::string_view rest = a.text; !rest.empty();) {
     auto line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(rest.size(), line.size() + 1));

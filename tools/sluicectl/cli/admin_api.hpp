@@ -44,7 +44,7 @@ public:
   struct answer {
     unsigned status = 0;
     std::string text;
-    codec::document body;
+    json::document body;
     std::map<std::string, std::string> fields; // see http_answer
   };
 
@@ -55,7 +55,7 @@ public:
   /// The same without reading the body.
   answer get_text(const std::string& target, const std::string& doing = {});
   /// The same for an answer with one JSON a line.
-  std::vector<codec::document> get_lines(const std::string& target, const std::string& doing);
+  std::vector<json::document> get_lines(const std::string& target, const std::string& doing);
   /// Returns the answer whatever its status.
   answer try_get(const std::string& target);
   /// Like `get`, but empty if the node is unreachable or not ready.
@@ -70,7 +70,7 @@ public:
 
 private:
   answer receive(verb method, const std::string& target, const std::string& body, const std::string& doing, bool slow);
-  codec::document parsed(unsigned status, std::string_view text) const;
+  json::document parsed(unsigned status, std::string_view text) const;
   answer exchange(verb method, const std::string& target, const std::string& body, const std::string& doing, bool slow);
   [[noreturn]] void refuse(const answer& a) const;
 

@@ -1,24 +1,24 @@
 #include "sluicectl/cli/command_line.hpp"
 
-#include "sluicectl/bookings/booking_command.hpp"
-#include "sluicectl/cli/commands.hpp"
-#include "sluicectl/cli/confirmation.hpp"
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
-#include "sluicectl/bookings/customer_commands.hpp"
 #include "domain/definition/event_definition.hpp"
-#include "sluicectl/events/event_series.hpp"
-#include "sluicectl/events/event_export.hpp"
-#include "sluicectl/feed/feed_options.hpp"
-#include "sluicectl/events/forecast_command.hpp"
-#include "sluicectl/cluster/monitoring_commands.hpp"
+#include "platform/version/version.hpp"
+#include "sluicectl/bookings/booking_command.hpp"
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/erase_commands.hpp"
 #include "sluicectl/bookings/refund_options.hpp"
 #include "sluicectl/bookings/report_command.hpp"
-#include "sluicectl/events/seat_commands.hpp"
 #include "sluicectl/bookings/ticket_commands.hpp"
-#include "platform/version/version.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cluster/monitoring_commands.hpp"
+#include "sluicectl/events/event_export.hpp"
+#include "sluicectl/events/event_series.hpp"
+#include "sluicectl/events/forecast_command.hpp"
+#include "sluicectl/events/seat_commands.hpp"
+#include "sluicectl/feed/feed_options.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -691,7 +691,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   CLI::App app{about};
   app.footer(footer);
   app.fallthrough();
-  app.set_version_flag("--version", version_text());
+  app.set_version_flag("--version", version::version_text());
   app.set_help_all_flag("--help-all", "Print help for all subcommands and exit");
   app.require_subcommand(1);
   app.add_option("--url", a.common.url, "URL of the node")

@@ -11,32 +11,32 @@
 
 namespace sluice::ctl {
 
-inline std::string text_in(const codec::document& d, std::string_view name) {
+inline std::string text_in(const json::document& d, std::string_view name) {
   const auto* found = d.find(name);
   return found ? found->text : std::string{};
 }
 
-inline std::int64_t number_in(const codec::document& d, std::string_view name) {
+inline std::int64_t number_in(const json::document& d, std::string_view name) {
   const auto* found = d.find(name);
   return found ? found->integer : 0;
 }
 
-inline bool flag_in(const codec::document& d, std::string_view name) {
+inline bool flag_in(const json::document& d, std::string_view name) {
   const auto* found = d.find(name);
   return found != nullptr && found->boolean;
 }
 
-inline const std::vector<codec::document>& list_in(const codec::document& d, std::string_view name) {
-  static const std::vector<codec::document> none;
+inline const std::vector<json::document>& list_in(const json::document& d, std::string_view name) {
+  static const std::vector<json::document> none;
   const auto* found = d.find(name);
   return found ? found->items : none;
 }
 
 /// Forbidden: the returned list would dangle once the temporary document is destroyed.
-const std::vector<codec::document>& list_in(codec::document&& d, std::string_view name) = delete;
+const std::vector<json::document>& list_in(json::document&& d, std::string_view name) = delete;
 
 /// A list of texts, with commas.
-inline std::string texts_in(const codec::document& d, std::string_view name, const std::string& if_none = {}) {
+inline std::string texts_in(const json::document& d, std::string_view name, const std::string& if_none = {}) {
   std::string all;
   for (const auto& item : list_in(d, name))
     all.append(all.empty() ? "" : ",").append(item.text);
@@ -44,7 +44,7 @@ inline std::string texts_in(const codec::document& d, std::string_view name, con
 }
 
 /// The ids in the answer of GET /api/v1/events.
-inline std::vector<std::string> event_ids_in(const codec::document& d) {
+inline std::vector<std::string> event_ids_in(const json::document& d) {
   std::vector<std::string> ids;
   for (const auto& e : list_in(d, "events"))
     ids.push_back(text_in(e, "id"));
@@ -52,17 +52,17 @@ inline std::vector<std::string> event_ids_in(const codec::document& d) {
 }
 
 /// A time as "2030-06-21 20:00:05" in that zone, or in UTC if this machine does not know the zone.
-inline std::string local_time_in(const codec::document& d, std::string_view name, const std::string& time_zone) {
-  auto at = codec::time_from(text_in(d, name), "UTC");
+inline std::string local_time_in(const json::document& d, std::string_view name, const std::string& time_zone) {
+  auto at = json::time_from(text_in(d, name), "UTC");
   if (!at)
     return {};
-  if (!codec::is_time_zone(time_zone))
-    return codec::to_text(*at);
-  return codec::zoned_text(*at, time_zone).substr(0, 19).replace(10, 1, " ");
+  if (!json::is_time_zone(time_zone))
+    return json::to_text(*at);
+  return json::zoned_text(*at, time_zone).substr(0, 19).replace(10, 1, " ");
 }
 
 /// A number as text, for a column of a table.
-inline std::string figure_in(const codec::document& d, std::string_view name) {
+inline std::string figure_in(const json::document& d, std::string_view name) {
   return std::to_string(number_in(d, name));
 }
 

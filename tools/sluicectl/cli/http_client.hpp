@@ -1,8 +1,8 @@
 // The HTTP connection to a node. Turns transport errors into failures that name the cause and the fix.
 #pragma once
 
-#include "sluicectl/cli/failure.hpp"
 #include "base/net/http_client.hpp"
+#include "sluicectl/cli/failure.hpp"
 
 #include <chrono>
 #include <cstdint>

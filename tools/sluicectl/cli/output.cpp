@@ -1,8 +1,8 @@
 #include "sluicectl/cli/output.hpp"
 #include "domain/money.hpp"
 
-#include "base/json/document.hpp"
 #include "base/core/text/letters.hpp"
+#include "base/json/document.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -177,8 +177,8 @@ void table::print() const {
 
 namespace {
 
-void write_pretty(const codec::document& d, std::string& out, std::size_t depth) {
-  using kind = codec::document::kind;
+void write_pretty(const json::document& d, std::string& out, std::size_t depth) {
+  using kind = json::document::kind;
   auto line = [&](std::size_t at) { out += '\n' + std::string(at * 2, ' '); };
   bool is_list = d.is == kind::array;
   if ((is_list && !d.items.empty()) || (d.is == kind::object && !d.fields.empty())) {
@@ -187,7 +187,7 @@ void write_pretty(const codec::document& d, std::string& out, std::size_t depth)
     for (std::size_t i = 0; i < count; ++i) {
       line(depth + 1);
       if (!is_list) {
-        codec::append_json(out, d.fields[i].name);
+        json::append_json(out, d.fields[i].name);
         out += ": ";
       }
       write_pretty(is_list ? d.items[i] : d.fields[i].value, out, depth + 1);
@@ -198,12 +198,12 @@ void write_pretty(const codec::document& d, std::string& out, std::size_t depth)
     out += is_list ? ']' : '}';
     return;
   }
-  out += codec::canonical_json(d);
+  out += json::canonical_json(d);
 }
 
 } // namespace
 
-std::string pretty(const codec::document& d) {
+std::string pretty(const json::document& d) {
   std::string text;
   write_pretty(d, text, 0);
   return text;
@@ -249,7 +249,7 @@ void report(const failure& why, bool as_json) {
     return;
   if (as_json) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("error").begin_object();
     w.field("exitCode", static_cast<int>(why.code())).field("message", why.message()).key("errors").begin_array();
     for (const auto& m : why.mistakes()) {

@@ -61,7 +61,7 @@ private:
 };
 
 /// A document as indented JSON.
-std::string pretty(const codec::document& d);
+std::string pretty(const json::document& d);
 
 /// Shows one line of progress on a terminal and removes it when done. Prints nothing if the work takes less than 300 ms, or
 /// if standard error is no terminal.

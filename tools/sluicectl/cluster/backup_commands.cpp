@@ -8,7 +8,7 @@ namespace sluice::ctl {
 
 namespace {
 
-void add_row(table& t, const codec::document& b) {
+void add_row(table& t, const json::document& b) {
   t.add({printable(text_in(b, "id")), printable(text_in(b, "createdAt")), figure_in(b, "epoch"),
          std::to_string(list_in(b, "partitions").size()), figure_in(b, "bytes"), flag_in(b, "scheduled") ? "yes" : "no",
          b.find("encryption") != nullptr ? "yes" : "no"});

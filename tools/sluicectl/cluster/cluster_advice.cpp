@@ -1,7 +1,7 @@
 // cluster advise: says when to add, replace or remove a node, and why; for people, and for a hook that acts on it.
-#include "sluicectl/cluster/cluster_text.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 
 #include <cstdio>
 #include <map>
@@ -12,11 +12,11 @@ namespace {
 
 constexpr std::int64_t gib = std::int64_t{1} << 30;
 
-bool is_active_member(const codec::document& n) {
+bool is_active_member(const json::document& n) {
   return text_in(n, "state") == "ACTIVE" && text_in(n, "role") == "MEMBER";
 }
 
-void advise_on_node(const codec::document& n, std::vector<advice>& out) {
+void advise_on_node(const json::document& n, std::vector<advice>& out) {
   auto name = text_in(n, "name");
   if (text_in(n, "state") == "REMOVED")
     return;
@@ -41,7 +41,7 @@ void advise_on_node(const codec::document& n, std::vector<advice>& out) {
 
 } // namespace
 
-std::vector<advice> cluster_advice(const codec::document& cluster) {
+std::vector<advice> cluster_advice(const json::document& cluster) {
   std::vector<advice> all;
   std::int64_t members = 0;
   std::int64_t idle = 0;
@@ -76,7 +76,7 @@ namespace {
 
 std::string to_json(const std::vector<advice>& all) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("advice").begin_array();
   for (const auto& a : all)
     w.begin_object().field("action", a.action).field("node", a.node).field("why", a.why).end_object();

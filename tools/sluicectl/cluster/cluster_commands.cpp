@@ -1,9 +1,9 @@
 // cluster: adds and removes nodes, sets the number of copies, moves leaders and events, makes certificates for nodes.
-#include "sluicectl/cluster/cluster_certs.hpp"
-#include "sluicectl/cluster/cluster_text.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cluster/cluster_certs.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -17,7 +17,7 @@ constexpr const char* actions = "/admin/v1/cluster/actions/";
 
 std::string node_body(const std::string& node) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("node", node).end_object();
+  json::json_writer{body}.begin_object().field("node", node).end_object();
   return body;
 }
 
@@ -26,7 +26,7 @@ void tell(const settings& s, const std::string& kind, const std::string& what, c
   if (!s.json)
     return put_line(kind + (what.empty() ? "" : " " + printable(what)) + ": " + result);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
   if (!what.empty())
     w.field(kind, what);
@@ -39,7 +39,7 @@ void tell(const settings& s, const std::string& kind, const std::string& what, c
 void make_join_token(const settings& s, const std::string& replaces, std::uint32_t ttl_seconds, bool force) {
   admin_api api{s};
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object();
   if (!replaces.empty())
     w.field("node", replaces);
@@ -54,7 +54,7 @@ void make_join_token(const settings& s, const std::string& replaces, std::uint32
   auto command = join_command(token, peers, replaces);
   if (s.json) {
     std::string text;
-    codec::json_writer{text}
+    json::json_writer{text}
         .begin_object()
         .field("token", token)
         .field("expiresAt", text_in(made.body, "expiresAt"))
@@ -117,7 +117,7 @@ void remove_node(const settings& s, const std::string& node) {
 
 void set_replication(const settings& s, std::uint32_t factor) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("factor", factor).end_object();
+  json::json_writer{body}.begin_object().field("factor", factor).end_object();
   admin_api{s}.send(verb::post, std::string{actions} + "replication", body);
   tell(s, "cluster", {},
        "each partition is held by " + std::to_string(factor) + (factor == 1 ? " member" : " members"));
@@ -125,14 +125,14 @@ void set_replication(const settings& s, std::uint32_t factor) {
 
 void activate_feature(const settings& s, std::uint32_t level) {
   std::string body;
-  codec::json_writer{body}.begin_object().field("level", level).end_object();
+  json::json_writer{body}.begin_object().field("level", level).end_object();
   admin_api{s}.send(verb::post, std::string{actions} + "activate-feature", body);
   tell(s, "cluster", {}, "feature level " + std::to_string(level) + " is active");
 }
 
 void transfer_partition(const settings& s, std::uint32_t partition, const std::string& to) {
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field("partition", partition);
   if (!to.empty())
     w.field("to", to);
@@ -145,7 +145,7 @@ void move_event(const settings& s, const std::string& event, std::uint32_t parti
   using clock = std::chrono::steady_clock;
   admin_api api{s};
   std::string body;
-  codec::json_writer{body}.begin_object().field("event", event).field("partition", partition).end_object();
+  json::json_writer{body}.begin_object().field("event", event).field("partition", partition).end_object();
   auto is_there = [&] {
     return flag_in(api.send(verb::post, std::string{actions} + "move", body, "moving the event").body, "moved");
   };
@@ -203,7 +203,7 @@ void make_certificates(const settings& s, const std::filesystem::path& folder, c
   auto made = make_cluster_certificates(folder, names);
   if (s.json) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("newAuthority", made.new_authority).key("files").begin_array();
     for (const auto& file : made.files)
       w.string(file.string());

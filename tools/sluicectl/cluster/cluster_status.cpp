@@ -1,9 +1,9 @@
 // cluster status: nodes and partitions as tables, then the findings as sentences. --watch redraws them in place on a
 // terminal.
-#include "sluicectl/cluster/cluster_text.hpp"
-#include "sluicectl/cli/commands.hpp"
 #include "platform/diagnosis/finding_json.hpp"
+#include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -14,7 +14,7 @@ namespace {
 
 using clock = std::chrono::steady_clock;
 
-std::vector<std::string> lines_of(const codec::document& cluster) {
+std::vector<std::string> lines_of(const json::document& cluster) {
   auto lines = cluster_lines(cluster);
   lines.emplace_back();
   for (auto& line : finding_lines(cluster))
@@ -25,7 +25,7 @@ std::vector<std::string> lines_of(const codec::document& cluster) {
 void print(const settings& s, const admin_api::answer& got) {
   std::string text;
   if (s.json) {
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("cluster").raw(got.text);
     w.key("troubles").begin_array();
     for (const auto& trouble : cluster_troubles(got.body))

@@ -13,7 +13,7 @@ namespace sluice::ctl {
 
 namespace {
 
-using codec::document;
+using json::document;
 
 std::string lower(std::string text) {
   std::transform(text.begin(), text.end(), text.begin(),

@@ -15,25 +15,25 @@ constexpr std::int64_t disk_worth_telling = std::int64_t{2} << 30;
 
 /// Header, nodes and partitions, one string per line, not cut to any width. `cluster`: the answer to GET
 /// /admin/v1/cluster.
-std::vector<std::string> cluster_lines(const codec::document& cluster);
+std::vector<std::string> cluster_lines(const json::document& cluster);
 
 /// The node's findings. For a node of version 0.2 or older, which reports none, they are derived from its figures.
-diagnosis::findings cluster_findings(const codec::document& cluster);
+diagnosis::findings cluster_findings(const json::document& cluster);
 
 /// The problems of nodes and partitions, each with its fix. `cluster status` fails if there is one.
-std::vector<std::string> cluster_troubles(const codec::document& cluster);
+std::vector<std::string> cluster_troubles(const json::document& cluster);
 
 /// The problems of events and consumers. They do not make `cluster status` fail, since they do not delay a restart.
-std::vector<std::string> sale_troubles(const codec::document& cluster);
+std::vector<std::string> sale_troubles(const json::document& cluster);
 
 /// All findings and the verdict, one string per line.
-std::vector<std::string> finding_lines(const codec::document& cluster);
+std::vector<std::string> finding_lines(const json::document& cluster);
 
 /// Whether the cluster has no problem, all running nodes serve, and no replica is being moved or copied.
-bool is_settled(const codec::document& cluster);
+bool is_settled(const json::document& cluster);
 
 /// What is in progress and no problem: drains, upgrades, replicas being copied.
-std::vector<std::string> cluster_notes(const codec::document& cluster);
+std::vector<std::string> cluster_notes(const json::document& cluster);
 
 /// One thing to do about the cluster's size or a node.
 struct advice {
@@ -43,13 +43,13 @@ struct advice {
 };
 
 /// Whether to add, replace or remove a node, and why. The thresholds are in cluster_advice.cpp.
-std::vector<advice> cluster_advice(const codec::document& cluster);
+std::vector<advice> cluster_advice(const json::document& cluster);
 
 /// Advice to raise the replication factor; empty: none.
-std::string thin_replication(const codec::document& cluster);
+std::string thin_replication(const json::document& cluster);
 
 /// Number of partitions that the node with this name leads or holds a replica of.
-std::size_t held_by(const codec::document& cluster, const std::string& name);
+std::size_t held_by(const json::document& cluster, const std::string& name);
 
 /// The command to run on a new node. If `peers` is empty, it contains the placeholder PEER-ADDRESS.
 std::string join_command(const std::string& token, const std::vector<std::string>& peers, const std::string& name);

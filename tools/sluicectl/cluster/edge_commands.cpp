@@ -12,7 +12,7 @@ namespace {
 constexpr const char* block_list = "/admin/v1/blocklist";
 
 /// The same calls at several nodes count together.
-void print_totals(const codec::document& told) {
+void print_totals(const json::document& told) {
   std::map<std::vector<std::string>, std::int64_t> sums;
   for (const auto& node : list_in(told, "nodes"))
     for (const auto& t : list_in(node, "totals")) {
@@ -28,7 +28,7 @@ void print_totals(const codec::document& told) {
 }
 
 /// The same client at several nodes is one.
-void print_clients(const codec::document& told, std::size_t most, bool only_seen) {
+void print_clients(const json::document& told, std::size_t most, bool only_seen) {
   struct line {
     std::int64_t calls = 0;
     std::string last;
@@ -98,7 +98,7 @@ void list_blocked(const settings& s) {
 
 void block_client(const settings& s, const client_block& b) {
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field("client", b.client).field("seconds", b.seconds).field("reason", b.reason);
   w.field("wide", b.is_wide).end_object();
   auto made = admin_api{s}.send(verb::post, block_list, body);

@@ -101,7 +101,7 @@ void inspect_log(const settings& s, const log_question& q) {
     for (const auto& c : commands) {
       const auto* body = c.find("command");
       auto what = body && !body->fields.empty()
-                      ? body->fields.front().name + " " + codec::canonical_json(body->fields.front().value)
+                      ? body->fields.front().name + " " + json::canonical_json(body->fields.front().value)
                       : std::string{};
       constexpr std::size_t shown_max = 100;
       if (what.size() > shown_max) {
@@ -110,7 +110,7 @@ void inspect_log(const settings& s, const log_question& q) {
           what.pop_back();
         what += "…";
       }
-      t.add({index, term, codec::to_text(wall_time_from_ms(number_in(e, "wallTimeMs"))), figure_in(e, "logTimeMs"),
+      t.add({index, term, json::to_text(wall_time_from_ms(number_in(e, "wallTimeMs"))), figure_in(e, "logTimeMs"),
              text_in(c, "to"), what});
       index.clear();
       term.clear();

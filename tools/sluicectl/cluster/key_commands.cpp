@@ -1,9 +1,9 @@
 // key: lists, creates and deletes API keys, and replaces a lost admin key.
-#include "sluicectl/cli/commands.hpp"
-#include "sluicectl/cli/confirmation.hpp"
-#include "services/control/key_request.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "services/control/key_request.hpp"
+#include "sluicectl/cli/commands.hpp"
+#include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
 
@@ -73,7 +73,7 @@ void create_key(const settings& s, const std::string& name, const std::string& r
   if (!output.empty())
     file.emplace(output);
   std::string body;
-  codec::json_writer{body}.begin_object().field("name", name).field("role", role).end_object();
+  json::json_writer{body}.begin_object().field("name", name).field("role", role).end_object();
   auto made = api.send(verb::post, "/admin/v1/keys", body);
   auto key = text_in(made.body, "key");
   if (!file) {
@@ -89,7 +89,7 @@ void create_key(const settings& s, const std::string& name, const std::string& r
   if (!s.json)
     return put_line(name + ": created, " + role + ", saved in " + output.string());
   std::string text;
-  codec::json_writer{text}
+  json::json_writer{text}
       .begin_object()
       .field("name", name)
       .field("role", role)
@@ -100,13 +100,13 @@ void create_key(const settings& s, const std::string& name, const std::string& r
 
 void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output) {
   auto user = user_of_node(data);
-  auto key = "slk_" + base32(http::random_bytes<25>());
-  auto hash = http::sha256_hex(key);
-  auto name = node::recovered_key_name(hash);
+  auto key = "slk_" + base32(crypto::random_bytes<25>());
+  auto hash = crypto::sha256_hex(key);
+  auto name = control::recovered_key_name(hash);
   std::optional<new_private_file> file;
   if (!output.empty() && !file.emplace(output).write_line(key))
     throw failure{exit_code::refused, "cannot write " + output.string() + ": " + std::strerror(errno)};
-  auto request = data / node::key_request_file;
+  auto request = data / control::key_request_file;
   write_key_request(request, user, hash);
   if (file)
     file->keep();
@@ -120,7 +120,7 @@ void recover_key(const settings& s, const std::filesystem::path& data, const std
     return;
   }
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("name", name).field("role", "admin").field("active", is_active);
   w.field(file ? "file" : "key", file ? output.string() : key).end_object();
   put_line(text);
@@ -135,7 +135,7 @@ void delete_key(const settings& s, const std::string& name, bool yes) {
   if (!s.json)
     return put_line(name + ": deleted");
   std::string text;
-  codec::json_writer{text}.begin_object().field("name", name).field("result", "deleted").end_object();
+  json::json_writer{text}.begin_object().field("name", name).field("result", "deleted").end_object();
   put_line(text);
 }
 

@@ -1,7 +1,7 @@
 #include "sluicectl/cluster/monitoring_commands.hpp"
 
-#include "sluicectl/feed/feed_commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@ namespace sluice::ctl {
 
 namespace {
 
-void print_alert(const codec::document& a) {
+void print_alert(const json::document& a) {
   bool is_firing = text_in(a, "state") == "FIRING";
   auto row = [&a](const char* label, std::string_view name) {
     if (auto text = text_in(a, name); !text.empty())
@@ -30,7 +30,7 @@ void print_alert(const codec::document& a) {
   put("\n");
 }
 
-void print_destinations(const codec::document& told) {
+void print_destinations(const json::document& told) {
   table t{{"DESTINATION", "TARGET", "DELIVERED", "FAILED", "LAST ERROR"}};
   for (const auto& d : list_in(told, "destinations"))
     t.add({printable(text_in(d, "name")), printable(text_in(d, "target")), figure_in(d, "delivered"),
@@ -48,7 +48,7 @@ void list_alerts(const settings& s, bool with_resolved) {
   if (s.json)
     return put_line(told.text);
   const auto& all = list_in(told.body, "alerts");
-  auto is_firing = [](const codec::document& a) { return text_in(a, "state") == "FIRING"; };
+  auto is_firing = [](const json::document& a) { return text_in(a, "state") == "FIRING"; };
   if (std::none_of(all.begin(), all.end(), is_firing))
     put("no alert is firing\n\n");
   for (const auto& a : all)

@@ -1,8 +1,8 @@
 // status, verify, fairness and audit.
-#include "sluicectl/cli/commands.hpp"
 #include "platform/diagnosis/finding_json.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
+#include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -48,7 +48,7 @@ std::string joined_parts(const std::vector<std::string>& parts) {
 }
 
 /// What /readyz leaves out of its findings because it is public, such as a payment provider's reason.
-std::string details_of(const diagnosis::findings& shown, const codec::document& cluster) {
+std::string details_of(const diagnosis::findings& shown, const json::document& cluster) {
   std::string text;
   const auto* reported = cluster.find("findings");
   if (reported == nullptr)
@@ -98,7 +98,7 @@ void show_status(const settings& s, unsigned wait_seconds) {
     cluster = api.get("/admin/v1/cluster");
   if (s.json) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("url", api.address().text()).field("ready", now.ready).key("reasons").begin_array();
     for (const auto& reason : now.reasons)
       w.string(reason);
@@ -150,7 +150,7 @@ std::string with_seal(const std::string& path, const std::string& seal) {
 }
 
 /// Throws if the given seal does not hold: then the rest of the answer means nothing.
-void check_seal(const codec::document& answer, const std::string& what, const std::string& seal) {
+void check_seal(const json::document& answer, const std::string& what, const std::string& seal) {
   if (seal.empty())
     return;
   if (flag_in(answer, "sealErased"))
@@ -168,7 +168,7 @@ void check_seal(const codec::document& answer, const std::string& what, const st
             "time"};
 }
 
-void show_seal(const codec::document& answer, const std::string& seal) {
+void show_seal(const json::document& answer, const std::string& seal) {
   put_line("seal " + printable(text_in(answer, "seal")) + (seal.empty() ? "" : "; the given seal holds"));
   if (auto lasting = text_in(answer, "lastingSeal"); !lasting.empty())
     put_line("lasting digest " + printable(lasting) + ", which still holds after an erasure");
@@ -204,7 +204,7 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     put_line(printable(event) + (ok ? ": ok" : ": NOT OK") + ", " + grouped(number_in(p, "facts")) +
              " records recounted up to index " + figure_in(p, "index"));
     table t{{"BLOCK", "CAPACITY", "AVAILABLE", "HELD", "CONFIRMED", "BLOCKED", "OK"}};
-    auto row = [&](const std::string& name, const codec::document& d, const std::string& verdict) {
+    auto row = [&](const std::string& name, const json::document& d, const std::string& verdict) {
       t.add({name, figure_in(d, "capacity"), figure_in(d, "available"), figure_in(d, "held"), figure_in(d, "confirmed"),
              figure_in(d, "blocked"), verdict});
     };
@@ -254,7 +254,7 @@ void show_fairness(const settings& s, const std::string& event) {
   put_line(printable(event) + ": " + grouped(number_in(f, "admitted")) + " of " + grouped(number_in(f, "joined")) +
            " admitted, " +
            (overtaken == 0 ? "nobody was overtaken" : "IN " + grouped(overtaken) + " CASES OUT OF ORDER"));
-  static const codec::document none;
+  static const json::document none;
   const auto* waits = f.find("waitMs");
   const auto* lost = f.find("notServed");
   auto seconds = [&](const char* name) { return grouped(number_in(waits ? *waits : none, name) / 1000) + " s"; };

@@ -1,7 +1,7 @@
 #include "sluicectl/events/earlier_event.hpp"
 
-#include "formats/event_file/event_file.hpp"
 #include "domain/definition/lookups.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/seat_marks.hpp"
 
@@ -109,9 +109,9 @@ std::optional<earlier_event> earlier_event_finder::ask_node(const std::string& i
     auto answer = api.try_get("/admin/v1/events/" + url_part(id));
     if (answer.status == 404)
       return std::nullopt;
-    std::vector<codec::document_error> errors; // a newer node may have settings that this program does not know
+    std::vector<json::document_error> errors; // a newer node may have settings that this program does not know
     if (answer.status == 200)
-      return earlier_event{codec::read_event_file(answer.body, errors, codec::file_of::node), "the node"};
+      return earlier_event{event_file::read_event_file(answer.body, errors, event_file::file_of::node), "the node"};
     obstacle = "it answered with status " + std::to_string(answer.status);
   } catch (const failure& why) {
     obstacle = why.message();

@@ -1,8 +1,8 @@
 // Finds the version of an event that an import replaces, so that the import can keep its ids.
 #pragma once
 
-#include "sluicectl/cli/admin_api.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "sluicectl/cli/admin_api.hpp"
 
 #include <optional>
 #include <string>

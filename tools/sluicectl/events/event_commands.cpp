@@ -1,13 +1,13 @@
 // Setting events up and running them.
-#include "formats/event_file/event_file.hpp"
 #include "base/json/times.hpp"
+#include "domain/definition/event_definition.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "sluicectl/cli/fields.hpp"
 #include "sluicectl/events/event_series.hpp"
 #include "sluicectl/events/event_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
-#include "sluicectl/cli/fields.hpp"
 #include "sluicectl/events/forecast_text.hpp"
 
 #include <algorithm>
@@ -27,8 +27,8 @@ std::string path_of(const std::string& event) {
 
 /// A time of the API where the event takes place.
 std::string local_time(const std::string& time, const std::string& zone) {
-  auto at = codec::time_from(time, "UTC");
-  return at ? codec::local_text(*at, zone) : time;
+  auto at = json::time_from(time, "UTC");
+  return at ? json::local_text(*at, zone) : time;
 }
 
 std::string seats_text(std::int64_t count) {
@@ -51,7 +51,7 @@ std::string value_text(const std::string& pointer, const std::string& value, con
   std::int64_t ms = 0;
   if (!is_time || std::from_chars(value.data(), value.data() + value.size(), ms).ptr != value.data() + value.size())
     return value;
-  return codec::local_text(wall_time_from_ms(ms), zone);
+  return json::local_text(wall_time_from_ms(ms), zone);
 }
 
 /// Where force would help: seats that a file takes from their owners.
@@ -69,7 +69,7 @@ std::string force_hint(const std::string& why, bool force) {
 }
 
 /// Sends a file and adds path and line to whatever the node has against it.
-admin_api::answer send_file(admin_api& api, const event_file& file, verb method, const std::string& target,
+admin_api::answer send_file(admin_api& api, const loaded_event& file, verb method, const std::string& target,
                             bool force) {
   try {
     return api.send(method, target, file.json(), "sending " + file.path);
@@ -81,12 +81,12 @@ admin_api::answer send_file(admin_api& api, const event_file& file, verb method,
   }
 }
 
-void show_difference(const event_file& file, const codec::document& plan) {
+void show_difference(const loaded_event& file, const json::document& plan) {
   const auto& changes = list_in(plan, "changes");
   const auto& id = file.definition.id;
   if (!flag_in(plan, "exists") && file.is_date)
     return put_line(printable(id) + ": would be created, " + seats_text(number_in(plan, "capacity")) + ", " +
-                    codec::local_text(file.definition.starts_at, file.definition.time_zone));
+                    json::local_text(file.definition.starts_at, file.definition.time_zone));
   if (!flag_in(plan, "exists"))
     return put(printable(id) + ": would be created, " + seats_text(number_in(plan, "capacity")) + "\n" +
                summary_of(file.definition));
@@ -119,7 +119,7 @@ void show_difference(const event_file& file, const codec::document& plan) {
 /// Prints warnings with the line that they are about. One that the dates of a series share is printed once.
 class warning_printer {
 public:
-  void print(const event_file& file, const std::vector<domain::definition_error>& doubts) {
+  void print(const loaded_event& file, const std::vector<domain::definition_error>& doubts) {
     for (const auto& [pointer, detail] : doubts) {
       auto at =
           pointer.starts_with('/') ? located(file, {{{}, 0, pointer, {}}}).front() : mistake{file.path, 0, {}, {}};
@@ -131,7 +131,7 @@ public:
   }
 
   /// What the node has doubts about, and this program.
-  void print(const event_file& file, const codec::document& answer) {
+  void print(const loaded_event& file, const json::document& answer) {
     std::vector<domain::definition_error> all;
     for (const auto& w : list_in(answer, "warnings"))
       all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
@@ -146,7 +146,7 @@ private:
 };
 
 /// Only a node knows the provider behind an account's name. Without one, the file's check does not fail.
-std::vector<domain::definition_error> account_doubts(const settings& s, const event_file& file) {
+std::vector<domain::definition_error> account_doubts(const settings& s, const loaded_event& file) {
   std::vector<domain::definition_error> doubts;
   if (file.definition.payment.empty() || file.definition.pays_externally())
     return doubts;
@@ -172,22 +172,22 @@ std::string current_state(admin_api& api, const domain::event_definition& d) {
   return sale_state(d, text_in(event, "phase"), text_in(event, "saleStopped"), now());
 }
 
-std::vector<event_file> read_all(const settings& s, const std::vector<std::string>& files) {
+std::vector<loaded_event> read_all(const settings& s, const std::vector<std::string>& files) {
   progress shown{!s.json};
   shown.show("reading …");
   return read_events(files);
 }
 
-std::vector<domain::definition_error> all_doubts(const settings& s, const event_file& file) {
+std::vector<domain::definition_error> all_doubts(const settings& s, const loaded_event& file) {
   auto doubts = file.doubts;
   std::ranges::move(domain::doubts_about(file.definition, now()), std::back_inserter(doubts));
   std::ranges::move(account_doubts(s, file), std::back_inserter(doubts));
   return doubts;
 }
 
-void put_check_json(const settings& s, const event_file& file) {
+void put_check_json(const settings& s, const loaded_event& file) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("file", file.path).field("ok", true).field("id", file.definition.id);
   w.field("capacity", file.definition.capacity()).key("warnings").begin_array();
   for (const auto& doubt : all_doubts(s, file))
@@ -197,7 +197,7 @@ void put_check_json(const settings& s, const event_file& file) {
 }
 
 /// `events`: those of one file.
-void put_check_summary(const settings& s, std::span<const event_file> events) {
+void put_check_summary(const settings& s, std::span<const loaded_event> events) {
   const auto& first = events.front();
   const auto& d = first.definition;
   if (first.is_date)
@@ -216,7 +216,7 @@ public:
   event_applier(const settings& s, bool force) : settings_{s}, api_{s}, force_{force} {}
 
   /// Tries the events of one file before anything is applied. With `asks`, somebody confirms its warnings.
-  void rehearse(std::span<const event_file> events, bool asks) {
+  void rehearse(std::span<const loaded_event> events, bool asks) {
     for (const auto& file : events) {
       auto plan = try_file(file, file.is_date).body;
       if (asks && (!flag_in(plan, "exists") || differs(plan)))
@@ -232,7 +232,7 @@ public:
       throw failure{exit_code::refused, printable(path) + ": not applied"};
   }
 
-  void show_dry_run(const event_file& file) {
+  void show_dry_run(const loaded_event& file) {
     auto plan = try_file(file, true);
     if (!settings_.json) {
       show_difference(file, plan.body);
@@ -240,7 +240,7 @@ public:
       return put_conflicts(plan.body);
     }
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("file", file.path).field("id", file.definition.id);
     w.field("result", plan.body.find("refusal") != nullptr ? "would-be-refused"
                       : !flag_in(plan.body, "exists")      ? "would-be-created"
@@ -250,7 +250,7 @@ public:
     put_line(text);
   }
 
-  void apply(const event_file& file, bool shows_warnings) {
+  void apply(const loaded_event& file, bool shows_warnings) {
     const auto& id = file.definition.id;
     auto done = send_file(api_, file, verb::put, path_of(id) + query(), force_);
     std::string outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
@@ -265,7 +265,7 @@ public:
     put_conflicts(done.body);
   }
 
-  void finish_file(std::span<const event_file> events) {
+  void finish_file(std::span<const loaded_event> events) {
     if (events.front().is_date)
       report_series(settings_, api_, events);
   }
@@ -276,22 +276,22 @@ public:
   }
 
 private:
-  static bool differs(const codec::document& plan) {
+  static bool differs(const json::document& plan) {
     return !list_in(plan, "changes").empty() || number_in(plan, "leftOut") > 0 || flag_in(plan, "seatsChange");
   }
 
-  static void put_conflicts(const codec::document& answer) {
+  static void put_conflicts(const json::document& answer) {
     if (auto conflicts = text_in(answer, "conflicts"); !conflicts.empty())
       put_line("  " + printable(conflicts));
   }
 
-  static void put_applied_json(const event_file& file, const std::string& outcome, const codec::document& answer) {
+  static void put_applied_json(const loaded_event& file, const std::string& outcome, const json::document& answer) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("file", file.path).field("id", file.definition.id).field("result", outcome);
     w.field("revision", number_in(answer, "revision"));
     if (const auto* warnings = answer.find("warnings"))
-      w.key("warnings").raw(codec::canonical_json(*warnings));
+      w.key("warnings").raw(json::canonical_json(*warnings));
     if (auto conflicts = text_in(answer, "conflicts"); !conflicts.empty())
       w.field("conflicts", conflicts);
     w.end_object();
@@ -300,7 +300,7 @@ private:
 
   std::string query() const { return force_ ? "?force=true" : ""; }
 
-  admin_api::answer try_file(const event_file& file, bool notes_refusal) {
+  admin_api::answer try_file(const loaded_event& file, bool notes_refusal) {
     auto plan = send_file(api_, file, verb::post, path_of(file.definition.id) + "/plan" + query(), force_);
     if (const auto* refusal = plan.body.find("refusal"); refusal != nullptr && notes_refusal) {
       auto why = text_in(*refusal, "detail");
@@ -410,8 +410,8 @@ void show_event(const settings& s, const std::string& event) {
   auto file = api.get(path_of(event), "reading " + event);
   if (s.json)
     return put_line(file.text);
-  std::vector<codec::document_error> errors;
-  auto definition = codec::read_event_file(file.body, errors, codec::file_of::node);
+  std::vector<json::document_error> errors;
+  auto definition = event_file::read_event_file(file.body, errors, event_file::file_of::node);
   // A newer node may know more than this program; then JSON says it all.
   if (!errors.empty())
     return put(pretty(file.body) + "\n");
@@ -457,7 +457,7 @@ void act_on_event(const settings& s, const std::string& event, const std::string
   if (!s.json)
     return put_line(event + ": " + done);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("id", event).field("result", done).end_object();
   put_line(text);
 }
@@ -465,13 +465,13 @@ void act_on_event(const settings& s, const std::string& event, const std::string
 void tell_event(const settings& s, const std::string& event, const std::string& message) {
   admin_api api{s};
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().field("message", message).end_object();
   api.send(verb::post, path_of(event) + "/actions/message", body);
   if (!s.json)
     return put_line(event + (message.empty() ? ": message removed" : ": message shown to everyone in the queue"));
   std::string text;
-  codec::json_writer{text}.begin_object().field("id", event).field("message", message).end_object();
+  json::json_writer{text}.begin_object().field("id", event).field("message", message).end_object();
   put_line(text);
 }
 
@@ -496,7 +496,7 @@ void delete_event(const settings& s, const std::string& event, bool force, bool 
   if (!s.json)
     return put_line(event + ": deleted");
   std::string text;
-  codec::json_writer{text}.begin_object().field("id", event).field("result", "deleted").end_object();
+  json::json_writer{text}.begin_object().field("id", event).field("result", "deleted").end_object();
   put_line(text);
 }
 
@@ -518,9 +518,9 @@ std::uint32_t value_of(const admission_row& row, const std::string& text) {
   return *value;
 }
 
-std::string text_of(const codec::document* settings, const admission_row& row) {
+std::string text_of(const json::document* settings, const admission_row& row) {
   const auto* found = settings ? settings->find(row.name) : nullptr;
-  using kind = codec::document::kind;
+  using kind = json::document::kind;
   if (found == nullptr)
     return row.text(row.usual()); // an older node
   return found->is == kind::boolean  ? (found->boolean ? "true" : "false")
@@ -533,13 +533,13 @@ std::string text_of(const codec::document* settings, const admission_row& row) {
 void draw_places(const settings& s, const std::string& event, const std::string& value) {
   admin_api api{s};
   std::string body;
-  codec::json_writer{body}.begin_object().field("value", value).end_object();
+  json::json_writer{body}.begin_object().field("value", value).end_object();
   api.send(verb::post, path_of(event) + "/actions/draw", body);
   if (!s.json)
     return put_line(
         event + ": the raffle is drawn with this value; verify the draw after the sale with sluicectl verify-order");
   std::string text;
-  codec::json_writer{text}.begin_object().field("id", event).field("value", value).end_object();
+  json::json_writer{text}.begin_object().field("id", event).field("value", value).end_object();
   put_line(text);
 }
 
@@ -552,7 +552,7 @@ void set_admission(const settings& s, const std::string& event, const admission_
       if (row.name == name)
         wished.emplace_back(&row, value_of(row, text));
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object();
   for (const auto& [row, value] : wished)
     w.key(row->name).raw(row->is_flag() || row->words.empty() ? row->text(value) : '"' + row->text(value) + '"');
@@ -571,7 +571,7 @@ void set_admission(const settings& s, const std::string& event, const admission_
   if (!s.json)
     return put(event + (changed ? ": changed, at once\n" : ": unchanged\n") + lines);
   std::string text;
-  codec::json_writer{text}
+  json::json_writer{text}
       .begin_object()
       .field("id", event)
       .field("result", changed ? "changed" : "unchanged")
@@ -593,14 +593,14 @@ void show_stats(const settings& s, const std::string& event) {
       t.add({name, flag_in(value, "finished") ? "finished" : "under way"});
     else if (name == "limitedBy")
       t.add({name, text_in(value, "code") + ": " + limiting_factor_text(value)});
-    else if (value.is == codec::document::kind::boolean)
+    else if (value.is == json::document::kind::boolean)
       t.add({name, value.boolean ? "yes" : "no"});
     else if (name == "waitingList")
       t.add({name, figure_in(value, "waiting") + " waiting, " + figure_in(value, "offered") + " offered"});
     else if (name == "revenue" || name == "moneyOwed")
       t.add({name, money(value.integer, text_in(stats.body, "currency"))});
     else if (name != "currency")
-      t.add({name, value.is == codec::document::kind::integer ? std::to_string(value.integer) : value.text});
+      t.add({name, value.is == json::document::kind::integer ? std::to_string(value.integer) : value.text});
   t.print();
 }
 

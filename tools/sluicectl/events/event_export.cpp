@@ -1,10 +1,10 @@
 #include "sluicectl/events/event_export.hpp"
 
-#include "sluicectl/cli/confirmation.hpp"
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/time/wall_clock.hpp"
-#include "sluicectl/events/export_file.hpp"
+#include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/events/export_file.hpp"
 
 #include <memory>
 
@@ -21,7 +21,7 @@ struct export_arguments {
 
 /// Empty: the failure is not a node's answer.
 std::string problem_code(const failure& why) {
-  auto problem = codec::parse_json(why.problem(), {});
+  auto problem = json::parse_json(why.problem(), {});
   return problem ? text_in(*problem, "code") : std::string{};
 }
 
@@ -64,7 +64,7 @@ private:
   /// The node decides whether deleting is safe.
   void request_deletion(bool is_dry_run) {
     std::string body;
-    codec::json_writer w{body};
+    json::json_writer w{body};
     w.begin_object().field("dryRun", is_dry_run);
     if (!is_dry_run)
       w.field("seal", seal_);
@@ -107,15 +107,15 @@ private:
     }
   }
 
-  void copy_overview(export_file& file, const codec::document& stats) {
+  void copy_overview(export_file& file, const json::document& stats) {
     std::string header;
-    codec::json_writer w{header};
+    json::json_writer w{header};
     w.begin_object().field("format", "sluice-event-export").field("version", 1).field("event", given_.event);
-    w.field("exportedAt", codec::to_text(wall_now())).end_object();
+    w.field("exportedAt", json::to_text(wall_now())).end_object();
     file.add("export", header);
     if (text_in(stats, "phase") == "CLOSED")
       copy_certificate(file); // first, since its comparison can add records
-    file.add("keys", codec::canonical_json(api_.get("/.well-known/jwks.json").body));
+    file.add("keys", json::canonical_json(api_.get("/.well-known/jwks.json").body));
     auto verified = api_.get(path_ + "/verify", "verifying", true);
     seal_ = text_in(verified.body, "seal");
     // The node gives a lasting seal until its records are rewritten.
@@ -123,13 +123,13 @@ private:
       refuse_deletion("an erasure is still changing its records; wait until `sluicectl customer erasures` shows it as "
                       "finished");
     file.add("verification", verified.text);
-    file.add("definition", codec::canonical_json(api_.get(path_, "reading the event file").body));
+    file.add("definition", json::canonical_json(api_.get(path_, "reading the event file").body));
     file.add("stats", api_.get(path_ + "/stats").text);
     file.add("fairness", api_.get(path_ + "/fairness", "reading the queue's order", true).text);
     auto audit = api_.get(path_ + "/audit", "reading the audit log", true).body;
     for (const auto& entry : list_in(audit, "records")) {
       created_at_ = created_at_.empty() ? text_in(entry, "at") : created_at_;
-      file.add("audit", codec::canonical_json(entry));
+      file.add("audit", json::canonical_json(entry));
     }
   }
 
@@ -145,11 +145,11 @@ private:
       if (page.body.find(list) == nullptr)
         throw foreign_answer(list);
       for (const auto& item : list_in(page.body, list))
-        file.add(kind, codec::canonical_json(item));
+        file.add(kind, json::canonical_json(item));
       const auto* next = page.body.find("next");
-      if (next == nullptr || next->is == codec::document::kind::null)
+      if (next == nullptr || next->is == json::document::kind::null)
         return;
-      auto after = next->is == codec::document::kind::string ? next->text : std::to_string(next->integer);
+      auto after = next->is == json::document::kind::string ? next->text : std::to_string(next->integer);
       page = api_.get(target + "&after=" + url_part(after), "reading " + std::string{list}, true);
     }
   }
@@ -169,7 +169,7 @@ private:
   }
 
   void take_record(export_file& file, std::string_view line, std::int64_t event_number) {
-    auto record = codec::parse_json(line, {.values_max = line.size()});
+    auto record = json::parse_json(line, {.values_max = line.size()});
     if (!record)
       throw failure{exit_code::refused, "the node sent a feed record that is not JSON; check --url"};
     auto number = number_in(*record, "eventNumber");
@@ -218,7 +218,7 @@ private:
                       (given_.deletes ? " and deleted" : "") + " (reservations: " + figure("reservation") +
                       ", refunds: " + figure("refund") + ", records: " + figure("record") + ")");
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("id", given_.event).field("file", given_.file).field("deleted", given_.deletes);
     w.field("reservations", file.count("reservation")).field("refunds", file.count("refund"));
     w.field("records", file.count("record")).end_object();

@@ -1,8 +1,8 @@
 #include "sluicectl/events/event_includes.hpp"
 
-#include "formats/event_file/event_file_merge.hpp"
 #include "base/core/text/ascii.hpp"
 #include "domain/money.hpp"
+#include "formats/event_file/event_file_merge.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/events/logo.hpp"
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t includes_max = 16;
 
-void shift_lines(codec::document& d, int offset) {
+void shift_lines(json::document& d, int offset) {
   d.line += offset;
   for (auto& item : d.items)
     shift_lines(item, offset);
@@ -24,11 +24,11 @@ void shift_lines(codec::document& d, int offset) {
 }
 
 /// Prices are in minor units, so another currency would silently change all of them.
-void merge_in_one_currency(codec::document& base, const codec::document& overrides,
-                           std::vector<codec::document_error>& errors) {
+void merge_in_one_currency(json::document& base, const json::document& overrides,
+                           std::vector<json::document_error>& errors) {
   const auto* categories = base.find("categories");
   const auto* currency = overrides.find("currency");
-  auto has_price = [](const codec::document& category) {
+  auto has_price = [](const json::document& category) {
     const auto* price = category.find("price");
     return price != nullptr && (price->integer != 0 || !price->text.empty());
   };
@@ -40,11 +40,11 @@ void merge_in_one_currency(codec::document& base, const codec::document& overrid
         {errc::definition_invalid, "/currency",
          "differs from " + before + ", in which an included file has prices: import it again with --currency",
          currency->line});
-  codec::merge_event_file(base, overrides);
+  event_file::merge_event_file(base, overrides);
 }
 
 /// Whether any price is written as money (49.00) rather than in minor units (4900).
-bool writes_money(const codec::document& d, bool is_price = false) {
+bool writes_money(const json::document& d, bool is_price = false) {
   if (is_price && d.text.find_first_not_of("0123456789") != std::string::npos)
     return true;
   return std::ranges::any_of(d.items, [](const auto& item) { return writes_money(item); }) ||
@@ -54,9 +54,9 @@ bool writes_money(const codec::document& d, bool is_price = false) {
 }
 
 /// A file that mixes both notations gets a warning, but two files may each have their own.
-void rewrite_as_money(codec::document& d, const std::string& currency, bool is_price = false) {
-  if (is_price && d.is == codec::document::kind::integer && d.integer > 0) {
-    d.is = codec::document::kind::string;
+void rewrite_as_money(json::document& d, const std::string& currency, bool is_price = false) {
+  if (is_price && d.is == json::document::kind::integer && d.integer > 0) {
+    d.is = json::document::kind::string;
     d.text = domain::amount_text(d.integer, currency) + " " + currency;
   }
   for (auto& item : d.items)
@@ -77,15 +77,15 @@ std::string objection_to_include(const std::string& name) {
 
 } // namespace
 
-std::vector<included_file> resolve_includes(codec::document& event, const std::string& path, int lines,
-                                            std::vector<codec::document_error>& errors) {
+std::vector<included_file> resolve_includes(json::document& event, const std::string& path, int lines,
+                                            std::vector<json::document_error>& errors) {
   std::vector<included_file> included;
   const auto* written = event.find("include");
   if (written == nullptr)
     return included;
-  auto names = written->is == codec::document::kind::array ? written->items : std::vector{*written};
-  codec::document merged;
-  merged.is = codec::document::kind::object;
+  auto names = written->is == json::document::kind::array ? written->items : std::vector{*written};
+  json::document merged;
+  merged.is = json::document::kind::object;
   merged.line = event.line;
   for (const auto& name : names) {
     auto fail = [&](std::string why) {
@@ -105,7 +105,7 @@ std::vector<included_file> resolve_includes(codec::document& event, const std::s
       continue;
     }
     auto part = parse_text(file, text);
-    if (part.is != codec::document::kind::object || part.find("zones") != nullptr || part.find("layout") != nullptr)
+    if (part.is != json::document::kind::object || part.find("zones") != nullptr || part.find("layout") != nullptr)
       fail("names " + file + ", which is no event file; convert a seating plan with `sluicectl event import-plan`");
     else if (part.find("include") != nullptr || part.find("dates") != nullptr)
       fail("names " + file + ", which has `include` or `dates` itself: move these to this file");
@@ -117,10 +117,10 @@ std::vector<included_file> resolve_includes(codec::document& event, const std::s
         !currency.empty() && writes_money(event) && !writes_money(part))
       rewrite_as_money(part, currency);
     for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
-      codec::remove_field(part, own);
+      event_file::remove_field(part, own);
     merge_in_one_currency(merged, part, errors);
   }
-  codec::remove_field(event, "include");
+  event_file::remove_field(event, "include");
   merge_in_one_currency(merged, event, errors);
   event = std::move(merged);
   return included;

@@ -17,8 +17,8 @@ struct included_file {
 
 /// Replaces `include` by the content of the files that it names. `lines` is at least the number of lines of the file at
 /// `path`. Throws if an included file is not valid YAML or JSON.
-std::vector<included_file> resolve_includes(codec::document& event, const std::string& path, int lines,
-                                            std::vector<codec::document_error>& errors);
+std::vector<included_file> resolve_includes(json::document& event, const std::string& path, int lines,
+                                            std::vector<json::document_error>& errors);
 
 /// The file and the line in it that a line of the resolved document stands for.
 std::pair<std::string, int> source_of(int line, const std::string& path, const std::vector<included_file>& included);

@@ -12,39 +12,39 @@ namespace sluice::ctl {
 
 namespace {
 
-std::int64_t total_rate(std::span<const event_file> dates) {
+std::int64_t total_rate(std::span<const loaded_event> dates) {
   std::int64_t rate = 0;
   for (const auto& date : dates)
     rate += date.definition.admission.users_per_minute;
   return rate;
 }
 
-std::string total_rate_text(std::span<const event_file> dates) {
+std::string total_rate_text(std::span<const loaded_event> dates) {
   return "each date has its own queue and limits; together they admit up to " + grouped(total_rate(dates)) +
          " users per minute";
 }
 
 } // namespace
 
-std::vector<std::span<const event_file>> by_file(std::span<const event_file> events) {
-  std::vector<std::span<const event_file>> files;
+std::vector<std::span<const loaded_event>> by_file(std::span<const loaded_event> events) {
+  std::vector<std::span<const loaded_event>> files;
   while (!events.empty()) {
-    auto next = std::ranges::find_if(events, [&](const event_file& e) { return e.path != events.front().path; });
+    auto next = std::ranges::find_if(events, [&](const loaded_event& e) { return e.path != events.front().path; });
     files.emplace_back(events.begin(), next);
     events = events.subspan(files.back().size());
   }
   return files;
 }
 
-std::string series_summary(std::span<const event_file> dates) {
+std::string series_summary(std::span<const loaded_event> dates) {
   table t{{"ID", "STARTS", "SALE OPENS", "SALE CLOSES", "PLACES"}};
   for (const auto& date : dates) {
     const auto& d = date.definition;
     auto when = [&d](const std::optional<wall_time>& at, const char* otherwise) {
-      auto text = at ? codec::local_digits(*at, d.time_zone) : std::string{};
+      auto text = at ? json::local_digits(*at, d.time_zone) : std::string{};
       return at ? text.substr(0, text.rfind(' ')) : otherwise;
     };
-    t.add({d.id, codec::local_text(d.starts_at, d.time_zone), when(d.sale_opens_at, "at once"),
+    t.add({d.id, json::local_text(d.starts_at, d.time_zone), when(d.sale_opens_at, "at once"),
            when(d.sale_closes_at, "manually"), std::to_string(d.capacity())});
   }
   std::string text;
@@ -53,15 +53,15 @@ std::string series_summary(std::span<const event_file> dates) {
   return text + "  " + total_rate_text(dates) + "\n";
 }
 
-void report_series(const settings& s, admin_api& api, std::span<const event_file> dates) {
+void report_series(const settings& s, admin_api& api, std::span<const loaded_event> dates) {
   const auto& series = dates.front().definition.series.id;
   auto dropped = members_of(api, series);
   std::erase_if(dropped, [&](const series_member& member) {
-    return std::ranges::any_of(dates, [&](const event_file& date) { return date.definition.id == member.id; });
+    return std::ranges::any_of(dates, [&](const loaded_event& date) { return date.definition.id == member.id; });
   });
   if (s.json) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("file", dates.front().path).field("series", series).field("dates", dates.size());
     w.field("usersPerMinute", total_rate(dates)).key("dropped").begin_array();
     for (const auto& member : dropped)
@@ -90,7 +90,7 @@ std::vector<series_member> members_of(admin_api& api, const std::string& series)
     dates.emplace_back(text_in(event, "startsAt"), text_in(event, "id"));
   }
   std::ranges::sort(dates);
-  auto now = codec::to_text(std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
+  auto now = json::to_text(std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
   std::vector<series_member> members;
   members.reserve(dates.size());
   for (auto& [starts, id] : dates)

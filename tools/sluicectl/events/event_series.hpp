@@ -12,13 +12,13 @@
 namespace sluice::ctl {
 
 /// The events of each file: one, or the dates of a series.
-std::vector<std::span<const event_file>> by_file(std::span<const event_file> events);
+std::vector<std::span<const loaded_event>> by_file(std::span<const loaded_event> events);
 
 /// Lines for people: a table of the dates, and their admission rate together.
-std::string series_summary(std::span<const event_file> dates);
+std::string series_summary(std::span<const loaded_event> dates);
 
 /// After a dry run or an apply: prints the total admission rate, and the node's dates that the file no longer has.
-void report_series(const settings& s, admin_api& api, std::span<const event_file> dates);
+void report_series(const settings& s, admin_api& api, std::span<const loaded_event> dates);
 
 /// A date of a series on a node.
 struct series_member {

@@ -2,8 +2,8 @@
 
 #include "base/json/times.hpp"
 #include "domain/payment/restores.hpp"
-#include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/cli/output.hpp"
+#include "sluicectl/events/event_rule_summary.hpp"
 
 #include <vector>
 
@@ -22,7 +22,7 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
   std::vector<std::string> lines;
   if (d.sale_opens_at && d.pre_queue_seconds > 0)
     lines.push_back("people can join from " +
-                    codec::local_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}, d.time_zone) +
+                    json::local_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}, d.time_zone) +
                     (d.raffle ? ", and are admitted by raffle" : ", and are admitted in order of arrival"));
   if (d.raffle && !d.raffle_value.empty())
     lines.push_back("the raffle is drawn once `sluicectl event draw " + d.id +
@@ -58,12 +58,12 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
 std::string summary_of(const domain::event_definition& d) {
   std::string text;
   auto line = [&](const std::string& what) { text += "  " + printable(what) + "\n"; };
-  line(d.name + (d.venue.empty() ? "" : ", " + d.venue) + ", " + codec::local_text(d.starts_at, d.time_zone));
+  line(d.name + (d.venue.empty() ? "" : ", " + d.venue) + ", " + json::local_text(d.starts_at, d.time_zone));
   line("on sale from " +
-       (d.sale_opens_at ? codec::local_text(*d.sale_opens_at, d.time_zone) : std::string{"the start"}) + " until " +
-       (d.sale_closes_at ? codec::local_text(*d.sale_closes_at, d.time_zone) : std::string{"it is closed"}));
+       (d.sale_opens_at ? json::local_text(*d.sale_opens_at, d.time_zone) : std::string{"the start"}) + " until " +
+       (d.sale_closes_at ? json::local_text(*d.sale_closes_at, d.time_zone) : std::string{"it is closed"}));
   if (auto deadline = d.cancel_deadline(); d.sells())
-    line(deadline ? "buyers can cancel until " + codec::local_text(*deadline, d.time_zone) : "buyers cannot cancel");
+    line(deadline ? "buyers can cancel until " + json::local_text(*deadline, d.time_zone) : "buyers cannot cancel");
   if (d.pays_externally())
     line("buyers pay in your shop's checkout" + (d.checkout_url.empty() ? std::string{} : ", " + d.checkout_url));
   else if (domain::takes_money(d))
@@ -102,7 +102,7 @@ std::string summary_of(const domain::event_definition& d) {
 namespace {
 
 std::string phase_state(const domain::event_definition& d, std::string_view phase, wall_time now) {
-  auto when = [&](const std::optional<wall_time>& t) { return codec::local_text(*t, d.time_zone); };
+  auto when = [&](const std::optional<wall_time>& t) { return json::local_text(*t, d.time_zone); };
   bool opens_later = d.sale_opens_at && now < *d.sale_opens_at;
   bool closes_later = d.sale_closes_at && now < *d.sale_closes_at;
   bool takes_nobody = d.admission.mode == domain::admission_mode::reject;

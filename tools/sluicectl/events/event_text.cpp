@@ -1,10 +1,10 @@
 #include "sluicectl/events/event_text.hpp"
 
+#include "base/core/text/edited_text.hpp"
+#include "base/core/text/text_id.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_series.hpp"
 #include "formats/event_file/event_text.hpp"
-#include "base/core/text/edited_text.hpp"
-#include "base/core/text/text_id.hpp"
 #include "sluicectl/events/logo.hpp"
 
 #include <algorithm>
@@ -19,11 +19,11 @@ namespace sluice::ctl {
 
 namespace {
 
-using codec::document;
+using json::document;
 
-mistake locate(const event_file& file, std::string pointer, std::string detail, int line) {
-  codec::document_error error{errc::definition_invalid, std::move(pointer), std::move(detail), line};
-  codec::locate_mistake(file.document, error);
+mistake locate(const loaded_event& file, std::string pointer, std::string detail, int line) {
+  json::document_error error{errc::definition_invalid, std::move(pointer), std::move(detail), line};
+  event_file::locate_mistake(file.document, error);
   auto [path, own_line] = source_of(error.line, file.path, file.included);
   return {std::move(path), own_line, std::move(error.pointer), std::move(error.detail)};
 }
@@ -93,7 +93,7 @@ std::string read_text(const std::string& path, std::size_t bytes_max) {
 
 document parse_text(const std::string& path, std::string_view text) {
   document d;
-  if (auto why = codec::parse_event_text(path, text, d))
+  if (auto why = event_file::parse_event_text(path, text, d))
     throw failure{exit_code::refused,
                   "1 mistake; nothing was done",
                   {{path == "-" ? "standard input" : path, why->line, {}, std::move(why->detail)}}};
@@ -103,17 +103,17 @@ document parse_text(const std::string& path, std::string_view text) {
 namespace {
 
 /// Returns the dates of a series. Any other file gets its own definition, and the result is empty.
-std::vector<event_file> read_definitions(event_file& file, std::vector<codec::document_error>& errors) {
-  std::vector<event_file> events;
-  if (!codec::is_series_file(file.document)) {
-    file.definition = codec::read_event_file(file.document, errors, codec::file_of::people, &file.doubts);
+std::vector<loaded_event> read_definitions(loaded_event& file, std::vector<json::document_error>& errors) {
+  std::vector<loaded_event> events;
+  if (!event_file::is_series_file(file.document)) {
+    file.definition = event_file::read_event_file(file.document, errors, event_file::file_of::people, &file.doubts);
     return events;
   }
   for (auto& [name, value] : file.document.fields)
     if (name == "dates")
       for (auto& date : value.items)
         take_in_logo(date, file.path, errors);
-  codec::read_series_file(file.document, errors, [&](codec::series_date date) {
+  event_file::read_series_file(file.document, errors, [&](event_file::series_date date) {
     date.doubts.insert(date.doubts.end(), file.doubts.begin(), file.doubts.end());
     events.push_back(
         {file.path, std::move(date.file), std::move(date.definition), std::move(date.doubts), file.included, true});
@@ -123,16 +123,16 @@ std::vector<event_file> read_definitions(event_file& file, std::vector<codec::do
 
 } // namespace
 
-std::vector<event_file> read_event(const std::string& path, std::vector<mistake>& mistakes) {
+std::vector<loaded_event> read_event(const std::string& path, std::vector<mistake>& mistakes) {
   auto text = read_text(path);
-  event_file file{path, parse_text(path, text), {}, {}};
+  loaded_event file{path, parse_text(path, text), {}, {}};
   if (text.find_first_not_of(" \t\r\n") != text.find('{'))
-    file.doubts = codec::cut_by_comments(text);
-  std::vector<codec::document_error> errors;
+    file.doubts = event_file::cut_by_comments(text);
+  std::vector<json::document_error> errors;
   file.included = resolve_includes(file.document, path, static_cast<int>(std::ranges::count(text, '\n')) + 1, errors);
   bool is_complete = errors.empty(); // otherwise all that an included file has would be reported as missing
   take_in_logo(file.document, path, errors);
-  auto events = is_complete ? read_definitions(file, errors) : std::vector<event_file>{};
+  auto events = is_complete ? read_definitions(file, errors) : std::vector<loaded_event>{};
   std::vector<mistake> found;
   found.reserve(errors.size());
   for (auto& e : errors)
@@ -144,8 +144,8 @@ std::vector<event_file> read_event(const std::string& path, std::vector<mistake>
   return events;
 }
 
-std::vector<event_file> read_events(const std::vector<std::string>& paths) {
-  std::vector<event_file> files;
+std::vector<loaded_event> read_events(const std::vector<std::string>& paths) {
+  std::vector<loaded_event> files;
   std::vector<mistake> mistakes;
   std::size_t bad = 0;
   for (const auto& path : paths) {
@@ -171,7 +171,7 @@ std::vector<event_file> read_events(const std::vector<std::string>& paths) {
   return files;
 }
 
-std::vector<mistake> located(const event_file& file, std::vector<mistake> mistakes) {
+std::vector<mistake> located(const loaded_event& file, std::vector<mistake> mistakes) {
   for (auto& m : mistakes)
     m = locate(file, std::move(m.pointer), std::move(m.detail), 0);
   return mistakes;

@@ -3,8 +3,8 @@
 
 #include "base/json/document.hpp"
 #include "domain/definition/event_definition.hpp"
-#include "sluicectl/events/event_includes.hpp"
 #include "sluicectl/cli/failure.hpp"
+#include "sluicectl/events/event_includes.hpp"
 
 #include <filesystem>
 #include <set>
@@ -21,29 +21,29 @@ std::string read_text(const std::string& path, std::size_t bytes_max = file_byte
 std::string read_bytes(const std::string& path, std::size_t bytes_max = file_bytes_max);
 
 /// Parses JSON if the text begins with '{' and the file is not named .yaml or .yml, else YAML. Throws with path and line.
-codec::document parse_text(const std::string& path, std::string_view text);
+json::document parse_text(const std::string& path, std::string_view text);
 
 /// One valid event file, or one date of a series file.
-struct event_file {
+struct loaded_event {
   std::string path;
-  codec::document document;
+  json::document document;
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts; // what was understood and may be meant otherwise
   std::vector<included_file> included = {};
   bool is_date = false; // of a series file
 
   /// The file as JSON, as sent to the node.
-  std::string json() const { return codec::canonical_json(document); }
+  std::string json() const { return json::canonical_json(document); }
 };
 
 /// Reads and checks a file: one event, or the dates of a series. If it adds to `mistakes`, the result must not be used.
-std::vector<event_file> read_event(const std::string& path, std::vector<mistake>& mistakes);
+std::vector<loaded_event> read_event(const std::string& path, std::vector<mistake>& mistakes);
 
 /// Reads all files, or throws a failure that lists every mistake in every file.
-std::vector<event_file> read_events(const std::vector<std::string>& paths);
+std::vector<loaded_event> read_events(const std::vector<std::string>& paths);
 
 /// Adds file and line to mistakes that a node reported.
-std::vector<mistake> located(const event_file& file, std::vector<mistake> mistakes);
+std::vector<mistake> located(const loaded_event& file, std::vector<mistake> mistakes);
 
 /// Writes a definition as an event file for people, with short forms where possible. Reading it back gives an equal
 /// definition. `unpriced` categories are written without a price: nodes refuse the file until they have one.

@@ -1,9 +1,9 @@
 // Writes an event definition as YAML, as a person would write it by hand.
+#include "base/core/text/ascii.hpp"
+#include "base/json/times.hpp"
+#include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "formats/event_file/made_id.hpp"
-#include "base/json/times.hpp"
-#include "base/core/text/ascii.hpp"
-#include "domain/privacy/retention.hpp"
 #include "sluicectl/events/event_text.hpp"
 
 #include <algorithm>
@@ -29,15 +29,15 @@ std::string scalar(const std::string& text) {
       std::all_of(text.begin(), text.end(), is_plain))
     return text;
   std::string quoted;
-  codec::append_json(quoted, text);
+  json::append_json(quoted, text);
   return quoted;
 }
 
 /// A value in YAML's flow style, on one line.
-std::string flow(const codec::document& value) {
-  using value_kind = codec::document::kind;
+std::string flow(const json::document& value) {
+  using value_kind = json::document::kind;
   if (value.is != value_kind::array && value.is != value_kind::object)
-    return value.is == value_kind::string ? scalar(value.text) : codec::canonical_json(value);
+    return value.is == value_kind::string ? scalar(value.text) : json::canonical_json(value);
   std::string text;
   for (const auto& item : value.items)
     text.append(text.empty() ? "" : ", ").append(flow(item));
@@ -49,12 +49,12 @@ std::string flow(const codec::document& value) {
 
 /// The fields that `write` gives the JSON form of the file, so that both forms have one writer.
 template <class Write>
-std::vector<codec::document_field> json_fields(Write write) {
+std::vector<json::document_field> json_fields(Write write) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write(w.begin_object());
   w.end_object();
-  auto parsed = codec::parse_json(text, {.values_max = text.size(), .keys_max = text.size()});
+  auto parsed = json::parse_json(text, {.values_max = text.size(), .keys_max = text.size()});
   if (!parsed)
     throw failure{exit_code::refused, "cannot write the event as YAML: " + parsed.why().detail};
   return std::move(parsed->fields);
@@ -157,7 +157,7 @@ public:
     if (!d_.categories.empty())
       line(0, "categories:");
     for (const auto& c : d_.categories) {
-      auto rules = after_commas(flow_entries([&c](auto& w) { codec::write_category_rules(w, c); }));
+      auto rules = after_commas(flow_entries([&c](auto& w) { event_file::write_category_rules(w, c); }));
       line(1, "- {id: " + scalar(c.id) + name_beside(c.id, c.name) +
                   (unpriced_.contains(c.id) ? rules + "} # price: is missing"
                                             : ", price: " + std::to_string(c.price) + rules + "}"));
@@ -190,7 +190,7 @@ private:
     out_ += '\n';
   }
 
-  std::string when(wall_time t) const { return scalar(codec::editable_text(t, d_.time_zone)); }
+  std::string when(wall_time t) const { return scalar(json::editable_text(t, d_.time_zone)); }
 
   static std::string name_beside(const std::string& id, const std::string& name) {
     return name == id ? std::string{} : ", name: " + scalar(name);
@@ -206,8 +206,8 @@ private:
 
   void write_sale_lists() {
     for (const auto& [name, value] :
-         json_fields([this](auto& w) { codec::write_sale_lists(w, d_, codec::access_codes::shown); })) {
-      bool is_list = !value.items.empty() && value.items.front().is == codec::document::kind::object;
+         json_fields([this](auto& w) { event_file::write_sale_lists(w, d_, event_file::access_codes::shown); })) {
+      bool is_list = !value.items.empty() && value.items.front().is == json::document::kind::object;
       line(0, is_list ? name + ":" : name + ": " + flow(value));
       for (std::size_t i = 0; is_list && i < value.items.size(); ++i)
         line(1, "- " + flow(value.items[i]));
@@ -229,8 +229,8 @@ private:
       line(0, "areas:");
     for (const auto& area : d_.areas) {
       auto rules = flow_entries([&area](auto& w) {
-        codec::write_area_slots(w, area);
-        codec::write_area_rules(w, area);
+        event_file::write_area_slots(w, area);
+        event_file::write_area_rules(w, area);
       });
       line(1, "- {id: " + scalar(area.id) + name_beside(area.id, area.name) + ", category: " + category(area.category) +
                   ", capacity: " + std::to_string(area.capacity) + after_commas(rules) + "}");
@@ -259,7 +259,8 @@ private:
     });
     auto short_form = range_of(block, row, mine);
     auto placed = positions(row);
-    std::ranges::move(flow_entries([&row](auto& w) { codec::write_seat_marks(w, row); }), std::back_inserter(placed));
+    std::ranges::move(flow_entries([&row](auto& w) { event_file::write_seat_marks(w, row); }),
+                      std::back_inserter(placed));
     if (!short_form.empty() || row.seats.empty()) {
       auto beside = after_commas(placed);
       line(5, "- {id: " + scalar(row.id) + (mine == usual ? std::string{} : ", category: " + category(mine)) +
@@ -272,7 +273,7 @@ private:
     line(6, "seats:");
     for (const auto& seat : row.seats) {
       auto text = "- {number: " + scalar(seat.number);
-      if (seat.id != codec::seat_id(block.id, row.id, seat.number))
+      if (seat.id != event_file::seat_id(block.id, row.id, seat.number))
         text += ", id: " + scalar(seat.id);
       if (seat.category != mine)
         text += ", category: " + category(seat.category);
@@ -310,7 +311,7 @@ private:
       if (!first)
         first = n;
       if (*n != *first + static_cast<std::int64_t>(i) || seat.category != mine ||
-          seat.id != codec::seat_id(block.id, row.id, seat.number))
+          seat.id != event_file::seat_id(block.id, row.id, seat.number))
         return {};
     }
     if (!first)

@@ -21,7 +21,7 @@ bool sync_folder_of(const std::filesystem::path& file) {
 
 void export_file::add(const std::string& kind, std::string_view json) {
   constexpr std::size_t pending_max = 1024 * 1024;
-  codec::json_writer{pending_}.begin_object().field("kind", kind).key("data").raw(json).end_object();
+  json::json_writer{pending_}.begin_object().field("kind", kind).key("data").raw(json).end_object();
   pending_ += '\n';
   ++counts_[kind];
   if (pending_.size() >= pending_max)
@@ -43,7 +43,7 @@ void export_file::write_pending() {
 void export_file::finish(bool is_consistent, bool has_all_records) {
   write_pending();
   std::string last;
-  codec::json_writer w{last};
+  json::json_writer w{last};
   w.begin_object().field("kind", "end").key("data").begin_object().key("lines").begin_object();
   for (const auto& [kind, lines] : counts_)
     w.field(kind, lines);

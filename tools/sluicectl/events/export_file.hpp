@@ -1,8 +1,8 @@
 // The file of an exported event: JSON Lines, of which the last has the counts and a checksum of the others.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "sluicectl/cli/private_file.hpp"
 
 #include <cstdint>
@@ -31,7 +31,7 @@ private:
   std::filesystem::path path_;
   new_private_file file_;
   std::string pending_;
-  http::sha256_stream digest_;
+  crypto::sha256_stream digest_;
   std::map<std::string, std::uint64_t> counts_;
 };
 

@@ -9,8 +9,8 @@ namespace sluice::ctl {
 
 namespace {
 
-const codec::document& forecast_part(const codec::document& d, std::string_view name) {
-  static const codec::document none;
+const json::document& forecast_part(const json::document& d, std::string_view name) {
+  static const json::document none;
   const auto* found = d.find(name);
   return found != nullptr ? *found : none;
 }
@@ -27,7 +27,7 @@ std::string rough_duration(std::int64_t seconds) {
 }
 
 /// Of an object with any of `min`, `likely` and `max`.
-std::string forecast_range(const codec::document& range, std::string (*shown)(std::int64_t)) {
+std::string forecast_range(const json::document& range, std::string (*shown)(std::int64_t)) {
   if (range.find("min") == nullptr)
     return "unknown";
   auto least = shown(number_in(range, "min"));
@@ -38,7 +38,7 @@ std::string forecast_range(const codec::document& range, std::string (*shown)(st
   return "about " + shown(number_in(range, "likely")) + " (" + span + ")";
 }
 
-std::string sell_out_text(const codec::document& sell_out, const std::string& zone) {
+std::string sell_out_text(const json::document& sell_out, const std::string& zone) {
   auto time = [&](std::string_view name) { return local_time_in(sell_out, name, zone).substr(0, 16); };
   auto outlook = text_in(sell_out, "outlook");
   if (outlook == "LIKELY")
@@ -51,7 +51,7 @@ std::string sell_out_text(const codec::document& sell_out, const std::string& zo
   return outlook == "REACHED" ? "reached: every seat is held or sold" : "unknown";
 }
 
-std::string forecast_basis_text(const codec::document& forecast) {
+std::string forecast_basis_text(const json::document& forecast) {
   const auto& measured = forecast_part(forecast, "measured");
   auto basis = text_in(forecast, "basis");
   if (basis == "NONE")
@@ -69,7 +69,7 @@ std::string forecast_basis_text(const codec::document& forecast) {
 
 } // namespace
 
-std::string limiting_factor_text(const codec::document& limited_by) {
+std::string limiting_factor_text(const json::document& limited_by) {
   auto figure = [&](std::string_view name) { return grouped(number_in(limited_by, name)); };
   auto rate = figure("usersPerMinute");
   auto lowered = rate + " of the configured " + figure("configuredUsersPerMinute") + " users per minute";
@@ -92,7 +92,7 @@ std::string limiting_factor_text(const codec::document& limited_by) {
   return found != texts.end() ? found->second : std::string{};
 }
 
-std::vector<std::string> forecast_lines(const codec::document& forecast) {
+std::vector<std::string> forecast_lines(const json::document& forecast) {
   if (text_in(forecast, "status") == "CLOSED")
     return {"the sale is closed, so there is nothing to forecast"};
   const auto& assumed = forecast_part(forecast, "settings");

@@ -9,9 +9,9 @@
 namespace sluice::ctl {
 
 /// `limited_by`: that field of an event's statistics. Empty for a code that this program does not know.
-std::string limiting_factor_text(const codec::document& limited_by);
+std::string limiting_factor_text(const json::document& limited_by);
 
 /// `forecast`: the answer of GET …/forecast.
-std::vector<std::string> forecast_lines(const codec::document& forecast);
+std::vector<std::string> forecast_lines(const json::document& forecast);
 
 } // namespace sluice::ctl

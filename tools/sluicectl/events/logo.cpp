@@ -13,7 +13,7 @@ namespace sluice::ctl {
 
 namespace {
 
-codec::document* field(codec::document& d, std::string_view name) {
+json::document* field(json::document& d, std::string_view name) {
   auto found = std::find_if(d.fields.begin(), d.fields.end(), [&](const auto& f) { return f.name == name; });
   return found == d.fields.end() ? nullptr : &found->value;
 }
@@ -41,7 +41,7 @@ std::string base64(std::string_view bytes) {
 
 } // namespace
 
-void take_in_logo(codec::document& event, const std::string& path, std::vector<codec::document_error>& errors) {
+void take_in_logo(json::document& event, const std::string& path, std::vector<json::document_error>& errors) {
   auto* organiser = field(event, "organiser");
   auto* logo = organiser ? field(*organiser, "logo") : nullptr;
   if (logo == nullptr || logo->text.empty() || logo->text.starts_with("data:"))

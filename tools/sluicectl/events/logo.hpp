@@ -9,6 +9,6 @@
 namespace sluice::ctl {
 
 /// Puts the image itself into the event, where the file at `path` names one.
-void take_in_logo(codec::document& event, const std::string& path, std::vector<codec::document_error>& errors);
+void take_in_logo(json::document& event, const std::string& path, std::vector<json::document_error>& errors);
 
 } // namespace sluice::ctl

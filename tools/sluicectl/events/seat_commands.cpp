@@ -56,7 +56,7 @@ void change_off_sale_seats(const settings& s, const seat_arguments& a, bool off_
   if (a.seats.empty() && a.group.empty())
     throw failure{exit_code::usage, "name the seats, or give --group; see: sluicectl seats list " + a.event};
   std::string body;
-  codec::json_writer w{body};
+  json::json_writer w{body};
   w.begin_object().key("seats").begin_array();
   for (const auto& seat : a.seats)
     w.string(seat);

@@ -16,7 +16,7 @@ using clock = std::chrono::steady_clock;
 /// One event at one tick.
 struct sample {
   std::string id;
-  codec::document stats;
+  json::document stats;
   std::int64_t admitted_tenths = 0; // per second, times ten
 };
 
@@ -99,7 +99,7 @@ private:
   }
 
   /// Empty unless the payment account's rate limit is what holds admission back.
-  static std::string cap_note(const codec::document& stats) {
+  static std::string cap_note(const json::document& stats) {
     auto cap = number_in(stats, "admissionCap");
     bool binds = cap > 0 && number_in(stats, "usersPerMinute") >= cap && number_in(stats, "waitingUsers") > 0;
     return binds ? "the payment provider's rate limit allows " + grouped(cap) + " users per minute" : "";
@@ -109,7 +109,7 @@ private:
     std::string text;
     for (const auto& s : samples) {
       if (settings_.json) {
-        codec::json_writer w{text};
+        json::json_writer w{text};
         w.begin_object().field("id", s.id).field("phase", text_in(s.stats, "phase"));
         for (const char* name : {"waitingUsers", "activeUsers"})
           w.field(name, number_in(s.stats, name));

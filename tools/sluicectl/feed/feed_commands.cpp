@@ -48,7 +48,7 @@ std::string secret_in(const std::string& file) {
 }
 
 /// What an operator can do about a webhook that is not well.
-void advise_on(const codec::document& hook) {
+void advise_on(const json::document& hook) {
   auto name = printable(text_in(hook, "name"));
   auto state = text_in(hook, "state");
   if (auto why = text_in(hook, "lastFailure"); !why.empty())
@@ -95,7 +95,7 @@ void confirm_refunds(admin_api& api, const api_fields& selection) {
 
 std::string api_fields::json() const {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
   auto write = [&]<class Value>(const std::map<std::string, Value>& all) {
     for (const auto& [name, value] : all)

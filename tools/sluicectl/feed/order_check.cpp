@@ -10,9 +10,9 @@ namespace sluice::ctl {
 
 namespace {
 
-std::optional<codec::document> json_part(std::string_view encoded) {
-  auto text = http::from_base64url(encoded);
-  auto parsed = text ? codec::parse_json(*text) : codec::parse_json("");
+std::optional<json::document> json_part(std::string_view encoded) {
+  auto text = crypto::from_base64url(encoded);
+  auto parsed = text ? json::parse_json(*text) : json::parse_json("");
   return parsed ? std::optional{std::move(*parsed)} : std::nullopt;
 }
 
@@ -28,10 +28,10 @@ std::vector<std::string> split(const std::string& text, char by) {
 
 } // namespace
 
-order_check::order_check(std::string event, const codec::document& keys) : event_{std::move(event)} {
+order_check::order_check(std::string event, const json::document& keys) : event_{std::move(event)} {
   for (const auto* list : {"keys", "retiredKeys"})
     for (const auto& key : list_in(keys, list))
-      keys_[text_in(key, "kid")] = http::from_base64url(text_in(key, "x")).value_or("");
+      keys_[text_in(key, "kid")] = crypto::from_base64url(text_in(key, "x")).value_or("");
 }
 
 void order_check::say(const std::string& what) {
@@ -40,7 +40,7 @@ void order_check::say(const std::string& what) {
     wrong_.push_back(what);
 }
 
-void order_check::take(const codec::document& line) {
+void order_check::take(const json::document& line) {
   auto at = text_in(line, "at");
   if (line.find("lane") != nullptr)
     lane_of_[static_cast<std::uint32_t>(number_in(line, "joined"))] = number_in(line, "lane");
@@ -85,13 +85,13 @@ void order_check::take_joined(std::uint32_t ticket, const std::string& mark) {
   if (ticket != last_ + 1)
     say("ticket " + std::to_string(ticket) + " follows " + std::to_string(last_));
   last_ = ticket;
-  marks_.add(http::from_base64url(mark).value_or(""));
+  marks_.add(crypto::from_base64url(mark).value_or(""));
   tickets_.push_back(ticket);
   mark_of_[ticket] = mark;
   present_with(ticket).insert(ticket);
 }
 
-void order_check::take_let_in(const codec::document& tickets, const std::string& at) {
+void order_check::take_let_in(const json::document& tickets, const std::string& at) {
   for (const auto& item : tickets.items) {
     auto ticket = static_cast<std::uint32_t>(item.integer);
     auto& lane = present_with(ticket);
@@ -110,7 +110,7 @@ void order_check::take_let_in(const codec::document& tickets, const std::string&
 }
 
 /// Everybody who waits gets a new ticket: those who took part by the hash of seed and ticket, the others behind them.
-void order_check::take_drawn(const codec::document& line) {
+void order_check::take_drawn(const json::document& line) {
   seed_ = text_in(line, "seed");
   root_ = text_in(line, "root");
   value_ = text_in(line, "publicValue");
@@ -151,8 +151,8 @@ void order_check::take_statement(const std::string& statement) {
   if (!says)
     return say("a statement cannot be read");
   auto key = keys_.find(text_in(*header, "kid"));
-  auto signature = http::from_base64url(parts[2]).value_or("");
-  if (key == keys_.end() || !http::is_signed_by(key->second, parts[0] + "." + parts[1], signature))
+  auto signature = crypto::from_base64url(parts[2]).value_or("");
+  if (key == keys_.end() || !crypto::is_signed_by(key->second, parts[0] + "." + parts[1], signature))
     return say("a statement of " + text_in(*says, "at") + " is not signed by a key of this cluster");
   auto tickets = static_cast<std::size_t>(number_in(*says, "tickets"));
   if (text_in(*says, "event") != event_ || tickets > marks_.size() ||
@@ -162,19 +162,19 @@ void order_check::take_statement(const std::string& statement) {
 
 std::string order_check::look_for(const std::string& receipt) {
   auto parts = split(receipt, '.');
-  auto user = parts.size() == 3 ? http::from_base64url(parts[2]) : std::nullopt;
+  auto user = parts.size() == 3 ? crypto::from_base64url(parts[2]) : std::nullopt;
   if (!user)
     return "this is not a valid receipt";
-  auto tag = http::hmac_sha256{parts[1]}.sign(event_ + "/" + parts[0] + "/" + *user);
+  auto tag = crypto::hmac_sha256{parts[1]}.sign(event_ + "/" + parts[0] + "/" + *user);
   auto known = mark_of_.find(static_cast<std::uint32_t>(std::strtoul(parts[0].c_str(), nullptr, 10)));
   if (known == mark_of_.end())
     return "the log has nobody with ticket " + parts[0];
-  return known->second == http::base64url({tag.data(), tag.size()})
+  return known->second == crypto::base64url({tag.data(), tag.size()})
              ? std::string{}
              : "ticket " + parts[0] + " is somebody else's in the log";
 }
 
-void order_check::check_raffle(const codec::document& raffle) {
+void order_check::check_raffle(const json::document& raffle) {
   if (text_in(raffle, "state") == "REMOVED" && !is_raffle_removed_) // below feature level 5, the log does not say so
     say("the raffle was removed after entry had closed and before the draw");
   if (seed_.empty())

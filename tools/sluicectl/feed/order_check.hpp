@@ -2,8 +2,8 @@
 // what made them.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/core/hash/merkle_tree.hpp"
+#include "base/json/document.hpp"
 
 #include <cstdint>
 #include <map>
@@ -18,15 +18,15 @@ namespace sluice::ctl {
 class order_check {
 public:
   /// `keys`: the answer of /.well-known/jwks.json.
-  order_check(std::string event, const codec::document& keys);
+  order_check(std::string event, const json::document& keys);
 
-  void take(const codec::document& line);
+  void take(const json::document& line);
 
   /// The receipt's ticket is in the log, with its owner's mark. Says what is wrong; empty: nothing.
   std::string look_for(const std::string& receipt);
 
   /// Checks a raffle against what `GET …/order` says of it.
-  void check_raffle(const codec::document& raffle);
+  void check_raffle(const json::document& raffle);
 
   const std::vector<std::string>& wrong() const { return wrong_; }
 
@@ -50,8 +50,8 @@ private:
   void say(const std::string& what);
   std::set<std::uint32_t>& present_with(std::uint32_t ticket);
   void take_joined(std::uint32_t ticket, const std::string& mark);
-  void take_let_in(const codec::document& tickets, const std::string& at);
-  void take_drawn(const codec::document& line);
+  void take_let_in(const json::document& tickets, const std::string& at);
+  void take_drawn(const json::document& line);
   void take_change(const std::string& what, const std::string& at);
   void take_statement(const std::string& statement);
 

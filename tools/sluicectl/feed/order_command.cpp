@@ -38,7 +38,7 @@ void verify_order(const settings& s, const std::string& event, const std::string
   auto let_in_at = receipt.empty() ? std::string{} : check.let_in_at(ticket);
   if (s.json) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("event", event).field("ok", wrong.empty()).field("joined", check.joined());
     w.field("letIn", check.let_in()).field("overtaken", check.overtaken()).field("drawn", check.drawn());
     w.field("statements", check.statements()).field("raffleReopened", check.reopened());

@@ -1,8 +1,8 @@
 // reservations, replay, certificate, reconcile, event warm-up and event rehearse.
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/election_wait.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 
@@ -15,7 +15,7 @@ std::string sale_path(const std::string& event, const std::string& what) {
 }
 
 /// The event's time zone; older nodes do not name it.
-std::string time_zone_in(const codec::document& told) {
+std::string time_zone_in(const json::document& told) {
   auto zone = text_in(told, "timeZone");
   return zone.empty() ? "UTC" : zone;
 }
@@ -26,13 +26,13 @@ table reservation_table(const std::string& time_zone) {
 }
 
 /// By name where ids were made from names, see codec::made_id.
-std::string places_text(const codec::document& reservation) {
+std::string places_text(const json::document& reservation) {
   auto ids = texts_in(reservation, "places");
   return ids.find('~') == std::string::npos ? ids : texts_in(reservation, "placeNames");
 }
 
 /// The reservation's reason, and what its state and amount do not show.
-std::string remarks_on(const codec::document& r) {
+std::string remarks_on(const json::document& r) {
   auto text = text_in(r, "reason");
   auto add = [&](const std::string& remark) { text.append(text.empty() ? "" : "; ").append(remark); };
   if (auto refunded = number_in(r, "refundedAmount"); refunded > 0 && refunded < number_in(r, "amount"))
@@ -44,7 +44,7 @@ std::string remarks_on(const codec::document& r) {
   return text;
 }
 
-void add_reservations(table& to, const codec::document& from, const std::string& time_zone) {
+void add_reservations(table& to, const json::document& from, const std::string& time_zone) {
   for (const auto& r : list_in(from, "reservations"))
     to.add({printable(text_in(r, "reservationId")), local_time_in(r, "createdAt", time_zone),
             printable(text_in(r, "userId")), printable(text_in(r, "state")), figure_in(r, "count"),
@@ -52,7 +52,7 @@ void add_reservations(table& to, const codec::document& from, const std::string&
             printable(remarks_on(r))});
 }
 
-std::string provider_text(const codec::document& told) {
+std::string provider_text(const json::document& told) {
   auto word = text_in(told, "provider");
   return word == "COMPARED" ? "compared with the payment provider's list"
          : word == "PARTIAL"
@@ -64,7 +64,7 @@ std::string provider_text(const codec::document& told) {
 
 /// Runs the check, prints its report, and fails unless it is ok.
 void run_check(const settings& s, const std::string& event, const std::string& action, const api_fields& f,
-               void (*print)(const codec::document&), const std::string& otherwise) {
+               void (*print)(const json::document&), const std::string& otherwise) {
   admin_api api{s};
   auto request = [&] { return api.send(verb::post, sale_path(event, "actions/" + action), f.json(), action, true); };
   // An acceptance is not repeated: the first one may have been recorded.
@@ -84,7 +84,7 @@ void run_check(const settings& s, const std::string& event, const std::string& a
   throw failure{exit_code::refused, text};
 }
 
-void print_reconciled(const codec::document& told) {
+void print_reconciled(const json::document& told) {
   const auto& all = list_in(told, "mismatches");
   put_line(printable(text_in(told, "event")) + ": " +
            (flag_in(told, "ok") ? "adds up" : "mismatches: " + std::to_string(all.size())) +
@@ -100,14 +100,14 @@ void print_reconciled(const codec::document& told) {
              (flag_in(m, "repairable") ? "\n  --repair would " : "\n  manual fix: ") + printable(text_in(m, "remedy")));
 }
 
-void print_warmth(const codec::document& told) {
+void print_warmth(const json::document& told) {
   table shown{{"CHECK", "RESULT", "DETAIL"}};
   for (const auto& c : list_in(told, "checks"))
     shown.add({printable(text_in(c, "check")), printable(text_in(c, "result")), printable(text_in(c, "detail"))});
   shown.print();
 }
 
-void print_rehearsed(const codec::document& told) {
+void print_rehearsed(const json::document& told) {
   put_line(grouped(number_in(told, "people")) + " people bought " + grouped(number_in(told, "sold")) +
            " seats and places of a hidden copy in " + tenths(number_in(told, "tookMs") / 100) + " s; the recount " +
            (flag_in(told, "addsUp") ? "adds up" : "does not add up"));

@@ -2,8 +2,8 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
-#include "domain/definition/slot_text.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "domain/definition/slot_text.hpp"
 #include "domain/money.hpp"
 #include "sluicectl/import/words.hpp"
 

@@ -34,9 +34,9 @@ struct listed_area {
 
 struct area_list {
   std::vector<listed_area> areas;
-  bool is_timetable = false;                 // it has a column for credits or times
-  std::vector<codec::document_error> errors; // if there are any, the rest must not be used
-  std::vector<std::string> notes;            // decisions that the user should know of
+  bool is_timetable = false;                // it has a column for credits or times
+  std::vector<json::document_error> errors; // if there are any, the rest must not be used
+  std::vector<std::string> notes;           // decisions that the user should know of
 };
 
 /// Every line becomes an area, further times of one, or an error with its line number. `text` is CSV in UTF-8. For a

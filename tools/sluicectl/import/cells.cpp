@@ -1,10 +1,10 @@
 #include "sluicectl/import/cells.hpp"
 
-#include "formats/event_file/seat_numbers.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/money.hpp"
+#include "formats/event_file/seat_numbers.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
@@ -185,7 +185,7 @@ std::optional<std::vector<std::string>> seats_in_cell(std::string_view text) {
   std::string list{text};
   for (std::string_view word : {" to ", " bis "})
     replace_all(list, word, "-");
-  auto seats = codec::seat_numbers(list, domain::block_seats_max).value_or(std::vector{std::string{text}});
+  auto seats = event_file::seat_numbers(list, domain::block_seats_max).value_or(std::vector{std::string{text}});
   if (!std::all_of(seats.begin(), seats.end(), is_seat_label))
     return std::nullopt;
   return seats;

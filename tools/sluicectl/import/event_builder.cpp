@@ -308,7 +308,7 @@ domain::event_definition described_event(const import_options& options, const st
   d.venue = options.venue;
   d.starts_at = options.starts_at;
   d.time_zone = options.time_zone;
-  d.local_date = codec::local_date(d.starts_at, d.time_zone);
+  d.local_date = json::local_date(d.starts_at, d.time_zone);
   d.currency = options.currency;
   return d;
 }

@@ -28,9 +28,9 @@ struct import_options {
 
 struct imported_event {
   domain::event_definition definition;
-  std::vector<codec::document_error> errors; // if there are any, the definition must not be used
-  std::size_t renamed_seats = 0;             // seats whose id is not their key
-  std::size_t kept_seats = 0;                // seats or areas that have their id from the earlier definition
+  std::vector<json::document_error> errors; // if there are any, the definition must not be used
+  std::size_t renamed_seats = 0;            // seats whose id is not their key
+  std::size_t kept_seats = 0;               // seats or areas that have their id from the earlier definition
   std::vector<std::string> unused_categories;
   std::set<std::string> unpriced; // ids of categories without a price; the 0 in the definition is a placeholder
 };

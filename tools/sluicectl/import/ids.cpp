@@ -1,8 +1,8 @@
 #include "sluicectl/import/ids.hpp"
 
-#include "formats/event_file/made_id.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "formats/event_file/made_id.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
@@ -36,7 +36,7 @@ std::string id_stem(std::string_view text, std::size_t most) {
 
 std::string hashed_id(std::string_view name, std::string_view noun, std::string_view hashed) {
   auto stem = id_stem(name, hashed_stem_bytes_max);
-  return (stem.empty() ? std::string{noun} : stem) + "~" + codec::short_hash(hashed);
+  return (stem.empty() ? std::string{noun} : stem) + "~" + event_file::short_hash(hashed);
 }
 
 } // namespace

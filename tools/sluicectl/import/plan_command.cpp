@@ -1,15 +1,15 @@
 // event import-plan, import-seats and import-areas: turn a seating plan or a table into an event file.
-#include "base/json/times.hpp"
-#include "sluicectl/cli/commands.hpp"
 #include "base/core/text/edited_text.hpp"
+#include "base/json/times.hpp"
 #include "domain/money.hpp"
+#include "sluicectl/cli/commands.hpp"
 #include "sluicectl/events/earlier_event.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
-#include "sluicectl/import/words.hpp"
 #include "sluicectl/import/seat_file.hpp"
+#include "sluicectl/import/words.hpp"
 
 #include <cerrno>
 #include <charconv>
@@ -86,13 +86,13 @@ void read_import_options(plan_command& c) {
       throw failure{exit_code::usage, "--default-price must be an amount in " + o.currency +
                                           ", in minor units or with decimals: 1950 and 19.50 are the same in EUR"};
   }
-  o.time_zone = codec::time_zone_named(o.time_zone);
+  o.time_zone = json::time_zone_named(o.time_zone);
   if (o.time_zone.empty())
     throw failure{exit_code::usage, "--time-zone must be an IANA name such as Europe/Berlin"};
   auto next_month =
       std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()) + std::chrono::days{30};
-  auto at = codec::time_from(c.starts_at.empty() ? codec::local_date(next_month, o.time_zone) + "T19:00" : c.starts_at,
-                             o.time_zone);
+  auto at = json::time_from(c.starts_at.empty() ? json::local_date(next_month, o.time_zone) + "T19:00" : c.starts_at,
+                            o.time_zone);
   if (!at)
     throw failure{exit_code::usage, "--starts-at must be a time such as 2026-12-24T19:30 (in --time-zone) or "
                                     "2026-12-24T19:30:00+01:00"};
@@ -127,7 +127,7 @@ void write_file(const std::string& path, const std::string& text) {
     fail(path);
 }
 
-codec::document plan_in(const std::string& path) {
+json::document plan_in(const std::string& path) {
   auto text = read_text(path);
   auto first = text.find_first_not_of(" \t\r\n");
   if (first == std::string::npos || text[first] != '{')
@@ -138,7 +138,7 @@ codec::document plan_in(const std::string& path) {
   return parse_text(path, text);
 }
 
-[[noreturn]] void refuse_import(const plan_command& c, const std::vector<codec::document_error>& errors) {
+[[noreturn]] void refuse_import(const plan_command& c, const std::vector<json::document_error>& errors) {
   std::vector<mistake> mistakes;
   mistakes.reserve(errors.size());
   for (const auto& e : errors)
@@ -201,7 +201,7 @@ void keep_description(plan_command& c, const domain::event_definition& earlier, 
   o.starts_at = earlier.starts_at;
   if (o.time_zone == import_options{}.time_zone)
     o.time_zone = earlier.time_zone;
-  c.starts_at = codec::to_text(o.starts_at);
+  c.starts_at = json::to_text(o.starts_at);
 }
 
 std::size_t block_count(const domain::event_definition& d) {
@@ -214,7 +214,7 @@ std::size_t block_count(const domain::event_definition& d) {
 void put_import_json(const plan_command& c, const imported_event& made) {
   const auto& d = made.definition;
   std::string summary;
-  codec::json_writer w{summary};
+  json::json_writer w{summary};
   w.begin_object().field("id", d.id).field("file", c.output).field("seats", d.capacity());
   w.field("sections", d.sections.size()).field("blocks", block_count(d)).field("renamedSeats", made.renamed_seats);
   w.field("keptSeats", made.kept_seats).field("areas", d.areas.size()).key("categories").begin_array();
@@ -274,14 +274,14 @@ void put_import_summary(const plan_command& c, const imported_event& made,
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
   if (c.starts_at.empty())
     tell("startsAt was not given; change it in the file or set it in one that includes it; it is now " +
-         codec::local_text(d.starts_at, d.time_zone));
+         json::local_text(d.starts_at, d.time_zone));
 }
 
 /// What an input file has, as a step that builds the event once its earlier version is known.
 struct import_source {
   std::string name;
   std::vector<std::string> notes;
-  std::vector<codec::document_error> errors;
+  std::vector<json::document_error> errors;
   std::function<imported_event(const domain::event_definition& earlier)> build;
 };
 

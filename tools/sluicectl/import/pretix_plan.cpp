@@ -12,8 +12,8 @@ namespace sluice::ctl {
 
 namespace {
 
-using codec::document;
-using codec::object_reader;
+using json::document;
+using json::object_reader;
 
 constexpr std::size_t plan_number_bytes_max = 64;
 

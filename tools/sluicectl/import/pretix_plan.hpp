@@ -9,6 +9,6 @@
 namespace sluice::ctl {
 
 /// Errors have pointers into the plan.
-seating read_pretix_plan(const codec::document& plan);
+seating read_pretix_plan(const json::document& plan);
 
 } // namespace sluice::ctl

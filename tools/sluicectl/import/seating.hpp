@@ -40,9 +40,9 @@ struct seating {
   std::map<std::string, std::int64_t> prices; // by category, in minor units
   std::vector<seating_zone> zones;            // no zone or row is empty
   std::optional<domain::plan_point> focal_point;
-  bool has_seat_ids = false;                 // the keys of seats come from the file, not from rows and numbers
-  std::vector<codec::document_error> errors; // if there are any, the rest must not be used
-  std::vector<std::string> notes;            // decisions that the user should know of
+  bool has_seat_ids = false;                // the keys of seats come from the file, not from rows and numbers
+  std::vector<json::document_error> errors; // if there are any, the rest must not be used
+  std::vector<std::string> notes;           // decisions that the user should know of
 };
 
 } // namespace sluice::ctl

@@ -1,7 +1,7 @@
 #include "sluicectl/import/words.hpp"
 
-#include "base/core/text/ascii.hpp"
 #include "base/core/assert.hpp"
+#include "base/core/text/ascii.hpp"
 
 #include <unicode/normalizer2.h>
 #include <unicode/uchar.h>

@@ -1,11 +1,11 @@
 #include "api/gate/access/doorkeeper.hpp"
 
-#include "base/json/times.hpp"
+#include "api/gate/access/node_replies.hpp"
+#include "api/gate/access/visitor.hpp"
 #include "base/core/gate_cookies.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "api/gate/access/node_replies.hpp"
-#include "api/gate/access/visitor.hpp"
+#include "base/json/times.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -23,7 +23,7 @@ constexpr std::chrono::seconds node_call_timeout{6};
 
 /// A user id, or a token that stands for no place yet.
 std::string random_gate_name() {
-  return "gate-" + sluice::hex(http::random_bytes<20>());
+  return "gate-" + sluice::hex(crypto::random_bytes<20>());
 }
 
 /// A field that a node would refuse as too large is cut short: it must not keep a visitor from the site.
@@ -316,7 +316,7 @@ void doorkeeper::log_unchecked(const std::string& event) {
     (clients += clients.empty() ? "" : ",") += client;
   spdlog::warn(
       "gate.passed-unasked event={} requests={} clients={} since={}: admitted without a check, because no node responded",
-      event, passed->requests, clients, codec::to_text(passed->since));
+      event, passed->requests, clients, json::to_text(passed->since));
 }
 
 void doorkeeper::learn_from(const line_rule& rule, node_reply reply, const std::optional<said>& response) {

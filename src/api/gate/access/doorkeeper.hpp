@@ -2,11 +2,11 @@
 #pragma once
 
 #include "api/gate/access/access_check.hpp"
-#include "api/gate/answers.hpp"
 #include "api/gate/access/gate_memory.hpp"
 #include "api/gate/access/line_rules.hpp"
 #include "api/gate/access/node_client.hpp"
 #include "api/gate/access/verdict.hpp"
+#include "api/gate/answers.hpp"
 #include "base/net/client_address.hpp"
 
 #include <chrono>
@@ -22,7 +22,7 @@ struct access_request {
 
   const line_rule& rule;
   const head& h;
-  http::client_address address;
+  net::client_address address;
   std::string forwarded_for;            // the address, with all proxies before the gate
   std::chrono::seconds wait{0};         // how long the gate may hold it
   std::function<bool()> must_end;       // its client has gone, or the gate is stopping

@@ -1,9 +1,9 @@
 #include "api/gate/access/exemption.hpp"
 
-#include "base/core/text/ascii.hpp"
-#include "base/crypto/crypto.hpp"
 #include "api/gate/access/request_path.hpp"
 #include "api/gate/access/rule_path.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/crypto/crypto.hpp"
 #include "base/net/request.hpp"
 
 #include <algorithm>
@@ -22,14 +22,14 @@ std::string add_exempt_path(exemption& e, std::string_view value) {
 }
 
 std::string add_exempt_method(exemption& e, std::string_view value) {
-  if (boost::beast::http::string_to_verb({value.data(), value.size()}) == http::method::unknown)
+  if (boost::beast::http::string_to_verb({value.data(), value.size()}) == net::method::unknown)
     return "'" + std::string{value} + "' is not an HTTP method; write one in capitals, such as method=POST";
   e.methods.emplace_back(value);
   return {};
 }
 
 std::string add_exempt_address(exemption& e, std::string_view value) {
-  auto range = http::address_range::from(value);
+  auto range = net::address_range::from(value);
   if (!range)
     return "'" + std::string{value} + "' is not an address or a network, such as address=192.0.2.0/24";
   if (range->written_bits() == 0)
@@ -42,7 +42,7 @@ std::string add_exempt_address(exemption& e, std::string_view value) {
 std::string add_exempt_field(exemption& e, std::string_view value) {
   auto colon = std::min(value.find(':'), value.size());
   auto name = ascii_lower_case(value.substr(0, colon));
-  auto wanted = http::percent_decoded(value.substr(std::min(colon + 1, value.size())));
+  auto wanted = net::percent_decoded(value.substr(std::min(colon + 1, value.size())));
   if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string::npos ||
       !wanted || wanted->empty())
     return "a header condition needs a name and a value, such as header=X-Staff:secret; write a space as %20 and % as %25";
@@ -90,7 +90,7 @@ std::optional<exemption> read_exemption(std::string_view text, std::string& why)
 }
 
 bool is_exempt(const exemption& e, std::string_view method, std::string_view origin_form,
-               const http::client_address& client, const std::function<std::string(const std::string&)>& field) {
+               const net::client_address& client, const std::function<std::string(const std::string&)>& field) {
   auto holds = [](const auto& values, const auto& matches) {
     return values.empty() || std::any_of(values.begin(), values.end(), matches);
   };
@@ -101,7 +101,7 @@ bool is_exempt(const exemption& e, std::string_view method, std::string_view ori
   };
   return holds(e.methods, [&](const auto& name) { return name == method; }) &&
          holds(e.addresses, [&](const auto& range) { return range.has(client); }) &&
-         holds(e.fields, [&](const auto& f) { return http::equal_secrets(field(f.first), f.second); }) &&
+         holds(e.fields, [&](const auto& f) { return crypto::equal_secrets(field(f.first), f.second); }) &&
          holds(e.paths, has_path);
 }
 

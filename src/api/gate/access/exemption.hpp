@@ -16,7 +16,7 @@ namespace sluice::gate {
 struct exemption {
   std::vector<std::string> paths; // each with everything below it
   std::vector<std::string> methods;
-  std::vector<http::address_range> addresses;
+  std::vector<net::address_range> addresses;
   std::vector<std::pair<std::string, std::string>> fields; // name and value
 };
 
@@ -25,6 +25,6 @@ std::optional<exemption> read_exemption(std::string_view text, std::string& why)
 
 /// `field` returns the value of one of the request's header fields. Every reading of the path must match.
 bool is_exempt(const exemption& e, std::string_view method, std::string_view origin_form,
-               const http::client_address& client, const std::function<std::string(const std::string&)>& field);
+               const net::client_address& client, const std::function<std::string(const std::string&)>& field);
 
 } // namespace sluice::gate

@@ -9,7 +9,7 @@
 namespace sluice::gate {
 
 gate_memory::gate_memory() : secret_(32, '\0') {
-  http::fill_random(secret_.data(), secret_.size());
+  crypto::fill_random(secret_.data(), secret_.size());
 }
 
 std::string gate_memory::name_of(std::string_view event, const head& h) const {
@@ -71,7 +71,7 @@ bool gate_memory::fails_open(const std::string& event) const {
   return known != fails_open_.end() && known->second;
 }
 
-http::unchecked_passes& gate_memory::unasked(const std::string& event) {
+net::unchecked_passes& gate_memory::unasked(const std::string& event) {
   std::lock_guard lock{lock_};
   return unasked_[event];
 }

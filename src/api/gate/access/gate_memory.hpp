@@ -1,9 +1,9 @@
 // What the access checks of all threads remember about events and API clients.
 #pragma once
 
-#include "api/gate/proxy/head_rules.hpp"
 #include "api/gate/access/unreturned_tokens.hpp"
 #include "api/gate/access/used_keys.hpp"
+#include "api/gate/proxy/head_rules.hpp"
 #include "base/net/unchecked_passes.hpp"
 
 #include <chrono>
@@ -38,7 +38,7 @@ public:
   bool knows(const std::string& event) const;
   bool fails_open(const std::string& event) const;
   /// Who passed while no node answered, until the log has told of them.
-  http::unchecked_passes& unasked(const std::string& event);
+  net::unchecked_passes& unasked(const std::string& event);
 
   /// Records a subject's state, which is empty at first. True if it differs from the last one.
   bool changes(const std::string& subject, const std::string& state);
@@ -57,8 +57,8 @@ private:
 
   std::string secret_;
   mutable std::mutex lock_;
-  std::map<std::string, bool> fails_open_;                // by event
-  std::map<std::string, http::unchecked_passes> unasked_; // by event; never erased
+  std::map<std::string, bool> fails_open_;               // by event
+  std::map<std::string, net::unchecked_passes> unasked_; // by event; never erased
   std::map<std::string, std::string> states_;
   used_keys begun_{750'000};                            // up to three for each request; about 60 MB when full
   std::unordered_map<std::string, std::string> tokens_; // by name

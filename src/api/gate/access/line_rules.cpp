@@ -1,9 +1,9 @@
 #include "api/gate/access/line_rules.hpp"
 
-#include "base/core/text/ascii.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/gate/access/request_path.hpp"
 #include "api/gate/access/rule_path.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // Which queue protects which part of a site, and which requests are exempt. Pure functions.
 #pragma once
 
-#include "base/core/text/web_address.hpp"
 #include "api/gate/access/exemption.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <optional>
 #include <string>

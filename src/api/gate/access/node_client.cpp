@@ -1,7 +1,7 @@
 #include "api/gate/access/node_client.hpp"
 
-#include "base/json/document.hpp"
 #include "api/gate/proxy/message_io.hpp"
+#include "base/json/document.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -16,7 +16,7 @@ namespace {
 bool denies_event(const node_client::answer& a) {
   if (a.result_int() != 404)
     return false;
-  auto problem = codec::parse_json(a.body());
+  auto problem = json::parse_json(a.body());
   const auto* code = problem ? problem->find("code") : nullptr;
   return code != nullptr && code->text == "EVENT_UNKNOWN";
 }

@@ -1,8 +1,8 @@
 // Calls the nodes of Sluice in the order that `node_selector` gives, and runs its probes.
 #pragma once
 
-#include "api/gate/proxy/interrupts.hpp"
 #include "api/gate/access/node_selector.hpp"
+#include "api/gate/proxy/interrupts.hpp"
 #include "api/gate/proxy/wires.hpp"
 
 #include <boost/asio/steady_timer.hpp>

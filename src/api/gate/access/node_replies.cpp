@@ -40,15 +40,15 @@ node_reply reply_to_claim(const said& response) {
 } // namespace
 
 std::string text_in(const said& response, std::string_view name) {
-  auto parsed = codec::parse_json(response.body());
+  auto parsed = json::parse_json(response.body());
   const auto* found = parsed ? parsed->find(name) : nullptr;
-  return found != nullptr && found->is == codec::document::kind::string ? found->text : std::string{};
+  return found != nullptr && found->is == json::document::kind::string ? found->text : std::string{};
 }
 
 std::uint64_t number_in(const said& response, std::string_view name) {
-  auto parsed = codec::parse_json(response.body());
+  auto parsed = json::parse_json(response.body());
   const auto* found = parsed ? parsed->find(name) : nullptr;
-  bool is_number = found != nullptr && found->is == codec::document::kind::integer;
+  bool is_number = found != nullptr && found->is == json::document::kind::integer;
   return is_number ? static_cast<std::uint64_t>(found->integer) : 0;
 }
 

@@ -1,8 +1,8 @@
 #include "api/gate/proxy/head_rules.hpp"
 
+#include "api/gate/access/request_path.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/crypto/crypto.hpp"
-#include "api/gate/access/request_path.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -126,7 +126,7 @@ shown_token token_in(const web::fields& h) {
   if (!beast::iequals(text.substr(0, scheme.size()), scheme))
     return {{}, false};
   text.erase(0, scheme.size());
-  auto about = http::from_base64url(std::string_view{text}.substr(0, text.find('.')));
+  auto about = crypto::from_base64url(std::string_view{text}.substr(0, text.find('.')));
   return {std::move(text), about && about->find("queue+jwt") != std::string::npos};
 }
 

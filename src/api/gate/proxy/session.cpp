@@ -1,11 +1,11 @@
 #include "api/gate/proxy/session.hpp"
 
-#include "base/core/gate_cookies.hpp"
+#include "api/gate/access/public_routes.hpp"
+#include "api/gate/access/visitor.hpp"
 #include "api/gate/answers.hpp"
 #include "api/gate/proxy/forwarder.hpp"
 #include "api/gate/proxy/head_rules.hpp"
-#include "api/gate/access/public_routes.hpp"
-#include "api/gate/access/visitor.hpp"
+#include "base/core/gate_cookies.hpp"
 #include "base/net/client_address.hpp"
 
 #include <spdlog/spdlog.h>
@@ -29,7 +29,7 @@ std::string visitor_of(const web::fields& h, const std::string& event, const std
   return "ticket " + pass.substr(0, pass.find('.'));
 }
 
-bool has_exemption(const rule_set& rules, const head& h, const http::client_address& client) {
+bool has_exemption(const rule_set& rules, const head& h, const net::client_address& client) {
   return std::any_of(rules.exemptions.begin(), rules.exemptions.end(), [&](const exemption& e) {
     return is_exempt(e, text_of(h.method_string()), text_of(h.target()), client,
                      [&h](const std::string& name) { return joined(h, name); });
@@ -47,7 +47,7 @@ public:
     if (failed)
       co_return;
     client_.io().enable_keep_alive();
-    peer_ = http::client_address::from(peer.address().to_string()).value_or(http::client_address{});
+    peer_ = net::client_address::from(peer.address().to_string()).value_or(net::client_address{});
     is_trusted_ = std::any_of(how_.trusted_proxies.begin(), how_.trusted_proxies.end(),
                               [this](const auto& range) { return range.has(peer_); });
     co_await client_.io().handshake();
@@ -66,7 +66,7 @@ private:
     auto& h = in.get();
     auto target = text_of(h.target());
     auto forwarded = joined(h, "X-Forwarded-For");
-    auto client = http::real_client(peer_, forwarded, how_.trusted_proxies);
+    auto client = net::real_client(peer_, forwarded, how_.trusted_proxies);
     auto rules = thread_.shared.rules();
     upstream_request e;
     e.client = client.text();
@@ -107,7 +107,7 @@ private:
   }
 
   asio::awaitable<bool> through_queue(request_parser& in, upstream_request& e, const line_rule& rule,
-                                      http::client_address client) {
+                                      net::client_address client) {
     auto& h = in.get();
     access_request request{rule, h};
     request.address = client;
@@ -191,7 +191,7 @@ private:
   gate_thread& thread_;
   const settings& how_;
   client_connection client_;
-  http::client_address peer_;
+  net::client_address peer_;
   bool is_trusted_ = false; // the peer is a trusted proxy
 };
 

@@ -1,8 +1,8 @@
 // How the gate verifies the certificates of HTTPS sites.
 #pragma once
 
-#include "api/gate/settings.hpp"
 #include "api/gate/proxy/stream.hpp"
+#include "api/gate/settings.hpp"
 
 #include <memory>
 #include <mutex>

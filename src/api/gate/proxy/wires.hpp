@@ -1,9 +1,9 @@
 // Connections to the site and to the nodes, kept for the next request.
 #pragma once
 
-#include "base/core/text/web_address.hpp"
 #include "api/gate/proxy/site_trust.hpp"
 #include "api/gate/proxy/stream.hpp"
+#include "base/core/text/web_address.hpp"
 
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/io_context.hpp>

@@ -11,13 +11,13 @@ namespace sluice::http::routes {
 
 namespace {
 
-std::span<const codec::document> search_list(const codec::document& parent, std::string_view name) {
+std::span<const json::document> search_list(const json::document& parent, std::string_view name) {
   const auto* list = parent.find(name);
-  return list != nullptr ? std::span{list->items} : std::span<const codec::document>{};
+  return list != nullptr ? std::span{list->items} : std::span<const json::document>{};
 }
 
 /// Two people can have the same name, or ids that differ only in case, and an order id can look like a user id.
-bool identifies_person(std::string_view text, const codec::document& match) {
+bool identifies_person(std::string_view text, const json::document& match) {
   auto by = match.text_of("matchedBy");
   bool is_address = text.find('@') != std::string_view::npos && (by == "email" || by == "userId");
   return is_address || by == "reservationId" || by == "shortCode" || by == "providerId";
@@ -26,10 +26,10 @@ bool identifies_person(std::string_view text, const codec::document& match) {
 } // namespace
 
 result<std::string> erasure_subject(std::string_view text, std::string_view search_json) {
-  auto found = codec::parse_json(search_json);
+  auto found = json::parse_json(search_json);
   if (!found || !search_list(*found, "missingPartitions").empty() || !search_list(*found, "indexingPartitions").empty())
     return error{errc::node_not_ready, "not all partitions could be searched; nothing was erased, try again"};
-  std::vector<const codec::document*> customers;
+  std::vector<const json::document*> customers;
   for (const auto& customer : search_list(*found, "customers"))
     if (auto user = customer.text_of("userId"); !user.empty() && !domain::is_alias(user))
       customers.push_back(&customer);

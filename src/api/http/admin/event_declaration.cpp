@@ -1,16 +1,16 @@
 #include "api/http/admin/event_declaration.hpp"
 
-#include "platform/auth/verification_key.hpp"
+#include "api/http/admin/admin_calls.hpp"
 #include "base/json/times.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/privacy/retention.hpp"
 #include "domain/payment/restores.hpp"
-#include "api/http/admin/admin_calls.hpp"
-#include "services/payments/account_check.hpp"
+#include "domain/privacy/retention.hpp"
+#include "platform/auth/verification_key.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/dry_run.hpp"
 #include "platform/views/json/viewer_redaction.hpp"
+#include "services/payments/account_check.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -22,7 +22,7 @@ namespace {
 
 using on_defined = std::function<void(const domain::reply&)>;
 
-void write_warnings(codec::json_writer& w, const std::vector<domain::definition_error>& warnings) {
+void write_warnings(json::json_writer& w, const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
   for (const auto& warning : warnings)
     w.begin_object().field("pointer", warning.pointer).field("detail", warning.detail).end_object();
@@ -40,7 +40,7 @@ std::string same_performance(bridge& b, const domain::event_definition& d) {
   if (d.series.id.empty() || b.services().models.exists(d.id))
     return {};
   auto catalogue = b.services().models.catalogue();
-  auto is_cancelled = [](const serving_board& board) { return board.figures().cancellation.has_value(); };
+  auto is_cancelled = [](const views::serving_board& board) { return board.figures().cancellation.has_value(); };
   for (const auto& entry : catalogue->events)
     if (entry.series == d.series.id && entry.starts_at == d.starts_at && entry.venue == d.venue)
       if (auto event = b.services().models.find(entry.slug); !event || !event->with_board(is_cancelled))
@@ -75,7 +75,7 @@ void adapt_to_level(declared_event& declared, std::uint32_t level) {
 }
 
 /// Returns the number of changes that were left out.
-std::size_t write_changes(codec::json_writer& w, const std::vector<domain::definition_change>& changes) {
+std::size_t write_changes(json::json_writer& w, const std::vector<domain::definition_change>& changes) {
   constexpr std::size_t most = 500;
   for (std::size_t i = 0; i < changes.size() && i < most; ++i) {
     w.begin_object().field("pointer", changes[i].pointer);
@@ -88,7 +88,7 @@ std::size_t write_changes(codec::json_writer& w, const std::vector<domain::defin
   return changes.size() > most ? changes.size() - most : 0;
 }
 
-std::optional<error> write_refusal(codec::json_writer& w, std::optional<error> why) {
+std::optional<error> write_refusal(json::json_writer& w, std::optional<error> why) {
   if (why)
     w.key("refusal").begin_object().field("code", code_of(why->code)).field("detail", why->detail).end_object();
   return why;
@@ -98,7 +98,9 @@ std::optional<error> write_refusal(codec::json_writer& w, std::optional<error> w
 /// can then apply an event and buy at once.
 void when_compared(bridge& b, event_number event, int tries, const std::function<void()>& then) {
   auto view = b.services().models.find(event);
-  auto awaits_list = [](const serving_board& board) { return !board.known() || board.figures().found.awaits_list; };
+  auto awaits_list = [](const views::serving_board& board) {
+    return !board.known() || board.figures().found.awaits_list;
+  };
   if (tries == 0 || (view && !view->with_board(awaits_list)))
     return then();
   b.polls().at(b.clock().steady() + milliseconds{100},
@@ -114,7 +116,7 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
     auto catalogue = b.services().models.catalogue();
     auto seed = domain::sale_seed_of(*catalogue, declared->definition.id); // 0 below feature level 5
     if (seed == 0)
-      fill_random(&seed, sizeof(seed));
+      crypto::fill_random(&seed, sizeof(seed));
     bool after_restore = domain::follows_restore(*catalogue, b.clock().wall());
     auto defined = [&b, c, declared, tries, then, after_restore,
                     is_old = !registered.created](const domain::reply& reply, log_index) {
@@ -150,21 +152,21 @@ bool is_forced(const call_ptr& c) {
   return c->req.parameter("force").value_or("") == "true";
 }
 
-std::vector<codec::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition) {
-  std::vector<codec::document_error> mistakes;
+std::vector<json::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition) {
+  std::vector<json::document_error> mistakes;
   auto fail = [&mistakes](std::string pointer, std::string detail) {
     if (mistakes.empty())
       mistakes.push_back({errc::definition_invalid, std::move(pointer), std::move(detail), 0});
   };
   constexpr std::chrono::days longest_run{31}; // after its beginning an exhibition, say, still sells
   if (definition.starts_at < b.clock().wall() - longest_run && !b.services().models.find(definition.id))
-    fail("/startsAt", "is " + codec::local_text(definition.starts_at, definition.time_zone) +
+    fail("/startsAt", "is " + json::local_text(definition.starts_at, definition.time_zone) +
                           ", more than a month ago: give the day on which it takes place");
   if (auto other = same_performance(b, definition); !other.empty())
     fail("/startsAt", "is that of " + other + ", whose seats " + definition.id +
                           " would sell again: add `id: " + other + "` to this date, or give it another `venue`");
   auto check_key = [&](const std::string& pem, std::string pointer) {
-    if (auto key = verification_key::from_pem(pem); !key)
+    if (auto key = auth::verification_key::from_pem(pem); !key)
       fail(std::move(pointer), key.why().detail);
   };
   if (!definition.identity_key.empty())
@@ -194,7 +196,7 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
   domain::keep_buyer_group_order(plan->definition(), definition);
   append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
-  append_doubts(declared, doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
+  append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
   return true;
 }
 
@@ -208,8 +210,7 @@ std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::e
                                 "erases the event's buyers for good, so apply it with a key of role admin"};
 }
 
-std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c,
-                                   const declared_event& declared) {
+std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared) {
   const auto& definition = declared.definition;
   auto event = b.services().models.find(definition.id);
   auto plan = event ? event->plan() : nullptr;
@@ -222,10 +223,11 @@ std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_
     return write_refusal(w, forbidden);
   }
   const auto& current = plan->definition();
-  auto left_out = write_changes(w, is_viewer(c) ? redacted_difference(current, definition)
+  auto left_out = write_changes(w, is_viewer(c) ? views::redacted_difference(current, definition)
                                                 : domain::difference(current, definition));
   w.end_array().field("leftOut", left_out);
-  bool joined = event->with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
+  bool joined =
+      event->with_board([](const views::serving_board& board) { return board.figures().last_ticket.value > 0; });
   if (joined && !domain::keeps_places_apart(current.identity, definition.identity))
     warnings.push_back({"/identity", "will be refused: people have joined"});
   bool has_group_codes = std::ranges::any_of(current.buyer_groups, [](const auto& g) { return !g.codes.empty(); });
@@ -236,7 +238,8 @@ std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_
   write_warnings(w, warnings);
   if (forbidden)
     return write_refusal(w, forbidden);
-  auto tried = try_definition(*event, *plan, definition, is_forced(c), b.services().models.catalogue()->feature_level);
+  auto tried =
+      views::try_definition(*event, *plan, definition, is_forced(c), b.services().models.catalogue()->feature_level);
   if (!tried)
     return write_refusal(w, tried.why());
   w.field("seatsChange", tried->changes_seats);
@@ -254,7 +257,7 @@ void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const d
   });
 }
 
-void write_defined(codec::json_writer& w, const std::string& id, const domain::event_reply& reply,
+void write_defined(json::json_writer& w, const std::string& id, const domain::event_reply& reply,
                    const declared_event* declared) {
   w.field("id", id)
       .field("number", reply.number.value)

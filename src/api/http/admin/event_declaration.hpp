@@ -1,10 +1,10 @@
 // The steps from an event file to a defined event, shared by the routes for one event and for a series.
 #pragma once
 
+#include "api/http/routes.hpp"
 #include "base/json/document.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/replies.hpp"
-#include "api/http/routes.hpp"
 
 #include <functional>
 #include <memory>
@@ -22,7 +22,7 @@ struct declared_event {
 bool is_forced(const call_ptr& c);
 
 /// What is wrong with a valid file, given this node's clock and the events that exist.
-std::vector<codec::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition);
+std::vector<json::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition);
 
 /// Adapts the definition to the cluster and to the event that it replaces, and adds this node's warnings. False: the call
 /// was answered.
@@ -32,14 +32,14 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared);
 std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::event_definition& definition);
 
 /// Writes the fields of a dry run. Returns why the event would refuse the file, if it would.
-std::optional<error> write_dry_run(codec::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared);
+std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared);
 
 /// Creates or changes the event. `then` gets a refusal, or an `event_reply` once the other nodes know the new revision.
 void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const declared_event>& declared,
                      const std::function<void(const domain::reply&)>& then);
 
 /// Writes the fields of the answer to a change. `declared` is null after a change of the admission settings.
-void write_defined(codec::json_writer& w, const std::string& id, const domain::event_reply& reply,
+void write_defined(json::json_writer& w, const std::string& id, const domain::event_reply& reply,
                    const declared_event* declared);
 
 /// Calls `then` on the bridge's thread once the other nodes know this revision of the event.

@@ -19,6 +19,6 @@ struct converted_file {
 
 /// The result must not be used if `mistakes` grew. Their details end with the line, where it is known.
 converted_file convert_event_text(std::string_view file_name, std::string text,
-                                  std::vector<codec::document_error>& mistakes);
+                                  std::vector<json::document_error>& mistakes);
 
 } // namespace sluice::http

@@ -1,9 +1,9 @@
 #include "api/http/admin/reservation_lookup.hpp"
 
-#include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
 #include "api/http/feed_calls.hpp"
 #include "api/http/session_lookup.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
 
 namespace sluice::http::routes {
 
@@ -45,7 +45,7 @@ private:
           "`sluicectl reservations EVENT --ref ID`, and refund it at the payment provider");
     if (std::exchange(has_searched_, true))
       return bridge_.fail(call_, errc::reservation_unknown, no_such_reservation);
-    sale_request search;
+    rpc::sale_request search;
     search.event = call_->event->number();
     search.reference = to_text(id_);
     search.count = 100; // a shop's order id may be the same text
@@ -55,13 +55,13 @@ private:
   }
 
   void on_found(const std::string& json) {
-    auto told = codec::parse_json(json, {.values_max = json.size()});
+    auto told = json::parse_json(json, {.values_max = json.size()});
     const auto* all = told ? told->find("reservations") : nullptr;
     for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
       std::string id;
       std::string user;
-      std::vector<codec::document_error> ignored;
-      codec::object_reader{all->items[i], "", ignored}.read("reservationId", id).read("userId", user);
+      std::vector<json::document_error> ignored;
+      json::object_reader{all->items[i], "", ignored}.read("reservationId", id).read("userId", user);
       if (id != to_text(id_))
         continue;
       is_ownerless_ = user.empty();

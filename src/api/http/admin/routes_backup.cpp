@@ -12,7 +12,7 @@ void make_backup(bridge& b, const call_ptr& c) {
     asio::post(b.context(), [&b, c, outcome = std::move(outcome)] {
       if (!outcome)
         return b.fail(c, outcome.why());
-      auto made = codec::parse_json(*outcome);
+      auto made = json::parse_json(*outcome);
       const auto* id = made ? made->find("id") : nullptr;
       note(b, c, "backup made", id != nullptr ? id->text : std::string{}, "on " + b.services().node.name,
            [&b, c, manifest = *outcome] { b.answer_json(c, 201, manifest); });

@@ -1,13 +1,13 @@
 // The admin route that books for a guest or at the box office.
-#include "base/core/text/letters.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
 #include "api/http/exchange_request.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/ticket_access.hpp"
-#include "services/payments/account_directory.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "platform/views/json/views.hpp"
 #include "platform/views/json/wanted_items.hpp"
+#include "services/payments/account_directory.hpp"
 
 #include <algorithm>
 
@@ -24,7 +24,7 @@ struct guest_booking {
 /// and a booking that is entered again after a restore has the same tickets.
 guest_booking booking_for_key(std::string_view secret, event_number event, const std::string& key) {
   constexpr std::uint32_t short_code_entries = 24 * 24 * 24 * 24; // with these, a short code has its usual length
-  auto mac = hmac_sha256{secret}.sign("box office " + std::to_string(event.value) + ' ' + key);
+  auto mac = crypto::hmac_sha256{secret}.sign("box office " + std::to_string(event.value) + ' ' + key);
   std::array<std::uint8_t, 14> random{};
   std::array<std::uint8_t, 10> guest{};
   std::copy_n(mac.begin(), random.size(), random.begin());
@@ -33,11 +33,11 @@ guest_booking booking_for_key(std::string_view secret, event_number event, const
   ticket_number entry{1 + id.queue_entry().value % (short_code_entries - 1)};
   return {"guest-" + base32(guest),
           {make_routed_id<reservation_id>(slot_of(event), event, random, entry),
-           make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), entry)}};
+           make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), entry)}};
 }
 
-void read_guest(codec::object_reader& r, guest_booking& to) {
-  if (const auto* user = r.take("userId", codec::document::kind::string))
+void read_guest(json::object_reader& r, guest_booking& to) {
+  if (const auto* user = r.take("userId", json::document::kind::string))
     if (!is_valid_user(to.user = user->text))
       r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
   auto& contact = to.command.contact;
@@ -49,9 +49,9 @@ void read_guest(codec::object_reader& r, guest_booking& to) {
   contact.email = read_email(r);
 }
 
-void read_sale(codec::object_reader& r, domain::book_at_box_office& command) {
+void read_sale(json::object_reader& r, domain::book_at_box_office& command) {
   constexpr std::int64_t amount_max = std::int64_t{1} << 53;
-  if (const auto* payment = r.take("payment", codec::document::kind::string, true)) {
+  if (const auto* payment = r.take("payment", json::document::kind::string, true)) {
     auto paid_by = domain::tender_from(payment->text);
     if (!paid_by)
       r.fail("payment", "must be complimentary, cash, terminal or invoice");
@@ -66,11 +66,11 @@ void read_sale(codec::object_reader& r, domain::book_at_box_office& command) {
 }
 
 /// False: the call was answered.
-bool read_guest_booking(bridge& b, const call_ptr& c, const codec::document& body, guest_booking& to) {
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{body, "", mistakes};
-  const auto* items = r.take("items", codec::document::kind::array);
-  const auto* best = r.take("best", codec::document::kind::object);
+bool read_guest_booking(bridge& b, const call_ptr& c, const json::document& body, guest_booking& to) {
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{body, "", mistakes};
+  const auto* items = r.take("items", json::document::kind::array);
+  const auto* best = r.take("best", json::document::kind::object);
   if (items == nullptr && best == nullptr && mistakes.empty())
     r.fail("items", "name items, or best", errc::missing_field);
   read_guest(r, to);
@@ -86,8 +86,8 @@ bool read_guest_booking(bridge& b, const call_ptr& c, const codec::document& bod
     return static_cast<bool>(wanted);
   };
   bool names_items = items != nullptr && (best == nullptr || !items->items.empty());
-  return (!names_items || keep(wanted_items(*c->plan, *items, "/items", mistakes), to.command.parts)) &&
-         (best == nullptr || keep(wanted_best(*c->plan, *best, "/best", mistakes), to.command.best));
+  return (!names_items || keep(views::wanted_items(*c->plan, *items, "/items", mistakes), to.command.parts)) &&
+         (best == nullptr || keep(views::wanted_best(*c->plan, *best, "/best", mistakes), to.command.best));
 }
 
 void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const domain::reservation_reply& booked) {
@@ -99,8 +99,8 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
   const auto* accounts = b.services().node.accounts;
   auto public_url = accounts != nullptr ? accounts->public_url() : std::string{};
   std::string text;
-  codec::json_writer w{text};
-  write_reservation_fields(w.begin_object(), plan, booked, detail_level::operators);
+  json::json_writer w{text};
+  views::write_reservation_fields(w.begin_object(), plan, booked, views::detail_level::operators);
   w.field("userId", user).field("timeZone", plan.definition().time_zone);
   w.field("ticketsUrl",
           public_url + tickets::booking_path(booked.reservation, signer->booking_key_of(booked.reservation)));

@@ -1,8 +1,8 @@
 // Admin routes for the cluster: membership, replication, feature level, leaders, and moving events.
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "domain/feature_level.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>
@@ -19,21 +19,21 @@ constexpr std::int64_t token_ttl_most = 7 * 24 * 3'600; // seconds
 
 /// Reads a JSON body with `fields`, and refuses unknown members. False: the call was answered.
 bool read_body(bridge& b, const call_ptr& c, bool may_be_absent,
-               const std::function<void(codec::object_reader&)>& fields) {
+               const std::function<void(json::object_reader&)>& fields) {
   auto body = may_be_absent ? optional_json_body(c->req, b.limits()) : json_body(c->req, b.limits());
   if (!body) {
     b.fail(c, body.why());
     return false;
   }
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   fields(r);
   r.finish();
   return b.accept(c, mistakes);
 }
 
-void read_node_name(codec::object_reader& r, std::string_view field, std::string& name, bool required) {
-  const auto* text = r.take(field, codec::document::kind::string, required);
+void read_node_name(json::object_reader& r, std::string_view field, std::string& name, bool required) {
+  const auto* text = r.take(field, json::document::kind::string, required);
   if (text == nullptr)
     return;
   name = text->text;
@@ -44,7 +44,7 @@ void read_node_name(codec::object_reader& r, std::string_view field, std::string
 /// The name in a body {"node": NAME}. Empty: the call was answered.
 std::optional<std::string> node_name(bridge& b, const call_ptr& c) {
   std::string name;
-  if (!read_body(b, c, false, [&](codec::object_reader& r) { read_node_name(r, "node", name, true); }))
+  if (!read_body(b, c, false, [&](json::object_reader& r) { read_node_name(r, "node", name, true); }))
     return std::nullopt;
   return name;
 }
@@ -64,17 +64,17 @@ std::vector<std::string> peer_addresses(bridge& b, const std::string& replaces) 
 
 /// Creates a join token and answers with it once the log has its hash. The token itself is not stored.
 void make_token(bridge& b, const call_ptr& c, std::int64_t ttl_seconds, const std::string& replaces) {
-  auto token = "slj_" + base32(random_bytes<16>());
+  auto token = "slj_" + base32(crypto::random_bytes<16>());
   auto expires = b.clock().wall() + std::chrono::seconds{ttl_seconds};
   b.partitions().propose(
       entity_ref::of_catalogue(),
-      domain::add_join_token{sha256_hex(token), expires, replaces, c->key_name, rpc::new_request_id()},
+      domain::add_join_token{crypto::sha256_hex(token), expires, replaces, c->key_name, rpc::new_request_id()},
       [&b, c, token, expires, replaces](const domain::reply& reply, log_index) {
         if (const auto* why = std::get_if<domain::refusal>(&reply))
           return b.fail(c, *why);
         std::string text;
-        codec::json_writer w{text};
-        w.begin_object().field("token", token).field("expiresAt", codec::to_text(expires));
+        json::json_writer w{text};
+        w.begin_object().field("token", token).field("expiresAt", json::to_text(expires));
         w.key("peers").begin_array();
         for (const auto& address : peer_addresses(b, replaces))
           w.string(address);
@@ -118,7 +118,7 @@ std::function<void()> answer_noted(bridge& b, const call_ptr& c, std::string wha
 
 void invite_node(bridge& b, const call_ptr& c) {
   std::int64_t ttl = token_ttl_default;
-  if (read_body(b, c, true, [&](codec::object_reader& r) { r.read("ttlSeconds", ttl, 1, token_ttl_most); }))
+  if (read_body(b, c, true, [&](json::object_reader& r) { r.read("ttlSeconds", ttl, 1, token_ttl_most); }))
     make_token(b, c, ttl, {});
 }
 
@@ -126,7 +126,7 @@ void replace_node(bridge& b, const call_ptr& c) {
   std::string name;
   std::int64_t ttl = token_ttl_default;
   bool is_forced = false;
-  auto fields = [&](codec::object_reader& r) {
+  auto fields = [&](json::object_reader& r) {
     read_node_name(r, "node", name, true);
     r.read("ttlSeconds", ttl, 1, token_ttl_most).read("force", is_forced);
   };
@@ -162,7 +162,7 @@ void remove_node(bridge& b, const call_ptr& c) {
 
 void change_replication(bridge& b, const call_ptr& c) {
   std::uint32_t factor = 0;
-  if (!read_body(b, c, false, [&](codec::object_reader& r) { r.read("factor", factor, 1, 5, true); }))
+  if (!read_body(b, c, false, [&](json::object_reader& r) { r.read("factor", factor, 1, 5, true); }))
     return;
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::set_replication{factor, c->key_name, rpc::new_request_id()},
@@ -171,7 +171,7 @@ void change_replication(bridge& b, const call_ptr& c) {
 
 void raise_feature_level(bridge& b, const call_ptr& c) {
   std::uint32_t level = 0;
-  if (!read_body(b, c, false, [&](codec::object_reader& r) { r.read("level", level, 0, UINT32_MAX, true); }))
+  if (!read_body(b, c, false, [&](json::object_reader& r) { r.read("level", level, 0, UINT32_MAX, true); }))
     return;
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::activate_feature{level, c->key_name, rpc::new_request_id()},
@@ -181,7 +181,7 @@ void raise_feature_level(bridge& b, const call_ptr& c) {
 void transfer_leader(bridge& b, const call_ptr& c) {
   std::uint32_t partition = 0;
   std::string to;
-  auto fields = [&](codec::object_reader& r) {
+  auto fields = [&](json::object_reader& r) {
     r.read("partition", partition, 0, std::int64_t{b.services().routes.assigned().partitions()} - 1, true);
     read_node_name(r, "to", to, false);
   };
@@ -203,7 +203,7 @@ void transfer_leader(bridge& b, const call_ptr& c) {
 void move_event(bridge& b, const call_ptr& c) {
   std::string slug;
   std::uint32_t partition = 0;
-  auto fields = [&](codec::object_reader& r) {
+  auto fields = [&](json::object_reader& r) {
     read_node_name(r, "event", slug, true);
     r.read("partition", partition, 0, std::int64_t{b.services().routes.assigned().partitions()} - 1, true);
   };
@@ -218,7 +218,7 @@ void move_event(bridge& b, const call_ptr& c) {
     return;
   auto told = [&b, c, slug, partition](bool moved) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("event", slug).field("partition", partition).field("moved", moved).end_object();
     b.answer_json(c, 200, std::move(text));
   };
@@ -246,7 +246,7 @@ void event_place(bridge& b, const call_ptr& c) {
       if (!found)
         return b.fail(c, errc::not_leader, "the leader of the event's partition does not answer; try again");
       std::string text;
-      codec::json_writer w{text};
+      json::json_writer w{text};
       w.begin_object().field("event", c->parameters[0]).field("partition", found->partition.value);
       w.field("leader", found->leader);
       if (found->moving_to)
@@ -258,7 +258,7 @@ void event_place(bridge& b, const call_ptr& c) {
 }
 
 void renew_keys(bridge& b, const call_ptr& c) {
-  if (!read_body(b, c, true, [](codec::object_reader&) {}) || !b.is_active(c, domain::renew_keys::level()))
+  if (!read_body(b, c, true, [](json::object_reader&) {}) || !b.is_active(c, domain::renew_keys::level()))
     return;
   auto before = b.services().models.catalogue()->wrapped_keys;
   auto renewed = b.services().node.cluster->renew_keys(before);
@@ -270,7 +270,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
 }
 
 void rebalance(bridge& b, const call_ptr& c) {
-  if (!read_body(b, c, true, [](codec::object_reader&) {}))
+  if (!read_body(b, c, true, [](json::object_reader&) {}))
     return;
   b.services().node.cluster->rebalance(on_done(b, c, answer_noted(b, c, "leaders spread", {}, {})));
 }

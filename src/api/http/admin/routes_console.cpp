@@ -1,9 +1,9 @@
 // The console: its page, the runbook, and signing in. None of these routes writes to the replicated log.
-#include "base/json/times.hpp"
-#include "domain/catalogue/catalogue.hpp"
 #include "api/http/content_coding.hpp"
 #include "api/http/pages.hpp"
 #include "api/http/routes.hpp"
+#include "base/json/times.hpp"
+#include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
 
@@ -26,7 +26,7 @@ void answer_admin_page(bridge& b, const call_ptr& c, std::string_view name) {
   auto files = embedded_files();
   const auto& file = *std::ranges::find(files, name, &embedded_file::name);
   auto coding = best_coding(c->req.accept_encoding);
-  response r;
+  net::response r;
   r.content_type = file.content_type;
   r.field("Content-Security-Policy", console_policy(file)).field("Cross-Origin-Opener-Policy", "same-origin");
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "same-origin");
@@ -45,7 +45,7 @@ void runbook_page(bridge& b, const call_ptr& c) {
 }
 
 void redirect_to_console(bridge& b, const call_ptr& c) {
-  response r;
+  net::response r;
   r.status = 303;
   r.field("Location", "../admin");
   b.answer(c, std::move(r));
@@ -53,18 +53,20 @@ void redirect_to_console(bridge& b, const call_ptr& c) {
 
 /// Without Path, the browser limits the cookie to the request's folder, /admin/v1, also behind a proxy that adds a prefix.
 /// Origin tells of a proxy that terminates TLS.
-std::string session_cookie(const request& r, std::string_view csrf_token, const std::string& value, milliseconds life) {
+std::string session_cookie(const net::request& r, std::string_view csrf_token, const std::string& value,
+                           milliseconds life) {
   bool is_https = r.secure || r.origin.starts_with("https://");
-  return session_cookie_name(csrf_token) + '=' + value + "; Max-Age=" + std::to_string(life / std::chrono::seconds{1}) +
-         "; HttpOnly; SameSite=Strict" + (is_https ? "; Secure" : "");
+  return auth::session_cookie_name(csrf_token) + '=' + value +
+         "; Max-Age=" + std::to_string(life / std::chrono::seconds{1}) + "; HttpOnly; SameSite=Strict" +
+         (is_https ? "; Secure" : "");
 }
 
 void show_session(bridge& b, const call_ptr& c) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
   if (auto session = b.auth().session_of(c->req))
-    w.field("expiresAt", codec::to_text(session->expires));
+    w.field("expiresAt", json::to_text(session->expires));
   w.end_object();
   b.answer_json(c, 200, std::move(text));
 }
@@ -80,19 +82,19 @@ void begin_or_renew_session(bridge& b, const call_ptr& c) {
     auto key = b.auth().key_of(c->req, domain::key_role::viewer);
     if (!key)
       return b.fail(c, key.why());
-    session = admin_session::begin(*key, now);
+    session = auth::admin_session::begin(*key, now);
   }
-  response r;
+  net::response r;
   r.field("Set-Cookie", session_cookie(c->req, session->csrf_token, b.auth().sessions().cookie_value(*session),
                                        session->expires - now));
-  codec::json_writer w{r.body};
+  json::json_writer w{r.body};
   w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
-  w.field("expiresAt", codec::to_text(session->expires)).field("csrfToken", session->csrf_token).end_object();
+  w.field("expiresAt", json::to_text(session->expires)).field("csrfToken", session->csrf_token).end_object();
   b.answer(c, std::move(r));
 }
 
 void end_session(bridge& b, const call_ptr& c) {
-  response r;
+  net::response r;
   r.status = 204;
   r.field("Set-Cookie", session_cookie(c->req, c->req.csrf_token, {}, {}));
   b.answer(c, std::move(r));

@@ -1,14 +1,14 @@
 // Admin routes for consumers and webhooks. They are one kind of thing to the machine, and share their names.
-#include "base/json/times.hpp"
+#include "api/http/feed_calls.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/catalogue/consumers.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/fact_view.hpp"
 #include "services/delivery/delivery_policy.hpp"
 #include "services/delivery/receiver_address.hpp"
 #include "services/delivery/webhook.hpp"
-#include "domain/catalogue/consumers.hpp"
-#include "api/http/feed_calls.hpp"
-#include "platform/rpc/request_id.hpp"
-#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 
@@ -30,7 +30,7 @@ std::string seal_key_of(bridge& b) {
   return b.services().secrets()->cluster_keys.front();
 }
 
-void write_webhook(codec::json_writer& w, const domain::consumer& hook, bool has_secret, wall_time now) {
+void write_webhook(json::json_writer& w, const domain::consumer& hook, bool has_secret, wall_time now) {
   w.field("url", hook.terms.url).field("retrySeconds", hook.terms.retry_seconds).field("delivered", hook.delivered);
   w.field("state", domain::standing_of(hook, has_secret));
   if (!hook.terms.sender.empty())
@@ -39,22 +39,22 @@ void write_webhook(codec::json_writer& w, const domain::consumer& hook, bool has
     w.field("senderName", hook.terms.sender_name);
   w.field("concurrency", delivery::concurrency_of(hook.terms)).field("skipped", hook.skipped);
   if (now < hook.terms.previous_secret_until)
-    w.field("previousSecretUntil", codec::to_text(hook.terms.previous_secret_until));
+    w.field("previousSecretUntil", json::to_text(hook.terms.previous_secret_until));
   if (!hook.last_failure.empty())
     w.field("lastFailure", hook.last_failure);
   if (hook.failures > 0)
-    w.field("failingSince", codec::to_text(hook.failing_since));
+    w.field("failingSince", json::to_text(hook.failing_since));
 }
 
-void write_consumer(codec::json_writer& w, bridge& b, const domain::consumer& one, milliseconds lag) {
+void write_consumer(json::json_writer& w, bridge& b, const domain::consumer& one, milliseconds lag) {
   auto dead = std::count_if(one.letters.begin(), one.letters.end(), [](const auto& l) { return l.is_dead(); });
   w.begin_object().field("name", one.name);
   write_texts(w, "events", one.terms.events);
   write_texts(w, "types", one.terms.types);
-  w.field("offset", offset_text(one.offset, cluster_of(b))).field("lagMs", lag.count());
+  w.field("offset", delivery::offset_text(one.offset, cluster_of(b))).field("lagMs", lag.count());
   w.field("deadLetters", dead).field("retrying", std::ssize(one.letters) - dead);
   if (one.terms.is_webhook()) {
-    write_webhook(w, one, unseal(seal_key_of(b), one.terms.sealed_secret).has_value(), b.clock().wall());
+    write_webhook(w, one, crypto::unseal(seal_key_of(b), one.terms.sealed_secret).has_value(), b.clock().wall());
   } else {
     w.field("generation", one.generation).field("leaseSeconds", one.terms.lease_seconds).key("members").begin_array();
     for (const auto& [name, member] : one.members)
@@ -72,7 +72,7 @@ void list_consumers(bridge& b, const call_ptr& c) {
       offsets.push_back(one.offset);
     auto write = [&b, c, all = std::move(all)](const std::vector<milliseconds>& lags) {
       std::string text;
-      codec::json_writer w{text};
+      json::json_writer w{text};
       w.begin_object().key(noun_of(c) + "s").begin_array();
       for (std::size_t i = 0; i < all.size(); ++i)
         write_consumer(w, b, all[i], lags[i]);
@@ -86,33 +86,33 @@ void list_consumers(bridge& b, const call_ptr& c) {
 }
 
 /// Reads the secret over the one in `terms`, if that `is_reusable`. Returns the secret if it made one.
-std::string read_secret(bridge& b, codec::object_reader& r, domain::consumer_terms& terms, bool is_reusable) {
+std::string read_secret(bridge& b, json::object_reader& r, domain::consumer_terms& terms, bool is_reusable) {
   constexpr std::int64_t overlap_max = 30 * 86'400;
   bool is_mail = terms.url.starts_with("smtp");
   bool rotates = false;
   std::uint32_t overlap = 0;
   r.read("newSecret", rotates).read("overlapSeconds", overlap, 0, overlap_max);
-  auto kept = is_reusable ? unseal(seal_key_of(b), terms.sealed_secret) : std::nullopt;
-  auto made = (kept && !rotates) || is_mail ? std::string{} : new_webhook_secret();
+  auto kept = is_reusable ? crypto::unseal(seal_key_of(b), terms.sealed_secret) : std::nullopt;
+  auto made = (kept && !rotates) || is_mail ? std::string{} : delivery::new_webhook_secret();
   auto secret = made.empty() ? kept.value_or("") : made;
   r.read("secret", secret);
-  if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !webhook_key(secret))
+  if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !delivery::webhook_key(secret))
     r.fail("secret", is_mail ? "must be USER:PASSWORD for the mail server"
                              : "must be whsec_ and 24 to 64 bytes in base64; leave it out to get one");
   if (rotates && (is_mail || secret != made))
     r.fail("newSecret", "generates a signing secret: it is not for mail, and cannot be combined with `secret`");
-  if (overlap > 0 && (is_mail || !kept || !webhook_key(*kept) || secret == *kept))
+  if (overlap > 0 && (is_mail || !kept || !delivery::webhook_key(*kept) || secret == *kept))
     r.fail("overlapSeconds", "is only for replacing a signing secret: add `secret` or `newSecret`");
   if (secret != kept) {
     terms.sealed_previous_secret = overlap > 0 ? terms.sealed_secret : std::string{};
     terms.previous_secret_until = overlap > 0 ? b.clock().wall() + std::chrono::seconds{overlap} : wall_time{};
   }
-  terms.sealed_secret = seal(seal_key_of(b), secret);
+  terms.sealed_secret = crypto::seal(seal_key_of(b), secret);
   return secret == made ? made : std::string{};
 }
 
 /// Reads a webhook's own fields over what `terms` has. Returns the secret if it made one.
-std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_terms& terms) {
+std::string read_receiver(bridge& b, json::object_reader& r, domain::consumer_terms& terms) {
   constexpr std::int64_t retry_max = 30 * 86'400;
   constexpr std::size_t name_bytes_max = 200;
   bool is_new = terms.url.empty();
@@ -122,7 +122,7 @@ std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_t
   bool is_mail = terms.url.starts_with("smtp");
   if (auto wrong = delivery::complaint_about_receiver(terms.url, b.services().node.webhook_hosts); !wrong.empty())
     r.fail("url", wrong);
-  if (is_mail ? !is_mail_address(terms.sender) : !terms.sender.empty())
+  if (is_mail ? !delivery::is_mail_address(terms.sender) : !terms.sender.empty())
     r.fail("sender", is_mail ? "must be the address that mail comes from, such as tickets@shop.example"
                              : "is only for smtp:// and smtps://");
   if (!terms.sender_name.empty() && !is_mail)
@@ -130,19 +130,19 @@ std::string read_receiver(bridge& b, codec::object_reader& r, domain::consumer_t
   else if (terms.sender_name.size() > name_bytes_max || control_in(terms.sender_name))
     r.fail("senderName", "must be one line of at most 200 bytes, without control characters");
   if (is_mail && terms.types.empty())
-    terms.types = {std::string{notice_type}};
+    terms.types = {std::string{views::notice_type}};
   return read_secret(b, r, terms,
                      !is_mail || terms.url == before); // a password goes only to the server it was given for
 }
 
 /// Likewise for all terms.
-std::string read_terms(bridge& b, const call_ptr& c, codec::object_reader& r, domain::consumer_terms& terms) {
+std::string read_terms(bridge& b, const call_ptr& c, json::object_reader& r, domain::consumer_terms& terms) {
   constexpr std::size_t filters_max = 200;
   read_texts(r, "events", terms.events, filters_max);
   read_texts(r, "types", terms.types, filters_max);
   if (!std::all_of(terms.events.begin(), terms.events.end(), is_valid_name))
     r.fail("events", "must be ids of events");
-  if (auto wrong = complaint_about_types(terms.types); !wrong.empty())
+  if (auto wrong = views::complaint_about_types(terms.types); !wrong.empty())
     r.fail("types", wrong);
   if (is_about_webhooks(c))
     return read_receiver(b, r, terms);
@@ -163,7 +163,7 @@ std::string terms_json(bridge& b, const std::string& name, const domain::consume
     doubts.emplace_back(
         "mail goes out only for events with `notices`: to the address from the checkout (`contact`), or with identity keyed or signed to users whose id is an e-mail address");
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("name", name);
   if (!secret.empty())
     w.field("secret", secret);
@@ -199,8 +199,8 @@ void add_consumer(bridge& b, const call_ptr& c) {
   else
     command.terms.lease_seconds = 30;
   std::string from = is_about_webhooks(c) ? "now" : "start";
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("name", command.name, true).read("from", from);
   if (mistakes.empty() && !is_valid_name(command.name))
     r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
@@ -235,8 +235,8 @@ void change_consumer(bridge& b, const call_ptr& c) {
     auto body = json_body(c->req, b.limits());
     if (!body)
       return b.fail(c, body.why());
-    std::vector<codec::document_error> mistakes;
-    codec::object_reader r{*body, "", mistakes};
+    std::vector<json::document_error> mistakes;
+    json::object_reader r{*body, "", mistakes};
     auto secret = read_terms(b, c, r, command.terms);
     r.finish();
     if (b.accept(c, mistakes) && b.is_active(c, command.level()))
@@ -250,8 +250,8 @@ void rewind_consumer(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   std::string from;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader{*body, "", mistakes}.read("from", from, true).finish();
+  std::vector<json::document_error> mistakes;
+  json::object_reader{*body, "", mistakes}.read("from", from, true).finish();
   if (!b.accept(c, mistakes))
     return;
   control(b, c, domain::consumer_action::rewind, [&b, c, from](domain::control_consumer& command) {
@@ -275,11 +275,11 @@ void list_skipped(bridge& b, const call_ptr& c) {
     if (!hook.terms.is_webhook())
       return unknown();
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("total", hook.skipped).key("notices").begin_array();
     for (const auto& l : hook.last_skipped) {
       w.begin_object().field("fact", l.last.fact).field("event", l.last.event).field("type", l.last.type);
-      w.field("reason", l.last.reason).field("attempts", l.attempts).field("at", codec::to_text(l.since)).end_object();
+      w.field("reason", l.last.reason).field("attempts", l.attempts).field("at", json::to_text(l.since)).end_object();
     }
     w.end_array().end_object();
     b.answer_json(c, 200, std::move(text));

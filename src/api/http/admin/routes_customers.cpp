@@ -1,9 +1,9 @@
 // Admin routes that find a customer, and show or export their history. They are POST, so that addresses and user ids stay out
 // of URLs and access logs.
-#include "base/core/text/letters.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/admin/admin_calls.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/rpc/customers.hpp"
 
 #include <algorithm>
@@ -24,10 +24,10 @@ event_number event_ever_called(const domain::catalogue_update& catalogue, std::s
   return latest;
 }
 
-std::string read_search_text(codec::object_reader& r) {
+std::string read_search_text(json::object_reader& r) {
   constexpr std::size_t bytes_max = 512; // a booking's link must fit
   constexpr const char* blanks = " \t\r\n";
-  const auto* given = r.take("query", codec::document::kind::string, true);
+  const auto* given = r.take("query", json::document::kind::string, true);
   if (given == nullptr)
     return {};
   auto text = given->text.substr(0, given->text.find_last_not_of(blanks) + 1);
@@ -38,8 +38,8 @@ std::string read_search_text(codec::object_reader& r) {
   return text;
 }
 
-std::string read_customer_id(codec::object_reader& r) {
-  const auto* given = r.take("userId", codec::document::kind::string, true);
+std::string read_customer_id(json::object_reader& r) {
+  const auto* given = r.take("userId", json::document::kind::string, true);
   if (given != nullptr && !is_valid_user(given->text))
     r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
   return given != nullptr ? given->text : std::string{};
@@ -47,12 +47,12 @@ std::string read_customer_id(codec::object_reader& r) {
 
 /// Empty: the call was answered.
 std::optional<rpc::customer_request>
-customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(codec::object_reader&), bool has_scope) {
+customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(json::object_reader&), bool has_scope) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   rpc::customer_request request{read_text(r)};
   std::string event;
   if (has_scope)

@@ -1,7 +1,7 @@
 // Admin routes for what keeps robots and greedy clients off: reports, and the list of those who are blocked.
-#include "base/json/times.hpp"
-#include "base/core/text/letters.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/json/times.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>
@@ -20,7 +20,7 @@ void reports(bridge& b, const call_ptr& c) {
     return b.fail(c, limit.why());
   b.services().node.inspection->abuse_reports(std::min(*limit, most), [&b, c](const std::vector<std::string>& all) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("nodes").begin_array();
     for (const auto& report : all)
       w.raw(report);
@@ -29,8 +29,8 @@ void reports(bridge& b, const call_ptr& c) {
   });
 }
 
-void write_fields(codec::json_writer& w, const domain::ban& ban) {
-  w.field("client", ban.client).field("until", codec::to_text(ban.until));
+void write_fields(json::json_writer& w, const domain::ban& ban) {
+  w.field("client", ban.client).field("until", json::to_text(ban.until));
   w.field("reason", ban.reason).field("by", ban.by);
 }
 
@@ -45,7 +45,7 @@ std::optional<domain::ban> entry_of(bridge& b, const std::string& client) {
 
 void list_blocked(bridge& b, const call_ptr& c) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("blocked").begin_array();
   for (auto bans = b.services().models.bans(); const auto& ban : bans->all())
     if (ban.until > b.clock().wall()) {
@@ -64,8 +64,8 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   domain::ban ban;
   std::string client;
   std::int64_t seconds = usual;
@@ -73,12 +73,12 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
   r.read("client", client, true).read("reason", ban.reason).read("wide", wide);
   r.read("seconds", seconds, 1, longest);
   r.finish();
-  ban.client = client_text(client);
+  ban.client = views::client_text(client);
   if (!client.empty() && ban.client.empty())
     r.fail(
         "client",
         "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, or device:ID as listed by `sluicectl edge show`");
-  else if (!wide && is_wide_network(ban.client))
+  else if (!wide && views::is_wide_network(ban.client))
     r.fail(
         "client",
         "is a network that many users share, such as a mobile carrier's: block single clients, or confirm that you mean the whole network (\"wide\": true, --wide)");
@@ -99,7 +99,7 @@ std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
         "requests arrive through a proxy that is not trusted, so this node cannot see their client addresses and does not block them: start every node with --trusted-proxy and the proxy's address");
   auto before = entry_of(b, ban.client);
   if (before && before->until > ban.until)
-    doubts.push_back("was blocked until " + codec::to_text(before->until) +
+    doubts.push_back("was blocked until " + json::to_text(before->until) +
                      (before->reason.empty() ? "" : " (" + before->reason + ")") + "; the new block replaces that one");
   return doubts;
 }
@@ -108,13 +108,13 @@ void block(bridge& b, const call_ptr& c) {
   auto ban = ban_in(b, c);
   if (!ban || !b.is_active(c, domain::ban_client::level()))
     return;
-  auto detail = (ban->reason.empty() ? "" : ban->reason + ", ") + "until " + codec::to_text(ban->until);
+  auto detail = (ban->reason.empty() ? "" : ban->reason + ", ") + "until " + json::to_text(ban->until);
   b.partitions().propose(entity_ref::of_catalogue(), domain::ban_client{*ban, rpc::new_request_id(), detail},
                          [&b, c, ban = *ban, doubts = doubts_about(b, *ban)](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
                            std::string text;
-                           codec::json_writer w{text};
+                           json::json_writer w{text};
                            w.begin_object();
                            write_fields(w, ban);
                            w.key("warnings").begin_array();
@@ -126,10 +126,10 @@ void block(bridge& b, const call_ptr& c) {
 }
 
 void unblock(bridge& b, const call_ptr& c) {
-  auto client = client_text(c->parameters.front());
+  auto client = views::client_text(c->parameters.front());
   if (!b.is_active(c, domain::lift_ban::level()))
     return;
-  auto range = address_range::from(client);
+  auto range = net::address_range::from(client);
   auto bans = b.services().models.bans();
   const auto* wider = range ? bans->find({}, {}, range->first, b.clock().wall()) : nullptr;
   if (wider != nullptr && !entry_of(b, client))

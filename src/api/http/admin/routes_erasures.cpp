@@ -1,12 +1,12 @@
 // Erasing one customer, or everybody in an event. User ids travel in bodies, so that they stay out of access logs, and only
 // a dry run names the person.
-#include "base/json/times.hpp"
+#include "api/http/admin/erasure_subject.hpp"
+#include "api/http/feed_calls.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "domain/privacy/erasure_progress.hpp"
-#include "api/http/admin/erasure_subject.hpp"
-#include "api/http/feed_calls.hpp"
 #include "platform/rpc/customers.hpp"
 
 #include <algorithm>
@@ -23,25 +23,25 @@ std::string_view erasure_state_of(const domain::erasure& e) {
   return e.blocked > 0 ? "BLOCKED" : "ERASING";
 }
 
-void write_erasure(codec::json_writer& w, const domain::erasure& e, const domain::catalogue_update& catalogue) {
+void write_erasure(json::json_writer& w, const domain::erasure& e, const domain::catalogue_update& catalogue) {
   constexpr std::array<std::string_view, 3> kinds{"CUSTOMER", "EVENT", "RETENTION"};
   const auto& request = e.request;
   w.begin_object().field("id", request.id).field("kind", kinds.at(static_cast<std::size_t>(request.kind)));
   if (!request.event_id.empty())
     w.field("event", request.event_id);
-  w.field("by", request.by).field("requestedAt", codec::to_text(e.requested));
+  w.field("by", request.by).field("requestedAt", json::to_text(e.requested));
   w.field("state", erasure_state_of(e)).field("blockedCustomers", e.blocked);
   if (e.round != 0)
-    w.field("deadline", codec::to_text(domain::deadline_of(e)));
+    w.field("deadline", json::to_text(domain::deadline_of(e)));
   write_texts(w, "waitingForNodes", domain::awaited_nodes(catalogue, e));
   if (e.is_finished())
-    w.field("finishedAt", codec::to_text(e.finished));
+    w.field("finishedAt", json::to_text(e.finished));
   w.end_object();
 }
 
 void answer_erasure(bridge& b, const call_ptr& c, unsigned status, const domain::erasure& e) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write_erasure(w, e, *b.services().models.catalogue());
   b.answer_json(c, status, std::move(text));
 }
@@ -83,7 +83,7 @@ std::string why_blocked(const std::vector<rpc::customer_trace>& traces) {
 void answer_traces(bridge& b, const call_ptr& c, const std::vector<rpc::customer_trace>& traces,
                    const std::string& user = {}) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
   if (!user.empty())
     w.field("userId", user);
@@ -100,8 +100,8 @@ void answer_traces(bridge& b, const call_ptr& c, const std::vector<rpc::customer
 }
 
 void log_erasure(bridge& b, const call_ptr& c, domain::request_erasure request) {
-  request.id = base32(random_bytes<10>());
-  request.salt = hex(random_bytes<16>());
+  request.id = base32(crypto::random_bytes<10>());
+  request.salt = hex(crypto::random_bytes<16>());
   request.by = c->key_name;
   b.partitions().propose(entity_ref::of_catalogue(), request, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
@@ -173,7 +173,7 @@ void erase_everybody(bridge& b, const call_ptr& c, const std::string& id, bool i
     auto plan = event ? event->summary() : nullptr;
     if (!plan)
       return b.fail(c, errc::node_not_ready, "the event is not loaded yet; try again");
-    auto [phase, sold] = event->with_board([](const serving_board& board) {
+    auto [phase, sold] = event->with_board([](const views::serving_board& board) {
       return std::pair{board.figures().phase, board.figures().sold};
     });
     if (phase != domain::event_phase::closed)
@@ -195,8 +195,8 @@ void request_erasure(bridge& b, const call_ptr& c) {
   std::string event;
   bool is_dry_run = false;
   bool force = false;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("userId", user).read("event", event).read("dryRun", is_dry_run).read("force", force);
   if (mistakes.empty() && user.empty() == event.empty())
     r.fail("userId", "give either this, or `event` to erase everybody in an event");
@@ -213,7 +213,7 @@ void request_erasure(bridge& b, const call_ptr& c) {
 void list_erasures(bridge& b, const call_ptr& c) {
   auto catalogue = b.services().models.catalogue();
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("erasures").begin_array();
   const auto& all = catalogue->erasures.all;
   std::for_each(all.rbegin(), all.rend(), [&](const domain::erasure& e) { write_erasure(w, e, *catalogue); });

@@ -1,9 +1,9 @@
 // Admin routes that define, control and delete events.
-#include "formats/event_file/event_file.hpp"
-#include "base/core/text/letters.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/admin/admin_calls.hpp"
 #include "api/http/admin/event_declaration.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
@@ -20,9 +20,9 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   declared_event declared;
-  declared.definition = codec::read_event_file(*body, mistakes, codec::file_of::people, &declared.doubts);
+  declared.definition = event_file::read_event_file(*body, mistakes, event_file::file_of::people, &declared.doubts);
   if (mistakes.empty() && declared.definition.id != slug)
     mistakes.push_back({errc::definition_invalid, "/id", "must be the id in the path", 0});
   if (mistakes.empty())
@@ -38,7 +38,7 @@ void answer_defined(bridge& b, const call_ptr& c, const domain::reply& reply, co
     return b.fail(c, *why);
   const auto& e = std::get<domain::event_reply>(reply);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write_defined(w.begin_object(), c->parameters.front(), e, declared);
   w.end_object();
   b.answer_json(c, declared != nullptr && e.changed && e.revision == 1 ? 201 : 200, std::move(text));
@@ -78,8 +78,8 @@ void put_event(bridge& b, const call_ptr& c) {
 }
 
 void get_event_file(bridge& b, const call_ptr& c) {
-  auto codes = is_viewer(c) ? codec::access_codes::hidden : codec::access_codes::shown;
-  b.answer_json(c, 200, codec::write_event_file(c->plan->definition(), codes));
+  auto codes = is_viewer(c) ? event_file::access_codes::hidden : event_file::access_codes::shown;
+  b.answer_json(c, 200, event_file::write_event_file(c->plan->definition(), codes));
 }
 
 void delete_event(bridge& b, const call_ptr& c) {
@@ -99,7 +99,7 @@ void plan_event(bridge& b, const call_ptr& c) {
   if (!declared)
     return;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write_dry_run(w.begin_object(), b, c, *declared);
   w.end_object();
   b.answer_json(c, 200, std::move(text));
@@ -115,8 +115,8 @@ void event_action(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   domain::control_event command{*action, {}, false, c->key_name, rpc::new_request_id()};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   if (*action == domain::event_action::say) {
     r.read("message", command.text, true);
     if (command.text.size() > 500)
@@ -139,8 +139,8 @@ void patch_admission(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  auto patch = codec::read_admission_patch(*body, mistakes);
+  std::vector<json::document_error> mistakes;
+  auto patch = event_file::read_admission_patch(*body, mistakes);
   if (mistakes.empty())
     for (auto& m : domain::check(domain::patched(c->plan->definition().admission, patch), ""))
       mistakes.push_back({errc::bad_value, std::move(m.pointer), std::move(m.detail), 0});

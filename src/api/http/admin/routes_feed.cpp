@@ -1,10 +1,10 @@
 // Reading the feed: by an offset of one's own, or as a member of a consumer, whose offset Sluice keeps.
+#include "api/http/feed_calls.hpp"
+#include "api/http/push/feed_stream.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "api/http/feed_calls.hpp"
-#include "api/http/push/feed_stream.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
 
@@ -23,9 +23,9 @@ std::vector<std::string> listed_in(const call_ptr& c, std::string_view name) {
 }
 
 /// Limit and wait. Empty: the call was answered.
-std::optional<feed_request> feed_request_of(bridge& b, const call_ptr& c) {
+std::optional<delivery::feed_request> feed_request_of(bridge& b, const call_ptr& c) {
   constexpr std::uint64_t limit_max = 10'000;
-  feed_request r;
+  delivery::feed_request r;
   if (!has_feed(b, c))
     return std::nullopt;
   auto limit = query_number(c->req, "limit", r.limit);
@@ -39,13 +39,14 @@ std::optional<feed_request> feed_request_of(bridge& b, const call_ptr& c) {
   return r;
 }
 
-void answer_lines(bridge& b, const call_ptr& c, feed_request request) {
-  b.services().node.feed->read(std::move(request), or_fail<feed_batch>(b, c, [&b, c](const feed_batch& batch) {
-                                 response r;
+void answer_lines(bridge& b, const call_ptr& c, delivery::feed_request request) {
+  b.services().node.feed->read(std::move(request),
+                               or_fail<delivery::feed_batch>(b, c, [&b, c](const delivery::feed_batch& batch) {
+                                 net::response r;
                                  r.content_type = "application/x-ndjson";
                                  for (const auto& line : batch.lines)
                                    (r.body += line.json) += '\n';
-                                 r.field("Feed-Offset", offset_text(batch.offset, cluster_of(b)))
+                                 r.field("Feed-Offset", delivery::offset_text(batch.offset, cluster_of(b)))
                                      .field("Feed-More", batch.has_more ? "true" : "false");
                                  std::string missing;
                                  for (auto partition : batch.missing)
@@ -57,17 +58,17 @@ void answer_lines(bridge& b, const call_ptr& c, feed_request request) {
 }
 
 /// Reads once before the stream begins: an offset that is gone gets its 410, which ends an EventSource's reconnecting.
-void answer_stream(bridge& b, const call_ptr& c, feed_request request) {
+void answer_stream(bridge& b, const call_ptr& c, delivery::feed_request request) {
   request.wait = {};
-  feed_request first;
+  delivery::feed_request first;
   first.after = request.after;
   first.limit = 1;
-  b.services().node.feed->read(std::move(first), or_fail<feed_batch>(b, c, [&b, c, request](const feed_batch&) {
-                                 b.services().pushes.add(b, c, [&services = b.services(), c, request](client_socket s) {
-                                   return std::make_shared<feed_stream>(services.pushes, std::move(s), services, c,
-                                                                        request);
-                                 });
-                               }));
+  b.services().node.feed->read(
+      std::move(first), or_fail<delivery::feed_batch>(b, c, [&b, c, request](const delivery::feed_batch&) {
+        b.services().pushes.add(b, c, [&services = b.services(), c, request](net::client_socket s) {
+          return std::make_shared<feed_stream>(services.pushes, std::move(s), services, c, request);
+        });
+      }));
 }
 
 bool was_ever_an_event(bridge& b, const std::string& id) {
@@ -83,7 +84,7 @@ void read_feed(bridge& b, const call_ptr& c) {
     return;
   request->events = listed_in(c, "event");
   request->types = listed_in(c, "type");
-  if (auto wrong = complaint_about_types(request->types); !wrong.empty())
+  if (auto wrong = views::complaint_about_types(request->types); !wrong.empty())
     return b.fail(c, errc::bad_value, "type " + wrong);
   for (const auto& event : request->events)
     if (!was_ever_an_event(b, event))
@@ -96,16 +97,17 @@ void read_feed(bridge& b, const call_ptr& c) {
   auto after = c->req.last_event_id.empty() ? c->req.parameter("after").value_or("") : c->req.last_event_id;
   if (after.empty())
     return find_offset(b, c, c->req.parameter("from").value_or("start"), go_on);
-  or_fail<feed_offset>(b, c, go_on)(offset_from(after, cluster_of(b)));
+  or_fail<feed_offset>(b, c, go_on)(delivery::offset_from(after, cluster_of(b)));
 }
 
 void show_fact(bridge& b, const call_ptr& c) {
-  auto id = fact_id_from(c->parameters.front());
+  auto id = delivery::fact_id_from(c->parameters.front());
   if (!id)
     return b.fail(c, errc::not_found, "this is not a valid record id");
   if (has_feed(b, c))
-    b.services().node.feed->find(
-        *id, or_fail<feed_line>(b, c, [&b, c](feed_line& line) { b.answer_json(c, 200, std::move(line.json)); }));
+    b.services().node.feed->find(*id, or_fail<delivery::feed_line>(b, c, [&b, c](delivery::feed_line& line) {
+      b.answer_json(c, 200, std::move(line.json));
+    }));
 }
 
 // ---- members ---------------------------------------------------------------------------------------------------------
@@ -118,12 +120,14 @@ bool names_member(bridge& b, const call_ptr& c) {
   return false;
 }
 
-requester::on_reply answer_member(bridge& b, const call_ptr& c) {
+rpc::requester::on_reply answer_member(bridge& b, const call_ptr& c) {
   return or_refuse(b, c, [&b, c](const std::vector<domain::consumer>& found) {
     const auto& group = found.at(0);
     std::string text;
-    codec::json_writer w{text};
-    w.begin_object().field("generation", group.generation).field("offset", offset_text(group.offset, cluster_of(b)));
+    json::json_writer w{text};
+    w.begin_object()
+        .field("generation", group.generation)
+        .field("offset", delivery::offset_text(group.offset, cluster_of(b)));
     w.field("leaseSeconds", group.terms.lease_seconds).key("retry").begin_array();
     for (const auto& l : group.letters)
       w.string(l.last.fact);
@@ -156,7 +160,7 @@ void read_share(bridge& b, const call_ptr& c) {
   if (*generation == 0)
     return b.fail(c, errc::missing_field, "generation is required: use the one from the response to the join");
   auto after = c->req.parameter("after").value_or("");
-  auto own = after.empty() ? result<feed_offset>{feed_offset{}} : offset_from(after, cluster_of(b));
+  auto own = after.empty() ? result<feed_offset>{feed_offset{}} : delivery::offset_from(after, cluster_of(b));
   if (!own)
     return b.fail(c, own.why().code, own.why().detail);
   auto read = [&b, c, request = *request, generation = *generation,
@@ -178,12 +182,12 @@ void read_share(bridge& b, const call_ptr& c) {
 }
 
 /// The body's `failed` and `done`.
-void read_outcomes(codec::object_reader& r, std::vector<domain::fact_outcome>& to,
-                   std::vector<codec::document_error>& mistakes) {
+void read_outcomes(json::object_reader& r, std::vector<domain::fact_outcome>& to,
+                   std::vector<json::document_error>& mistakes) {
   constexpr std::size_t most = 100;
   constexpr std::size_t reason_max = 300;
   auto add = [&](std::string_view field, const std::string& fact, std::string reason) {
-    if (auto id = fact_id_from(fact))
+    if (auto id = delivery::fact_id_from(fact))
       to.push_back({fact, id->partition, {}, {}, std::move(reason), {}});
     else
       r.fail(field, "must list feed records by their id");
@@ -192,13 +196,13 @@ void read_outcomes(codec::object_reader& r, std::vector<domain::fact_outcome>& t
   read_texts(r, "done", done, most);
   for (const auto& fact : done)
     add("done", fact, {});
-  const auto* failed = r.take("failed", codec::document::kind::array);
+  const auto* failed = r.take("failed", json::document::kind::array);
   if (failed != nullptr && failed->items.size() > most)
     return r.fail("failed", "must list at most 100 records: commit the offset of an earlier one");
   for (std::size_t i = 0; failed != nullptr && i < failed->items.size(); ++i) {
     std::string fact;
     std::string reason;
-    codec::object_reader{failed->items[i], "/failed/" + std::to_string(i), mistakes}
+    json::object_reader{failed->items[i], "/failed/" + std::to_string(i), mistakes}
         .read("id", fact, true)
         .read("reason", reason)
         .finish();
@@ -219,12 +223,13 @@ void describe_and_commit(bridge& b, const call_ptr& c, const std::shared_ptr<dom
         outcome.reason = domain::erased_text;
     return b.partitions().propose(entity_ref::of_consumers(), *command, answer_member(b, c));
   }
-  b.services().node.feed->find(*fact_id_from(command->outcomes[nth].fact),
-                               or_fail<feed_line>(b, c, [&b, c, command, nth](const feed_line& line) {
-                                 command->outcomes[nth].event = line.event;
-                                 command->outcomes[nth].type = line.type;
-                                 describe_and_commit(b, c, command, nth + 1);
-                               }));
+  b.services().node.feed->find(
+      *delivery::fact_id_from(command->outcomes[nth].fact),
+      or_fail<delivery::feed_line>(b, c, [&b, c, command, nth](const delivery::feed_line& line) {
+        command->outcomes[nth].event = line.event;
+        command->outcomes[nth].type = line.type;
+        describe_and_commit(b, c, command, nth + 1);
+      }));
 }
 
 void commit(bridge& b, const call_ptr& c) {
@@ -235,15 +240,15 @@ void commit(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   domain::commit_offset command{c->parameters[0], c->parameters[1], 0, {}, {}, rpc::new_request_id()};
   std::string text;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("generation", command.generation, 1, std::numeric_limits<std::int64_t>::max(), true)
       .read("offset", text, true);
   read_outcomes(r, command.outcomes, mistakes);
   r.finish();
   if (!b.accept(c, mistakes))
     return;
-  auto offset = offset_from(text, cluster_of(b));
+  auto offset = delivery::offset_from(text, cluster_of(b));
   if (!offset)
     return b.fail(c, offset.why().code, offset.why().detail);
   command.offset = std::move(*offset);

@@ -1,7 +1,7 @@
 // Admin routes for API keys.
+#include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
-#include "api/http/routes.hpp"
 #include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
@@ -24,7 +24,7 @@ std::optional<domain::key_role> role_from(std::string_view word) {
 
 void list_keys(bridge& b, const call_ptr& c) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("keys").begin_array();
   auto shared = b.services().models.catalogue();
   for (const auto& key : shared->keys)
@@ -39,8 +39,8 @@ void create_key(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   std::string name;
   std::string role;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("name", name, true).read("role", role, true);
   auto known = role_from(role);
   if (mistakes.empty() && !is_valid_name(name))
@@ -50,8 +50,8 @@ void create_key(bridge& b, const call_ptr& c) {
   r.finish();
   if (!b.accept(c, mistakes))
     return;
-  auto key = "slk_" + base32(random_bytes<25>());
-  domain::add_key command{name, sha256_hex(key), *known, rpc::new_request_id(), c->key_name};
+  auto key = "slk_" + base32(crypto::random_bytes<25>());
+  domain::add_key command{name, crypto::sha256_hex(key), *known, rpc::new_request_id(), c->key_name};
   if (!b.is_active(c, command.level()))
     return;
   b.partitions().propose(entity_ref::of_catalogue(), command,
@@ -60,7 +60,7 @@ void create_key(bridge& b, const call_ptr& c) {
                              return b.fail(c, *why);
                            // The only time the key is shown: the cluster keeps its hash.
                            std::string text;
-                           codec::json_writer w{text};
+                           json::json_writer w{text};
                            w.begin_object().field("name", name).field("role", role).field("key", key).end_object();
                            b.answer_json(c, 201, std::move(text));
                          });

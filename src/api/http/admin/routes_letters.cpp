@@ -1,11 +1,11 @@
 // Dead letters: one list of what consumers, webhooks, mail and payments could not finish. The first three are kept with their
 // consumer. A payment is listed while its reservation is STUCK; only the provider's word ends that. A failed or
 // uncertain refund is listed until an operator retries or resolves it.
-#include "base/json/times.hpp"
+#include "api/http/feed_calls.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/restores.hpp"
-#include "api/http/feed_calls.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
@@ -51,11 +51,11 @@ struct letter_round {
   letter_filter filter;
   std::function<void(const std::vector<listed_letter>&)> done;
   std::vector<listed_letter> found = {};
-  std::vector<sale_request> to_ask = {};
+  std::vector<rpc::sale_request> to_ask = {};
 };
 
 void add_payments(letter_round& round, const std::string& json, wall_time now) {
-  auto told = codec::parse_json(json, {.values_max = json.size()});
+  auto told = json::parse_json(json, {.values_max = json.size()});
   const auto* all = told ? told->find("reservations") : nullptr;
   for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
     listed_letter l{"payment", {}, {}};
@@ -63,32 +63,32 @@ void add_payments(letter_round& round, const std::string& json, wall_time now) {
     last.reason = "the payment provider has not reported its outcome";
     std::string since;
     std::string step = "step";
-    std::vector<codec::document_error> ignored;
-    codec::object_reader r{all->items[i], "", ignored};
+    std::vector<json::document_error> ignored;
+    json::object_reader r{all->items[i], "", ignored};
     r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner).read("reason", last.reason);
     r.read("step", step).read("attempts", l.what.attempts, 0, UINT32_MAX).read("updatedAt", since);
     last.type = "payment." + step;
-    l.what.since = codec::time_from(since, "UTC").value_or(now);
+    l.what.since = json::time_from(since, "UTC").value_or(now);
     round.found.push_back(std::move(l));
   }
 }
 
 void add_refunds(letter_round& round, const std::string& json, wall_time now) {
-  auto told = codec::parse_json(json, {.values_max = json.size()});
+  auto told = json::parse_json(json, {.values_max = json.size()});
   const auto* all = told ? told->find("refunds") : nullptr;
   for (std::size_t i = 0; all != nullptr && i < all->items.size(); ++i) {
     listed_letter l{"payment", {}, {}};
     auto& last = l.what.last;
     std::string since;
-    std::vector<codec::document_error> ignored;
-    codec::object_reader r{all->items[i], "", ignored};
+    std::vector<json::document_error> ignored;
+    json::object_reader r{all->items[i], "", ignored};
     r.read("reservationId", last.fact).read("event", last.event).read("userId", l.owner);
     const auto* refund = r.read("currency", l.currency).read("updatedAt", since).take("refund");
     if (refund == nullptr)
       continue;
     std::string state;
     std::string failure = "the provider gave no reason";
-    codec::object_reader of_refund{*refund, "", ignored};
+    json::object_reader of_refund{*refund, "", ignored};
     of_refund.read("number", l.refund, 1, UINT32_MAX).read("amount", l.amount, 0, INT64_MAX);
     of_refund.read("state", state).read("failure", failure);
     l.is_uncertain = state == "UNCERTAIN";
@@ -97,13 +97,13 @@ void add_refunds(letter_round& round, const std::string& json, wall_time now) {
     last.reason += l.is_uncertain ? " may be owed: check at the provider whether the refund was paid"
                                   : " owed: the refund failed (" + failure + ")";
     l.what.attempts = 1;
-    l.what.since = codec::time_from(since, "UTC").value_or(now);
+    l.what.since = json::time_from(since, "UTC").value_or(now);
     round.found.push_back(std::move(l));
   }
 }
 
 /// Asks only for what the event's board says that it has.
-void add_searches(letter_round& round, const event_view& event) {
+void add_searches(letter_round& round, const views::event_view& event) {
   auto add = [&](const char* state, bool lists_refunds) {
     auto& search = round.to_ask.emplace_back();
     search.event = event.number();
@@ -111,7 +111,7 @@ void add_searches(letter_round& round, const event_view& event) {
     search.count = 10'000;
     search.lists_refunds = lists_refunds;
   };
-  auto [stuck, owed] = event.with_board([](const serving_board& board) {
+  auto [stuck, owed] = event.with_board([](const views::serving_board& board) {
     return std::pair{board.figures().payments_stuck, board.figures().refunds_failed};
   });
   if (stuck > 0)
@@ -154,7 +154,7 @@ void collect_letters(bridge& b, const call_ptr& c, letter_round wanted) {
                      or_refuse(b, c, take));
 }
 
-void write_letter(codec::json_writer& w, const listed_letter& l, wall_time now) {
+void write_letter(json::json_writer& w, const listed_letter& l, wall_time now) {
   const auto& last = l.what.last;
   w.begin_object()
       .field("id", l.id())
@@ -162,14 +162,14 @@ void write_letter(codec::json_writer& w, const listed_letter& l, wall_time now) 
       .field("state", l.what.is_dead() && (!l.is_payment() || l.refund != 0) ? "DEAD" : "RETRYING");
   w.field(l.is_payment() ? "userId" : "consumer", l.owner).field(l.is_payment() ? "reservationId" : "fact", last.fact);
   w.field("event", last.event).field("type", last.type).field("reason", last.reason).field("attempts", l.what.attempts);
-  w.field("since", codec::to_text(l.what.since))
+  w.field("since", json::to_text(l.what.since))
       .field("ageSeconds", std::max<std::int64_t>((now - l.what.since).count() / 1'000, 0));
   if (l.refund != 0) {
     w.key("refund").begin_object().field("number", l.refund).field("state", l.is_uncertain ? "UNCERTAIN" : "FAILED");
     w.field("amount", l.amount).field("currency", l.currency).end_object();
   }
   if (!l.what.is_dead())
-    w.field("retryAt", codec::to_text(l.what.retry_at));
+    w.field("retryAt", json::to_text(l.what.retry_at));
   w.end_object();
 }
 
@@ -179,7 +179,7 @@ void list_letters(bridge& b, const call_ptr& c) {
   auto given = [&](std::string_view name) { return c->req.parameter(name).value_or(""); };
   auto write = [&b, c](const std::vector<listed_letter>& all) {
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("letters").begin_array();
     for (const auto& l : all)
       write_letter(w, l, b.clock().wall());
@@ -229,8 +229,8 @@ void act_on_letters(bridge& b, const call_ptr& c) {
   letter_filter f;
   std::string action;
   bool all = false;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("action", action, true)
       .read("kind", f.kind)
       .read("consumer", f.consumer)

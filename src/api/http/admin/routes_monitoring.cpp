@@ -13,8 +13,8 @@ void send_test_alert(bridge& b, const call_ptr& c) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader{*body, "", mistakes}.finish();
+  std::vector<json::document_error> mistakes;
+  json::object_reader{*body, "", mistakes}.finish();
   if (b.accept(c, mistakes))
     b.services().node.alerts->send_test(c->key_name, answer_from_elsewhere(b, c));
 }
@@ -30,8 +30,8 @@ void set_log_level(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   std::string level;
   std::uint32_t seconds = 0;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("level", level, true).read("durationSeconds", seconds, 1, week);
   if (mistakes.empty() && !rpc::is_log_level(level))
     r.fail("level", R"(must be "trace", "debug", "info", "warn" or "error")");

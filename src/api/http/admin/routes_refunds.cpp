@@ -1,10 +1,10 @@
 // Admin routes that show, refund and exchange one reservation, settle money that is owed, assign a restored reservation, and
 // cancel an area or an event. The lists of reservations and refunds are in routes_sale.cpp.
-#include "base/core/text/letters.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/exchange_request.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/views.hpp"
@@ -19,14 +19,14 @@ namespace {
 
 /// Reads a JSON body with `read`, and its `reason`. False: the call was answered.
 bool read_with_reason(bridge& b, const call_ptr& c, std::string& reason,
-                      const std::function<void(codec::object_reader&)>& read) {
+                      const std::function<void(json::object_reader&)>& read) {
   auto body = json_body(c->req, b.limits());
   if (!body) {
     b.fail(c, body.why());
     return false;
   }
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   read(r);
   reason = read_reason(r, true);
   r.finish();
@@ -41,9 +41,9 @@ void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, 
   auto newest = c->event->plan();
   const auto& plan = newest ? *newest : *c->plan;
   std::string text;
-  codec::json_writer w{text};
-  write_reservation_fields(w.begin_object(), plan, r, detail_level::operators);
-  w.field("userId", buyer_of(found.owner)).field("timeZone", plan.definition().time_zone);
+  json::json_writer w{text};
+  views::write_reservation_fields(w.begin_object(), plan, r, views::detail_level::operators);
+  w.field("userId", views::buyer_of(found.owner)).field("timeZone", plan.definition().time_zone);
   auto telling = meant ? std::ranges::find_if(r.refunds, meant) : r.refunds.end();
   if (telling != r.refunds.end())
     w.field("refundId", domain::refund_id(r.reservation, meant(*telling)));
@@ -52,7 +52,7 @@ void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, 
 }
 
 /// `owner`: who has the reservation afterwards.
-requester::on_reply answer_changed(bridge& b, const call_ptr& c, std::string owner, refund_finder meant = {}) {
+rpc::requester::on_reply answer_changed(bridge& b, const call_ptr& c, std::string owner, refund_finder meant = {}) {
   return [&b, c, owner = std::move(owner), meant = std::move(meant)](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -66,17 +66,17 @@ void show_to_operator(bridge& b, const call_ptr& c) {
 }
 
 /// The tickets that a refund returns, as the request names them.
-using named_tickets = std::vector<named_item>;
+using named_tickets = std::vector<views::named_item>;
 
-void read_refund(codec::object_reader& r, named_tickets& named, domain::refund_reservation& command) {
+void read_refund(json::object_reader& r, named_tickets& named, domain::refund_reservation& command) {
   constexpr std::int64_t amount_max = std::int64_t{1} << 53;
   std::vector<std::string> seats;
   read_texts(r, "seats", seats, 1'000);
-  named_item places{.quantity = 0};
+  views::named_item places{.quantity = 0};
   r.read("area", places.area).read("quantity", places.quantity, 1, 1'000'000);
   if (const auto* items = r.take("items")) {
-    std::vector<codec::document_error> mistakes;
-    named = read_items(*items, "", mistakes);
+    std::vector<json::document_error> mistakes;
+    named = views::read_items(*items, "", mistakes);
     if (!mistakes.empty())
       r.fail("items",
              mistakes.front().pointer + (mistakes.front().pointer.empty() ? "" : " ") + mistakes.front().detail,
@@ -105,7 +105,7 @@ void read_refund(codec::object_reader& r, named_tickets& named, domain::refund_r
 /// Looks the names up in the reservation, since the event file may no longer have its seats. Returned seats count too, so
 /// that a repeated request makes the same command.
 result<std::vector<domain::wanted_part>> parts_called(const named_tickets& named, const domain::reservation_reply& r,
-                                                      const plan_view& plan) {
+                                                      const views::plan_view& plan) {
   auto booked = r.parts;
   for (const auto& refund : r.refunds)
     booked.insert(booked.end(), refund.parts.begin(), refund.parts.end());
@@ -176,8 +176,8 @@ void assign_to_buyer(bridge& b, const call_ptr& c) {
   if (!id)
     return;
   domain::assign_reservation command{.reservation = *id, .user = {}, .by = c->key_name};
-  auto read_user = [&](codec::object_reader& r) {
-    const auto* given = r.take("userId", codec::document::kind::string, true);
+  auto read_user = [&](json::object_reader& r) {
+    const auto* given = r.take("userId", json::document::kind::string, true);
     if (given != nullptr && !is_valid_user(command.user = given->text))
       r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
     else if (given != nullptr && c->plan->definition().identity == domain::identity_mode::anonymous &&

@@ -1,7 +1,7 @@
 // Admin routes that report on a sale: statistics, verification, fairness and the audit logs.
+#include "api/http/admin/admin_calls.hpp"
 #include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
-#include "api/http/admin/admin_calls.hpp"
 #include "platform/views/estimates/limiting_factor.hpp"
 #include "platform/views/json/viewer_redaction.hpp"
 #include "platform/views/json/views.hpp"
@@ -11,11 +11,12 @@ namespace sluice::http::routes {
 namespace {
 
 void event_stats(bridge& b, const call_ptr& c) {
-  auto sale = sale_state::of(*c->event, *c->plan);
-  auto limit = limiting_factor_of(sale, b.services().node.analytics->is_provider_away(c->plan->definition().payment));
+  auto sale = views::sale_state::of(*c->event, *c->plan);
+  auto limit =
+      views::limiting_factor_of(sale, b.services().node.analytics->is_provider_away(c->plan->definition().payment));
   std::string text;
-  codec::json_writer w{text};
-  c->event->with_board([&](const serving_board& board) {
+  json::json_writer w{text};
+  c->event->with_board([&](const views::serving_board& board) {
     const auto& f = board.figures();
     w.begin_object().field("id", c->plan->definition().id).field("phase", word_of(f.phase));
     w.field("waitingUsers", f.waiting).field("awayUsers", board.away());
@@ -24,16 +25,16 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.field("admittedLastMinute", board.admitted_last_minute()).field("completedTotal", f.completed_total);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     w.field("configuredUsersPerMinute", sale.configured_rate);
-    write_limiting_factor(w.key("limitedBy"), sale, limit);
+    views::write_limiting_factor(w.key("limitedBy"), sale, limit);
     if (!f.text.empty())
       w.field("message", f.text);
-    write_counts(w, sale.stock);
+    views::write_counts(w, sale.stock);
     w.field("sold", f.sold).field("revenue", f.revenue).field("currency", c->plan->definition().currency);
     w.field("unsettledPayments", f.charges_open)
         .field("stuckPayments", f.payments_stuck)
         .field("mismatches", f.found.count)
         .field("eventNumber", c->event->number().value);
-    write_payment_figures(w, f);
+    views::write_payment_figures(w, f);
     if (f.list_offered > 0 || domain::has_waiting_lists(c->plan->definition()))
       w.key("waitingList")
           .begin_object()
@@ -48,13 +49,13 @@ void event_stats(bridge& b, const call_ptr& c) {
       w.field("standsStill", true);
     if (c->event->is_stale())
       w.field("stale", true);
-    w.field("asOf", codec::to_text(board.as_of())).field("version", board.version()).end_object();
+    w.field("asOf", json::to_text(board.as_of())).field("version", board.version()).end_object();
   });
   b.answer_json(c, 200, std::move(text));
 }
 
 /// The optional query parameter `seal`: a digest from an earlier response.
-result<std::optional<facts_seal>> seal_parameter(const request& r) {
+result<std::optional<facts_seal>> seal_parameter(const net::request& r) {
   auto text = r.parameter("seal");
   auto older = text ? facts_seal_from(*text) : std::nullopt;
   if (text && !older)
@@ -77,7 +78,7 @@ void fairness(bridge& b, const call_ptr& c) {
 rpc::on_text answer_audit(bridge& b, const call_ptr& c) {
   return [send = answer_from_leader(b, c), redacts = is_viewer(c)](result<std::string> json) {
     if (json && redacts)
-      *json = redacted_audit(*json);
+      *json = views::redacted_audit(*json);
     send(std::move(json));
   };
 }

@@ -1,9 +1,9 @@
 // Admin routes that the event's leader answers from its facts, or by checking it: search, replay, certificate, reconciliation,
 // warm-up, rehearsal, and the deletion of a finished event.
+#include "api/http/feed_calls.hpp"
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
-#include "api/http/feed_calls.hpp"
 #include "platform/rpc/request_id.hpp"
 
 namespace sluice::http::routes {
@@ -11,17 +11,17 @@ namespace sluice::http::routes {
 namespace {
 
 /// Empty: the call was answered.
-std::optional<sale_request> request_for(bridge& b, const call_ptr& c, sale_task task) {
+std::optional<rpc::sale_request> request_for(bridge& b, const call_ptr& c, rpc::sale_task task) {
   if (!b.find_event(c) || !has_feed(b, c))
     return std::nullopt;
-  sale_request r;
+  rpc::sale_request r;
   r.event = c->event->number();
   r.task = task;
   r.by = c->key_name;
   return r;
 }
 
-void pass_to_leader(bridge& b, const call_ptr& c, const sale_request& r) {
+void pass_to_leader(bridge& b, const call_ptr& c, const rpc::sale_request& r) {
   b.services().node.reports->run(
       r, or_fail<std::string>(b, c, [&b, c](std::string& json) { b.answer_json(c, 200, std::move(json)); }));
 }
@@ -40,7 +40,7 @@ bool read_moment(bridge& b, const call_ptr& c, std::string_view name, wall_time&
 }
 
 /// Reads the parameters that all lists have.
-void pass_page_to_leader(bridge& b, const call_ptr& c, sale_request& r) {
+void pass_page_to_leader(bridge& b, const call_ptr& c, rpc::sale_request& r) {
   auto after = query_number(c->req, "after", 0);
   if (!after)
     return b.fail(c, after.why());
@@ -54,7 +54,7 @@ void pass_page_to_leader(bridge& b, const call_ptr& c, sale_request& r) {
 }
 
 void search_reservations(bridge& b, const call_ptr& c) {
-  auto r = request_for(b, c, sale_task::search);
+  auto r = request_for(b, c, rpc::sale_task::search);
   if (!r || !has_only(b, c, {"user", "seat", "ref", "state", "from", "before", "after", "limit"}) ||
       !read_moment(b, c, "from", r->from) || !read_moment(b, c, "before", r->until))
     return;
@@ -66,7 +66,7 @@ void search_reservations(bridge& b, const call_ptr& c) {
 }
 
 void search_refunds(bridge& b, const call_ptr& c) {
-  auto r = request_for(b, c, sale_task::search);
+  auto r = request_for(b, c, rpc::sale_task::search);
   if (!r || !has_only(b, c, {"state", "after", "limit"}) || !b.is_active(c, domain::accounts_level))
     return;
   r->lists_refunds = true;
@@ -74,7 +74,7 @@ void search_refunds(bridge& b, const call_ptr& c) {
 }
 
 void replay(bridge& b, const call_ptr& c) {
-  auto r = request_for(b, c, sale_task::replay);
+  auto r = request_for(b, c, rpc::sale_task::replay);
   if (!r || !has_only(b, c, {"at", "block", "user", "state"}) || !read_moment(b, c, "at", r->until, true) ||
       !has_passed(b, c, "at", r->until, c->plan->definition().time_zone))
     return;
@@ -92,7 +92,7 @@ void replay(bridge& b, const call_ptr& c) {
 
 void certificate(bridge& b, const call_ptr& c) {
   c->read_by = nullptr; // each try compares the whole sale with the provider's ledger: too costly to repeat
-  if (auto r = request_for(b, c, sale_task::certificate))
+  if (auto r = request_for(b, c, rpc::sale_task::certificate))
     pass_to_leader(b, c, *r);
 }
 
@@ -110,15 +110,15 @@ void remove_checked_event(bridge& b, const call_ptr& c, bool force) {
 }
 
 void delete_finished(bridge& b, const call_ptr& c) {
-  auto request = request_for(b, c, sale_task::deletion_check);
+  auto request = request_for(b, c, rpc::sale_task::deletion_check);
   if (!request)
     return;
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
   bool is_dry_run = false;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("dryRun", is_dry_run).read("seal", request->reference);
   if (mistakes.empty() && (!is_dry_run || !request->reference.empty()) && !facts_seal_from(request->reference))
     r.fail("seal", "must be the `seal` that the route `verify` returned before the export");
@@ -130,7 +130,7 @@ void delete_finished(bridge& b, const call_ptr& c) {
   }));
 }
 
-template <sale_task Task>
+template <rpc::sale_task Task>
 void check_sale(bridge& b, const call_ptr& c) {
   auto request = request_for(b, c, Task);
   if (!request)
@@ -138,12 +138,12 @@ void check_sale(bridge& b, const call_ptr& c) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
-  if (Task == sale_task::rehearse) {
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
+  if (Task == rpc::sale_task::rehearse) {
     request->count = 1'000;
     r.read("people", request->count, 1, 100'000);
-  } else if (Task == sale_task::reconcile) {
+  } else if (Task == rpc::sale_task::reconcile) {
     read_texts(r, "accept", request->accepted, 1'000);
     r.read("repair", request->repairs).read("reason", request->reason);
     if (request->reason.size() > 500 || control_in(request->reason) ||
@@ -151,7 +151,7 @@ void check_sale(bridge& b, const call_ptr& c) {
       r.fail("reason", "must give the reason for accepting a mismatch, for the audit log, in at most 500 bytes");
   }
   r.finish();
-  if (Task == sale_task::reconcile && request->accepted.empty()) // each run starts from what it finds
+  if (Task == rpc::sale_task::reconcile && request->accepted.empty()) // each run starts from what it finds
     c->read_by = c->matched;
   if (b.accept(c, mistakes))
     pass_to_leader(b, c, *request);
@@ -169,11 +169,11 @@ std::vector<route> sale_routes() {
       {get, "/admin/v1/events/{event}/replay", kind::none, operator_, replay},
       {get, "/admin/v1/events/{event}/certificate", kind::none, domain::key_role::viewer, certificate},
       {post, "/admin/v1/events/{event}/actions/reconcile", kind::optional_json, operator_,
-       check_sale<sale_task::reconcile>},
+       check_sale<rpc::sale_task::reconcile>},
       {post, "/admin/v1/events/{event}/actions/warm-up", kind::optional_json, operator_,
-       check_sale<sale_task::warm_up>},
+       check_sale<rpc::sale_task::warm_up>},
       {post, "/admin/v1/events/{event}/actions/rehearse", kind::optional_json, operator_,
-       check_sale<sale_task::rehearse>},
+       check_sale<rpc::sale_task::rehearse>},
       {post, "/admin/v1/events/{event}/actions/delete-finished", kind::json, domain::key_role::admin, delete_finished},
   };
 }

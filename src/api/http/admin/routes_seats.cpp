@@ -1,6 +1,6 @@
 // Admin routes that list, release and withhold seats kept off sale.
-#include "base/core/text/text_id.hpp"
 #include "api/http/admin/admin_calls.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/hall_view.hpp"
 
@@ -11,7 +11,7 @@ namespace sluice::http::routes {
 namespace {
 
 void list_off_sale(bridge& b, const call_ptr& c) {
-  b.answer_json(c, 200, off_sale_json(*c->event, *c->plan));
+  b.answer_json(c, 200, views::off_sale_json(*c->event, *c->plan));
 }
 
 /// Empty: the call was answered.
@@ -20,14 +20,14 @@ std::optional<domain::set_off_sale> off_sale_command(bridge& b, const call_ptr& 
   if (!body)
     return reject(b, c, body.why());
   domain::set_off_sale command{off_sale, {}, {}, c->key_name, rpc::new_request_id()};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("group", command.group);
   if (!command.group.empty() && !is_valid_name(command.group))
     r.fail("group", "must be the id of an offSale group of the event file");
-  if (const auto* seats = r.take("seats", codec::document::kind::array))
+  if (const auto* seats = r.take("seats", json::document::kind::array))
     for (const auto& seat : seats->items) {
-      if (seat.is != codec::document::kind::string || !is_valid_name(seat.text)) {
+      if (seat.is != json::document::kind::string || !is_valid_name(seat.text)) {
         r.fail("seats", "must be an array of seat ids");
         break;
       }
@@ -51,7 +51,7 @@ void change_off_sale(bridge& b, const call_ptr& c) {
       return b.fail(c, *why);
     const auto& e = std::get<domain::event_reply>(reply);
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("id", c->parameters.front()).field("number", e.number.value).field("revision", e.revision);
     w.field("changed", e.changed).end_object();
     auto tell = [&b, c, text] { b.answer_json(c, 200, text); };

@@ -1,7 +1,7 @@
 // Admin routes that apply a series file, which stands for one event per date.
-#include "formats/event_file/event_file_series.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/admin/event_declaration.hpp"
+#include "base/core/text/text_id.hpp"
+#include "formats/event_file/event_file_series.hpp"
 
 #include <algorithm>
 
@@ -20,9 +20,9 @@ declared_dates series_file(bridge& b, const call_ptr& c) {
     b.fail(c, body.why());
     return {};
   }
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   std::vector<declared_event> dates;
-  codec::read_series_file(*body, mistakes, [&dates](codec::series_date date) {
+  event_file::read_series_file(*body, mistakes, [&dates](event_file::series_date date) {
     dates.push_back({std::move(date.definition), std::move(date.doubts)});
   });
   if (mistakes.empty() && dates.front().definition.series.id != id)
@@ -45,7 +45,7 @@ declared_dates series_file(bridge& b, const call_ptr& c) {
 }
 
 /// Begins the answer with the total admission rate and the dates that the file no longer has, and opens `dates`.
-void begin_series_answer(codec::json_writer& w, bridge& b, const call_ptr& c, const declared_dates& dates) {
+void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, const declared_dates& dates) {
   std::uint64_t rate = 0;
   for (const auto& date : dates)
     rate += date->definition.admission.users_per_minute;
@@ -62,7 +62,7 @@ void begin_series_answer(codec::json_writer& w, bridge& b, const call_ptr& c, co
 /// Writes the dry run of every date. Returns the first refusal.
 std::optional<error> write_series_plan(std::string& text, bridge& b, const call_ptr& c, const declared_dates& dates) {
   std::optional<error> first;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   begin_series_answer(w, b, c, dates);
   for (const auto& date : dates) {
     w.begin_object().field("id", date->definition.id);
@@ -109,7 +109,7 @@ private:
   declared_dates dates_;
   std::size_t applied_ = 0;
   std::string text_;
-  codec::json_writer writer_{text_};
+  json::json_writer writer_{text_};
 };
 
 void put_series(bridge& b, const call_ptr& c) {

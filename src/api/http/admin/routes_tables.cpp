@@ -1,6 +1,6 @@
 // Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
-#include "base/core/text/text_id.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/text_id.hpp"
 #include "services/reports/report_text.hpp"
 
 #include <spdlog/spdlog.h>
@@ -30,14 +30,15 @@ struct table_request {
 };
 
 /// Whether the parameter is `second` rather than `first`, which is its default.
-result<bool> is_second_choice(const request& r, const char* name, std::string_view first, std::string_view second) {
+result<bool> is_second_choice(const net::request& r, const char* name, std::string_view first,
+                              std::string_view second) {
   auto given = r.parameter(name);
   if (given && *given != first && *given != second)
     return error{errc::bad_value, std::string{name}.append(" must be ").append(first).append(" or ").append(second)};
   return given && *given == second;
 }
 
-result<table_request> read_table_request(const request& r, report_kind kind) {
+result<table_request> read_table_request(const net::request& r, report_kind kind) {
   constexpr std::uint64_t json_rows = 1'000;
   table_request t;
   t.grouping = r.parameter("by").value_or("");
@@ -62,8 +63,8 @@ result<table_request> read_table_request(const request& r, report_kind kind) {
   return t;
 }
 
-result<response> table_response(const table_request& t, const reports::report& made) {
-  response r;
+result<net::response> table_response(const table_request& t, const reports::report& made) {
+  net::response r;
   if (!t.is_csv) {
     r.body = reports::json_of(made, t.time_zone, t.text);
     return r;
@@ -85,16 +86,16 @@ result<response> table_response(const table_request& t, const reports::report& m
 class table_run : public std::enable_shared_from_this<table_run> {
 public:
   table_run(rpc::sale_reports& leaders, table_request request, reports::report_builder builder,
-            std::function<void(result<response>)> done)
+            std::function<void(result<net::response>)> done)
       : leaders_{leaders}, request_{std::move(request)}, builder_{std::move(builder)}, done_{std::move(done)} {}
 
   void ask_next() {
     auto wanted = builder_.wanted();
     if (!wanted)
       return done_(table_response(request_, std::move(builder_).finish()));
-    sale_request r;
+    rpc::sale_request r;
     r.event = wanted->event;
-    r.task = sale_task::report;
+    r.task = rpc::sale_task::report;
     r.report = word_of(request_.query.kind);
     r.grouping = request_.grouping;
     r.place = request_.query.area;
@@ -111,7 +112,7 @@ private:
   rpc::sale_reports& leaders_;
   table_request request_;
   reports::report_builder builder_;
-  std::function<void(result<response>)> done_;
+  std::function<void(result<net::response>)> done_;
 };
 
 /// An event that is still loading may have it.
@@ -122,12 +123,12 @@ bool may_have_area(bridge& b, event_number number, const std::string& area) {
 }
 
 /// The lists name people, so each page that is read goes into the audit log and the node's log.
-void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, response r) {
+void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, net::response r) {
   if (what.empty())
     return b.answer(c, std::move(r));
   spdlog::info("report.read subject={} report=\"{}\" by={}", subject, what, c->key_name);
   note(b, c, "report read", subject, what,
-       [&b, c, kept = std::make_shared<response>(std::move(r))] { b.answer(c, std::move(*kept)); });
+       [&b, c, kept = std::make_shared<net::response>(std::move(r))] { b.answer(c, std::move(*kept)); });
 }
 
 bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
@@ -159,7 +160,7 @@ void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector
     audited.append(word_of(kind))
         .append(area.empty() ? "" : " of " + area)
         .append(request->after.empty() ? "" : ", a later page");
-  auto done = or_fail<response>(b, c, [&b, c, audited, subject = request->subject](response& r) {
+  auto done = or_fail<net::response>(b, c, [&b, c, audited, subject = request->subject](net::response& r) {
     answer_table(b, c, audited, subject, std::move(r));
   });
   std::make_shared<table_run>(*b.services().node.reports, std::move(*request), std::move(*builder), std::move(done))
@@ -173,7 +174,7 @@ void report_on_event(bridge& b, const call_ptr& c) {
 
 /// The time zones of a series' dates, by their start and number. The catalogue learns of a new date a moment after its
 /// event is defined, so it counts only for events that are not loaded.
-auto dates_of_series(const read_models& models, const std::string& id) {
+auto dates_of_series(const views::read_models& models, const std::string& id) {
   std::map<std::pair<wall_time, event_number>, std::string> dates;
   for (const auto& entry : models.not_loaded())
     if (entry.series == id)

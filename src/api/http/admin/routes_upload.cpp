@@ -12,15 +12,15 @@ void convert_event_file(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   std::string name;
   std::string text;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader{*body, "", mistakes}.read("name", name).read("text", text, true).finish();
+  std::vector<json::document_error> mistakes;
+  json::object_reader{*body, "", mistakes}.read("name", name).read("text", text, true).finish();
   if (!b.accept(c, mistakes))
     return;
   auto file = convert_event_text(name, std::move(text), mistakes);
   if (!b.accept(c, mistakes))
     return;
   std::string answer;
-  codec::json_writer w{answer};
+  json::json_writer w{answer};
   w.begin_object().field("id", file.id).field("isSeries", file.is_series).field("json", file.json);
   w.key("warnings").begin_array();
   for (const auto& doubt : file.doubts)
@@ -32,8 +32,8 @@ void convert_event_file(bridge& b, const call_ptr& c) {
 } // namespace
 
 std::vector<route> upload_routes() {
-  return {
-      {method::post, "/admin/v1/event-files/convert", body_kind::file, domain::key_role::viewer, convert_event_file}};
+  return {{net::method::post, "/admin/v1/event-files/convert", body_kind::file, domain::key_role::viewer,
+           convert_event_file}};
 }
 
 } // namespace sluice::http::routes

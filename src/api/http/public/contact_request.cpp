@@ -10,7 +10,7 @@ namespace {
 
 /// Stricter than what mail servers accept: it catches typing errors, and "%" and "!" could route a mail to another address.
 bool is_contact_address(std::string_view text) {
-  if (!is_mail_address(text) || text.find_first_of("%!") != std::string_view::npos)
+  if (!delivery::is_mail_address(text) || text.find_first_of("%!") != std::string_view::npos)
     return false;
   auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
   return text.find('.', text.find('@')) != std::string_view::npos && !text.starts_with('.') && !text.ends_with('.') &&
@@ -19,7 +19,7 @@ bool is_contact_address(std::string_view text) {
 
 } // namespace
 
-std::string read_email(codec::object_reader& r) {
+std::string read_email(json::object_reader& r) {
   std::string email;
   r.read("email", email);
   email.erase(0, email.find_first_not_of(' '));
@@ -29,7 +29,7 @@ std::string read_email(codec::object_reader& r) {
   return email;
 }
 
-domain::buyer_contact read_contact(codec::object_reader& r, const plan_view& plan) {
+domain::buyer_contact read_contact(json::object_reader& r, const views::plan_view& plan) {
   if (plan.definition().contact != domain::contact_policy::off)
     return {read_email(r)};
   r.take("email");

@@ -1,8 +1,8 @@
 // The `email` of a request, and the limit on how much mail one client can cause.
 #pragma once
 
-#include "domain/tickets/contact.hpp"
 #include "api/http/routes.hpp"
+#include "domain/tickets/contact.hpp"
 
 #include <functional>
 #include <string>
@@ -10,10 +10,10 @@
 namespace sluice::http::routes {
 
 /// Reads `email`, and reports one that is no address. Empty if it is missing or empty.
-std::string read_email(codec::object_reader& r);
+std::string read_email(json::object_reader& r);
 
 /// The same for a checkout or a waiting list. An event with `contact: off` keeps no address.
-domain::buyer_contact read_contact(codec::object_reader& r, const plan_view& plan);
+domain::buyer_contact read_contact(json::object_reader& r, const views::plan_view& plan);
 
 /// Counts a mail that costs its client nothing, and mutes the contact if that was one too many. The booking goes ahead either
 /// way, since many people can share a network address.

@@ -7,10 +7,9 @@
 
 namespace sluice::http::routes {
 
-std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const codec::document& body,
-                                                 domain::idempotency once,
-                                                 std::vector<codec::document_error> mistakes) {
-  auto wanted = wanted_hold_of(*c->plan, body, mistakes);
+std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const json::document& body,
+                                                 domain::idempotency once, std::vector<json::document_error> mistakes) {
+  auto wanted = views::wanted_hold_of(*c->plan, body, mistakes);
   if (!b.accept(c, mistakes))
     return std::nullopt;
   if (!wanted)
@@ -18,7 +17,7 @@ std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, c
   if (wanted->level > 1 && !b.is_active(c, wanted->level))
     return std::nullopt;
   auto event = c->event->number();
-  auto id = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
+  auto id = make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket);
   return domain::request_hold{std::move(once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)};
 }
 

@@ -9,8 +9,8 @@
 namespace sluice::http::routes {
 
 /// `mistakes`: those found in other parts of the body, which are reported with the hold's. Empty: the call was answered.
-std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const codec::document& body,
+std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const json::document& body,
                                                  domain::idempotency once,
-                                                 std::vector<codec::document_error> mistakes = {});
+                                                 std::vector<json::document_error> mistakes = {});
 
 } // namespace sluice::http::routes

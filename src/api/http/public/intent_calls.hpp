@@ -13,6 +13,6 @@ void hold_intent(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
                  std::function<void(const domain::reply* held)> then);
 
 /// Writes `hold` or `intentRefused` into an open object; nothing if `held` is null.
-void write_intent_outcome(codec::json_writer& w, const plan_view& plan, const domain::reply* held);
+void write_intent_outcome(json::json_writer& w, const views::plan_view& plan, const domain::reply* held);
 
 } // namespace sluice::http::routes

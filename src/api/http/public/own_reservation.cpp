@@ -29,10 +29,10 @@ std::string reservation_path(const reservation_id& id) {
 void answer_reservation(bridge& b, const call_ptr& c, const domain::reservation_reply& r, unsigned status,
                         bool waited) {
   auto plan = c->event->plan();
-  response out;
+  net::response out;
   out.status = status;
-  codec::json_writer w{out.body};
-  write_reservation(w, plan ? *plan : *c->plan, r);
+  json::json_writer w{out.body};
+  views::write_reservation(w, plan ? *plan : *c->plan, r);
   out.field("Location", reservation_path(r.reservation));
   if (waited)
     out.field("Preference-Applied", "wait");

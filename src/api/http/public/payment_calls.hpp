@@ -21,7 +21,7 @@ std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, do
 
 /// Proposes the payment of `hold`. `done` gets the reservation or a refusal.
 void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const hold_id& hold,
-                   requester::on_reply done);
+                   rpc::requester::on_reply done);
 
 /// Answers 202 with the reservation's id, or waits as `Prefer: wait` asks.
 void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r);

@@ -1,9 +1,9 @@
 #include "api/http/public/payment_request.hpp"
 
 #include "actors/card_names.hpp"
+#include "api/http/public/contact_request.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "api/http/public/contact_request.hpp"
 #include "services/payments/account_directory.hpp"
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace sluice::http {
 
 namespace {
 
-void check_card(codec::object_reader& r, const payment_request& p) {
+void check_card(json::object_reader& r, const payment_request& p) {
   bool digits = std::all_of(p.card.begin(), p.card.end(), [](char x) { return x >= '0' && x <= '9'; });
   if (!p.token.empty() && !p.card.empty())
     r.fail("token", "replaces the card number: send only one of them");
@@ -27,7 +27,7 @@ void check_card(codec::object_reader& r, const payment_request& p) {
     r.fail("card", "must be 12 to 19 digits");
 }
 
-void check_redirect(codec::object_reader& r, const payment_request& p) {
+void check_redirect(json::object_reader& r, const payment_request& p) {
   constexpr std::size_t url_bytes_max = 1024;
   // It goes into a Location header. Browsers read a backslash as a slash.
   bool is_plain =
@@ -89,9 +89,9 @@ result<domain::checkout_terms> checkout_for(const payment_request& request, cons
 
 } // namespace
 
-payment_request read_payment_request(const codec::document& body, const plan_view& plan,
-                                     std::vector<codec::document_error>& mistakes) {
-  codec::object_reader r{body, "", mistakes};
+payment_request read_payment_request(const json::document& body, const views::plan_view& plan,
+                                     std::vector<json::document_error>& mistakes) {
+  json::object_reader r{body, "", mistakes};
   payment_request p;
   std::string method;
   r.read("method", method, true).read("card", p.card).read("token", p.token);
@@ -146,7 +146,7 @@ result<payment_terms> terms_of(const payment_request& request, const payments::a
   return terms;
 }
 
-payment_offer offer_of(const payments::account_directory* accounts, const domain::event_definition& event) {
+views::payment_offer offer_of(const payments::account_directory* accounts, const domain::event_definition& event) {
   if (event.pays_externally())
     return {domain::payment_method::external, false};
   if (accounts == nullptr)
@@ -166,15 +166,15 @@ std::string with_parameters(std::string_view url, std::string_view parameters) {
   return joined.append(parameters).append(url.substr(fragment));
 }
 
-bool asks_for_a_part(const request& r) {
+bool asks_for_a_part(const net::request& r) {
   constexpr auto words = std::to_array<std::string_view>({"seat", "seats", "area", "quantity", "amount", "items"});
   if (std::any_of(words.begin(), words.end(), [&](auto word) { return r.parameter(word).has_value(); }))
     return true;
   if (r.body.empty())
     return false;
-  auto body = codec::parse_json(r.body);
-  if (!body || body->is != codec::document::kind::object)
-    return !body || body->is != codec::document::kind::null;
+  auto body = json::parse_json(r.body);
+  if (!body || body->is != json::document::kind::object)
+    return !body || body->is != json::document::kind::null;
   return std::any_of(body->fields.begin(), body->fields.end(), [&](const auto& field) {
     auto name = ascii_lower_case(field.name);
     return std::any_of(words.begin(), words.end(), [&](auto word) { return name.find(word) != std::string::npos; });

@@ -1,10 +1,10 @@
 // Reads a buyer's request to pay, and matches it with the way that the event takes payments. No I/O.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/core/result.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "base/json/document.hpp"
 #include "base/net/request.hpp"
+#include "domain/definition/event_definition.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <optional>
@@ -27,8 +27,8 @@ struct payment_request {
   domain::buyer_contact contact;
 };
 
-payment_request read_payment_request(const codec::document& body, const plan_view& plan,
-                                     std::vector<codec::document_error>& mistakes);
+payment_request read_payment_request(const json::document& body, const views::plan_view& plan,
+                                     std::vector<json::document_error>& mistakes);
 
 /// What the bridge adds to `pay_hold`.
 struct payment_terms {
@@ -41,13 +41,13 @@ struct payment_terms {
 result<payment_terms> terms_of(const payment_request& request, const payments::account_directory* accounts,
                                const domain::event_definition& event, const reservation_id& id);
 
-payment_offer offer_of(const payments::account_directory* accounts, const domain::event_definition& event);
+views::payment_offer offer_of(const payments::account_directory* accounts, const domain::event_definition& event);
 
 /// Appends `parameters` ("a=1&b=2") to the URL's query, before any fragment.
 std::string with_parameters(std::string_view url, std::string_view parameters);
 
 /// Whether the sender of a cancellation may mean only a part of the reservation: its query or body names seats, places or an
 /// amount, or the body is no JSON object.
-bool asks_for_a_part(const request& r);
+bool asks_for_a_part(const net::request& r);
 
 } // namespace sluice::http

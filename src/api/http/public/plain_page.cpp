@@ -38,12 +38,12 @@ std::string root_for(const call& c) {
 }
 
 plain_page::plain_page(const call_ptr& c) : call_{c} {
-  auto wished = std::string{own_parameter(c->req.query, "lang")} + ',' + c->req.accept_language;
+  auto wished = std::string{net::own_parameter(c->req.query, "lang")} + ',' + c->req.accept_language;
   is_korean_ = wished.find("ko") < wished.find("en");
 }
 
 std::string plain_page::time(wall_time t, const std::string& time_zone) const {
-  return is_korean_ ? codec::local_digits(t, time_zone) : codec::local_text(t, time_zone);
+  return is_korean_ ? json::local_digits(t, time_zone) : json::local_text(t, time_zone);
 }
 
 plain_page& plain_page::add(std::string_view html) {
@@ -59,7 +59,7 @@ plain_page& plain_page::fact(std::string_view name, std::string_view value) {
   return add("<div><dt>" + html_escaped(name) + "</dt><dd>" + html_escaped(value) + "</dd></div>");
 }
 
-void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seconds, response r) const {
+void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seconds, net::response r) const {
   r.content_type = "text/html; charset=utf-8";
   r.body = "<!doctype html><html lang=\"" + std::string{say("en", "ko")} +
            "\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
@@ -82,8 +82,8 @@ std::string plain_page::language_switch() const {
   if (!has_language_switch_)
     return {};
   std::string other{say("ko", "en")};
-  return "<footer class=\"foot\"><p><a lang=\"" + other + "\" href=\"" + link_query(call_->req.query, other) + "\">" +
-         std::string{say("한국어", "English")} + "</a></p></footer>";
+  return "<footer class=\"foot\"><p><a lang=\"" + other + "\" href=\"" + net::link_query(call_->req.query, other) +
+         "\">" + std::string{say("한국어", "English")} + "</a></p></footer>";
 }
 
 } // namespace sluice::http::routes

@@ -32,7 +32,7 @@ public:
   void omit_language_switch() { has_language_switch_ = false; }
 
   /// `r`: a refusal whose status and header fields the page keeps.
-  void answer(bridge& b, std::string_view title, unsigned refresh_seconds = 0, response r = {}) const;
+  void answer(bridge& b, std::string_view title, unsigned refresh_seconds = 0, net::response r = {}) const;
 
 private:
   std::string language_switch() const;

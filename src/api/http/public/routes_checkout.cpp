@@ -1,11 +1,11 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. These routes need a key with
 // the role `caller`, and no token of the buyer.
-#include "base/core/text/ascii.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/exchange_request.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/session_lookup.hpp"
+#include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 
@@ -20,7 +20,7 @@ void propose_for_hold(bridge& b, const call_ptr& c, const Command& command) {
 }
 
 reservation_id new_reservation_for(const hold_id& hold) {
-  return make_routed_id<reservation_id>(hold.slot(), hold.event(), random_bytes<14>(), hold.queue_entry());
+  return make_routed_id<reservation_id>(hold.slot(), hold.event(), crypto::random_bytes<14>(), hold.queue_entry());
 }
 
 void begin_shop_checkout(bridge& b, const call_ptr& c) {
@@ -30,8 +30,8 @@ void begin_shop_checkout(bridge& b, const call_ptr& c) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader{*body, "", mistakes}.finish();
+  std::vector<json::document_error> mistakes;
+  json::object_reader{*body, "", mistakes}.finish();
   if (!b.accept(c, mistakes) || !has_external_checkout(b, c))
     return;
   std::chrono::seconds window{c->plan->definition().checkout_seconds};
@@ -55,8 +55,8 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   domain::book_external command{*hold, new_reservation_for(*hold), {}};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   read_order_id(r, command.order_id);
   command.contact = read_contact(r, *c->plan);
   r.read("amount", command.amount, 0, order_amount_max, true).read("currency", command.currency).finish();
@@ -77,8 +77,8 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   domain::refund_reservation command{
       .reservation = *id, .key = *key, .source = domain::refund_source::shop, .by = c->key_name};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   auto parts = read_order_parts(*c->plan, *body, r, mistakes);
   r.read("amount", command.amount, 0, order_amount_max)
       .read("allSeats", command.all_seats)
@@ -90,7 +90,7 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
   if (!command.all_seats && !command.amount && parts && parts->empty() && mistakes.empty())
     r.fail("amount", "name seats, an area and a quantity, an amount, or \"allSeats\": true", errc::missing_field);
   if (const auto* amount = body->find("amount");
-      amount != nullptr && amount->is == codec::document::kind::null && mistakes.empty())
+      amount != nullptr && amount->is == json::document::kind::null && mistakes.empty())
     r.fail("amount", "must be a number of minor units, or left out");
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, domain::accounts_level))

@@ -1,8 +1,8 @@
 // Check-in. These routes are all that a key with the role `door` can call, and they show no buyer's id or address.
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "domain/definition/lookups.hpp"
 #include "api/http/public/ticket_lookup.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "platform/views/json/ticket_names.hpp"
 
 #include <algorithm>
@@ -22,8 +22,8 @@ std::optional<scan_request> read_scan(bridge& b, const call_ptr& c) {
   if (!body)
     return reject(b, c, body.why());
   scan_request scan;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("code", scan.code, true).read("scanId", scan.scan_id, true);
   if (mistakes.empty() && !is_valid_name(scan.scan_id))
     r.fail("scanId", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -, and new for each scan");
@@ -40,7 +40,7 @@ std::string scan_refusal_text(const domain::scan_reply& scan, const domain::even
   switch (scan.why) {
   case errc::already_checked_in:
     return "the ticket was checked in" +
-           (used ? " by " + used->by + " on " + codec::local_text(used->at, event.time_zone) + ", with the scan id " +
+           (used ? " by " + used->by + " on " + json::local_text(used->at, event.time_zone) + ", with the scan id " +
                        used->scan_id
                  : std::string{});
   case errc::ticket_refunded:
@@ -65,13 +65,13 @@ void propose_scan(bridge& b, const call_ptr& c, const found_ticket& found, const
     if (scan == nullptr)
       return answer_done(b, c, reply);
     std::string ticket;
-    codec::json_writer about{ticket};
-    write_ticket_fields(about.begin_object(), *c->plan, id, scan->ticket, true);
+    json::json_writer about{ticket};
+    views::write_ticket_fields(about.begin_object(), *c->plan, id, scan->ticket, true);
     about.field("reservationId", to_text(id)).end_object();
     if (scan->why != errc::ok)
       return b.fail(c, scan->why, scan_refusal_text(*scan, c->plan->definition()), ",\"ticket\":" + ticket);
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("result", result).field("scanId", scan_id).field("repeated", scan->repeated);
     w.key("ticket").raw(ticket).end_object();
     b.answer_json(c, 200, std::move(text));
@@ -85,8 +85,9 @@ bool is_called_off(const call& c, block_number block) {
   const auto* area = c.plan->has(block) && c.plan->block(block).area
                          ? domain::find_by_id(c.plan->definition().areas, c.plan->block(block).id)
                          : nullptr;
-  return (area != nullptr && area->cancelled) ||
-         c.event->with_board([](const serving_board& board) { return board.figures().cancellation.has_value(); });
+  return (area != nullptr && area->cancelled) || c.event->with_board([](const views::serving_board& board) {
+    return board.figures().cancellation.has_value();
+  });
 }
 
 void scan_ticket(bridge& b, const call_ptr& c) {
@@ -105,22 +106,22 @@ void undo_ticket_scan(bridge& b, const call_ptr& c) {
     });
 }
 
-void write_door_event(codec::json_writer& w, const event_view& event, const plan_view& plan) {
+void write_door_event(json::json_writer& w, const views::event_view& event, const views::plan_view& plan) {
   write_door_event_fields(w.begin_object(), plan.definition());
-  event.with_board([&](const serving_board& board) {
+  event.with_board([&](const views::serving_board& board) {
     w.field("sold", board.figures().sold).field("checkedIn", board.figures().checked_in);
   });
   w.end_object();
 }
 
 void list_door_events(bridge& b, const call_ptr& c) {
-  std::vector<std::pair<std::shared_ptr<event_view>, std::shared_ptr<const plan_view>>> events;
+  std::vector<std::pair<std::shared_ptr<views::event_view>, std::shared_ptr<const views::plan_view>>> events;
   for (const auto& event : b.services().models.all())
     if (auto plan = event->summary(); plan && plan->definition().tickets)
       events.emplace_back(event, std::move(plan));
   std::ranges::stable_sort(events, {}, [](const auto& one) { return one.second->definition().starts_at; });
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("keyName", c->key_name).key("events").begin_array();
   for (const auto& [event, plan] : events)
     write_door_event(w, *event, *plan);
@@ -130,7 +131,7 @@ void list_door_events(bridge& b, const call_ptr& c) {
 
 void show_door_event(bridge& b, const call_ptr& c) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   write_door_event(w, *c->event, *c->plan);
   b.answer_json(c, 200, std::move(text));
 }

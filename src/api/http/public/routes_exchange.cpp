@@ -23,8 +23,8 @@ void exchange_held_items(bridge& b, const call_ptr& c) {
       return b.fail_with_token(c, *why);
     auto plan = c->event->plan();
     std::string text;
-    codec::json_writer w{text};
-    write_hold(w, plan ? *plan : *c->plan, std::get<domain::hold_reply>(reply));
+    json::json_writer w{text};
+    views::write_hold(w, plan ? *plan : *c->plan, std::get<domain::hold_reply>(reply));
     b.answer_json(c, 200, std::move(text));
   });
 }
@@ -35,7 +35,7 @@ std::optional<reservation_id> booking_to_change(bridge& b, const call_ptr& c) {
   return id && b.passes_limits(c, domain::limited_call::hold, c->who.user) ? id : std::nullopt;
 }
 
-requester::on_reply answer_booking(bridge& b, const call_ptr& c) {
+rpc::requester::on_reply answer_booking(bridge& b, const call_ptr& c) {
   return [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -62,9 +62,9 @@ void return_booked_items(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
-  domain::refund_reservation command{*id, std::move(*key), read_given_items(*c->plan, r, "items")};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
+  domain::refund_reservation command{*id, std::move(*key), views::read_given_items(*c->plan, r, "items")};
   command.source = domain::refund_source::buyer;
   r.finish();
   if (b.accept(c, mistakes) && b.is_active(c, domain::exchange_level))

@@ -1,13 +1,13 @@
 // The gate check: a site's proxy asks here, for every request, whether its sender may pass.
-#include "platform/auth/gate_pass.hpp"
-#include "base/core/gate_cookies.hpp"
-#include "base/core/hash/hash.hpp"
 #include "api/http/gate_cookie.hpp"
 #include "api/http/instant_entry.hpp"
 #include "api/http/presence.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "base/core/gate_cookies.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/net/way_back.hpp"
+#include "platform/auth/gate_pass.hpp"
 #include "platform/views/site_access.hpp"
 
 namespace sluice::http::routes {
@@ -16,8 +16,8 @@ namespace {
 
 /// What a request shows of its place in this event.
 struct gate_credentials {
-  std::optional<gate_pass> pass;
-  std::optional<claims> token;
+  std::optional<auth::gate_pass> pass;
+  std::optional<auth::claims> token;
   ticket_number visit; // that one of them names, and that is running
 
   ticket_number ticket() const { return token ? token->ticket : pass ? pass->ticket : ticket_number{}; }
@@ -27,7 +27,7 @@ gate_credentials credentials_of(bridge& b, const call_ptr& c) {
   gate_credentials shown;
   auto note_visit = [&](ticket_number& ticket, wall_time given) {
     ticket = c->event->current(ticket);
-    if (is_fresh_pass(given, b.clock().wall()) ||
+    if (auth::is_fresh_pass(given, b.clock().wall()) ||
         c->event->with_board([&](const auto& board) { return board.is_inside(ticket); }))
       shown.visit = ticket;
   };
@@ -43,7 +43,8 @@ gate_credentials credentials_of(bridge& b, const call_ptr& c) {
     shown.token = b.auth().recognise(*c);
   }
   if (shown.token)
-    note_visit(shown.token->ticket, shown.token->is == claims::kind::admission ? shown.token->issued : wall_time{});
+    note_visit(shown.token->ticket,
+               shown.token->is == auth::claims::kind::admission ? shown.token->issued : wall_time{});
   return shown;
 }
 
@@ -52,7 +53,7 @@ bool may_begin_visit(const call& c) {
   return c.req.parameter("enter") == "1";
 }
 
-bool is_blocked_at_gate(bridge& b, const call_ptr& c, const caller& who, const gate_credentials& shown) {
+bool is_blocked_at_gate(bridge& b, const call_ptr& c, const abuse::caller& who, const gate_credentials& shown) {
   if (b.filter().check_block_list(*c, who))
     return true;
   return shown.pass && !shown.pass->device.empty() &&
@@ -61,22 +62,22 @@ bool is_blocked_at_gate(bridge& b, const call_ptr& c, const caller& who, const g
 
 /// A page view goes to the waiting page, and comes back from there. Any other request gets the status: a redirected form
 /// would end in a 200, and look delivered.
-response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_view detail) {
+net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_view detail) {
   auto page = c->req.parameter("page").value_or("");
   const auto& verb = c->req.forwarded_method;
   bool is_page_view =
       c->req.accept.find("text/html") != std::string::npos && (verb.empty() || verb == "GET" || verb == "HEAD");
-  if (!is_own_path(page) || !is_page_view)
-    return problem(why, detail, c->request_id, c->req.path);
+  if (!net::is_own_path(page) || !is_page_view)
+    return net::problem(why, detail, c->request_id, c->req.path);
   const auto& from = c->req.forwarded_uri;
   const auto& id = c->plan->definition().id;
   auto location = page + "?event=" + id;
-  if (is_own_path(from))
-    location += "&to=" + percent_encoded(from);
+  if (net::is_own_path(from))
+    location += "&to=" + net::percent_encoded(from);
   // A Location without a fragment lets the browser keep the visitor's own.
-  if (!is_own_path(from) || !may_begin_visit(*c) || !has_current_gate(b))
+  if (!net::is_own_path(from) || !may_begin_visit(*c) || !has_current_gate(b))
     location += "#/event/" + id;
-  response r;
+  net::response r;
   r.status = 302;
   r.field("Location", location).field("X-Robots-Tag", "noindex");
   return r;
@@ -91,16 +92,16 @@ void send_to_queue(bridge& b, const call_ptr& c, bool has_room) {
   b.answer(c, std::move(r));
 }
 
-void keep_waiting(bridge& b, const call_ptr& c, const ticket_view& place) {
+void keep_waiting(bridge& b, const call_ptr& c, const views::ticket_view& place) {
   auto r = gate_refusal(b, c, errc::not_admitted, "the turn has not come yet");
   if (!c->event->is_stale())
     r.field("X-Queue-Position", std::to_string(place.users_ahead + 1));
-  r.field("Retry-After", std::to_string((poll_after_ms(place) + 999) / 1000));
+  r.field("Retry-After", std::to_string((views::poll_after_ms(place) + 999) / 1000));
   b.answer(c, std::move(r));
 }
 
-response gate_approval(ticket_number ticket) {
-  response r;
+net::response gate_approval(ticket_number ticket) {
+  net::response r;
   r.status = 204;
   if (ticket)
     r.field("X-Queue-Ticket", std::to_string(ticket.value));
@@ -108,7 +109,7 @@ response gate_approval(ticket_number ticket) {
 }
 
 /// Counts the request as a use of the visit, and tells the proxy how often a lasting connection must ask again.
-response use_visit(const call_ptr& c, ticket_number visit) {
+net::response use_visit(const call_ptr& c, ticket_number visit) {
   const auto& d = c->plan->definition();
   auto r = gate_approval(visit);
   if (d.gate == domain::gate_mode::renewed) {
@@ -118,11 +119,12 @@ response use_visit(const call_ptr& c, ticket_number visit) {
   return r;
 }
 
-void admit_visitor(bridge& b, const call_ptr& c, const caller& who, ticket_number visit) {
+void admit_visitor(bridge& b, const call_ptr& c, const abuse::caller& who, ticket_number visit) {
   auto client = gate_client(who, c->req);
   if (!c->event->visit_clients().admit(visit, hash_of(client.network.text(), client.agent), b.clock().steady())) {
     // Not a redirect: the waiting page would claim the same visit, and send the visitor back here.
-    auto r = problem(errc::forbidden, "too many clients use this visit at once; each must join the queue by itself",
+    auto r =
+        net::problem(errc::forbidden, "too many clients use this visit at once; each must join the queue by itself",
                      c->request_id, c->req.path);
     r.field("X-Gate-Refusal", "overshared");
     return b.answer(c, std::move(r));
@@ -131,7 +133,7 @@ void admit_visitor(bridge& b, const call_ptr& c, const caller& who, ticket_numbe
   b.answer(c, use_visit(c, visit));
 }
 
-void admit_newcomer(bridge& b, const call_ptr& c, const caller& who) {
+void admit_newcomer(bridge& b, const call_ptr& c, const abuse::caller& who) {
   enter_at_once(b, c, who, [&b, c](const instant_visit& visit) {
     if (!visit.passes)
       return send_to_queue(b, c, true);
@@ -168,7 +170,7 @@ void gate(bridge& b, const call_ptr& c) {
   auto shown = credentials_of(b, c);
   if (is_blocked_at_gate(b, c, who, shown))
     return b.answer(c, gate_refusal(b, c, errc::client_blocked, "blocked for a while"));
-  if (d.admission.mode == domain::admission_mode::off && c->event->with_board(is_open_to_all))
+  if (d.admission.mode == domain::admission_mode::off && c->event->with_board(views::is_open_to_all))
     return b.answer(c, gate_approval({}));
   if (shown.visit)
     return admit_visitor(b, c, who, shown.visit);
@@ -178,13 +180,13 @@ void gate(bridge& b, const call_ptr& c) {
     c->event->passed_unchecked().note(client, b.clock().wall());
     return b.answer(c, gate_approval(ticket));
   }
-  auto place = ticket ? look_up(*c->event, ticket) : std::nullopt;
+  auto place = ticket ? views::look_up(*c->event, ticket) : std::nullopt;
   if (place && place->state == domain::ticket_state::waiting) {
     if (shown.token)
       note_presence(b.partitions(), *c->event, *shown.token);
     return keep_waiting(b, c, *place);
   }
-  bool has_room = !is_stale && c->event->with_board(has_room_now);
+  bool has_room = !is_stale && c->event->with_board(views::has_room_now);
   if (has_room && may_begin_visit(*c))
     return admit_newcomer(b, c, who);
   send_to_queue(b, c, has_room);

@@ -1,7 +1,7 @@
 // Holds: seats or places set aside for an admitted user.
-#include "base/core/text/text_id.hpp"
 #include "api/http/public/hold_request.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -17,10 +17,10 @@ void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsig
   const auto& h = std::get<domain::hold_reply>(reply);
   // The event may have changed since the call began. Seat indexes never change, so the newest plan names every seat.
   auto plan = c->event->plan();
-  response r;
+  net::response r;
   r.status = status;
-  codec::json_writer w{r.body};
-  write_hold(w, plan ? *plan : *c->plan, h);
+  json::json_writer w{r.body};
+  views::write_hold(w, plan ? *plan : *c->plan, h);
   if (status == 201)
     r.field("Location", "/api/v1/events/" + c->plan->definition().id + "/holds/" + to_text(h.hold));
   b.answer(c, std::move(r));
@@ -62,13 +62,13 @@ void list_holds(bridge& b, const call_ptr& c) {
     std::stable_sort(holds.begin(), holds.end(), [](const auto& x, const auto& y) { return x.expires > y.expires; });
     auto plan = c->event->plan();
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("holds").begin_array();
     for (const auto& hold : holds)
-      write_hold(w, plan ? *plan : *c->plan, hold);
+      views::write_hold(w, plan ? *plan : *c->plan, hold);
     w.end_array();
     if (!c->plan->definition().buyer_groups.empty())
-      write_buyer_groups(w, std::get<domain::reservations_reply>(reply).groups);
+      views::write_buyer_groups(w, std::get<domain::reservations_reply>(reply).groups);
     w.end_object();
     b.answer_json(c, 200, std::move(text));
   });
@@ -83,12 +83,12 @@ void extend_hold(bridge& b, const call_ptr& c) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader{*body, "", mistakes}.finish();
+  std::vector<json::document_error> mistakes;
+  json::object_reader{*body, "", mistakes}.finish();
   if (!b.accept(c, mistakes))
     return;
   // Requests with the same Idempotency-Key extend the hold once; without a key, each request extends it.
-  auto request = c->req.has_idempotency_key ? idempotency_key(c->req) : hex(random_bytes<8>());
+  auto request = c->req.has_idempotency_key ? idempotency_key(c->req) : hex(crypto::random_bytes<8>());
   if (!request)
     return b.fail(c, request.why());
   b.partitions().propose(session_of(c), domain::extend_hold{c->who.id, *id, std::move(*request)},
@@ -103,7 +103,7 @@ void release_hold(bridge& b, const call_ptr& c) {
                          [&b, c](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
-                           response r;
+                           net::response r;
                            r.status = 204;
                            b.answer(c, std::move(r));
                          });

@@ -1,13 +1,13 @@
 // Joining a line: who it is, with whom they come, and what they get.
-#include "formats/event_file/event_file.hpp"
-#include "base/core/text/letters.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
 #include "api/http/gate_cookie.hpp"
 #include "api/http/public/intent_calls.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/signed_identity.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
@@ -23,19 +23,19 @@ result<std::string> visitor_of(bridge& b, const call_ptr& c) {
   if (auto known = b.auth().recognise(*c))
     return known->user;
   if (!c->req.has_idempotency_key)
-    return "v-" + base32(random_bytes<15>());
+    return "v-" + base32(crypto::random_bytes<15>());
   auto key = idempotency_key(c->req);
   if (!key)
     return key;
   if (key->size() < key_bytes_min)
     return error{errc::idempotency_key_invalid,
                  "the Idempotency-Key identifies who joins: use at least 16 random characters"};
-  return "v-" + sha256_hex(std::to_string(c->event->number().value) + '/' + *key).substr(0, 32);
+  return "v-" + crypto::sha256_hex(std::to_string(c->event->number().value) + '/' + *key).substr(0, 32);
 }
 
 /// Who comes along. Only callers who vouch for user ids can name them. False: the call was answered.
-bool read_party(bridge& b, const call_ptr& c, codec::object_reader& r, joiner& j) {
-  const auto* list = r.take("party", codec::document::kind::array);
+bool read_party(bridge& b, const call_ptr& c, json::object_reader& r, joiner& j) {
+  const auto* list = r.take("party", json::document::kind::array);
   if (list == nullptr)
     return true;
   using enum domain::identity_mode;
@@ -44,7 +44,7 @@ bool read_party(bridge& b, const call_ptr& c, codec::object_reader& r, joiner& j
     r.fail("party", "needs an event whose identity is \"keyed\": people cannot bring others by name alone");
   for (const auto& item : list->items) {
     bool is_new = item.text != j.user && std::find(j.party.begin(), j.party.end(), item.text) == j.party.end();
-    if (item.is != codec::document::kind::string || !is_valid_user(item.text) || hidden_in(item.text))
+    if (item.is != json::document::kind::string || !is_valid_user(item.text) || hidden_in(item.text))
       r.fail("party", "must be an array of userIds, 1 to 128 bytes of UTF-8 each");
     else if (!is_new)
       r.fail("party", "names somebody twice; whoever joins is userId, the others are the party");
@@ -55,17 +55,17 @@ bool read_party(bridge& b, const call_ptr& c, codec::object_reader& r, joiner& j
 }
 
 /// What to hold at the turn, checked now. Empty: the call was answered.
-std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::document* intent) {
+std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const json::document* intent) {
   constexpr std::size_t intent_max = 1'000; // it travels in the token
   if (intent == nullptr)
     return std::string{};
-  std::vector<codec::document_error> mistakes;
-  auto parts = wanted_hold_of(*c->plan, *intent, mistakes);
+  std::vector<json::document_error> mistakes;
+  auto parts = views::wanted_hold_of(*c->plan, *intent, mistakes);
   for (auto& m : mistakes)
     m.pointer.insert(0, "/intent");
   if (!b.accept(c, mistakes))
     return std::nullopt;
-  auto text = codec::canonical_json(*intent);
+  auto text = json::canonical_json(*intent);
   if (!parts || text.size() > intent_max) {
     b.fail(c, parts ? errc::too_many_seats : parts.why().code,
            "intent: " + (parts ? std::string{"is too long; name fewer seats or items"} : parts.why().detail));
@@ -75,7 +75,7 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const codec::
 }
 
 /// Who joins, according to the event's identity mode. Empty: the call was answered.
-std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const user_claim& signed_user) {
+std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_claim& signed_user) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return reject(b, c, body.why());
@@ -85,14 +85,14 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const user_claim& 
     if (auto why = b.auth().authorise(*c, domain::key_role::caller))
       return reject(b, c, *why);
   joiner j;
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   r.read("userId", j.user, d.identity != anonymous && d.identity != signed_);
   if (!read_party(b, c, r, j))
     return std::nullopt;
   r.read("accessCode", j.access_code).read("claim", j.claims_turn);
-  j.access_code = codec::access_code(j.access_code);
-  const auto* wish = r.take("intent", codec::document::kind::object);
+  j.access_code = event_file::access_code(j.access_code);
+  const auto* wish = r.take("intent", json::document::kind::object);
   r.finish();
   if (!b.accept(c, mistakes))
     return std::nullopt;
@@ -133,14 +133,14 @@ const char* who_is_full(bridge& b, const entity_ref& line) {
 std::string receipt_of(bridge& b, const call_ptr& c, const std::string& user, ticket_number ticket) {
   if (!c->plan->definition().shows_order())
     return {};
-  auto raffle = c->event->with_board([](const serving_board& board) { return board.figures().raffle; });
+  auto raffle = c->event->with_board([](const views::serving_board& board) { return board.figures().raffle; });
   bool was_drawn = ticket > raffle.replaced && ticket <= raffle.given;
   return was_drawn ? std::string{} : b.auth().order().receipt_for(c->event->number(), ticket, user).text();
 }
 
 /// The parts of a join's response.
 struct join_outcome {
-  ticket_view told;
+  views::ticket_view told;
   std::string token;
   std::string receipt;
   bool waited = false; // for the turn, as `Prefer: wait` asked
@@ -154,11 +154,11 @@ void answer_unclaimed(bridge& b, const call_ptr& c, const join_outcome& o) {
 /// The join's response, with what a claim's response adds to it.
 void answer_claimed(bridge& b, const call_ptr& c, const join_outcome& o, const domain::visit_reply& visit,
                     const domain::reply* held) {
-  response r;
+  net::response r;
   r.body.reserve(1'280);
-  write_ticket(r.body, o.told, o.token, o.receipt);
+  views::write_ticket(r.body, o.told, o.token, o.receipt);
   r.body.back() = ','; // reopens the object
-  codec::json_writer w{r.body};
+  json::json_writer w{r.body};
   w.field("admissionToken", b.auth().tokens().sign(b.auth().admission_claims(*c, visit)));
   write_intent_outcome(w, *c->plan, held);
   w.end_object();
@@ -175,7 +175,7 @@ void claim_with_join(bridge& b, const call_ptr& c, join_outcome outcome) {
   if (b.filter().needs_challenge(*c, domain::challenge_policy::on_score, c->who.user))
     return answer_unclaimed(b, c, outcome);
   auto o = std::make_shared<join_outcome>(std::move(outcome));
-  domain::claim_turn command{c->who.user, c->event->current(c->who.ticket), admission_id{random_bytes<16>()}};
+  domain::claim_turn command{c->who.user, c->event->current(c->who.ticket), admission_id{crypto::random_bytes<16>()}};
   b.partitions().propose(event_of(c), command, [&b, c, o](const domain::reply& reply, log_index version) {
     const auto* visit = std::get_if<domain::visit_reply>(&reply);
     if (visit == nullptr)
@@ -190,7 +190,7 @@ void claim_with_join(bridge& b, const call_ptr& c, join_outcome outcome) {
 
 /// At once, or with `Prefer: wait` when the turn comes.
 void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ticket_reply& ticket, log_index version) {
-  auto v = combine(*c->event, ticket, version);
+  auto v = views::combine(*c->event, ticket, version);
   c->event->heard_of(ticket.ticket);
   c->who.user = j.user;
   c->who.ticket = ticket.ticket;
@@ -198,7 +198,7 @@ void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ti
   c->who.intent = j.intent;
   auto answer = [&b, c, version, claims_turn = j.claims_turn, groups = ticket.groups,
                  token = queue_token(b, c, j, ticket.ticket),
-                 receipt = receipt_of(b, c, j.user, ticket.ticket)](ticket_view told, bool waited) {
+                 receipt = receipt_of(b, c, j.user, ticket.ticket)](views::ticket_view told, bool waited) {
     if (domain::is_terminal(told.state)) // was waiting when the event closed
       return b.fail(c, errc::event_closed, "the event is closed");
     told.joined_in = version;
@@ -212,11 +212,11 @@ void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ti
   auto wait = preferred_wait(c->req, b.limits().wait_max);
   if (!wait || v.state != domain::ticket_state::waiting)
     return answer(std::move(v), false);
-  await_turn(b, c, *wait, [answer](const ticket_view& told) { answer(told, true); });
+  await_turn(b, c, *wait, [answer](const views::ticket_view& told) { answer(told, true); });
 }
 
 /// A ticket that lasts spares its owner the challenge. After its end, a join takes a new place like any other.
-void join_again(bridge& b, const call_ptr& c, const claims& known, const std::function<void()>& go_on) {
+void join_again(bridge& b, const call_ptr& c, const auth::claims& known, const std::function<void()>& go_on) {
   auto ticket = c->event->current(known.ticket);
   if (c->plan->definition().challenge != domain::challenge_policy::at_join)
     return go_on();
@@ -237,7 +237,7 @@ std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_nu
   return b.auth().tokens().sign(who);
 }
 
-void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_reply done) {
+void propose_join(bridge& b, const call_ptr& c, const joiner& j, rpc::requester::on_reply done) {
   if (const auto* whose = who_is_full(b, event_of(c)))
     if (auto known = b.auth().recognise(*c);
         !known || known->user != j.user) // a visitor already in line needs no more memory
@@ -250,7 +250,7 @@ void propose_join(bridge& b, const call_ptr& c, const joiner& j, requester::on_r
 namespace {
 
 /// `signed_user`: whom the request's X-User-Token names, if the event needs one.
-void join_as(bridge& b, const call_ptr& c, const user_claim& signed_user) {
+void join_as(bridge& b, const call_ptr& c, const auth::user_claim& signed_user) {
   auto read = joiner_of(b, c, signed_user);
   if (!read || !b.passes_limits(c, domain::limited_call::join, read->user))
     return;
@@ -284,7 +284,7 @@ void join(bridge& b, const call_ptr& c) {
     if (auto refused = b.filter().check(*c, domain::limited_call::join, {}, false))
       return b.answer(c, std::move(*refused));
   if (identity == domain::identity_mode::signed_)
-    return with_signed_user(b, c, [&b, c](const user_claim& user) { join_as(b, c, user); });
+    return with_signed_user(b, c, [&b, c](const auth::user_claim& user) { join_as(b, c, user); });
   join_as(b, c, {});
 }
 

@@ -1,11 +1,11 @@
 // The node itself: health, metrics, the OpenAPI document, public token keys, and the web page.
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "platform/diagnosis/finding_json.hpp"
 #include "api/http/content_coding.hpp"
 #include "api/http/pages.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
+#include "platform/diagnosis/finding_json.hpp"
 
 #include <algorithm>
 
@@ -17,8 +17,8 @@ namespace {
 /// pages get the event and the way back here.
 std::string with_plain_links(const embedded_file& file, std::string_view query) {
   std::string html{file.bytes.substr(file.fixed_size)};
-  auto event = own_parameter(query, "event");
-  auto rest = (is_valid_name(event) ? '/' + std::string{event} : std::string{}) + link_query(query);
+  auto event = net::own_parameter(query, "event");
+  auto rest = (is_valid_name(event) ? '/' + std::string{event} : std::string{}) + net::link_query(query);
   for (auto at = html.find(plain_link); at != std::string::npos; at = html.find(plain_link, at + plain_link.size()))
     html.insert(at + plain_link.size(), rest);
   return html;
@@ -27,7 +27,7 @@ std::string with_plain_links(const embedded_file& file, std::string_view query) 
 /// Inline scripts and styles are allowed only by the hashes of those that the file was built with.
 std::string security_policy(bridge& b, const embedded_file& file) {
   const auto& provider = b.services().abuse.provider;
-  std::string others{provider ? challenge_provider::sources(provider->how().name) : ""};
+  std::string others{provider ? abuse::challenge_provider::sources(provider->how().name) : ""};
   std::string policy =
       "default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   policy.append("; script-src 'self'").append(others).append(file.script_hashes);
@@ -53,11 +53,11 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   if (file == files.end() || name.starts_with(admin_file_prefix))
     return b.fail(c, errc::not_found, "there is nothing at this path");
   // A gate's waiting page stands in for a page of the site: neither a search engine nor a cache may keep it.
-  bool is_waiting_page =
-      name == "index.html" && (!own_parameter(c->req.query, "event").empty() || !way_back(c->req.query).empty());
+  bool is_waiting_page = name == "index.html" &&
+                         (!net::own_parameter(c->req.query, "event").empty() || !net::way_back(c->req.query).empty());
   auto coding = best_coding(c->req.accept_encoding);
   auto etag = std::string{"\""}.append(file->digest).append(coding_name(coding)).append("\"");
-  response r;
+  net::response r;
   r.content_type = file->content_type;
   r.cacheable = !is_waiting_page;
   if (is_waiting_page)
@@ -69,7 +69,7 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
     r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
   r.field("Content-Security-Policy", security_policy(b, *file));
-  if (names_tag(c->req.if_none_match, etag)) {
+  if (net::names_tag(c->req.if_none_match, etag)) {
     r.status = 304;
   } else {
     r.body = encoded_body(*file, with_plain_links(*file, c->req.query), coding);
@@ -87,8 +87,8 @@ void readyz(bridge& b, const call_ptr& c) {
   const auto& health = *b.services().node.health;
   auto found = health.findings(rpc::audience::anyone);
   bool is_ready = std::none_of(found.begin(), found.end(), [](const auto& f) { return f.blocks_readiness; });
-  response r;
-  codec::json_writer w{r.body};
+  net::response r;
+  json::json_writer w{r.body};
   w.begin_object().field("ready", is_ready).key("reasons").begin_array();
   for (const auto& f : found)
     if (f.blocks_readiness)
@@ -99,7 +99,7 @@ void readyz(bridge& b, const call_ptr& c) {
       w.string(diagnosis::public_text(f));
   w.end_array().key("findings").raw(diagnosis::to_json(found));
   if (auto away = health.payments_away_since())
-    w.field("paymentProviderAwaySince", codec::to_text(*away));
+    w.field("paymentProviderAwaySince", json::to_text(*away));
   w.end_object();
   r.status = is_ready ? 200 : 503;
   if (!is_ready)
@@ -111,7 +111,7 @@ void metrics(bridge& b, const call_ptr& c) {
   auto events = sluice::metrics::event_filter::from(c->req.parameter("events").value_or("all"));
   if (!events)
     return b.fail(c, errc::bad_value, "events must be all, active, none, or event ids separated by commas");
-  response r;
+  net::response r;
   r.content_type = "text/plain; version=0.0.4";
   bool has_key = !c->req.authorization.empty() && b.auth().key_of(c->req, domain::key_role::viewer);
   r.body = b.services().node.health->metrics(has_key, *events);
@@ -134,7 +134,7 @@ void jwks(bridge& b, const call_ptr& c) {
   auto secrets = b.services().secrets();
   if (!secrets)
     return b.fail(c, errc::node_not_ready, b.services().why_not_ready());
-  response r;
+  net::response r;
   r.body = secrets->keys->jwks();
   r.cacheable = true;
   r.field("Cache-Control", "public, max-age=10");

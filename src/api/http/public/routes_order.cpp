@@ -1,8 +1,8 @@
 // The order of a line, open to everybody where the event says so.
-#include "platform/auth/order_proof.hpp"
-#include "base/json/times.hpp"
-#include "base/core/hash/sha256.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/hash/sha256.hpp"
+#include "base/json/times.hpp"
+#include "platform/auth/order_proof.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
@@ -14,7 +14,7 @@ namespace {
 /// Whether the event's queue order can be checked. False: the call was answered.
 bool shows_order(bridge& b, const call_ptr& c) {
   // Taking the raffle out of the file must not hide what became of it.
-  auto had_raffle = [](const serving_board& board) {
+  auto had_raffle = [](const views::serving_board& board) {
     return board.figures().raffle.entrants || board.figures().raffle_was_closed;
   };
   if (c->plan->definition().shows_order() || c->event->with_board(had_raffle))
@@ -24,7 +24,7 @@ bool shows_order(bridge& b, const call_ptr& c) {
   return false;
 }
 
-void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const domain::raffle_state& r) {
+void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const domain::raffle_state& r) {
   const auto& d = c->plan->definition();
   using enum domain::raffle_state::stage;
   auto secret = b.auth().order().raffle_secret(c->event->number());
@@ -45,15 +45,15 @@ void write_raffle(codec::json_writer& w, bridge& b, const call_ptr& c, const dom
 void order(bridge& b, const call_ptr& c) {
   if (!shows_order(b, c) || !b.has_secrets(c))
     return;
-  auto [phase, raffle, statement] = c->event->with_board([](const serving_board& board) {
+  auto [phase, raffle, statement] = c->event->with_board([](const views::serving_board& board) {
     const auto& f = board.figures();
     return std::tuple{f.phase, f.raffle, f.order_statement};
   });
-  response r;
-  codec::json_writer w{r.body};
+  net::response r;
+  json::json_writer w{r.body};
   w.begin_object().field("event", c->plan->definition().id).field("phase", word_of(phase));
   if (!statement.empty())
-    w.field("statement", statement).key("says").raw(text_of_statement(statement));
+    w.field("statement", statement).key("says").raw(auth::text_of_statement(statement));
   if (c->plan->definition().raffle || raffle.entrants)
     write_raffle(w, b, c, raffle);
   w.end_object();
@@ -68,7 +68,7 @@ rpc::on_text answer_from_leader(bridge& b, const call_ptr& c, std::string type) 
     asio::post(b.context(), [&b, c, type, text = std::move(text)]() mutable {
       if (!text)
         return b.fail(c, text.why());
-      response r;
+      net::response r;
       r.content_type = type;
       r.body = std::move(*text);
       b.answer(c, std::move(r));
@@ -82,7 +82,7 @@ void order_log(bridge& b, const call_ptr& c) {
   auto after = query_number(c->req, "after", 0);
   if (!after)
     return b.fail(c, after.why());
-  auto phase = c->event->with_board([](const serving_board& board) { return board.figures().phase; });
+  auto phase = c->event->with_board([](const views::serving_board& board) { return board.figures().phase; });
   if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
     return b.fail(c, errc::action_not_allowed, "the queue log is published when the sale is over");
   b.services().node.reports->order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));

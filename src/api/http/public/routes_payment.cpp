@@ -1,11 +1,11 @@
 // Payment and reservations.
 #include "actors/card_keeper.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/own_reservation.hpp"
 #include "api/http/public/payment_calls.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
@@ -17,9 +17,9 @@ namespace sluice::http::routes {
 namespace {
 
 void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id, domain::reservation_state state) {
-  response out;
+  net::response out;
   out.status = 202;
-  codec::json_writer w{out.body};
+  json::json_writer w{out.body};
   w.begin_object().field("reservationId", to_text(id)).field("state", word_of(state)).end_object();
   out.field("Location", reservation_path(id));
   b.answer(c, std::move(out));
@@ -77,14 +77,14 @@ void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key
                        if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
                          return answer_begun(b, c, *r);
                        const auto* refused = std::get_if<domain::refusal>(&reply);
-                       if (refused != nullptr && status_of(refused->why) == 503)
+                       if (refused != nullptr && net::status_of(refused->why) == 503)
                          return b.fail(c, *refused);
                        b.fail(c, why);
                      });
 }
 
 void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number,
-                          requester::on_reply done) {
+                          rpc::requester::on_reply done) {
   constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
   if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
     command.card = std::move(number);
@@ -115,7 +115,7 @@ void pay(bridge& b, const call_ptr& c) {
   auto once = b.once(c, *body);
   if (!once)
     return b.fail(c, once.why());
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   auto request = read_payment_request(*body, *c->plan, mistakes);
   if (!b.accept(c, mistakes))
     return;
@@ -146,11 +146,11 @@ void list_reservations(bridge& b, const call_ptr& c) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("reservations").begin_array();
     auto plan = c->event->plan();
     for (const auto& r : std::get<domain::reservations_reply>(reply).reservations)
-      write_reservation(w, plan ? *plan : *c->plan, r);
+      views::write_reservation(w, plan ? *plan : *c->plan, r);
     w.end_array().end_object();
     b.answer_json(c, 200, std::move(text));
   });
@@ -220,7 +220,7 @@ void abandon_payment(bridge& b, const call_ptr& c) {
 std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, domain::idempotency once,
                                                 payment_request request) {
   auto event = c->event->number();
-  auto id = make_routed_id<reservation_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket);
+  auto id = make_routed_id<reservation_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket);
   auto terms = terms_of(request, b.services().node.accounts, c->plan->definition(), id);
   if (!terms) {
     refuse_unless_repeated(b, c, once.key, terms.why());
@@ -239,7 +239,7 @@ std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, do
 }
 
 void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const hold_id& hold,
-                   requester::on_reply done) {
+                   rpc::requester::on_reply done) {
   auto& command = payment.command;
   command.hold = hold;
   if (command.method == domain::payment_method::free)

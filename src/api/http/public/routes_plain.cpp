@@ -1,11 +1,11 @@
 // The line without JavaScript: pages that ask for themselves again. Seats are chosen on the page proper.
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
 #include "api/http/gate_cookie.hpp"
 #include "api/http/public/plain_page.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
 
 #include <algorithm>
@@ -39,7 +39,7 @@ std::string address_of(const call_ptr& c) {
 }
 
 void go_to_line(bridge& b, const call_ptr& c, const std::string& token) {
-  response r;
+  net::response r;
   r.status = 303;
   r.field("Location", address_of(c));
   if (!token.empty())
@@ -90,7 +90,7 @@ void tell_of_block(bridge& b, const call_ptr& c) {
   page.answer(b, page.say("Not at the moment", "지금은 이용할 수 없습니다"), 60);
 }
 
-void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
+void ask_for_patience(bridge& b, const call_ptr& c, net::response refused) {
   plain_page page{c};
   page.paragraph(page.say("This page was loaded too often. Your position is kept, and the page refreshes itself.",
                           "화면을 너무 자주 새로 고쳤습니다. 순서는 유지되며, 이 화면은 자동으로 새로 고쳐집니다."));
@@ -98,7 +98,7 @@ void ask_for_patience(bridge& b, const call_ptr& c, response refused) {
 }
 
 /// For a position that this node cannot tell. The page keeps the 503, so that a proxy tries another node.
-void show_reconnecting(bridge& b, const call_ptr& c, response refused) {
+void show_reconnecting(bridge& b, const call_ptr& c, net::response refused) {
   plain_page page{c};
   page.paragraph(
       page.say("Your position in line cannot be shown just now. It is kept, and this page refreshes itself.",
@@ -112,7 +112,7 @@ void enter_site(bridge& b, const call_ptr& c) {
     return tell_of_block(b, c);
   if (b.filter().needs_challenge(*c, domain::challenge_policy::on_score, c->who.user))
     return ask_for_script(b, c);
-  domain::claim_turn claim{c->who.user, c->who.ticket, admission_id{random_bytes<16>()}};
+  domain::claim_turn claim{c->who.user, c->who.ticket, admission_id{crypto::random_bytes<16>()}};
   b.partitions().propose(event_of(c), claim, [&b, c](const domain::reply& reply, log_index) {
     const auto* visit = std::get_if<domain::visit_reply>(&reply);
     if (visit == nullptr) {
@@ -121,8 +121,8 @@ void enter_site(bridge& b, const call_ptr& c) {
           page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
       return page.answer(b, page.say("One moment", "잠시만 기다려 주세요"), 3);
     }
-    auto back = way_back(c->req.query);
-    response r;
+    auto back = net::way_back(c->req.query);
+    net::response r;
     r.status = 303;
     r.field("Location", back.empty() ? "/" : back);
     give_gate_pass(b, c, visit->ticket, r);
@@ -130,42 +130,42 @@ void enter_site(bridge& b, const call_ptr& c) {
   });
 }
 
-std::string_view explain(const plain_page& page, const ticket_view& v, unknown_wait why) {
+std::string_view explain(const plain_page& page, const views::ticket_view& v, views::unknown_wait why) {
   switch (why) {
-  case unknown_wait::draw:
+  case views::unknown_wait::draw:
     if (v.in_draw.value_or(false))
       return page.say("Positions are drawn when the sale opens.", "순서는 판매가 시작되면 추첨으로 정합니다.");
     return page.say("You joined after entry to the draw had closed. Your position is behind everybody in the draw.",
                     "추첨 접수가 끝난 뒤에 줄을 섰습니다. 내 순서는 추첨 참여자 다음입니다.");
-  case unknown_wait::paused:
+  case views::unknown_wait::paused:
     return page.say("The sale is paused. You keep your position.", "판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.");
-  case unknown_wait::opening_delayed:
+  case views::unknown_wait::opening_delayed:
     return page.say("The opening is delayed. You keep your position.",
                     "판매 시작이 늦어지고 있습니다. 내 순서는 유지됩니다.");
-  case unknown_wait::standby:
-  case unknown_wait::sold_out:
+  case views::unknown_wait::standby:
+  case views::unknown_wait::sold_out:
     return page.say("You are on stand-by: everything may be sold when your turn comes.",
                     "예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.");
-  case unknown_wait::may_sell_out:
+  case views::unknown_wait::may_sell_out:
     return page.say("The event may sell out before your turn comes.", "차례가 오기 전에 매진될 수 있습니다.");
-  case unknown_wait::closed:
-  case unknown_wait::measuring:
+  case views::unknown_wait::closed:
+  case views::unknown_wait::measuring:
     break;
   }
   return page.say("The wait is not known yet.", "아직 대기 시간을 알 수 없습니다.");
 }
 
-std::string in_minutes(const wait_estimate& wait) {
+std::string in_minutes(const views::wait_estimate& wait) {
   auto most = std::to_string(std::max<std::uint32_t>((wait.max_seconds + 59) / 60, 1));
   auto least = std::to_string(wait.min_seconds / 60);
   return wait.min_seconds < 60 || least == most ? "≤ " + most : least + "–" + most;
 }
 
-void tell_of_wait(plain_page& page, const domain::event_definition& d, const ticket_view& v, wall_time now) {
+void tell_of_wait(plain_page& page, const domain::event_definition& d, const views::ticket_view& v, wall_time now) {
   bool opens_later = v.opens_at && *v.opens_at > now;
   if (v.wait.unknown)
     page.paragraph(explain(page, v, *v.wait.unknown));
-  if (opens_later && v.wait.unknown != unknown_wait::draw)
+  if (opens_later && v.wait.unknown != views::unknown_wait::draw)
     page.paragraph(page.say("People are let in when the sale opens.", "판매가 시작되면 차례대로 입장합니다."));
   page.add("<dl class=\"facts\">");
   if (!v.in_draw.value_or(false))
@@ -191,7 +191,7 @@ void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) 
     page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
 }
 
-void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
+void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   plain_page page{c};
   const auto& d = c->plan->definition();
   page.paragraph(d.name + " · " + page.time(d.starts_at, d.time_zone));
@@ -207,7 +207,7 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
       page.add("<dl class=\"facts\">")
           .fact(page.say("The sale opens", "판매 시작"), page.time(*v.opens_at, d.time_zone))
           .add("</dl>");
-    return page.answer(b, page.say("The sale is postponed", "판매가 연기되었습니다"), poll_after_ms(v) / 1'000);
+    return page.answer(b, page.say("The sale is postponed", "판매가 연기되었습니다"), views::poll_after_ms(v) / 1'000);
   }
   if (v.state == state::admitted || v.state == state::active) {
     if (d.gate != domain::gate_mode::off)
@@ -233,7 +233,7 @@ void show_place(bridge& b, const call_ptr& c, const ticket_view& v) {
   page.paragraph(
       page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
   constexpr std::uint32_t shortest = 3;
-  page.answer(b, page.say("You are in line", "대기 중입니다"), std::max(poll_after_ms(v) / 1'000, shortest));
+  page.answer(b, page.say("You are in line", "대기 중입니다"), std::max(views::poll_after_ms(v) / 1'000, shortest));
 }
 
 /// What the page says of seats, before anybody waits for nothing.
@@ -265,9 +265,10 @@ void show_place_from_leader(bridge& b, const call_ptr& c) {
                      [&b, c](const domain::reply& reply, log_index version) {
                        const auto* refused = std::get_if<domain::refusal>(&reply);
                        if (refused == nullptr)
-                         show_place(b, c, combine(*c->event, std::get<domain::ticket_reply>(reply), version));
-                       else if (status_of(refused->why) == 503)
-                         show_reconnecting(b, c, problem(refused->why, refused->detail, c->request_id, c->req.path));
+                         show_place(b, c, views::combine(*c->event, std::get<domain::ticket_reply>(reply), version));
+                       else if (net::status_of(refused->why) == 503)
+                         show_reconnecting(b, c,
+                                           net::problem(refused->why, refused->detail, c->request_id, c->req.path));
                        else
                          b.fail(c, *refused);
                      });
@@ -280,7 +281,7 @@ void line(bridge& b, const call_ptr& c) {
       return show_reconnecting(b, c, b.stale_problem(*c));
     if (auto refused = b.filter().check(*c, domain::limited_call::poll, c->who.user))
       return ask_for_patience(b, c, std::move(*refused));
-    if (auto v = look_up(*c->event, c->who.ticket))
+    if (auto v = views::look_up(*c->event, c->who.ticket))
       return show_place(b, c, *v);
     return show_place_from_leader(b, c);
   }
@@ -291,7 +292,7 @@ void line(bridge& b, const call_ptr& c) {
     return ask_for_script(b, c);
   add_needs(page, d);
   offer_to_join(page, c, page.say("Join the line", "줄 서기"));
-  response r;
+  net::response r;
   r.field("Set-Cookie", cookie_field(c, probe_cookie, "1"));
   page.answer(b, d.name, 0, std::move(r));
 }
@@ -308,9 +309,10 @@ void join_line(bridge& b, const call_ptr& c) {
     return ask_for_cookies(b, c);
   joiner j;
   // Whoever has joined before stays the same person: the limit per user counts their earlier purchases.
-  j.user = has_place(b, c) ? c->who.user : (identity == anonymous ? "v-" : "guest-") + base32(random_bytes<15>());
+  j.user =
+      has_place(b, c) ? c->who.user : (identity == anonymous ? "v-" : "guest-") + base32(crypto::random_bytes<15>());
   if (auto refused = b.filter().check(*c, domain::limited_call::join, j.user)) {
-    if (refused->status == status_of(errc::client_blocked))
+    if (refused->status == net::status_of(errc::client_blocked))
       return tell_of_block(b, c);
     plain_page page{c};
     page.paragraph(
@@ -331,7 +333,7 @@ void join_line(bridge& b, const call_ptr& c) {
 
 void events(bridge& b, const call_ptr& c) {
   plain_page page{c};
-  auto query = link_query(c->req.query, own_parameter(c->req.query, "lang"));
+  auto query = net::link_query(c->req.query, net::own_parameter(c->req.query, "lang"));
   page.add("<ul>");
   for (const auto& event : b.services().models.all())
     if (auto plan = event->summary())

@@ -1,11 +1,11 @@
 // What comes from a payment provider: the buyer's browser on its way back, and webhooks. Anybody can call these routes, so
 // they only make the session read the payment, and never cancel it. No rate limit or bot rule of an event applies to them.
-#include "base/core/hash/hash.hpp"
-#include "base/core/text/text_id.hpp"
 #include "api/http/public/payment_request.hpp"
 #include "api/http/public/plain_page.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/session_lookup.hpp"
+#include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
 #include "services/payments/account_directory.hpp"
 
 #include <functional>
@@ -16,11 +16,11 @@ namespace sluice::http::routes {
 namespace {
 
 /// Each hint is a log entry. Returns and webhooks count apart, so that forged webhooks cannot keep an approval out.
-constexpr spending::terms hints_per_reservation{10, 10, domain::limit_method::bucket};
+constexpr abuse::spending::terms hints_per_reservation{10, 10, domain::limit_method::bucket};
 /// Each costs two queries.
-constexpr spending::terms webhooks_per_account{500, 1, domain::limit_method::bucket};
+constexpr abuse::spending::terms webhooks_per_account{500, 1, domain::limit_method::bucket};
 
-bool fits_limit(bridge& b, const std::string& name, const spending::terms& limit) {
+bool fits_limit(bridge& b, const std::string& name, const abuse::spending::terms& limit) {
   return b.services().abuse.spent.take(hash_of(name) | 1, limit, b.clock().steady().time_since_epoch()).fits;
 }
 
@@ -33,7 +33,7 @@ std::shared_ptr<const payments::account> account_in_path(bridge& b, const call& 
 
 bool is_transient(const domain::reply& reply) {
   const auto* why = std::get_if<domain::refusal>(&reply);
-  return why != nullptr && status_of(why->why) == 503;
+  return why != nullptr && net::status_of(why->why) == 503;
 }
 
 /// Below feature level 5, no id names its owner.
@@ -67,7 +67,7 @@ void ask_to_wait(bridge& b, const call_ptr& c) {
                "평소보다 시간이 오래 걸리고 있습니다. 자동으로 진행되니 이 페이지를 열어 두세요. 다시 결제하지 "
                "마세요."));
   page.add(R"(<p><a class="button" href="">)").add(page.say("Try again now", "지금 다시 시도")).add("</a></p>");
-  response r;
+  net::response r;
   r.status = 503;
   r.close = true; // behind a TCP load balancer, only a new connection can reach another node
   r.field("Retry-After", std::to_string(retry_seconds)).field("X-Request-ID", c->request_id);
@@ -85,7 +85,7 @@ void tell_of_unknown_payment(bridge& b, const call_ptr& c) {
                "되었는데 예매 내역이 없다면 주최자에게 문의하세요."));
   page.add(R"(<p><a class="button" href=")" + root_for(*c) + "\">");
   page.add(page.say("All events", "전체 행사 보기")).add("</a></p>");
-  response r;
+  net::response r;
   r.status = 404;
   r.field("X-Request-ID", c->request_id);
   page.answer(b, page.say("This payment cannot be found", "결제 내역을 찾을 수 없습니다"), 0, std::move(r));
@@ -93,7 +93,7 @@ void tell_of_unknown_payment(bridge& b, const call_ptr& c) {
 
 /// The target was checked and logged when the payment began. Nothing of this request goes into it.
 void send_buyer_on(bridge& b, const call_ptr& c, const domain::reservation_reply& r, bool gave_up) {
-  response out;
+  net::response out;
   out.status = 303;
   out.content_type = "text/plain";
   out.field("Location", with_parameters(r.continue_url, "reservation=" + to_text(r.reservation) +

@@ -1,9 +1,9 @@
 // Holds and pays in one call, by proposing the commands of both routes one after the other.
-#include "base/core/hash/hash.hpp"
 #include "api/http/public/hold_request.hpp"
 #include "api/http/public/own_reservation.hpp"
 #include "api/http/public/payment_calls.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/hash/hash.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -14,14 +14,14 @@ namespace sluice::http::routes {
 namespace {
 
 /// Removes `payment` from the body, which leaves the body of a hold. Without it, the places must be free.
-payment_request take_payment(codec::document& body, const plan_view& plan,
-                             std::vector<codec::document_error>& mistakes) {
+payment_request take_payment(json::document& body, const views::plan_view& plan,
+                             std::vector<json::document_error>& mistakes) {
   payment_request request;
   request.method = domain::payment_method::free;
   auto found = std::find_if(body.fields.begin(), body.fields.end(), [](const auto& f) { return f.name == "payment"; });
   if (found == body.fields.end())
     return request;
-  if (found->value.is != codec::document::kind::null)
+  if (found->value.is != json::document::kind::null)
     request = read_payment_request(found->value, plan, mistakes);
   for (auto& m : mistakes)
     m.pointer.insert(0, "/payment");
@@ -44,12 +44,12 @@ void answer_purchase(bridge& b, const call_ptr& c, const domain::reservation_rep
 
 /// The buyer does not know the hold's id, and could not release it.
 void release_and_refuse(bridge& b, const call_ptr& c, const hold_id& hold, const domain::refusal& why) {
-  b.partitions().propose(session_of(c), domain::release_hold{c->who.id, hold},
-                         [&b, c, why](const domain::reply& reply, log_index) {
-                           // The hold may still exist. A retry gets here again.
-                           const auto* failed = std::get_if<domain::refusal>(&reply);
-                           b.fail_with_token(c, failed != nullptr && status_of(failed->why) == 503 ? *failed : why);
-                         });
+  b.partitions().propose(
+      session_of(c), domain::release_hold{c->who.id, hold}, [&b, c, why](const domain::reply& reply, log_index) {
+        // The hold may still exist. A retry gets here again.
+        const auto* failed = std::get_if<domain::refusal>(&reply);
+        b.fail_with_token(c, failed != nullptr && net::status_of(failed->why) == 503 ? *failed : why);
+      });
 }
 
 void refuse_purchase(bridge& b, const call_ptr& c, const hold_id& hold, const domain::refusal& why) {
@@ -58,7 +58,7 @@ void refuse_purchase(bridge& b, const call_ptr& c, const hold_id& hold, const do
         c, errc::hold_lapsed,
         "an earlier request with this Idempotency-Key held the seats, and that hold has ended; use a new key");
   // The payment may have begun, or a retry can still begin it.
-  if (status_of(why.why) == 503 || why.why == errc::idempotency_key_in_use || why.why == errc::payment_running)
+  if (net::status_of(why.why) == 503 || why.why == errc::idempotency_key_in_use || why.why == errc::payment_running)
     return b.fail(c, why);
   release_and_refuse(b, c, hold, why);
 }
@@ -92,7 +92,7 @@ void purchase(bridge& b, const call_ptr& c) {
   auto once = b.once(c, *body);
   if (!once)
     return b.fail(c, once.why());
-  std::vector<codec::document_error> mistakes;
+  std::vector<json::document_error> mistakes;
   auto request = take_payment(*body, *c->plan, mistakes);
   auto command = prepare_hold(b, c, *body, once_for_hold(*once), std::move(mistakes));
   if (!command)
@@ -113,7 +113,7 @@ void purchase(bridge& b, const call_ptr& c) {
 } // namespace
 
 std::vector<route> purchase_routes() {
-  return {{method::post,
+  return {{net::method::post,
            "/api/v1/events/{event}/reservations",
            body_kind::json,
            {},

@@ -1,13 +1,13 @@
 // The waiting room: watch one's place, claim the turn, leave. For joining see routes_join.cpp.
-#include "base/json/times.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
 #include "api/http/gate_cookie.hpp"
 #include "api/http/presence.hpp"
 #include "api/http/public/intent_calls.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>
@@ -22,13 +22,13 @@ void own_ticket(bridge& b, const call_ptr& c) {
     return b.fail(c, wait.why());
   note_presence(b.partitions(), *c->event, c->who);
   auto until = b.clock().steady() + *wait;
-  auto first = [&b, c, wait = *wait, until](const ticket_view& v) {
-    auto tag = etag_of(v);
-    bool same = names_tag(c->req.if_none_match, tag);
+  auto first = [&b, c, wait = *wait, until](const views::ticket_view& v) {
+    auto tag = views::etag_of(v);
+    bool same = net::names_tag(c->req.if_none_match, tag);
     if (wait.count() > 0 && (same || c->req.if_none_match.empty())) {
       wait_for_change(b, c, tag, until);
     } else if (same) {
-      response r;
+      net::response r;
       r.status = 304;
       r.field("ETag", tag);
       b.answer(c, std::move(r));
@@ -37,7 +37,7 @@ void own_ticket(bridge& b, const call_ptr& c) {
     }
     return true;
   };
-  if (auto v = look_up(*c->event, c->who.ticket))
+  if (auto v = views::look_up(*c->event, c->who.ticket))
     first(*v);
   else
     ask_leader(b, c, first);
@@ -57,13 +57,13 @@ void own_ticket_socket(bridge& b, const call_ptr& c) {
 
 void heartbeat(bridge& b, const call_ptr& c) {
   note_presence(b.partitions(), *c->event, c->who);
-  response r;
+  net::response r;
   r.status = 204;
   b.answer(c, std::move(r));
 }
 
 /// Answers 202 for a ticket that is still waiting, or an error if its turn can no longer come.
-void answer_not_yet(bridge& b, const call_ptr& c, const ticket_view& v) {
+void answer_not_yet(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   if (domain::is_terminal(v.state))
     return b.fail(c, errc::ticket_expired, "the turn was missed, or the event is closed");
   answer_ticket(b, c, v, 202, {});
@@ -72,10 +72,10 @@ void answer_not_yet(bridge& b, const call_ptr& c, const ticket_view& v) {
 void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit, log_index version, bool waited,
                   const domain::reply* held) {
   auto who = b.auth().admission_claims(*c, visit);
-  response r;
-  codec::json_writer w{r.body};
+  net::response r;
+  json::json_writer w{r.body};
   w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
-  w.field("ticketNumber", visit.ticket.value).field("expiresAt", codec::to_text(who.expires));
+  w.field("ticketNumber", visit.ticket.value).field("expiresAt", json::to_text(who.expires));
   write_intent_outcome(w, *c->plan, held);
   w.field("version", version).end_object();
   if (waited)
@@ -93,15 +93,15 @@ void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
 
 /// Claims the turn. If it has not come, waits up to `wait` and claims once more; an empty `wait` answers at once.
 void propose_claim(bridge& b, const call_ptr& c, std::optional<std::chrono::milliseconds> wait, bool waited) {
-  auto id = admission_id{random_bytes<16>()};
+  auto id = admission_id{crypto::random_bytes<16>()};
   b.partitions().propose(event_of(c), domain::claim_turn{c->who.user, c->who.ticket, id},
                          [&b, c, wait, waited](const domain::reply& reply, log_index version) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
                            if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply)) {
                              if (!wait)
-                               return answer_not_yet(b, c, combine(*c->event, *ticket, version));
-                             return await_turn(b, c, *wait, [&b, c](const ticket_view& v) {
+                               return answer_not_yet(b, c, views::combine(*c->event, *ticket, version));
+                             return await_turn(b, c, *wait, [&b, c](const views::ticket_view& v) {
                                if (v.state == domain::ticket_state::waiting || domain::is_terminal(v.state))
                                  return answer_not_yet(b, c, v);
                                propose_claim(b, c, std::nullopt, true);
@@ -113,7 +113,7 @@ void propose_claim(bridge& b, const call_ptr& c, std::optional<std::chrono::mill
 
 /// A claim before the turn asks for the place as a poll does. False: the call was answered.
 bool is_within_poll_limits(bridge& b, const call_ptr& c) {
-  return c->plan->own_poll_limits().empty() || !look_up(*c->event, c->who.ticket) ||
+  return c->plan->own_poll_limits().empty() || !views::look_up(*c->event, c->who.ticket) ||
          b.passes_limits(c, domain::limited_call::poll, c->who.user);
 }
 
@@ -129,7 +129,7 @@ void finish_ticket(bridge& b, const call_ptr& c) {
                          [&b, c](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);
-                           response r;
+                           net::response r;
                            r.status = 204;
                            b.answer(c, std::move(r));
                          });
@@ -144,8 +144,8 @@ void leave(bridge& b, const call_ptr& c) {
 }
 
 void status(bridge& b, const call_ptr& c) {
-  response r;
-  r.body = status_json(*c->event, *c->plan);
+  net::response r;
+  r.body = views::status_json(*c->event, *c->plan);
   r.cacheable = true;
   r.field("Cache-Control", "public, max-age=1");
   b.answer(c, std::move(r));

@@ -1,14 +1,14 @@
 // After a restore, the shop sends each order as it stands now: the seats that it still has, and its amount after refunds. This
 // books an order that the cluster does not know, and records what was refunded of one that it knows. Every step is idempotent,
 // so the shop repeats a call that ended half way.
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
-#include "domain/money.hpp"
-#include "domain/session/reservation.hpp"
-#include "domain/rules/hold_router.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/public/ticket_access.hpp"
 #include "api/http/session_lookup.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
+#include "domain/money.hpp"
+#include "domain/rules/hold_router.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 
@@ -99,7 +99,8 @@ void update_resent(bridge& b, const call_ptr& c, const shop_session& session, co
   auto refund = missing_refund(known, order);
   if (!refund)
     return b.fail(c, refund.why());
-  if (*refund && !c->event->with_board([](const serving_board& board) { return board.figures().found.awaits_orders; }))
+  if (*refund &&
+      !c->event->with_board([](const views::serving_board& board) { return board.figures().found.awaits_orders; }))
     return b.fail(
         c, errc::action_not_allowed,
         "the order differs from its reservation, and the event is not stopped after a restore; record a refund instead");
@@ -136,8 +137,8 @@ void resend_order(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   resent_order order{{.reservation = {}, .method = domain::payment_method::external, .by = c->key_name}, {}};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   auto parts = read_order_parts(*c->plan, *body, r, mistakes);
   std::string reservation;
   bool is_cancelled = false;
@@ -160,7 +161,7 @@ void resend_order(bridge& b, const call_ptr& c) {
     return b.fail(c, parts.why());
   order.payment.reservation = rerouted(*id, event);
   // Blocks tell holds apart by their ids. Without one, the hold would get the shop's id, which may be in use.
-  order.payment.hold = make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), id->queue_entry());
+  order.payment.hold = make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), id->queue_entry());
   order.payment.parts = std::move(*parts);
   order.payment.currency = c->plan->definition().currency;
   look_up_resent(b, c, order);

@@ -1,9 +1,9 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
-#include "base/json/times.hpp"
 #include "api/http/content_coding.hpp"
 #include "api/http/public/payment_request.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/json/event_list.hpp"
 #include "platform/views/json/hall_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -20,17 +20,17 @@ namespace sluice::http::routes {
 
 namespace {
 
-bool accepts_gzip(const request& r) {
+bool accepts_gzip(const net::request& r) {
   return best_coding(r.accept_encoding, content_coding::gzip) == content_coding::gzip;
 }
 
 /// A cacheable response in one coding, or 304 if the client's ETag matches. Only without a match is `body` called.
-response conditional_response(const request& asked, const std::string& tag, bool is_gzip, const auto& body) {
+net::response conditional_response(const net::request& asked, const std::string& tag, bool is_gzip, const auto& body) {
   auto etag = "\"" + tag + (is_gzip ? "-gzip\"" : "\"");
-  response r;
+  net::response r;
   r.cacheable = true;
   r.field("ETag", etag);
-  if (names_tag(asked.if_none_match, etag)) {
+  if (net::names_tag(asked.if_none_match, etag)) {
     r.status = 304;
     return r;
   }
@@ -68,7 +68,7 @@ bool is_date(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char x) { return x == '-' || (x >= '0' && x <= '9'); });
 }
 
-void write_rank(codec::json_writer& w, const domain::ranking_entry& entry, std::size_t rank) {
+void write_rank(json::json_writer& w, const domain::ranking_entry& entry, std::size_t rank) {
   w.begin_object().field("concertDate", entry.date).field("soldOutCount", entry.sold).field("rank", rank).end_object();
 }
 
@@ -86,15 +86,16 @@ bool knows_too_little(bridge& b, const call_ptr& c) {
 }
 
 void list_events(bridge& b, const call_ptr& c) {
-  auto query = read_event_list_query(c->req);
+  auto query = views::read_event_list_query(c->req);
   if (!query)
     return b.fail(c, query.why());
   if (knows_too_little(b, c))
     return;
   const auto& models = b.services().models;
-  answer_shared(b, c,
-                *b.services().responses.get({'?' + c->req.query, nullptr, [&] { return event_list_revision(models); },
-                                             [&] { return event_list_json(models, *query); }}));
+  answer_shared(
+      b, c,
+      *b.services().responses.get({'?' + c->req.query, nullptr, [&] { return views::event_list_revision(models); },
+                                   [&] { return views::event_list_json(models, *query); }}));
 }
 
 void show_event(bridge& b, const call_ptr& c) {
@@ -102,12 +103,12 @@ void show_event(bridge& b, const call_ptr& c) {
   auto level = std::to_string(b.services().models.catalogue()->feature_level);
   auto revision = [&] {
     return level + (offer.is_test ? " test " : " live ") + std::to_string(static_cast<int>(offer.method)) +
-           event_revision(*c->event);
+           views::event_revision(*c->event);
   };
   auto build = [&] {
     std::string text;
-    codec::json_writer w{text};
-    write_event(w, *c->event, *c->plan, true, offer);
+    json::json_writer w{text};
+    views::write_event(w, *c->event, *c->plan, true, offer);
     // The last member is the cluster's: pages must not offer what its level refuses.
     text.insert(text.size() - 1, R"(,"featureLevel":)" + level);
     return text;
@@ -118,11 +119,12 @@ void show_event(bridge& b, const call_ptr& c) {
 void availability(bridge& b, const call_ptr& c) {
   auto revision = [&] {
     auto text = std::to_string(c->event->stock_changes());
-    codec::json_writer w{text};
-    write_quotas(w.begin_object(), *c->event, *c->plan); // all that it shows of the board, which every join changes
+    json::json_writer w{text};
+    views::write_quotas(w.begin_object(), *c->event,
+                        *c->plan); // all that it shows of the board, which every join changes
     return text;
   };
-  auto build = [&] { return availability_json(*c->event, *c->plan); };
+  auto build = [&] { return views::availability_json(*c->event, *c->plan); };
   answer_shared(b, c, *cached_body(b, *c, "availability", revision, build));
 }
 
@@ -130,8 +132,8 @@ void show_block(bridge& b, const call_ptr& c) {
   const auto* place = is_valid_name(c->parameters[1]) ? c->plan->find_place(c->parameters[1]) : nullptr;
   if (place == nullptr || place->area)
     return b.fail(c, errc::block_unknown, "the event has no such block of seats");
-  auto revision = [&] { return block_revision(*c->event, place->number); };
-  auto build = [&] { return block_json(*c->event, *c->plan, *place); };
+  auto revision = [&] { return views::block_revision(*c->event, place->number); };
+  auto build = [&] { return views::block_json(*c->event, *c->plan, *place); };
   answer_shared(b, c, *cached_body(b, *c, "blocks/" + place->id, revision, build));
 }
 
@@ -151,7 +153,7 @@ void show_plan(bridge& b, const call_ptr& c) {
 
 void show_plan_state(bridge& b, const call_ptr& c) {
   auto revision = [&] { return std::to_string(c->event->stock_changes()); };
-  auto build = [&] { return hall_state{*c->event, c->plan}.json(); };
+  auto build = [&] { return views::hall_state{*c->event, c->plan}.json(); };
   answer_shared(b, c, *cached_body(b, *c, "plan/state", revision, build));
 }
 
@@ -160,30 +162,30 @@ void stream_plan_state(bridge& b, const call_ptr& c) {
 }
 
 /// The events that sold out, by the time from their opening until everything was paid for.
-std::string fastest_json(const read_models& models, std::size_t limit) {
+std::string fastest_json(const views::read_models& models, std::size_t limit) {
   struct sold_out {
     milliseconds took;
     wall_time at;
     std::uint64_t sold = 0;
-    std::shared_ptr<const plan_view> plan;
+    std::shared_ptr<const views::plan_view> plan;
   };
 
   std::vector<sold_out> all;
   for (const auto& event : models.all())
     if (auto plan = event->summary())
-      event->with_board([&](const serving_board& board) {
+      event->with_board([&](const views::serving_board& board) {
         if (const auto& f = board.figures(); f.sold_out != wall_time{})
           all.push_back({std::max(f.sold_out - f.opened, milliseconds{0}), f.sold_out, f.sold, plan});
       });
   std::sort(all.begin(), all.end(),
             [](const auto& x, const auto& y) { return std::tie(x.took, x.at) < std::tie(y.took, y.at); });
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_array();
   for (std::size_t i = 0; i < all.size() && i < limit; ++i) {
     const auto& d = all[i].plan->definition();
     w.begin_object().field("concertDate", d.local_date).field("soldOutCount", all[i].sold).field("rank", i + 1);
-    w.field("event", d.id).field("name", d.name).field("soldOutAt", codec::to_text(all[i].at));
+    w.field("event", d.id).field("name", d.name).field("soldOutAt", json::to_text(all[i].at));
     w.field("secondsToSellOut", std::chrono::ceil<std::chrono::seconds>(all[i].took).count()).end_object();
   }
   w.end_array();
@@ -204,7 +206,7 @@ void ranking(bridge& b, const call_ptr& c) {
     return answer_shared(b, c, fastest_json(b.services().models, limit));
   auto shared = b.services().models.ranking();
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_array();
   for (std::size_t i = 0; i < shared->dates.size() && i < limit; ++i)
     write_rank(w, shared->dates[i], i + 1);
@@ -223,7 +225,7 @@ void date_ranking(bridge& b, const call_ptr& c) {
     if (shared->dates[i].date != date)
       continue;
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     write_rank(w, shared->dates[i], i + 1);
     return answer_shared(b, c, std::move(text));
   }
@@ -247,7 +249,7 @@ void logo(bridge& b, const call_ptr& c) {
       b, *c, "logo", [] { return std::string{}; }, [&] { return decoded_logo(std::string{uri.substr(comma + 1)}); });
   if (image->bytes().empty())
     return b.fail(c, errc::not_found, "the event's logo cannot be read");
-  response r;
+  net::response r;
   r.content_type = uri.substr(5, uri.find(';') - 5);
   r.body = image->bytes();
   r.cacheable = true;

@@ -1,17 +1,17 @@
 // A booking's tickets, its calendar entry and its mail: for its buyer, whoever has the mail's link, the shop and operators.
-#include "base/core/text/text_id.hpp"
-#include "services/delivery/delivery_policy.hpp"
-#include "domain/payment/restores.hpp"
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/public/ticket_access.hpp"
-#include "services/payments/account_directory.hpp"
-#include "platform/rpc/request_id.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
 #include "formats/tickets/calendar.hpp"
 #include "formats/tickets/qr_code.hpp"
+#include "platform/rpc/request_id.hpp"
 #include "platform/views/json/ticket_names.hpp"
 #include "platform/views/json/views.hpp"
+#include "services/delivery/delivery_policy.hpp"
+#include "services/payments/account_directory.hpp"
 
 #include <charconv>
 
@@ -100,8 +100,8 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
   auto public_url = accounts != nullptr ? accounts->public_url() : std::string{};
   auto key = signer->booking_key_of(booking.reservation);
   std::string text;
-  codec::json_writer w{text};
-  write_reservation(w.begin_object().key("reservation"), *c->plan, booking);
+  json::json_writer w{text};
+  views::write_reservation(w.begin_object().key("reservation"), *c->plan, booking);
   w.field("bookingKey", key);
   if (!public_url.empty())
     w.field("link", tickets::booking_link(public_url, booking.reservation, key));
@@ -110,8 +110,8 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
   auto count = c->plan->definition().tickets ? all.size() : 0;
   w.key("tickets").begin_array();
   for (auto i = first; i < count && i - first < page_size; ++i) {
-    write_ticket_fields(w.begin_object(), *c->plan, booking.reservation, all[i],
-                        opened.reader == booking_reader::staff);
+    views::write_ticket_fields(w.begin_object(), *c->plan, booking.reservation, all[i],
+                               opened.reader == booking_reader::staff);
     if (all[i].status == domain::ticket_status::valid) {
       tickets::ticket_ref ticket{booking.reservation, all[i].key};
       auto code = signer->code_of(ticket);
@@ -134,9 +134,9 @@ void answer_calendar(bridge& b, const call_ptr& c, const opened_booking& opened)
   if (opened.content.tickets.empty())
     return b.fail(c, errc::action_not_allowed, "the reservation is not confirmed");
   const auto& event = c->plan->placed();
-  response r;
+  net::response r;
   r.content_type = "text/calendar; charset=utf-8";
-  r.body = tickets::calendar_of(event, opened.content, parts_text(booking.parts, event), b.clock().wall());
+  r.body = tickets::calendar_of(event, opened.content, delivery::parts_text(booking.parts, event), b.clock().wall());
   r.field("Content-Disposition", "attachment; filename=\"" + event.definition.id + ".ics\"");
   b.answer(c, std::move(r));
 }
@@ -161,8 +161,8 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
   auto body = optional_json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   auto email = read_email(r);
   r.finish();
   if (!b.accept(c, mistakes))
@@ -170,11 +170,13 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
   if (auto why = why_not_resend(c->plan->definition(), opened, email))
     return b.fail(c, *why);
   if (opened.reader == booking_reader::buyer && !b.filter().may_cause_mail(*c))
-    return b.answer(c, problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
-                               c->request_id, c->req.path, {}, std::chrono::minutes{1}));
+    return b.answer(c,
+                    net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
+                                 c->request_id, c->req.path, {}, std::chrono::minutes{1}));
   auto key = idempotency_key(c->req); // optional
   domain::send_tickets command{opened.content.booking.reservation, std::nullopt,
-                               key ? sha256_hex(*key + ' ' + email).substr(0, 32) : rpc::new_request_id(), c->key_name};
+                               key ? crypto::sha256_hex(*key + ' ' + email).substr(0, 32) : rpc::new_request_id(),
+                               c->key_name};
   if (!email.empty())
     command.contact = domain::buyer_contact{email};
   b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,

@@ -1,11 +1,11 @@
 // Waiting lists: buyers join, read and leave them, and operators list and remove entries. Offers are holds, and have the
 // routes of holds.
+#include "api/http/public/contact_request.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "services/delivery/webhook.hpp"
-#include "api/http/public/contact_request.hpp"
 #include "platform/views/json/exchange_view.hpp"
+#include "services/delivery/webhook.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -18,23 +18,23 @@ namespace {
 
 constexpr std::int64_t list_poll_after_ms = 5'000;
 
-void read_entry_give(const plan_view& plan, codec::object_reader& outer, domain::waiting_wish& wish,
-                     std::vector<codec::document_error>& mistakes) {
-  const auto* give = outer.take("give", codec::document::kind::object);
+void read_entry_give(const views::plan_view& plan, json::object_reader& outer, domain::waiting_wish& wish,
+                     std::vector<json::document_error>& mistakes) {
+  const auto* give = outer.take("give", json::document::kind::object);
   if (give == nullptr)
     return;
-  codec::object_reader r{*give, "/give", mistakes};
-  if (const auto* id = r.take("reservationId", codec::document::kind::string, true)) {
+  json::object_reader r{*give, "/give", mistakes};
+  if (const auto* id = r.take("reservationId", json::document::kind::string, true)) {
     wish.reservation = reservation_id_from(id->text);
     if (!wish.reservation)
       r.fail("reservationId", "must be the id of one of your reservations");
   }
-  wish.give = read_given_items(plan, r, "items");
+  wish.give = views::read_given_items(plan, r, "items");
   r.finish();
 }
 
-void read_waiting_wish(const plan_view& plan, codec::object_reader& r, domain::waiting_wish& wish,
-                       std::vector<codec::document_error>& mistakes) {
+void read_waiting_wish(const views::plan_view& plan, json::object_reader& r, domain::waiting_wish& wish,
+                       std::vector<json::document_error>& mistakes) {
   r.read("area", wish.area).read("category", wish.category).read("quantity", wish.quantity, 1, 100);
   r.read("ticketType", wish.ticket_type);
   if (mistakes.empty() && wish.area.empty() == wish.category.empty())
@@ -50,7 +50,7 @@ void read_waiting_wish(const plan_view& plan, codec::object_reader& r, domain::w
 bool needs_offer_address(const call& c) {
   const auto& d = c.plan->definition();
   bool is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
-  return d.contact == domain::contact_policy::required && !(is_vouched && is_mail_address(c.who.user));
+  return d.contact == domain::contact_policy::required && !(is_vouched && delivery::is_mail_address(c.who.user));
 }
 
 void join_list(bridge& b, const call_ptr& c) {
@@ -58,10 +58,10 @@ void join_list(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   auto event = c->event->number();
-  domain::join_waiting_list command{{},
-                                    make_routed_id<hold_id>(slot_of(event), event, random_bytes<14>(), c->who.ticket)};
-  std::vector<codec::document_error> mistakes;
-  codec::object_reader r{*body, "", mistakes};
+  domain::join_waiting_list command{
+      {}, make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket)};
+  std::vector<json::document_error> mistakes;
+  json::object_reader r{*body, "", mistakes};
   read_waiting_wish(*c->plan, r, command.wish, mistakes);
   auto contact = read_contact(r, *c->plan);
   if (mistakes.empty() && contact.email.empty() && needs_offer_address(*c))
@@ -74,8 +74,8 @@ void join_list(bridge& b, const call_ptr& c) {
       return b.fail(c, *why);
     keep_offer_contact(b, c, contact, [&b, c, listed = std::get<domain::waiting_list_reply>(reply)] {
       std::string text;
-      codec::json_writer w{text};
-      write_listed_entry(w.begin_object(), *c->plan, listed.entries.at(0));
+      json::json_writer w{text};
+      views::write_listed_entry(w.begin_object(), *c->plan, listed.entries.at(0));
       w.end_object();
       b.answer_json(c, listed.created ? 201 : 200, std::move(text));
     });
@@ -90,10 +90,10 @@ void answer_entries(bridge& b, const call_ptr& c, const domain::ask_waiting_list
       return b.fail(c, *why);
     const auto& list = std::get<domain::waiting_list_reply>(reply);
     std::string text;
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().key("entries").begin_array();
     for (const auto& listed : list.entries) {
-      write_listed_entry(w.begin_object(), *c->plan, listed);
+      views::write_listed_entry(w.begin_object(), *c->plan, listed);
       if (is_for_operator)
         w.field("userId", listed.entry.user);
       w.end_object();

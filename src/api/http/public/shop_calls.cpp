@@ -14,8 +14,8 @@ bool has_external_checkout(bridge& b, const call_ptr& c) {
   return false;
 }
 
-void read_order_id(codec::object_reader& r, std::string& order_id) {
-  const auto* given = r.take("orderId", codec::document::kind::string, true);
+void read_order_id(json::object_reader& r, std::string& order_id) {
+  const auto* given = r.take("orderId", json::document::kind::string, true);
   if (given == nullptr)
     return;
   order_id = given->text;
@@ -23,17 +23,17 @@ void read_order_id(codec::object_reader& r, std::string& order_id) {
     r.fail("orderId", domain::order_id_rule);
 }
 
-result<std::vector<domain::wanted_part>> read_order_parts(const plan_view& plan, const codec::document& body,
-                                                          codec::object_reader& r,
-                                                          std::vector<codec::document_error>& mistakes) {
-  codec::document selection;
+result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view& plan, const json::document& body,
+                                                          json::object_reader& r,
+                                                          std::vector<json::document_error>& mistakes) {
+  json::document selection;
   selection.is = body.is;
   for (const char* name : {"seats", "area", "quantity", "items"})
     if (const auto* given = r.take(name))
       selection.fields.push_back({name, *given});
   if (selection.fields.empty())
     return std::vector<domain::wanted_part>{};
-  return wanted_parts(plan, selection, mistakes);
+  return views::wanted_parts(plan, selection, mistakes);
 }
 
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply) {
@@ -42,9 +42,9 @@ void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const do
     return answer_done(b, c, reply);
   auto plan = c->event->plan();
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object();
-  write_reservation_fields(w, plan ? *plan : *c->plan, *r, detail_level::buyers);
+  views::write_reservation_fields(w, plan ? *plan : *c->plan, *r, views::detail_level::buyers);
   if (!domain::is_restored_owner(user))
     w.field("userId", user);
   w.end_object();

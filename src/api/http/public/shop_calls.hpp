@@ -12,11 +12,11 @@ constexpr std::int64_t order_amount_max = std::int64_t{1} << 53;
 /// Whether the event uses external checkout. If not, the call is answered.
 bool has_external_checkout(bridge& b, const call_ptr& c);
 
-void read_order_id(codec::object_reader& r, std::string& order_id);
+void read_order_id(json::object_reader& r, std::string& order_id);
 /// Reads `seats`, or `area` and `quantity`, from a body that has other fields too. Empty if it has none of them.
-result<std::vector<domain::wanted_part>> read_order_parts(const plan_view& plan, const codec::document& body,
-                                                          codec::object_reader& r,
-                                                          std::vector<codec::document_error>& mistakes);
+result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view& plan, const json::document& body,
+                                                          json::object_reader& r,
+                                                          std::vector<json::document_error>& mistakes);
 
 /// Answers with the reservation and its buyer, or with the refusal.
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply);

@@ -1,8 +1,8 @@
 // What the routes for tickets and those for the door share.
 #pragma once
 
-#include "base/core/slot.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/slot.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 
 #include <algorithm>

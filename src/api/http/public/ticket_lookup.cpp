@@ -1,8 +1,8 @@
 #include "api/http/public/ticket_lookup.hpp"
 
+#include "api/http/admin/reservation_lookup.hpp"
 #include "base/json/times.hpp"
 #include "domain/payment/restores.hpp"
-#include "api/http/admin/reservation_lookup.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -26,10 +26,10 @@ void fail_wrong_event(bridge& b, const call_ptr& c, event_number event) {
     return b.fail(c, errc::wrong_event, "the ticket is for another event");
   const auto& d = plan->definition();
   std::string extra = ",\"event\":";
-  codec::json_writer w{extra};
+  json::json_writer w{extra};
   write_door_event_fields(w.begin_object(), d);
   w.end_object();
-  b.fail(c, errc::wrong_event, "the ticket is for " + d.name + ", " + codec::local_text(d.starts_at, d.time_zone),
+  b.fail(c, errc::wrong_event, "the ticket is for " + d.name + ", " + json::local_text(d.starts_at, d.time_zone),
          extra);
 }
 
@@ -117,9 +117,9 @@ private:
 
 } // namespace
 
-void write_door_event_fields(codec::json_writer& w, const domain::event_definition& event) {
+void write_door_event_fields(json::json_writer& w, const domain::event_definition& event) {
   w.field("id", event.id).field("name", event.name).field("venue", event.venue);
-  w.field("startsAt", codec::to_text(event.starts_at)).field("timeZone", event.time_zone);
+  w.field("startsAt", json::to_text(event.starts_at)).field("timeZone", event.time_zone);
 }
 
 void find_ticket(bridge& b, const call_ptr& c, const std::string& code, on_ticket then) {

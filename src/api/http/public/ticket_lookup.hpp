@@ -17,6 +17,6 @@ struct found_ticket {
 void find_ticket(bridge& b, const call_ptr& c, const std::string& code, std::function<void(const found_ticket&)> then);
 
 /// `id`, `name`, `venue`, `startsAt` and `timeZone`.
-void write_door_event_fields(codec::json_writer& w, const domain::event_definition& event);
+void write_door_event_fields(json::json_writer& w, const domain::event_definition& event);
 
 } // namespace sluice::http::routes

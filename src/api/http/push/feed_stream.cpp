@@ -4,8 +4,8 @@
 
 namespace sluice::http {
 
-feed_stream::feed_stream(push_hub& hub, client_socket socket, bridge_services& services, const call_ptr& c,
-                         feed_request request)
+feed_stream::feed_stream(push_hub& hub, net::client_socket socket, bridge_services& services, const call_ptr& c,
+                         delivery::feed_request request)
     : push_stream{hub, std::move(socket)}, services_{services}, key_name_{c->key_name}, key_hash_{key_hash()},
       request_{std::move(request)} {}
 
@@ -20,7 +20,7 @@ std::string feed_stream::key_hash() const {
 void feed_stream::look(std::chrono::steady_clock::time_point) {
   if (std::exchange(reading_, true))
     return;
-  services_.node.feed->read(request_, [weak = weak_from_this(), home = executor()](result<feed_batch> batch) {
+  services_.node.feed->read(request_, [weak = weak_from_this(), home = executor()](result<delivery::feed_batch> batch) {
     asio::post(home, [weak, batch = std::move(batch)]() mutable {
       if (auto self = weak.lock())
         static_cast<feed_stream&>(*self).take(batch);
@@ -29,7 +29,7 @@ void feed_stream::look(std::chrono::steady_clock::time_point) {
   request_.wait = std::chrono::seconds{10}; // the first read tells the client at once where it stands
 }
 
-void feed_stream::take(result<feed_batch>& batch) {
+void feed_stream::take(result<delivery::feed_batch>& batch) {
   reading_ = false;
   if (!batch || key_hash_.empty() || key_hash() != key_hash_)
     return close(); // the client comes again, and hears why
@@ -37,7 +37,7 @@ void feed_stream::take(result<feed_batch>& batch) {
   for (const auto& line : batch->lines)
     events.append("id: ").append(line.offset).append("\ndata: ").append(line.json).append("\n\n");
   if (events.empty()) // an id alone moves a client's Last-Event-ID, and is no message
-    events = "id: " + offset_text(batch->offset, services_.models.catalogue()->cluster_id) + "\n\n";
+    events = "id: " + delivery::offset_text(batch->offset, services_.models.catalogue()->cluster_id) + "\n\n";
   request_.after = std::move(batch->offset);
   send_framed(std::move(events));
   if (auto now = steady_now(); !over() && !is_busy(now, services_.shared.limits.write_timeout))

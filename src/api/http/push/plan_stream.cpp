@@ -18,7 +18,7 @@ bool plan_broadcast::refresh(steady_time now) {
   bool is_same_plan = state_ && state_->plan() == plan;
   if (std::exchange(stock_changes_, stock_changes) == stock_changes && is_same_plan)
     return true;
-  hall_state next{*event_, std::move(plan)};
+  views::hall_state next{*event_, std::move(plan)};
   if (!is_same_plan)
     changes_.clear();
   else if (auto json = next.changes_since(*state_); !json.empty())

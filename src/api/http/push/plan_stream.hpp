@@ -15,7 +15,7 @@ namespace sluice::http {
 /// An event's latest state, and the changes that led to it. Lives as long as the event has a plan stream.
 class plan_broadcast {
 public:
-  explicit plan_broadcast(std::shared_ptr<event_view> event) : event_{std::move(event)} {}
+  explicit plan_broadcast(std::shared_ptr<views::event_view> event) : event_{std::move(event)} {}
 
   /// Reads the event again, at most four times a second. False: the event was removed.
   bool refresh(steady_time now);
@@ -28,8 +28,8 @@ public:
   const std::string& event_after(std::uint64_t generation);
 
 private:
-  std::shared_ptr<event_view> event_;
-  std::optional<hall_state> state_;
+  std::shared_ptr<views::event_view> event_;
+  std::optional<views::hall_state> state_;
   std::uint64_t generation_ = 0;
   std::uint64_t stock_changes_ = 0;
   steady_time refreshed_{};
@@ -40,7 +40,7 @@ private:
 /// `state` first and after a gap, then `changes`.
 class plan_stream final : public push_stream {
 public:
-  plan_stream(push_hub& hub, client_socket socket, const call_ptr& c, std::shared_ptr<plan_broadcast> broadcast)
+  plan_stream(push_hub& hub, net::client_socket socket, const call_ptr& c, std::shared_ptr<plan_broadcast> broadcast)
       : push_stream{hub, std::move(socket), c->event}, broadcast_{std::move(broadcast)} {}
 
   void look(std::chrono::steady_clock::time_point now) override;

@@ -2,8 +2,8 @@
 // too little CPU time, sends fewer to those far from the front.
 #pragma once
 
-#include "base/core/time/clock_source.hpp"
 #include "base/core/hash/hash.hpp"
+#include "base/core/time/clock_source.hpp"
 #include "base/core/time/time.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "api/http/push/push_framing.hpp"
 
-#include "base/json/document.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
 #include "base/net/response.hpp"
 #include "base/net/web_socket.hpp"
 
@@ -11,14 +11,14 @@ namespace {
 
 std::string event_stream_head(std::string_view fields, std::string_view) {
   std::string head = "HTTP/1.1 200 OK\r\nDate: ";
-  head += http_date();
+  head += net::http_date();
   head += "\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\nX-Accel-Buffering: no\r\nConnection: "
           "close\r\n";
   head += fields;
   head += "\r\n";
   // Vary the reconnect delay, so that the clients of a stopped node return over 4 s instead of all at once.
   std::uint16_t jitter = 0;
-  fill_random(&jitter, sizeof(jitter));
+  crypto::fill_random(&jitter, sizeof(jitter));
   return head + "retry: " + std::to_string(1'000 + jitter % 4'000) + "\n\n";
 }
 
@@ -42,27 +42,27 @@ std::string web_socket_head(std::string_view fields, std::string_view accept) {
 
 std::string web_socket_event(std::string_view event, std::string_view id, std::string_view json, bool last) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("event", event);
   if (!id.empty())
     w.field("id", id);
   w.key("data").raw(json).end_object();
   std::string frames;
-  web_socket::append(frames, web_socket::frame::text, text);
+  net::web_socket::append(frames, net::web_socket::frame::text, text);
   if (last)
-    web_socket::append(frames, web_socket::frame::close, "\x03\xE8"); // 1000: all is said
+    net::web_socket::append(frames, net::web_socket::frame::close, "\x03\xE8"); // 1000: all is said
   return frames;
 }
 
 std::string ping() {
   std::string frame;
-  web_socket::append(frame, web_socket::frame::ping);
+  net::web_socket::append(frame, net::web_socket::frame::ping);
   return frame;
 }
 
 std::string close_for_retry() {
   std::string frame;
-  web_socket::append(frame, web_socket::frame::close, "\x03\xF5"); // 1013: try again later
+  net::web_socket::append(frame, net::web_socket::frame::close, "\x03\xF5"); // 1013: try again later
   return frame;
 }
 

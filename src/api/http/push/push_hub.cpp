@@ -24,8 +24,8 @@ std::string key_of(event_number event, const std::string& user) {
 
 /// The event's broadcast in `all`, created for its first stream.
 template <class Broadcast>
-std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<event_view>& event,
-                                         std::unordered_map<const event_view*, std::weak_ptr<Broadcast>>& all) {
+std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<views::event_view>& event,
+                                         std::unordered_map<const views::event_view*, std::weak_ptr<Broadcast>>& all) {
   auto broadcast = all[event.get()].lock();
   if (!broadcast) {
     std::erase_if(all, [](const auto& entry) { return entry.second.expired(); });
@@ -36,7 +36,7 @@ std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<event_view>& even
 
 } // namespace
 
-push_hub::push_hub(edge& shared, read_models& models, const clock_source& clock)
+push_hub::push_hub(net::edge& shared, views::read_models& models, const clock_source& clock)
     : shared_{shared}, models_{models}, clock_{clock}, tick_{context_} {
   models_.add_listener(*this);
 }
@@ -46,8 +46,8 @@ push_hub::~push_hub() {
 }
 
 void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
-  requester_ = std::make_unique<requester>(
-      context_, routes, requester::limits{shared_.limits.in_flight_max, shared_.limits.answer_timeout}, in_flight);
+  requester_ = std::make_unique<rpc::requester>(
+      context_, routes, rpc::requester::limits{shared_.limits.in_flight_max, shared_.limits.answer_timeout}, in_flight);
 }
 
 void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
@@ -75,8 +75,8 @@ void push_hub::stop() {
 void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept) {
   if (shared_.figures.streams.load() >= shared_.limits.streams_allowed())
     return b.fail(c, errc::overloaded, "too many streams are open; poll instead");
-  if (c->req.method == method::head) {
-    response r;
+  if (c->req.method == net::method::head) {
+    net::response r;
     r.content_type = "text/event-stream";
     return b.answer(c, std::move(r));
   }
@@ -89,7 +89,7 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
   auto peer = socket->next_layer().remote_endpoint(failed).address();
   auto protocol = socket->next_layer().local_endpoint(failed).protocol();
   auto address = failed ? std::string{} : peer.to_string();
-  bool counted = !failed && shared_.counts(client_address::from(address).value_or(client_address{}));
+  bool counted = !failed && shared_.counts(net::client_address::from(address).value_or(net::client_address{}));
   if (!counted)
     address.clear();
   if (!failed && counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_allowed()))
@@ -112,7 +112,7 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
   asio::post(context_,
              [this, protocol, handle, address, make = std::move(make), pings = c->req.parameter("ping") == "true",
               fields = "X-Request-ID: " + c->request_id + "\r\n" + b.fields_for_origin(c), accept = std::move(accept)] {
-               auto stream = make(client_socket::moved_to(context_, protocol, handle.first, handle.second));
+               auto stream = make(net::client_socket::moved_to(context_, protocol, handle.first, handle.second));
                stream->address = address;
                stream->sends_pings = pings;
                streams_.push_back({stream, {}});
@@ -126,34 +126,34 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
 }
 
 void push_hub::add_ticket_stream(bridge& b, const call_ptr& c) {
-  add(b, c, [this, c](client_socket s) { return std::make_shared<ticket_stream>(*this, std::move(s), c); });
+  add(b, c, [this, c](net::client_socket s) { return std::make_shared<ticket_stream>(*this, std::move(s), c); });
 }
 
 void push_hub::add_ticket_socket(bridge& b, const call_ptr& c) {
   add(
-      b, c, [this, c](client_socket s) { return std::make_shared<ticket_stream>(*this, std::move(s), c); },
-      web_socket::accept_for(c->req.websocket_key));
+      b, c, [this, c](net::client_socket s) { return std::make_shared<ticket_stream>(*this, std::move(s), c); },
+      net::web_socket::accept_for(c->req.websocket_key));
 }
 
 void push_hub::add_status_stream(bridge& b, const call_ptr& c) {
-  add(b, c, [this, c](client_socket s) { return std::make_shared<status_stream>(*this, std::move(s), c); });
+  add(b, c, [this, c](net::client_socket s) { return std::make_shared<status_stream>(*this, std::move(s), c); });
 }
 
 void push_hub::add_seats_stream(bridge& b, const call_ptr& c) {
-  add(b, c, [this, c](client_socket s) {
+  add(b, c, [this, c](net::client_socket s) {
     return std::make_shared<seats_stream>(*this, std::move(s), c, broadcast_for(c->event, seats_broadcasts_));
   });
 }
 
 void push_hub::add_plan_stream(bridge& b, const call_ptr& c) {
-  add(b, c, [this, c](client_socket s) {
+  add(b, c, [this, c](net::client_socket s) {
     return std::make_shared<plan_stream>(*this, std::move(s), c, broadcast_for(c->event, plan_broadcasts_));
   });
 }
 
 void push_hub::add_reservation_stream(bridge& b, const call_ptr& c, const reservation_id& id) {
   add(b, c,
-      [this, c, id](client_socket s) { return std::make_shared<reservation_stream>(*this, std::move(s), c, id); });
+      [this, c, id](net::client_socket s) { return std::make_shared<reservation_stream>(*this, std::move(s), c, id); });
 }
 
 void push_hub::changed(const std::shared_ptr<const domain::reservation_update>& update) {

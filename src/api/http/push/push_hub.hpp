@@ -20,15 +20,17 @@
 
 namespace sluice::http {
 
+namespace asio = boost::asio;
+
 /// One open stream. Owned by the hub and used only on its thread.
 class push_stream;
 class plan_broadcast;
 class seats_broadcast;
 
-class push_hub final : public reservation_listener {
+class push_hub final : public views::reservation_listener {
 public:
   /// Registers with `models`. Streams need `start` first, which takes the router.
-  push_hub(edge& shared, read_models& models, const clock_source& clock = machine_clock());
+  push_hub(net::edge& shared, views::read_models& models, const clock_source& clock = machine_clock());
   ~push_hub() override;
 
   /// Starts the thread. To be called before the first request.
@@ -55,7 +57,7 @@ public:
   void add_plan_stream(bridge& b, const call_ptr& c);
   void add_reservation_stream(bridge& b, const call_ptr& c, const reservation_id& id);
 
-  using maker = std::function<std::shared_ptr<push_stream>(client_socket)>;
+  using maker = std::function<std::shared_ptr<push_stream>(net::client_socket)>;
 
   /// Any other stream. `accept`: the answer to a WebSocket's key; empty: server-sent events.
   void add(bridge& b, const call_ptr& c, maker make, std::string accept = {});
@@ -72,18 +74,18 @@ private:
 
   /// By event. The streams own them.
   template <class Broadcast>
-  using broadcasts = std::unordered_map<const event_view*, std::weak_ptr<Broadcast>>;
+  using broadcasts = std::unordered_map<const views::event_view*, std::weak_ptr<Broadcast>>;
 
   void forget(const push_stream& s);
   void on_tick();
   void look_at(std::size_t from);
 
-  edge& shared_;
-  read_models& models_;
+  net::edge& shared_;
+  views::read_models& models_;
   const clock_source& clock_;
   asio::io_context context_{1};
   asio::steady_timer tick_;
-  std::unique_ptr<requester> requester_;
+  std::unique_ptr<rpc::requester> requester_;
   std::vector<open_stream> streams_;
   std::unordered_multimap<std::string, push_stream*> by_user_; // streams that receive reservation changes
   std::atomic<std::size_t> reservation_streams_{0};            // size of by_user_, for other threads

@@ -11,7 +11,7 @@ namespace sluice::http {
 namespace {
 
 constexpr std::chrono::seconds silence_max{15}; // then a keep-alive comment is sent
-constexpr std::chrono::seconds ping_after{10};  // the pages' watchdog (src/web/connection/follower.js) relies on it
+constexpr std::chrono::seconds ping_after{10};  // the pages' watchdog (src/api/web/connection/follower.js) relies on it
 constexpr std::size_t behind_max = std::size_t{64} * 1024; // bytes kept for a slow client
 
 /// The reservation waits for the payment provider.
@@ -23,7 +23,7 @@ bool awaits_provider(const domain::reservation_reply& r) {
 
 // ---- the stream ------------------------------------------------------------------------------------------------------
 
-requester& push_stream::partitions() {
+rpc::requester& push_stream::partitions() {
   return *hub_.requester_;
 }
 
@@ -80,11 +80,11 @@ void push_stream::flush() {
     write({});
 }
 
-void push_stream::send_booking(std::string_view id, const plan_view& plan, const domain::reservation_reply& r,
+void push_stream::send_booking(std::string_view id, const views::plan_view& plan, const domain::reservation_reply& r,
                                bool last) {
   std::string json;
-  codec::json_writer w{json};
-  write_reservation(w, plan, r);
+  json::json_writer w{json};
+  views::write_reservation(w, plan, r);
   send("booking", id, json, last);
 }
 
@@ -140,7 +140,7 @@ void push_stream::watch() {
       asio::buffer(ignored_), [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
         if (ec || self->over_)
           return self->close();
-        auto on_control = [&](web_socket::frame kind, const std::string& payload) { self->heard(kind, payload); };
+        auto on_control = [&](net::web_socket::frame kind, const std::string& payload) { self->heard(kind, payload); };
         if (self->framing_->is_answered && !self->frames_.take({self->ignored_.data(), size}, on_control))
           return self->close();
         if (!self->over_)
@@ -148,15 +148,15 @@ void push_stream::watch() {
       });
 }
 
-void push_stream::heard(web_socket::frame kind, std::string_view payload) {
+void push_stream::heard(net::web_socket::frame kind, std::string_view payload) {
   std::string answer;
-  if (kind == web_socket::frame::ping)
-    web_socket::append(answer, web_socket::frame::pong, payload);
-  else if (kind == web_socket::frame::close)
-    web_socket::append(answer, web_socket::frame::close, payload.substr(0, 2));
+  if (kind == net::web_socket::frame::ping)
+    net::web_socket::append(answer, net::web_socket::frame::pong, payload);
+  else if (kind == net::web_socket::frame::close)
+    net::web_socket::append(answer, net::web_socket::frame::close, payload.substr(0, 2));
   else
     return;
-  last_ = last_ || kind == web_socket::frame::close;
+  last_ = last_ || kind == net::web_socket::frame::close;
   write(std::move(answer));
 }
 
@@ -170,7 +170,7 @@ void push_stream::close() {
 
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
-ticket_stream::ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c)
+ticket_stream::ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
     : push_stream{hub, std::move(socket), c->event}, who_{c->who} {}
 
 void ticket_stream::look(std::chrono::steady_clock::time_point now) {
@@ -185,7 +185,7 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
     return;
   if (!event_->plan())
     return close(); // the event was removed
-  if (auto v = look_up(*event_, who_.ticket)) {
+  if (auto v = views::look_up(*event_, who_.ticket)) {
     is_at_back_ = v->state == domain::ticket_state::waiting && v->users_ahead >= queue_front;
     if (now < due_at(*v))
       return; // `seen_` stays behind, so a later look sends it
@@ -203,7 +203,7 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
                    [self](const domain::reply& reply, log_index version) {
                      self->asking_ = false;
                      if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
-                       self->say(combine(*self->event_, *ticket, version), self->steady_now());
+                       self->say(views::combine(*self->event_, *ticket, version), self->steady_now());
                      else
                        self->seen_ = 0; // the leader did not answer: ask again
                    });
@@ -216,15 +216,15 @@ steady_time ticket_stream::rests_until(steady_time now) const {
   return next_position > now ? std::min(next_position, now + back_check_every) : now + back_check_every;
 }
 
-std::chrono::steady_clock::time_point ticket_stream::due_at(const ticket_view& v) const {
+std::chrono::steady_clock::time_point ticket_stream::due_at(const views::ticket_view& v) const {
   if (known_.empty() || v.state != state_ || v.text != text_)
     return said_;
   bool has_only_moved = circumstances_of(v) == circumstances_;
   return pace().next_at(said_, has_only_moved ? v.users_ahead : 0, v.ticket.value);
 }
 
-void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_point now) {
-  auto tag = etag_of(v);
+void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::time_point now) {
+  auto tag = views::etag_of(v);
   if (tag == known_)
     return;
   // A visitor who connects after admission also gets the bookings made so far.
@@ -234,12 +234,12 @@ void ticket_stream::say(const ticket_view& v, std::chrono::steady_clock::time_po
   said_ = now;
   std::string json;
   json.reserve(320);
-  write_ticket(json, v, {});
+  views::write_ticket(json, v, {});
   auto id = std::to_string(v.version);
   if (v.text != text_) {
     text_ = v.text;
     std::string notice;
-    codec::json_writer{notice}.begin_object().field("message", v.text).end_object();
+    json::json_writer{notice}.begin_object().field("message", v.text).end_object();
     send_later("notice", id, notice);
   }
   bool news = v.state != state_ || v.opens_at != circumstances_.opens_at; // a postponement also concerns those admitted
@@ -285,7 +285,7 @@ void ticket_stream::tell_bookings() {
 
 // ---- the shared board ------------------------------------------------------------------------------------------------
 
-status_stream::status_stream(push_hub& hub, client_socket socket, const call_ptr& c)
+status_stream::status_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
     : push_stream{hub, std::move(socket), c->event} {}
 
 void status_stream::look(std::chrono::steady_clock::time_point now) {
@@ -297,13 +297,14 @@ void status_stream::look(std::chrono::steady_clock::time_point now) {
     return close();
   seen_ = changes;
   said_ = now;
-  auto version = event_->with_board([](const serving_board& b) { return b.version(); });
-  send("status", std::to_string(version), status_json(*event_, *plan));
+  auto version = event_->with_board([](const views::serving_board& b) { return b.version(); });
+  send("status", std::to_string(version), views::status_json(*event_, *plan));
 }
 
 // ---- one reservation ---------------------------------------------------------------------------------------------------
 
-reservation_stream::reservation_stream(push_hub& hub, client_socket socket, const call_ptr& c, const reservation_id& id)
+reservation_stream::reservation_stream(push_hub& hub, net::client_socket socket, const call_ptr& c,
+                                       const reservation_id& id)
     : push_stream{hub, std::move(socket), c->event}, who_{c->who}, id_{id} {}
 
 void reservation_stream::look(std::chrono::steady_clock::time_point now) {

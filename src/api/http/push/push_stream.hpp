@@ -15,7 +15,7 @@ namespace sluice::http {
 class push_stream : public std::enable_shared_from_this<push_stream> {
 public:
   /// `event`: the one that the stream is about, if any.
-  push_stream(push_hub& hub, client_socket socket, std::shared_ptr<event_view> event = nullptr)
+  push_stream(push_hub& hub, net::client_socket socket, std::shared_ptr<views::event_view> event = nullptr)
       : hub_{hub}, event_{std::move(event)}, socket_{std::move(socket)} {}
 
   virtual ~push_stream() = default;
@@ -29,7 +29,7 @@ public:
   virtual steady_time rests_until(steady_time now) const { return now; }
 
   /// The user whose reservation changes `changed` receives. Null: none.
-  virtual const claims* listener() const { return nullptr; }
+  virtual const auth::claims* listener() const { return nullptr; }
 
   virtual void changed(const domain::reservation_update&) {}
 
@@ -53,7 +53,8 @@ protected:
   void send_later(std::string_view event, std::string_view id, std::string_view json);
   void flush();
   /// Sends one reservation as a `booking` event.
-  void send_booking(std::string_view id, const plan_view& plan, const domain::reservation_reply& r, bool last = false);
+  void send_booking(std::string_view id, const views::plan_view& plan, const domain::reservation_reply& r,
+                    bool last = false);
 
   /// Sends events that are in their wire form already.
   void send_framed(std::string events) {
@@ -64,9 +65,9 @@ protected:
   auto executor() { return socket_.get_executor(); }
 
   push_hub& hub_;
-  std::shared_ptr<event_view> event_;
+  std::shared_ptr<views::event_view> event_;
 
-  requester& partitions();
+  rpc::requester& partitions();
   steady_time steady_now() const;
   const position_pace& pace() const;
 
@@ -74,11 +75,11 @@ private:
   void write(std::string bytes);
   void write_on();
   void watch();
-  void heard(web_socket::frame kind, std::string_view payload);
+  void heard(net::web_socket::frame kind, std::string_view payload);
 
-  client_socket socket_;
+  net::client_socket socket_;
   const push_framing* framing_ = &push_framing::server_sent;
-  web_socket::reader frames_;
+  net::web_socket::reader frames_;
   std::string out_;
   std::size_t done_ = 0;
   std::string next_; // events that wait for a pending write, or for the next; bounded
@@ -110,12 +111,12 @@ private:
 /// The visitor's place in line: `position`, `admitted`, `expired`, `notice`; and the visitor's reservations: `booking`.
 class ticket_stream final : public push_stream {
 public:
-  ticket_stream(push_hub& hub, client_socket socket, const call_ptr& c);
+  ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c);
   void look(std::chrono::steady_clock::time_point now) override;
   steady_time rests_until(steady_time now) const override;
   void changed(const domain::reservation_update& update) override;
 
-  const claims* listener() const override { return &who_; }
+  const auth::claims* listener() const override { return &who_; }
 
 private:
   /// What is sent within a second of its change, at any position.
@@ -129,17 +130,17 @@ private:
     bool operator==(const circumstances&) const = default;
   };
 
-  static circumstances circumstances_of(const ticket_view& v) {
+  static circumstances circumstances_of(const views::ticket_view& v) {
     return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby};
   }
 
   /// When this view is due, if the client has another.
-  std::chrono::steady_clock::time_point due_at(const ticket_view& v) const;
-  void say(const ticket_view& v, std::chrono::steady_clock::time_point now);
+  std::chrono::steady_clock::time_point due_at(const views::ticket_view& v) const;
+  void say(const views::ticket_view& v, std::chrono::steady_clock::time_point now);
   void tell_bookings();
   void tell_booking(const domain::reservation_reply& r);
 
-  claims who_;
+  auth::claims who_;
   std::string known_;
   std::string text_;
   domain::ticket_state state_{};
@@ -157,7 +158,7 @@ private:
 /// The event's public status: `status`.
 class status_stream final : public push_stream {
 public:
-  status_stream(push_hub& hub, client_socket socket, const call_ptr& c);
+  status_stream(push_hub& hub, net::client_socket socket, const call_ptr& c);
   void look(std::chrono::steady_clock::time_point now) override;
 
 private:
@@ -168,16 +169,16 @@ private:
 /// One reservation: `booking`, until it failed, was cancelled or was refunded.
 class reservation_stream final : public push_stream {
 public:
-  reservation_stream(push_hub& hub, client_socket socket, const call_ptr& c, const reservation_id& id);
+  reservation_stream(push_hub& hub, net::client_socket socket, const call_ptr& c, const reservation_id& id);
   void look(std::chrono::steady_clock::time_point now) override;
   void changed(const domain::reservation_update& update) override;
 
-  const claims* listener() const override { return &who_; }
+  const auth::claims* listener() const override { return &who_; }
 
 private:
   void say(const domain::reservation_reply& r);
 
-  claims who_;
+  auth::claims who_;
   reservation_id id_;
   domain::reservation_reply known_;
   settlement_watch watch_;

@@ -18,7 +18,7 @@ bool seats_broadcast::refresh(steady_time now, bool is_urgent) {
   blocks_.resize(placed.size());
   const auto next = generation_ + 1;
   for (std::size_t i = 0; i < placed.size(); ++i)
-    event_->with_block(placed[i].number, [&](const block_view& b) {
+    event_->with_block(placed[i].number, [&](const views::block_view& b) {
       auto& known = blocks_[i];
       version_ = std::max(version_, b.version);
       auto seats = std::min(b.seats.size(), placed[i].seats.size());
@@ -48,7 +48,7 @@ const std::string& seats_broadcast::event_after(std::uint32_t generation) {
 std::string seats_broadcast::json_after(std::uint32_t generation) const {
   const auto& placed = plan_->placed().blocks;
   std::string json;
-  codec::json_writer w{json};
+  json::json_writer w{json};
   w.begin_object().key("seats").begin_array();
   for (std::size_t i = 0; i < blocks_.size(); ++i) {
     const auto& b = blocks_[i];
@@ -63,7 +63,7 @@ std::string seats_broadcast::json_after(std::uint32_t generation) const {
     if (blocks_[i].counts_changed_in <= generation || placed[i].retired)
       continue;
     w.begin_object().field("id", placed[i].id);
-    write_counts(w, blocks_[i].counts);
+    views::write_counts(w, blocks_[i].counts);
     w.end_object();
   }
   w.end_array().field("version", version_).end_object();

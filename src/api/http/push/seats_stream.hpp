@@ -16,7 +16,7 @@ namespace sluice::http {
 /// Lives as long as the event has a seats stream.
 class seats_broadcast {
 public:
-  explicit seats_broadcast(std::shared_ptr<event_view> event) : event_{std::move(event)} {}
+  explicit seats_broadcast(std::shared_ptr<views::event_view> event) : event_{std::move(event)} {}
 
   /// Reads the event again: at most once per tick of the hub, unless `is_urgent`. False: the event was removed.
   bool refresh(steady_time now, bool is_urgent);
@@ -38,8 +38,8 @@ private:
 
   std::string json_after(std::uint32_t generation) const;
 
-  std::shared_ptr<event_view> event_;
-  std::shared_ptr<const plan_view> plan_;
+  std::shared_ptr<views::event_view> event_;
+  std::shared_ptr<const views::plan_view> plan_;
   std::vector<block_state> blocks_;
   log_index version_ = 0;
   std::uint32_t generation_ = 0;
@@ -51,7 +51,7 @@ private:
 /// `seats`: the first event carries every seat that is not available, later ones the seats and counts that changed.
 class seats_stream final : public push_stream {
 public:
-  seats_stream(push_hub& hub, client_socket socket, const call_ptr& c, std::shared_ptr<seats_broadcast> broadcast)
+  seats_stream(push_hub& hub, net::client_socket socket, const call_ptr& c, std::shared_ptr<seats_broadcast> broadcast)
       : push_stream{hub, std::move(socket), c->event}, broadcast_{std::move(broadcast)} {}
 
   void look(std::chrono::steady_clock::time_point now) override;

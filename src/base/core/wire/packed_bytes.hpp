@@ -1,4 +1,4 @@
-// Bytes for another node, smaller: what is read from a log or a checkpoint to be sent. See src/storage/README.md for figures.
+// Bytes for another node, smaller: what is read from a log or a checkpoint to be sent. See src/base/storage/README.md for figures.
 //
 //   packed   form (1: 0 as it is, 1 zstd), then the bytes
 #pragma once

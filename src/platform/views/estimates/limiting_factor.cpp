@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -89,12 +89,12 @@ limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away
   return limit_of_admission(sale);
 }
 
-void write_limiting_factor(codec::json_writer& w, const sale_state& sale, limiting_factor factor) {
+void write_limiting_factor(json::json_writer& w, const sale_state& sale, limiting_factor factor) {
   w.begin_object().field("code", word_of(factor)).field("waitingUsers", sale.present());
   switch (factor) {
   case limiting_factor::not_open:
     if (sale.opens_at)
-      w.field("opensAt", codec::to_text(*sale.opens_at));
+      w.field("opensAt", json::to_text(*sale.opens_at));
     break;
   case limiting_factor::stock:
     w.field("available", sale.stock.available).field("held", sale.stock.held);
@@ -113,4 +113,4 @@ void write_limiting_factor(codec::json_writer& w, const sale_state& sale, limiti
   w.end_object();
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

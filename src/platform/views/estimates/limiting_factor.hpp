@@ -8,7 +8,7 @@
 #include <optional>
 #include <string_view>
 
-namespace sluice::http {
+namespace sluice::views {
 
 class event_view;
 class plan_view;
@@ -64,6 +64,6 @@ std::string_view word_of(limiting_factor factor);
 limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away);
 
 /// Writes an object with the code, and the figures that explain it.
-void write_limiting_factor(codec::json_writer& w, const sale_state& sale, limiting_factor factor);
+void write_limiting_factor(json::json_writer& w, const sale_state& sale, limiting_factor factor);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <cstddef>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -79,4 +79,4 @@ vacancy_forecast::vacancies vacancy_forecast::until(double time) const {
   return total;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

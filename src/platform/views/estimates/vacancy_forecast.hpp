@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// Ages the open visits along a survival curve, and gives each freed slot to a new visit as fast as the rate allows. After a
 /// few generations of visits it assumes a steady flow. Immutable; times are in seconds from now.
@@ -36,4 +36,4 @@ private:
   double error_ = 0;              // the relative standard error of the mean visit
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::views {
 
 double survival_curve::at(double age) const {
   if (age >= limit)
@@ -105,4 +105,4 @@ std::vector<double> visit_lengths::ages(double now) const {
   return all;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

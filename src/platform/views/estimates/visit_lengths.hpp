@@ -9,7 +9,7 @@
 #include <map>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// The share of visits that last beyond a given age. Times are in seconds.
 struct survival_curve {
@@ -68,4 +68,4 @@ private:
   std::uint32_t stride_ = 1;             // a power of two
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

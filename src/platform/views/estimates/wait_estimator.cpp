@@ -6,7 +6,7 @@
 #include <numeric>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -299,4 +299,4 @@ const vacancy_forecast& wait_estimator::vacancies(outlook visits) const {
   return made[static_cast<std::size_t>(visits)];
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -13,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 enum class unknown_wait : std::uint8_t {
   closed,
@@ -145,4 +145,4 @@ private:
   mutable std::optional<cache> cache_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,14 +1,14 @@
 #include "platform/views/json/dry_run.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/definition/placement.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/exchange/exchange_rules.hpp"
-#include "domain/definition/placement.hpp"
 
 #include <algorithm>
 #include <set>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -111,12 +111,12 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   std::string command = phase == "PAUSED" ? "pause" : phase == "DRAINING" ? "drain" : is_closed_early ? "close" : "";
   if (!command.empty() && next.sale_opens_at != current.sale_opens_at && next.sale_opens_at > now)
     doubts.push_back({"/sale/opensAt", "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
-                                           codec::local_text(*next.sale_opens_at, next.time_zone) +
+                                           json::local_text(*next.sale_opens_at, next.time_zone) +
                                            ". Choose a time at which it may open"});
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
-    doubts.push_back({"/startsAt", "moves the event from " + codec::local_text(current.starts_at, current.time_zone) +
-                                       " to " + codec::local_text(next.starts_at, next.time_zone) + ", and with it " +
+    doubts.push_back({"/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +
+                                       " to " + json::local_text(next.starts_at, next.time_zone) + ", and with it " +
                                        std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
                                        ". Another performance needs an id of its own"});
   bool has_queue =
@@ -133,4 +133,4 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   return doubts;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

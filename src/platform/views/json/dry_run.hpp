@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 struct tried_definition {
   bool changes_seats = false; // the seats on sale would differ from the present ones
@@ -23,4 +23,4 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                                                         const domain::event_definition& next,
                                                         std::uint32_t feature_level, wall_time now);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,13 +1,13 @@
 #include "platform/views/json/event_list.hpp"
 
-#include "base/core/text/ascii.hpp"
 #include "base/core/hash/hash.hpp"
+#include "base/core/text/ascii.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <charconv>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -58,7 +58,7 @@ std::vector<domain::event_phase> phases_named(std::string_view words) {
 
 } // namespace
 
-result<event_list_query> read_event_list_query(const request& r) {
+result<event_list_query> read_event_list_query(const net::request& r) {
   constexpr std::size_t text_bytes_max = 200;
   auto text = r.parameter("q");
   auto phases = r.parameter("phase");
@@ -87,7 +87,7 @@ std::string event_list_json(const read_models& models, const event_list_query& q
   std::erase_if(missing,
                 [&](const auto& entry) { return !matches_names(query, entry.slug, entry.name, entry.series); });
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   std::size_t total = 0;
   std::size_t listed = 0;
   event_number last{};
@@ -134,4 +134,4 @@ std::string event_list_revision(const read_models& models) {
   return std::to_string(hash);
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

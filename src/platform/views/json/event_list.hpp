@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 struct event_list_query {
   static constexpr std::size_t limit_max = 1'000;
@@ -24,7 +24,7 @@ struct event_list_query {
   bool has_total = false;
 };
 
-result<event_list_query> read_event_list_query(const request& r);
+result<event_list_query> read_event_list_query(const net::request& r);
 
 /// One page, in the order of creation. Wakes no idle event.
 std::string event_list_json(const read_models& models, const event_list_query& query);
@@ -32,4 +32,4 @@ std::string event_list_json(const read_models& models, const event_list_query& q
 /// Differs whenever any page of the list would. Wakes no idle event.
 std::string event_list_revision(const read_models& models);
 
-} // namespace sluice::http
+} // namespace sluice::views

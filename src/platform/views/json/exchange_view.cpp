@@ -1,8 +1,8 @@
 #include "platform/views/json/exchange_view.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/wanted_items.hpp"
@@ -10,14 +10,14 @@
 #include <algorithm>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
 /// Runs a parser of the field `name`, whose pointers are relative to that field, and reports its first mistake to `r`.
 template <class Parse>
-auto parse_field(codec::object_reader& r, std::string_view name, Parse parse) {
-  std::vector<codec::document_error> mistakes;
+auto parse_field(json::object_reader& r, std::string_view name, Parse parse) {
+  std::vector<json::document_error> mistakes;
   auto parsed = parse(mistakes);
   if (!mistakes.empty()) {
     const auto& first = mistakes.front();
@@ -61,7 +61,7 @@ result<std::vector<domain::wanted_part>> given_items(const plan_view& plan, cons
   return parts;
 }
 
-void write_given_items(codec::json_writer& w, const plan_view& plan, const std::vector<domain::wanted_part>& parts) {
+void write_given_items(json::json_writer& w, const plan_view& plan, const std::vector<domain::wanted_part>& parts) {
   w.key("items").begin_array();
   for (const auto& part : parts) {
     if (!plan.has(part.block))
@@ -76,7 +76,7 @@ void write_given_items(codec::json_writer& w, const plan_view& plan, const std::
   w.end_array();
 }
 
-void write_waiting_wish(codec::json_writer& w, const plan_view* plan, const domain::waiting_wish& wish) {
+void write_waiting_wish(json::json_writer& w, const plan_view* plan, const domain::waiting_wish& wish) {
   if (wish.area.empty())
     w.field("category", wish.category);
   else
@@ -94,9 +94,9 @@ void write_waiting_wish(codec::json_writer& w, const plan_view* plan, const doma
 
 } // namespace
 
-std::vector<domain::wanted_part> read_given_items(const plan_view& plan, codec::object_reader& r,
+std::vector<domain::wanted_part> read_given_items(const plan_view& plan, json::object_reader& r,
                                                   std::string_view name) {
-  const auto* array = r.take(name, codec::document::kind::array, true);
+  const auto* array = r.take(name, json::document::kind::array, true);
   if (array == nullptr)
     return {};
   auto parts =
@@ -104,10 +104,10 @@ std::vector<domain::wanted_part> read_given_items(const plan_view& plan, codec::
   return parts ? std::move(*parts) : std::vector<domain::wanted_part>{};
 }
 
-void read_exchange(const plan_view& plan, codec::object_reader& r, domain::exchange_items& command) {
+void read_exchange(const plan_view& plan, json::object_reader& r, domain::exchange_items& command) {
   command.give = read_given_items(plan, r, "give");
-  const auto* take = r.take("take", codec::document::kind::array);
-  const auto* best = r.take("best", codec::document::kind::object);
+  const auto* take = r.take("take", json::document::kind::array);
+  const auto* best = r.take("best", json::document::kind::object);
   if (take == nullptr && best == nullptr)
     return r.fail("take", "name the items to take, or best", errc::missing_field);
   if (take != nullptr && (best == nullptr || !take->items.empty()))
@@ -118,22 +118,22 @@ void read_exchange(const plan_view& plan, codec::object_reader& r, domain::excha
       command.best = std::move(*wish);
 }
 
-void write_listed_entry(codec::json_writer& w, const plan_view& plan, const domain::listed_entry& listed) {
+void write_listed_entry(json::json_writer& w, const plan_view& plan, const domain::listed_entry& listed) {
   const auto& e = listed.entry;
   w.field("entryId", e.number.value).field("state", word_of(e.state));
   write_waiting_wish(w, &plan, e.wish);
-  w.field("joinedAt", codec::to_text(e.joined));
+  w.field("joinedAt", json::to_text(e.joined));
   if (listed.position > 0)
     w.field("position", listed.position);
   if (listed.position > 0 && e.skipped_for != errc::ok)
     w.field("skippedFor", code_of(e.skipped_for));
   if (e.state == domain::waiting_state::offered) {
     w.key("offer").begin_object().field("holdId", to_text(e.offer()));
-    w.field("expiresAt", codec::to_text(e.expires)).end_object();
+    w.field("expiresAt", json::to_text(e.expires)).end_object();
   }
 }
 
-void write_exchange_fields(codec::json_writer& w, const plan_view* plan, const domain::items_exchanged& f) {
+void write_exchange_fields(json::json_writer& w, const plan_view* plan, const domain::items_exchanged& f) {
   if (f.reservation)
     w.field("reservationId", to_text(*f.reservation));
   w.field("holdId", to_text(f.hold)).field("userId", buyer_of(f.user)).field("source", word_of(f.source));
@@ -149,7 +149,7 @@ void write_exchange_fields(codec::json_writer& w, const plan_view* plan, const d
   write_items(w, *plan, f.parts);
 }
 
-void write_entry_fields(codec::json_writer& w, const plan_view* plan, const domain::waiting_entry_moved& f) {
+void write_entry_fields(json::json_writer& w, const plan_view* plan, const domain::waiting_entry_moved& f) {
   w.field("entryId", f.entry.value).field("userId", f.user).field("state", word_of(f.state));
   write_waiting_wish(w, plan, f.wish);
   if (f.wish.reservation)
@@ -159,7 +159,7 @@ void write_entry_fields(codec::json_writer& w, const plan_view* plan, const doma
   if (f.hold)
     w.field("holdId", to_text(*f.hold));
   if (f.state == domain::waiting_state::offered)
-    w.field("expiresAt", codec::to_text(f.expires));
+    w.field("expiresAt", json::to_text(f.expires));
   if (!f.by.empty())
     w.field("by", f.by);
   if (plan != nullptr && !f.parts.empty())
@@ -172,4 +172,4 @@ std::string record_type_of(const domain::waiting_entry_moved& f) {
   return "waitlist." + ascii_lower_case(word_of(f.state));
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,9 +1,9 @@
 #include "platform/views/json/fact_view.hpp"
 
-#include "base/json/times.hpp"
-#include "base/core/text/ascii.hpp"
 #include "base/core/overloaded.hpp"
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -96,7 +96,7 @@ bool has_seat(const plan_view& plan, block_number block, seat_index seat) {
   return plan.has(block) && seat < plan.block(block).seats.size();
 }
 
-void write_provider_ids(codec::json_writer& w, const domain::provider_ref& ref) {
+void write_provider_ids(json::json_writer& w, const domain::provider_ref& ref) {
   if (!ref.checkout.empty())
     w.field("providerCheckoutId", ref.checkout);
   if (!ref.payment.empty())
@@ -104,7 +104,7 @@ void write_provider_ids(codec::json_writer& w, const domain::provider_ref& ref) 
 }
 
 struct data_writer {
-  codec::json_writer& w;
+  json::json_writer& w;
   const plan_view* plan;
 
   void optional(std::string_view name, const std::string& text) const {
@@ -159,19 +159,17 @@ struct data_writer {
   void operator()(const domain::order_stated& f) const { w.field("statement", f.statement); }
 
   void operator()(const domain::user_called& f) const {
-    w.field("ticketNumber", f.ticket.value)
-        .field("userId", f.user)
-        .field("claimBefore", codec::to_text(f.claim_before));
+    w.field("ticketNumber", f.ticket.value).field("userId", f.user).field("claimBefore", json::to_text(f.claim_before));
   }
 
   void operator()(const domain::user_rescheduled& f) const {
     const auto& c = f.change;
-    w.field("userId", f.user).field("startsAt", codec::to_text(c.starts_at));
-    w.field("previousStartsAt", codec::to_text(c.starts_before));
+    w.field("userId", f.user).field("startsAt", json::to_text(c.starts_at));
+    w.field("previousStartsAt", json::to_text(c.starts_before));
     if (c.opens_at)
-      w.field("opensAt", codec::to_text(*c.opens_at));
+      w.field("opensAt", json::to_text(*c.opens_at));
     if (c.opens_before)
-      w.field("previousOpensAt", codec::to_text(*c.opens_before));
+      w.field("previousOpensAt", json::to_text(*c.opens_before));
     if (f.ticket)
       w.field("ticketNumber", f.ticket.value);
     if (f.reservation)
@@ -325,7 +323,7 @@ std::string buyer_of(const std::string& owner) {
   return domain::is_restored_owner(owner) ? std::string{} : owner;
 }
 
-void write_payment_fields(codec::json_writer& w, const domain::reservation_moved& r) {
+void write_payment_fields(json::json_writer& w, const domain::reservation_moved& r) {
   using method = domain::payment_method;
   if (r.method != method::free)
     w.field("method", word_of(r.method));
@@ -406,8 +404,8 @@ bool can_name(const plan_view& plan, const domain::fact& f) {
                                                 [&](auto s) { return has_seat(plan, moved->block, s); }));
 }
 
-void write_fact_data(codec::json_writer& w, const domain::fact& f, const plan_view* plan) {
+void write_fact_data(json::json_writer& w, const domain::fact& f, const plan_view* plan) {
   std::visit(data_writer{w, plan}, f);
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

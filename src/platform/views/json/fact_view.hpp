@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// In a filter: whatever has a notice for a customer.
 constexpr std::string_view notice_type = "notice";
@@ -27,11 +27,11 @@ std::string_view step_word(domain::charge_step step);
 /// The owner of a reservation; empty for a restored one that no operator has assigned.
 std::string buyer_of(const std::string& owner);
 /// Those of `method`, `account`, `mode`, the provider's ids, `orderId` and `restored` that the reservation has.
-void write_payment_fields(codec::json_writer& w, const domain::reservation_moved& r);
+void write_payment_fields(json::json_writer& w, const domain::reservation_moved& r);
 
 /// Whether the plan is new enough to name the fact's blocks and seats.
 bool can_name(const plan_view& plan, const domain::fact& f);
 /// The fields of its `data`. Without a plan, blocks and seats have only their numbers.
-void write_fact_data(codec::json_writer& w, const domain::fact& f, const plan_view* plan);
+void write_fact_data(json::json_writer& w, const domain::fact& f, const plan_view* plan);
 
-} // namespace sluice::http
+} // namespace sluice::views

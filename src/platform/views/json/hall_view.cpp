@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <span>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -32,14 +32,14 @@ std::uint8_t seat_code_of(domain::seat_status status) {
 }
 
 template <class Text>
-void write_seat_texts(codec::json_writer& w, std::string_view name, const domain::row_definition& row, Text text_of) {
+void write_seat_texts(json::json_writer& w, std::string_view name, const domain::row_definition& row, Text text_of) {
   w.key(name).begin_array();
   for (const auto& seat : row.seats)
     w.string(text_of(seat));
   w.end_array();
 }
 
-void write_seat_ids(codec::json_writer& w, const domain::row_definition& row) {
+void write_seat_ids(json::json_writer& w, const domain::row_definition& row) {
   const auto& first = row.seats.front();
   auto prefix = first.id.substr(0, first.id.size() - std::min(first.id.size(), first.number.size()));
   if (std::all_of(row.seats.begin(), row.seats.end(), [&](const auto& s) { return s.id == prefix + s.number; }))
@@ -48,7 +48,7 @@ void write_seat_ids(codec::json_writer& w, const domain::row_definition& row) {
     write_seat_texts(w, "ids", row, [](const auto& s) -> std::string_view { return s.id; });
 }
 
-void write_seats_of_kind(codec::json_writer& w, const domain::row_definition& row, domain::seat_kind kind) {
+void write_seats_of_kind(json::json_writer& w, const domain::row_definition& row, domain::seat_kind kind) {
   if (std::none_of(row.seats.begin(), row.seats.end(), [kind](const auto& s) { return s.kind == kind; }))
     return;
   w.key(domain::seat_kind_words[static_cast<std::size_t>(kind)]).begin_array();
@@ -59,7 +59,7 @@ void write_seats_of_kind(codec::json_writer& w, const domain::row_definition& ro
 }
 
 /// Positions are differences from the seat before, which repeat and so compress well.
-void write_plan_row(codec::json_writer& w, const domain::event_definition& d, const domain::row_definition& row,
+void write_plan_row(json::json_writer& w, const domain::event_definition& d, const domain::row_definition& row,
                     std::span<const domain::hall_seat> seats) {
   w.begin_object().field("id", row.id);
   write_seat_texts(w, "numbers", row, [](const auto& s) -> std::string_view { return s.number; });
@@ -90,7 +90,7 @@ hall_view::hall_view(const domain::placed_event& placed) {
   for (const auto& seat : layout.seats)
     seats.push_back(seat.ref);
   std::string rest;
-  codec::json_writer w{rest};
+  json::json_writer w{rest};
   w.begin_object().field("seatSize", layout.seat_size).field("seats", seats.size());
   w.key("focalPoint").begin_array().integer(layout.focal_point.x).integer(layout.focal_point.y).end_array();
   w.key("blocks").begin_array();
@@ -135,7 +135,7 @@ std::string hall_state::json() const {
   for (std::size_t i = 0; i < codes_.size(); ++i)
     packed[i / 4] |= static_cast<std::uint8_t>(codes_[i] << (6 - i % 4 * 2));
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("plan", plan_->hall().tag).field("version", version_).field("statuses", hex(packed));
   write_places(w, nullptr);
   w.end_object();
@@ -148,7 +148,7 @@ std::string hall_state::changes_since(const hall_state& before) const {
     if (codes_[i] != before.codes_[i])
       changed[codes_[i]].push_back(i);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("version", version_);
   bool has_news = write_places(w, &before);
   for (std::size_t code = 0; code < std::size(changed); ++code) {
@@ -162,7 +162,7 @@ std::string hall_state::changes_since(const hall_state& before) const {
   return has_news ? text : std::string{};
 }
 
-bool hall_state::write_places(codec::json_writer& w, const hall_state* before) const {
+bool hall_state::write_places(json::json_writer& w, const hall_state* before) const {
   const auto& blocks = plan_->placed().blocks;
   bool wrote_any = false;
   w.key("places").begin_array();
@@ -183,7 +183,7 @@ std::string off_sale_json(const event_view& event, const plan_view& plan) {
   std::vector<std::uint32_t> listed(d.off_sale.size());
   std::vector<std::uint32_t> off_sale(d.off_sale.size());
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   auto write_seat = [&](const domain::seat_definition& seat) {
     auto found = plan.find_seat(seat.id);
     if (!found)
@@ -217,4 +217,4 @@ std::string off_sale_json(const event_view& event, const plan_view& plan) {
   return text;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

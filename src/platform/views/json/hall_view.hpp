@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// The plan, encoded once for each definition. Immutable.
 struct hall_view {
@@ -37,7 +37,7 @@ public:
 
 private:
   /// All blocks and areas on sale, or with `before` those whose counts differ from it.
-  bool write_places(codec::json_writer& w, const hall_state* before) const;
+  bool write_places(json::json_writer& w, const hall_state* before) const;
 
   std::shared_ptr<const plan_view> plan_;
   log_index version_ = 0;
@@ -48,4 +48,4 @@ private:
 /// The seats that are off sale or in an `offSale` group, and the groups, for operators.
 std::string off_sale_json(const event_view& event, const plan_view& plan);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
-void write_id_list(codec::json_writer& w, std::string_view key, const std::vector<std::string>& ids) {
+void write_id_list(json::json_writer& w, std::string_view key, const std::vector<std::string>& ids) {
   w.key(key).begin_array();
   for (const auto& id : ids)
     w.string(id);
@@ -21,7 +21,7 @@ bool plan_has_item(const plan_view& plan, const domain::item_ref& item) {
   return plan.has(item.block) && (!item.seat || *item.seat < plan.block(item.block).seats.size());
 }
 
-void write_item_name(codec::json_writer& w, const plan_view& plan, const domain::item_ref& item) {
+void write_item_name(json::json_writer& w, const plan_view& plan, const domain::item_ref& item) {
   const auto& block = plan.block(item.block);
   if (!item.seat) {
     w.field("area", block.id).field("name", block.name.empty() ? block.id : block.name);
@@ -31,7 +31,7 @@ void write_item_name(codec::json_writer& w, const plan_view& plan, const domain:
   w.field("seat", seat.id).field("block", block.id).field("row", seat.row).field("number", seat.number);
 }
 
-void write_scope_rules(codec::json_writer& w, const domain::scope_rules& scope) {
+void write_scope_rules(json::json_writer& w, const domain::scope_rules& scope) {
   w.field("id", scope.id);
   if (scope.limit > 0)
     w.field("limitPerUser", scope.limit);
@@ -39,7 +39,7 @@ void write_scope_rules(codec::json_writer& w, const domain::scope_rules& scope) 
     write_id_list(w, "eligible", scope.eligible);
 }
 
-void write_scope_list(codec::json_writer& w, std::string_view key, const std::vector<domain::scope_rules>& scopes) {
+void write_scope_list(json::json_writer& w, std::string_view key, const std::vector<domain::scope_rules>& scopes) {
   w.key(key).begin_array();
   for (const auto& scope : scopes) {
     write_scope_rules(w.begin_object(), scope);
@@ -48,7 +48,7 @@ void write_scope_list(codec::json_writer& w, std::string_view key, const std::ve
   w.end_array();
 }
 
-void write_area_rules(codec::json_writer& w, const domain::rule_set& rules, const domain::area_rules& area) {
+void write_area_rules(json::json_writer& w, const domain::rule_set& rules, const domain::area_rules& area) {
   write_scope_rules(w.begin_object(), area.own);
   if (const auto* category = rules.category(area.category))
     w.field("category", category->id);
@@ -76,7 +76,7 @@ bool needs_items(const plan_view& plan, const std::vector<domain::priced_part>& 
          });
 }
 
-void write_items(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts,
+void write_items(json::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts,
                  std::string_view key) {
   w.key(key).begin_array();
   for (const auto& item : domain::items_of(parts)) {
@@ -97,7 +97,7 @@ void write_items(codec::json_writer& w, const plan_view& plan, const std::vector
   w.end_array();
 }
 
-void write_broken_rule(codec::json_writer& w, const plan_view& plan, const domain::broken_rule& rule) {
+void write_broken_rule(json::json_writer& w, const plan_view& plan, const domain::broken_rule& rule) {
   if (rule.kind != domain::rule_kind::stock) {
     w.key("rule").begin_object().field("kind", word_of(rule.kind));
     if (!rule.id.empty())
@@ -118,11 +118,11 @@ void write_broken_rule(codec::json_writer& w, const plan_view& plan, const domai
   write_ref("conflictsWith", rule.conflicts_with);
 }
 
-void write_buyer_groups(codec::json_writer& w, const std::vector<std::string>& groups) {
+void write_buyer_groups(json::json_writer& w, const std::vector<std::string>& groups) {
   write_id_list(w, "buyerGroups", groups);
 }
 
-void write_quotas(codec::json_writer& w, const event_view& event, const plan_view& plan) {
+void write_quotas(json::json_writer& w, const event_view& event, const plan_view& plan) {
   const auto& types = plan.definition().ticket_types;
   if (std::none_of(types.begin(), types.end(), [](const auto& type) { return type.quota.has_value(); }))
     return;
@@ -137,7 +137,7 @@ void write_quotas(codec::json_writer& w, const event_view& event, const plan_vie
   w.end_array();
 }
 
-void write_items_held(codec::json_writer& w, const plan_view* plan, const domain::items_held& f) {
+void write_items_held(json::json_writer& w, const plan_view* plan, const domain::items_held& f) {
   constexpr std::string_view purposes[] = {"hold", "exchange", "offer", "booking"};
   w.field("holdId", to_text(f.hold)).field("userId", f.user);
   w.field("purpose", purposes[static_cast<std::size_t>(f.purpose)]);
@@ -148,7 +148,7 @@ void write_items_held(codec::json_writer& w, const plan_view* plan, const domain
   write_buyer_groups(w, f.groups);
 }
 
-void write_rule_set(codec::json_writer& w, const domain::rule_set& rules) {
+void write_rule_set(json::json_writer& w, const domain::rule_set& rules) {
   if (rules.credits > 0)
     w.field("creditsPerUser", rules.credits);
   w.key("ticketTypes").begin_array();
@@ -169,4 +169,4 @@ void write_rule_set(codec::json_writer& w, const domain::rule_set& rules) {
   w.end_array();
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

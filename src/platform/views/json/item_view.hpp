@@ -9,25 +9,25 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// Whether `seats`, `area` and `quantity` may not say everything about the parts.
 bool needs_items(const plan_view& plan, const std::vector<domain::priced_part>& parts);
 
-void write_items(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts,
+void write_items(json::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts,
                  std::string_view key = "items");
 
 /// `rule`, `item` and `conflictsWith`.
-void write_broken_rule(codec::json_writer& w, const plan_view& plan, const domain::broken_rule& rule);
+void write_broken_rule(json::json_writer& w, const plan_view& plan, const domain::broken_rule& rule);
 
 /// `buyerGroups`.
-void write_buyer_groups(codec::json_writer& w, const std::vector<std::string>& groups);
+void write_buyer_groups(json::json_writer& w, const std::vector<std::string>& groups);
 
 /// `ticketTypes`, if any type has a quota.
-void write_quotas(codec::json_writer& w, const event_view& event, const plan_view& plan);
+void write_quotas(json::json_writer& w, const event_view& event, const plan_view& plan);
 
 /// The data of feed records. Without a plan, items cannot be named and are left out.
-void write_items_held(codec::json_writer& w, const plan_view* plan, const domain::items_held& f);
-void write_rule_set(codec::json_writer& w, const domain::rule_set& rules);
+void write_items_held(json::json_writer& w, const plan_view* plan, const domain::items_held& f);
+void write_rule_set(json::json_writer& w, const domain::rule_set& rules);
 
-} // namespace sluice::http
+} // namespace sluice::views

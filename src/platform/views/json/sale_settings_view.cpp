@@ -1,13 +1,13 @@
 #include "platform/views/json/sale_settings_view.hpp"
 
-#include "formats/event_file/event_file_sale_writer.hpp"
 #include "domain/definition/lookups.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
-void write_public_buyer_groups(codec::json_writer& w, const domain::event_definition& d) {
+void write_public_buyer_groups(json::json_writer& w, const domain::event_definition& d) {
   if (d.buyer_groups.empty())
     return;
   w.key("buyerGroups").begin_array();
@@ -20,7 +20,7 @@ void write_public_buyer_groups(codec::json_writer& w, const domain::event_defini
   w.end_array();
 }
 
-void write_public_ticket_types(codec::json_writer& w, const domain::event_definition& d) {
+void write_public_ticket_types(json::json_writer& w, const domain::event_definition& d) {
   if (d.ticket_types.empty())
     return;
   w.key("ticketTypes").begin_array();
@@ -32,7 +32,7 @@ void write_public_ticket_types(codec::json_writer& w, const domain::event_defini
     w.end_object();
     if (type.quota)
       w.field("quota", *type.quota);
-    codec::write_texts(w, "eligible", type.eligible);
+    event_file::write_texts(w, "eligible", type.eligible);
     w.end_object();
   }
   w.end_array();
@@ -40,7 +40,7 @@ void write_public_ticket_types(codec::json_writer& w, const domain::event_defini
 
 } // namespace
 
-void write_sale_settings(codec::json_writer& w, const domain::event_definition& d) {
+void write_sale_settings(json::json_writer& w, const domain::event_definition& d) {
   if (d.tickets)
     w.field("tickets", true);
   if (d.contact != domain::contact_policy::off)
@@ -51,11 +51,11 @@ void write_sale_settings(codec::json_writer& w, const domain::event_definition& 
     w.field("offerSeconds", d.offer_seconds);
   write_public_buyer_groups(w, d);
   write_public_ticket_types(w, d);
-  codec::write_area_groups(w, d);
+  event_file::write_area_groups(w, d);
 }
 
-void write_area_settings(codec::json_writer& w, const domain::area_definition& area) {
-  codec::write_area_rules(w, area);
+void write_area_settings(json::json_writer& w, const domain::area_definition& area) {
+  event_file::write_area_rules(w, area);
   if (area.slots.empty())
     return;
   w.key("slots").begin_array();
@@ -75,4 +75,4 @@ bool takes_access_codes(const domain::event_definition& d) {
          std::ranges::any_of(d.buyer_groups, [](const auto& group) { return !group.codes.empty(); });
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

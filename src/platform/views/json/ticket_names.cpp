@@ -1,10 +1,10 @@
 #include "platform/views/json/ticket_names.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -24,7 +24,7 @@ std::string_view ticket_status_word(const domain::issued_ticket& ticket) {
 
 } // namespace
 
-void write_ticket_names(codec::json_writer& w, const plan_view* plan, const reservation_id& reservation,
+void write_ticket_names(json::json_writer& w, const plan_view* plan, const reservation_id& reservation,
                         const domain::ticket_key& key, const std::string& ticket_type) {
   w.field("ticketId", to_text(reservation) + '-' + std::to_string(key.block.value) + '-' + std::to_string(key.seat) +
                           '-' + std::to_string(key.serial));
@@ -43,16 +43,16 @@ void write_ticket_names(codec::json_writer& w, const plan_view* plan, const rese
   w.field("ticketTypeName", type == nullptr || type->name.empty() ? ticket_type : type->name);
 }
 
-void write_ticket_fields(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+void write_ticket_fields(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                          const domain::issued_ticket& ticket, bool is_for_staff) {
   write_ticket_names(w, &plan, reservation, ticket.key, ticket.ticket_type);
   w.field("status", ticket_status_word(ticket));
   if (!ticket.used)
     return;
-  w.key("checkIn").begin_object().field("at", codec::to_text(ticket.used->at));
+  w.key("checkIn").begin_object().field("at", json::to_text(ticket.used->at));
   if (is_for_staff)
     w.field("by", ticket.used->by).field("scanId", ticket.used->scan_id);
   w.end_object();
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

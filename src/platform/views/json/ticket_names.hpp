@@ -7,14 +7,14 @@
 
 #include <string>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// Writes `ticketId`, the seat or area, and the ticket type. `plan` is null once the event is deleted.
-void write_ticket_names(codec::json_writer& w, const plan_view* plan, const reservation_id& reservation,
+void write_ticket_names(json::json_writer& w, const plan_view* plan, const reservation_id& reservation,
                         const domain::ticket_key& key, const std::string& ticket_type);
 
 /// The same, and the ticket's `status` and `checkIn`. Only staff see who scanned it.
-void write_ticket_fields(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+void write_ticket_fields(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                          const domain::issued_ticket& ticket, bool is_for_staff);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -26,9 +26,8 @@ std::string redacted_text(std::string_view what, std::string_view field, const s
 }
 
 /// `what` is the kind of the enclosing record, and `field` the name under which `value` stands in it.
-void write_redacted(codec::json_writer& w, const codec::document& value, std::string_view what,
-                    std::string_view field) {
-  using kind = codec::document::kind;
+void write_redacted(json::json_writer& w, const json::document& value, std::string_view what, std::string_view field) {
+  using kind = json::document::kind;
   switch (value.is) {
   case kind::null:
     w.null();
@@ -65,12 +64,12 @@ void write_redacted(codec::json_writer& w, const codec::document& value, std::st
 } // namespace
 
 std::string redacted_audit(std::string_view json) {
-  codec::json_limits limits;
+  json::json_limits limits;
   limits.values_max = json.size(); // a node wrote it, and an audit may be long
-  auto audit = codec::parse_json(json, limits);
+  auto audit = json::parse_json(json, limits);
   std::string text;
   if (audit && audit->find("records") != nullptr) {
-    codec::json_writer w{text};
+    json::json_writer w{text};
     write_redacted(w, *audit, {}, {});
   }
   return text;
@@ -92,4 +91,4 @@ std::vector<domain::definition_change> redacted_difference(domain::event_definit
   return changes;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// The cluster's or an event's audit as JSON, without clients' user ids, addresses and devices, and without the reservation
 /// and the reason of a refund. Records are stored as text and never rewritten, so they are redacted when they are read.
@@ -18,4 +18,4 @@ std::string redacted_audit(std::string_view json);
 /// whether they changed, would let a viewer test guesses.
 std::vector<domain::definition_change> redacted_difference(domain::event_definition from, domain::event_definition to);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,16 +1,16 @@
 #include "platform/views/json/views.hpp"
 
-#include "formats/event_file/event_file_sale_writer.hpp"
-#include "base/json/times.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
 
 #include <algorithm>
 #include <map>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -33,19 +33,19 @@ void count(domain::stock_counts& counts, domain::seat_status status) {
 }
 
 /// `by_shop`: only the shop can cancel, since it has the money.
-void write_cancel_deadline(codec::json_writer& w, const domain::event_definition& d, bool by_shop) {
+void write_cancel_deadline(json::json_writer& w, const domain::event_definition& d, bool by_shop) {
   auto deadline = d.cancel_deadline();
-  w.field("cancelUntil", deadline && !by_shop ? codec::to_text(*deadline) : "never");
+  w.field("cancelUntil", deadline && !by_shop ? json::to_text(*deadline) : "never");
 }
 
-void write_payment_offer(codec::json_writer& w, const domain::event_definition& d, const payment_offer& payment) {
+void write_payment_offer(json::json_writer& w, const domain::event_definition& d, const payment_offer& payment) {
   w.key("payment").begin_object().field("method", word_of(payment.method)).field("test", payment.is_test);
   if (!d.checkout_url.empty())
     w.field("checkoutUrl", d.checkout_url);
   w.end_object();
 }
 
-void write_unless_empty(codec::json_writer& w, std::string_view name, std::string_view text) {
+void write_unless_empty(json::json_writer& w, std::string_view name, std::string_view text) {
   if (!text.empty())
     w.field(name, text);
 }
@@ -56,7 +56,7 @@ std::int64_t refundable(const domain::reservation_reply& r) {
   return has_money ? r.amount - domain::refunded_amount(r.refunds) : 0;
 }
 
-void write_operator_details(codec::json_writer& w, const domain::reservation_reply& r) {
+void write_operator_details(json::json_writer& w, const domain::reservation_reply& r) {
   w.field("refundableAmount", refundable(r));
   if (r.amount > 0 && !domain::is_paid_outside(r.method))
     w.field("account", r.account.name.empty() ? "default" : r.account.name);
@@ -66,7 +66,7 @@ void write_operator_details(codec::json_writer& w, const domain::reservation_rep
   write_unless_empty(w, "providerPaymentId", r.ref.payment);
 }
 
-void write_wait(codec::json_writer& w, const wait_estimate& wait) {
+void write_wait(json::json_writer& w, const wait_estimate& wait) {
   w.key("estimatedWaitSeconds").begin_object().field("min", wait.min_seconds).field("max", wait.max_seconds);
   if (wait.unknown)
     w.field("unknown", word_of(*wait.unknown));
@@ -177,7 +177,7 @@ std::string etag_of(const ticket_view& v) {
 
 void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt) {
   bool waits = v.state == domain::ticket_state::waiting;
-  codec::json_writer w{out};
+  json::json_writer w{out};
   w.begin_object().field("state", state_word(v)).field("ticketNumber", v.ticket.value);
   w.field("position", waits ? v.users_ahead + 1 : 0).field("usersAhead", v.users_ahead);
   w.field("waitingUsers", v.waiting);
@@ -185,10 +185,10 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
   if (waits && v.in_draw)
     w.field("inDraw", *v.in_draw);
   if (v.opens_at)
-    w.field("opensAt", codec::to_text(*v.opens_at));
+    w.field("opensAt", json::to_text(*v.opens_at));
   w.field("pollAfterMs", poll_after_ms(v)).field("phase", word_of(v.phase));
   if (v.ends != wall_time{}) {
-    auto ends = codec::to_text(v.ends);
+    auto ends = json::to_text(v.ends);
     if (v.state == domain::ticket_state::admitted)
       w.field("claimBefore", ends);
     if (!is_terminal(v.state))
@@ -208,7 +208,7 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
 // ---- events ----------------------------------------------------------------------------------------------------------
 
 /// The logo as an address that changes with it.
-void write_organiser(codec::json_writer& w, const domain::event_definition& d) {
+void write_organiser(json::json_writer& w, const domain::event_definition& d) {
   const auto& o = d.organiser;
   if (o == domain::organiser_look{})
     return;
@@ -225,20 +225,20 @@ std::string status_json(const event_view& event, const plan_view& plan) {
   std::string text;
   event.with_board([&](const serving_board& board) {
     const auto& f = board.figures();
-    codec::json_writer w{text};
+    json::json_writer w{text};
     w.begin_object().field("phase", word_of(f.phase)).field("nowServing", f.now_serving.value);
     w.field("lastTicket", f.last_ticket.value).field("waitingUsers", f.waiting).field("activeUsers", f.active);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     write_wait(w, board.standing_of_newcomer(event.clock().steady(), event.clock().wall()).wait);
     if (auto opens = board.opens_at())
-      w.field("opensAt", codec::to_text(*opens));
+      w.field("opensAt", json::to_text(*opens));
     if (f.servable > 0)
       w.field("standbyFrom", f.servable);
     if (plan.definition().shows_order() && !f.order_statement.empty())
       w.field("orderStatement", f.order_statement);
     w.key("availability").begin_object();
     write_counts(w, total);
-    w.end_object().field("message", f.text).field("asOf", codec::to_text(board.as_of()));
+    w.end_object().field("message", f.text).field("asOf", json::to_text(board.as_of()));
     w.field("version", board.version()).end_object();
   });
   return text;
@@ -258,8 +258,8 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
   };
   std::string blocks;
   std::string areas;
-  codec::json_writer in_blocks{blocks};
-  codec::json_writer in_areas{areas};
+  json::json_writer in_blocks{blocks};
+  json::json_writer in_areas{areas};
   in_blocks.begin_array();
   in_areas.begin_array();
   log_index version = 0;
@@ -290,7 +290,7 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
   for (std::uint32_t number = 0; number < by_number.size(); ++number)
     by_category.emplace(category_id(plan, number), &by_number[number]);
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("version", version).key("categories").begin_array();
   for (const auto& category : plan.definition().categories) {
     w.begin_object().field("id", category.id);
@@ -331,7 +331,7 @@ std::string block_json(const event_view& event, const plan_view& plan, const dom
   auto kinds = special_seats_of(plan.definition(), block.id);
   std::string text;
   text.reserve(block.seats.size() * 96 + 128);
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("id", block.id).field("name", block.name).field("section", block.section);
   w.field("version", version);
   write_counts(w, counts);
@@ -378,11 +378,11 @@ std::string_view stopped_part(const domain::mismatches& found, const domain::pla
 
 } // namespace
 
-void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
+void write_event(json::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
                  const payment_offer& payment) {
   const auto& d = plan.definition();
   w.begin_object().field("id", d.id).field("name", d.name).field("venue", d.venue);
-  w.field("startsAt", codec::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
+  w.field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
   w.field("phase", event.with_board([](const serving_board& b) { return word_of(b.figures().phase); }));
   w.field("currency", d.currency).field("capacity", plan.capacity());
   if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
@@ -391,18 +391,18 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
           event.with_board([&](const serving_board& b) { return stopped_part(b.figures().found, plan.placed()); });
       !stopped.empty())
     w.field("saleStopped", stopped);
-  codec::write_series_link(w, d);
+  event_file::write_series_link(w, d);
   if (!in_full) {
     w.end_object();
     return;
   }
   w.key("saleWindow").begin_object();
   if (d.sale_opens_at)
-    w.field("opensAt", codec::to_text(*d.sale_opens_at));
+    w.field("opensAt", json::to_text(*d.sale_opens_at));
   if (d.sale_opens_at && d.pre_queue_seconds > 0)
-    w.field("lineOpensAt", codec::to_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}));
+    w.field("lineOpensAt", json::to_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}));
   if (d.sale_closes_at)
-    w.field("closesAt", codec::to_text(*d.sale_closes_at));
+    w.field("closesAt", json::to_text(*d.sale_closes_at));
   w.end_object();
   write_cancel_deadline(w, d, d.pays_externally());
   write_payment_offer(w, d, payment);
@@ -425,7 +425,7 @@ void write_event(codec::json_writer& w, const event_view& event, const plan_view
   w.key("categories").begin_array();
   for (const auto& c : d.categories) {
     w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price);
-    codec::write_category_rules(w, c);
+    event_file::write_category_rules(w, c);
     w.end_object();
   }
   w.end_array().key("sections").begin_array();
@@ -470,13 +470,13 @@ std::string event_revision(const event_view& event) {
   });
 }
 
-void write_payment_figures(codec::json_writer& w, const domain::board_update& figures) {
+void write_payment_figures(json::json_writer& w, const domain::board_update& figures) {
   w.field("checkoutsOpen", figures.checkouts_open).field("checkoutsTotal", figures.checkouts_total);
   w.field("refundsFailed", figures.refunds_failed).field("moneyOwed", figures.money_owed);
   if (figures.admission_cap > 0)
     w.field("admissionCap", figures.admission_cap);
   if (const auto& c = figures.cancellation) {
-    w.key("cancellation").begin_object().field("reason", c->reason).field("beganAt", codec::to_text(c->began));
+    w.key("cancellation").begin_object().field("reason", c->reason).field("beganAt", json::to_text(c->began));
     w.field("seats", c->seats).field("amount", c->amount);
     w.field("seatsLeft", figures.sold).field("amountLeft", figures.revenue);
     w.field("finished", c->visited_all && figures.charges_open == 0).end_object();
@@ -485,7 +485,7 @@ void write_payment_figures(codec::json_writer& w, const domain::board_update& fi
 
 // ---- holds and reservations --------------------------------------------------------------------------------------------
 
-void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts) {
+void write_parts(json::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts) {
   w.key("seats").begin_array();
   for (const auto& part : parts) {
     if (!plan.has(part.block))
@@ -508,17 +508,17 @@ void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector
     write_items(w, plan, parts);
 }
 
-void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h) {
+void write_hold(json::json_writer& w, const plan_view& plan, const domain::hold_reply& h) {
   w.begin_object().field("holdId", to_text(h.hold));
   write_parts(w, plan, h.parts);
   w.field("amount", h.amount).field("currency", h.currency).field("state", "HELD");
   if (h.is_offer)
     w.field("offer", true);
-  w.field("expiresAt", codec::to_text(h.expires)).field("expiresInSeconds", (h.expires_in_ms + 999) / 1000);
+  w.field("expiresAt", json::to_text(h.expires)).field("expiresInSeconds", (h.expires_in_ms + 999) / 1000);
   w.end_object();
 }
 
-void write_refund(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                   const domain::refund_record& refund, detail_level level) {
   w.begin_object().field("id", domain::refund_id(reservation, refund.number));
   w.field("number", refund.number).field("amount", refund.amount);
@@ -532,10 +532,10 @@ void write_refund(codec::json_writer& w, const plan_view& plan, const reservatio
     write_unless_empty(w, "failure", refund.failure);
     write_unless_empty(w, "providerId", refund.provider_id);
   }
-  w.field("createdAt", codec::to_text(refund.created)).end_object();
+  w.field("createdAt", json::to_text(refund.created)).end_object();
 }
 
-void write_box_office(codec::json_writer& w, const domain::box_office_sale& sale, detail_level level) {
+void write_box_office(json::json_writer& w, const domain::box_office_sale& sale, detail_level level) {
   w.key("boxOffice").begin_object().field("payment", word_of(sale.paid_by));
   if (level == detail_level::operators) {
     w.field("ignoreLimits", sale.ignores_limits);
@@ -545,7 +545,7 @@ void write_box_office(codec::json_writer& w, const domain::box_office_sale& sale
   w.end_object();
 }
 
-void write_reservation_fields(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+void write_reservation_fields(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                               detail_level level) {
   w.field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
   w.field("event", plan.definition().id).field("state", word_of(r.state));
@@ -556,10 +556,10 @@ void write_reservation_fields(codec::json_writer& w, const plan_view& plan, cons
     write_box_office(w, *r.box_office, level);
   write_unless_empty(w, "redirectUrl", r.redirect_url);
   if (r.pay_before)
-    w.field("payBefore", codec::to_text(*r.pay_before));
+    w.field("payBefore", json::to_text(*r.pay_before));
   write_unless_empty(w, "orderId", r.order_id);
   if (r.silent_since)
-    w.field("providerSilentSince", codec::to_text(*r.silent_since));
+    w.field("providerSilentSince", json::to_text(*r.silent_since));
   if (r.state == domain::reservation_state::confirmed)
     write_cancel_deadline(w, plan.definition(), domain::is_paid_outside(r.method));
   write_parts(w, plan, r.parts);
@@ -576,19 +576,19 @@ void write_reservation_fields(codec::json_writer& w, const plan_view& plan, cons
     w.field("restored", true);
   if (level == detail_level::operators)
     write_operator_details(w, r);
-  w.field("createdAt", codec::to_text(r.created)).field("updatedAt", codec::to_text(r.changed));
+  w.field("createdAt", json::to_text(r.created)).field("updatedAt", json::to_text(r.changed));
 }
 
-void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+void write_reservation(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                        detail_level level) {
   w.begin_object();
   write_reservation_fields(w, plan, r, level);
   w.end_object();
 }
 
-void write_counts(codec::json_writer& w, const domain::stock_counts& counts) {
+void write_counts(json::json_writer& w, const domain::stock_counts& counts) {
   w.field("available", counts.available).field("held", counts.held).field("confirmed", counts.confirmed);
   w.field("blocked", counts.blocked).field("capacity", counts.capacity());
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

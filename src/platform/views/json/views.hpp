@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// A visitor's place in the waiting room, from the serving board or, where that cannot tell, from the leader.
 struct ticket_view {
@@ -58,33 +58,33 @@ struct payment_offer {
 };
 
 /// One event, either `in_full` or with the fields of the event list only, which do not include `payment`.
-void write_event(codec::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
+void write_event(json::json_writer& w, const event_view& event, const plan_view& plan, bool in_full,
                  const payment_offer& payment = {});
 /// Differs whenever `write_event` would write something else for the same plan and payment offer. Cheap.
 std::string event_revision(const event_view& event);
 /// The fields of an event's statistics about checkouts, failed refunds and its cancellation.
-void write_payment_figures(codec::json_writer& w, const domain::board_update& figures);
+void write_payment_figures(json::json_writer& w, const domain::board_update& figures);
 
-void write_hold(codec::json_writer& w, const plan_view& plan, const domain::hold_reply& h);
+void write_hold(json::json_writer& w, const plan_view& plan, const domain::hold_reply& h);
 /// Writes seats with their prices, or area and quantity. Shared by holds and reservations.
-void write_parts(codec::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts);
+void write_parts(json::json_writer& w, const plan_view& plan, const std::vector<domain::priced_part>& parts);
 
 /// Operators also see the account, the provider's ids, and each refund's reason and author.
 enum class detail_level : std::uint8_t { buyers, operators };
 
-void write_reservation(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+void write_reservation(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                        detail_level level = detail_level::buyers);
 /// The same without the braces, for callers that add fields.
-void write_reservation_fields(codec::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
+void write_reservation_fields(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                               detail_level level);
-void write_refund(codec::json_writer& w, const plan_view& plan, const reservation_id& reservation,
+void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                   const domain::refund_record& refund, detail_level level);
 
 /// The counts of all blocks and areas together, each as `plan_view::listed` gives them.
 domain::stock_counts stock_of(const event_view& event, const plan_view& plan);
 
 /// The member `boxOffice`.
-void write_box_office(codec::json_writer& w, const domain::box_office_sale& sale, detail_level level);
-void write_counts(codec::json_writer& w, const domain::stock_counts& counts);
+void write_box_office(json::json_writer& w, const domain::box_office_sale& sale, detail_level level);
+void write_counts(json::json_writer& w, const domain::stock_counts& counts);
 
-} // namespace sluice::http
+} // namespace sluice::views

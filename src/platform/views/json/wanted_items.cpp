@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -16,19 +16,19 @@ constexpr std::size_t items_per_request_max = 100;
 constexpr std::uint32_t places_per_request_max = 1'000;
 constexpr std::int64_t best_price_max = 1'000'000'000'000;
 
-error first_of(const std::vector<codec::document_error>& mistakes) {
+error first_of(const std::vector<json::document_error>& mistakes) {
   return {mistakes.front().code, mistakes.front().detail};
 }
 
-named_item read_named_item(const codec::document& object, std::string pointer,
-                           std::vector<codec::document_error>& mistakes) {
+named_item read_named_item(const json::document& object, std::string pointer,
+                           std::vector<json::document_error>& mistakes) {
   named_item item;
-  if (object.is != codec::document::kind::object) {
+  if (object.is != json::document::kind::object) {
     mistakes.push_back({errc::bad_value, std::move(pointer), "must be an object with a seat or an area"});
     return item;
   }
   auto before = mistakes.size();
-  codec::object_reader r{object, std::move(pointer), mistakes};
+  json::object_reader r{object, std::move(pointer), mistakes};
   r.read("seat", item.seat).read("area", item.area).read("quantity", item.quantity, 1, places_per_request_max);
   r.read("ticketType", item.type);
   if (mistakes.size() == before && item.seat.empty() == item.area.empty())
@@ -42,12 +42,12 @@ named_item read_named_item(const codec::document& object, std::string pointer,
 }
 
 /// {"adult": 2, "child": 1} as one id for each seat, in the order of the event's types: equal requests are equal commands.
-void read_best_types(const domain::event_definition& d, const codec::document& counts, codec::object_reader& r,
+void read_best_types(const domain::event_definition& d, const json::document& counts, json::object_reader& r,
                      domain::best_wish& best) {
   for (const auto& [name, count] : counts.fields) {
     if (domain::find_by_id(d.ticket_types, name) == nullptr)
       return r.fail("ticketTypes", "names a ticket type that the event does not have", errc::ticket_type_unknown);
-    if (count.is != codec::document::kind::integer || count.integer < 0 || count.integer > domain::best_quantity_max)
+    if (count.is != json::document::kind::integer || count.integer < 0 || count.integer > domain::best_quantity_max)
       return r.fail("ticketTypes", "must give each ticket type a number from 0 to 100");
   }
   for (const auto& type : d.ticket_types)
@@ -59,10 +59,10 @@ void read_best_types(const domain::event_definition& d, const codec::document& c
 
 } // namespace
 
-std::vector<named_item> read_items(const codec::document& array, const std::string& pointer,
-                                   std::vector<codec::document_error>& mistakes) {
+std::vector<named_item> read_items(const json::document& array, const std::string& pointer,
+                                   std::vector<json::document_error>& mistakes) {
   std::vector<named_item> items;
-  if (array.is != codec::document::kind::array) {
+  if (array.is != json::document::kind::array) {
     mistakes.push_back({errc::bad_value, pointer, "must be an array of items"});
     return items;
   }
@@ -84,9 +84,9 @@ std::vector<named_item> read_items(const codec::document& array, const std::stri
   return items;
 }
 
-result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const codec::document& array,
+result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const json::document& array,
                                                       const std::string& pointer,
-                                                      std::vector<codec::document_error>& mistakes) {
+                                                      std::vector<json::document_error>& mistakes) {
   auto items = read_items(array, pointer, mistakes);
   if (!mistakes.empty())
     return first_of(mistakes);
@@ -111,14 +111,14 @@ result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, con
   return parts;
 }
 
-result<domain::best_wish> wanted_best(const plan_view& plan, const codec::document& object, const std::string& pointer,
-                                      std::vector<codec::document_error>& mistakes) {
+result<domain::best_wish> wanted_best(const plan_view& plan, const json::document& object, const std::string& pointer,
+                                      std::vector<json::document_error>& mistakes) {
   domain::best_wish best;
-  codec::object_reader r{object, pointer, mistakes};
+  json::object_reader r{object, pointer, mistakes};
   r.read("quantity", best.quantity, 1, domain::best_quantity_max, true).read("category", best.category);
   r.read("maxPrice", best.max_price, 0, best_price_max).read("allowSplit", best.allow_split);
   r.read("wheelchair", best.wheelchair, 0, domain::best_quantity_max);
-  const auto* types = r.take("ticketTypes", codec::document::kind::object);
+  const auto* types = r.take("ticketTypes", json::document::kind::object);
   if (mistakes.empty() && best.wheelchair > best.quantity)
     r.fail("wheelchair", "must not be above the quantity, which includes the wheelchair spaces");
   if (!best.category.empty() && domain::find_by_id(plan.definition().categories, best.category) == nullptr)
@@ -131,17 +131,17 @@ result<domain::best_wish> wanted_best(const plan_view& plan, const codec::docume
   return best;
 }
 
-result<wanted_hold> wanted_hold_of(const plan_view& plan, const codec::document& body,
-                                   std::vector<codec::document_error>& mistakes) {
+result<wanted_hold> wanted_hold_of(const plan_view& plan, const json::document& body,
+                                   std::vector<json::document_error>& mistakes) {
   if (body.find("items") == nullptr && body.find("best") == nullptr) {
     auto parts = wanted_parts(plan, body, mistakes);
     if (!parts)
       return parts.why();
     return wanted_hold{std::move(*parts)};
   }
-  codec::object_reader r{body, "", mistakes};
-  const auto* items = r.take("items", codec::document::kind::array);
-  const auto* best = r.take("best", codec::document::kind::object);
+  json::object_reader r{body, "", mistakes};
+  const auto* items = r.take("items", json::document::kind::array);
+  const auto* best = r.take("best", json::document::kind::object);
   for (const char* name : {"seats", "area", "quantity"})
     if (r.take(name) != nullptr)
       r.fail(name, "cannot be combined with items or best; list it in items");
@@ -166,4 +166,4 @@ result<wanted_hold> wanted_hold_of(const plan_view& plan, const codec::document&
   return wanted;
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,15 +1,15 @@
 // Reads the `items` and `best` of a request. Mistakes in their form are added to `mistakes`; the result then says only that.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/core/result.hpp"
+#include "base/json/document.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// An element of `items`, before its ids are looked up.
 struct named_item {
@@ -20,16 +20,16 @@ struct named_item {
 };
 
 /// `pointer` is that of the array. At most 100 items, with at most 1000 seats and places.
-std::vector<named_item> read_items(const codec::document& array, const std::string& pointer,
-                                   std::vector<codec::document_error>& mistakes);
+std::vector<named_item> read_items(const json::document& array, const std::string& pointer,
+                                   std::vector<json::document_error>& mistakes);
 
 /// The items by block. Whether their ticket types exist is for the event to say.
-result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const codec::document& array,
+result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const json::document& array,
                                                       const std::string& pointer,
-                                                      std::vector<codec::document_error>& mistakes);
+                                                      std::vector<json::document_error>& mistakes);
 
-result<domain::best_wish> wanted_best(const plan_view& plan, const codec::document& object, const std::string& pointer,
-                                      std::vector<codec::document_error>& mistakes);
+result<domain::best_wish> wanted_best(const plan_view& plan, const json::document& object, const std::string& pointer,
+                                      std::vector<json::document_error>& mistakes);
 
 struct wanted_hold {
   std::vector<domain::wanted_part> parts;
@@ -38,7 +38,7 @@ struct wanted_hold {
 };
 
 /// The body of a hold, or an intent: {seats}, {area, quantity}, or {items} and {best}, alone or together.
-result<wanted_hold> wanted_hold_of(const plan_view& plan, const codec::document& body,
-                                   std::vector<codec::document_error>& mistakes);
+result<wanted_hold> wanted_hold_of(const plan_view& plan, const json::document& body,
+                                   std::vector<json::document_error>& mistakes);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-namespace sluice::http {
+namespace sluice::views {
 
 namespace {
 
@@ -14,12 +14,12 @@ using parts = std::vector<domain::wanted_part>;
 
 constexpr std::size_t seats_per_hold_max = 100;
 
-result<parts> wanted_seats(const plan_view& plan, const codec::document& list) {
+result<parts> wanted_seats(const plan_view& plan, const json::document& list) {
   if (list.items.empty() || list.items.size() > seats_per_hold_max)
     return error{errc::too_many_seats, "name 1 to " + std::to_string(seats_per_hold_max) + " seats"};
   std::map<block_number, std::set<seat_index>> by_block;
   for (const auto& item : list.items) {
-    if (item.is != codec::document::kind::string)
+    if (item.is != json::document::kind::string)
       return error{errc::bad_value, "/seats must be an array of seat ids"};
     auto seat = plan.find_seat(item.text);
     if (!seat)
@@ -36,14 +36,14 @@ result<parts> wanted_seats(const plan_view& plan, const codec::document& list) {
 
 } // namespace
 
-result<parts> wanted_parts(const plan_view& plan, const codec::document& body,
-                           std::vector<codec::document_error>& mistakes) {
-  codec::object_reader r{body, "", mistakes};
-  if (const auto* items = r.take("items", codec::document::kind::array)) {
+result<parts> wanted_parts(const plan_view& plan, const json::document& body,
+                           std::vector<json::document_error>& mistakes) {
+  json::object_reader r{body, "", mistakes};
+  if (const auto* items = r.take("items", json::document::kind::array)) {
     r.finish();
     return wanted_items(plan, *items, "/items", mistakes);
   }
-  const auto* seats = r.take("seats", codec::document::kind::array);
+  const auto* seats = r.take("seats", json::document::kind::array);
   std::string area;
   std::uint32_t quantity = 0;
   r.read("area", area).read("quantity", quantity, 1, 1'000);
@@ -64,4 +64,4 @@ result<parts> wanted_parts(const plan_view& plan, const codec::document& body,
   return parts{{place->number, true, {}, quantity}};
 }
 
-} // namespace sluice::http
+} // namespace sluice::views

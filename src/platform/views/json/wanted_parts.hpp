@@ -1,17 +1,17 @@
 // What a request wants to hold: {seats}, {area, quantity} or {items}.
 #pragma once
 
-#include "base/json/document.hpp"
 #include "base/core/result.hpp"
+#include "base/json/document.hpp"
 #include "domain/session/session_messages.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <vector>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// The seats or places by block. Mistakes in the body's form are added to `mistakes`; then the result says only that.
-result<std::vector<domain::wanted_part>> wanted_parts(const plan_view& plan, const codec::document& body,
-                                                      std::vector<codec::document_error>& mistakes);
+result<std::vector<domain::wanted_part>> wanted_parts(const plan_view& plan, const json::document& body,
+                                                      std::vector<json::document_error>& mistakes);
 
-} // namespace sluice::http
+} // namespace sluice::views

@@ -1,10 +1,10 @@
 #include "services/audit/archive/archive.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "formats/codec/fact.hpp"
 #include "services/reports/booking_history.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -45,7 +45,7 @@ bool visit_record(std::uint64_t number, std::string_view value, const archive::r
   return visit(number, wall_time_from_ms(static_cast<std::int64_t>(storage::read_be<std::uint64_t>(value))), *what);
 }
 
-std::set<std::string> index_keys(const booking& b) {
+std::set<std::string> index_keys(const reconciliation::booking& b) {
   std::set<std::string> keys{user_key(b.last.user)};
   auto add_seats = [&](const std::vector<domain::priced_part>& parts) {
     for (const auto& part : parts) {
@@ -68,7 +68,7 @@ std::set<std::string> index_keys(const booking& b) {
 
 } // namespace
 
-archive::archive(storage::shelf& shelf, event_feed feed)
+archive::archive(storage::shelf& shelf, indexing::event_feed feed)
     : shelf_{shelf}, prefix_{shelf_key(storage::shelf_part::archives, feed.event)},
       head_{archived<head>(shelf.get(prefix_ + 'H').value_or(""))} {
   if (head_.format != archive_format) {
@@ -82,7 +82,7 @@ archive::archive(storage::shelf& shelf, event_feed feed)
     feed.before.clear();
     feed.since = head_.last + 1;
   }
-  auto last = feed.each([this, known = head_.version](const told_fact& f) {
+  auto last = feed.each([this, known = head_.version](const indexing::told_fact& f) {
     if (f.index > known && f.what)
       take(f);
   });
@@ -90,12 +90,12 @@ archive::archive(storage::shelf& shelf, event_feed feed)
   save();
 }
 
-void archive::take(const told_fact& f) {
+void archive::take(const indexing::told_fact& f) {
   constexpr std::size_t changed_max = 4'000;
   if (f.index != head_.version && changed_.all().size() + records_.size() >= changed_max)
     save(); // only between entries
   head_.version = f.index;
-  if (const auto* id = reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
+  if (const auto* id = reconciliation::reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
     if (auto number = number_of(*id))
       changed_.resume(booking_at(*number));
   changed_.take(f.at, *f.what);
@@ -103,7 +103,7 @@ void archive::take(const told_fact& f) {
     keep_record(*id, f);
 }
 
-void archive::keep_record(const reservation_id& id, const told_fact& f) {
+void archive::keep_record(const reservation_id& id, const indexing::told_fact& f) {
   auto value = storage::with_number({}, static_cast<std::uint64_t>(to_ms(f.at)));
   const auto* moved = std::get_if<domain::reservation_moved>(&*f.what);
   if (moved != nullptr && moved->parts.empty()) // below feature level 4, only earlier records have them
@@ -138,8 +138,8 @@ void archive::save() {
   changed_ = {};
 }
 
-booking archive::booking_at(std::uint64_t number) const {
-  return archived<booking>(shelf_.get(storage::with_number(prefix_ + 'B', number)).value());
+reconciliation::booking archive::booking_at(std::uint64_t number) const {
+  return archived<reconciliation::booking>(shelf_.get(storage::with_number(prefix_ + 'B', number)).value());
 }
 
 std::optional<std::uint64_t> archive::number_of(const reservation_id& id) const {
@@ -176,7 +176,7 @@ archive::numbers archive::of_seat(block_number block, seat_index seat) const {
 void archive::each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const {
   if (!among)
     return shelf_.scan(prefix_ + 'B', storage::with_number({}, first), [&](auto number, auto bytes) {
-      return visit(storage::read_be<std::uint64_t>(number), archived<booking>(bytes));
+      return visit(storage::read_be<std::uint64_t>(number), archived<reconciliation::booking>(bytes));
     });
   for (auto next = among->lower_bound(first); next != among->end(); ++next)
     if (!visit(*next, booking_at(*next)))
@@ -203,4 +203,4 @@ void archive::each_place(block_number block, seat_index seat, std::uint64_t firs
   });
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -2,22 +2,22 @@
 // It also keeps the records of each reservation that reports replay.
 #pragma once
 
+#include "base/storage/shelf.hpp"
 #include "platform/indexing/event_feed.hpp"
 #include "services/reconciliation/sale_book.hpp"
-#include "base/storage/shelf.hpp"
 
 #include <set>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Blocks. One at a time for an event. Reservations are counted from 0, oldest first.
 class archive {
 public:
   /// Adds the facts that it does not have yet. Throws as `event_feed::each` does.
-  archive(storage::shelf& shelf, event_feed feed);
+  archive(storage::shelf& shelf, indexing::event_feed feed);
 
   using numbers = std::set<std::uint64_t>;
-  using visitor = std::function<bool(std::uint64_t, const booking&)>;
+  using visitor = std::function<bool(std::uint64_t, const reconciliation::booking&)>;
 
   std::optional<std::uint64_t> number_of(const reservation_id& id) const;
   /// Also those that were assigned to another user since.
@@ -63,17 +63,17 @@ private:
     std::string value;
   };
 
-  void take(const told_fact& f);
-  void keep_record(const reservation_id& id, const told_fact& f);
+  void take(const indexing::told_fact& f);
+  void keep_record(const reservation_id& id, const indexing::told_fact& f);
   void save();
-  booking booking_at(std::uint64_t number) const;
+  reconciliation::booking booking_at(std::uint64_t number) const;
   numbers listed_under(const std::string& key) const;
 
   storage::shelf& shelf_;
   std::string prefix_;
   head head_;
-  sale_book changed_; // these two since the last `save`
+  reconciliation::sale_book changed_; // these two since the last `save`
   std::vector<unsaved_record> records_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -2,7 +2,7 @@
 
 #include "services/reports/event_report.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -54,8 +54,7 @@ private:
 
 } // namespace
 
-result<std::string> report_page(const archive& all, const domain::placed_event& event,
-                                const http::sale_request& asked) {
+result<std::string> report_page(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked) {
   auto query = reports::read_query(asked.report, asked.grouping, asked.place);
   if (!query)
     return query.why();
@@ -65,4 +64,4 @@ result<std::string> report_page(const archive& all, const domain::placed_event& 
   return reports::encode_page(*page);
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,14 +1,14 @@
 #include "services/audit/archive/history_watch.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/json/times.hpp"
 #include "platform/history/replay.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -17,8 +17,8 @@ error gap_around(const std::deque<history::stretch>& all, wall_time at) {
   auto next = before.base();
   if (before == all.rend() || next == all.end())
     return {errc::node_not_ready, "the history of that time has not been recorded yet"};
-  return {errc::bad_value, "the event's leader has no history between " + codec::to_text(before->until) + " and " +
-                               codec::to_text(next->from) +
+  return {errc::bad_value, "the event's leader has no history between " + json::to_text(before->until) + " and " +
+                               json::to_text(next->from) +
                                ": the event moved, or that node was down. Use one of these two times"};
 }
 
@@ -91,7 +91,7 @@ void history_watch::log_beginnings() {
   }
 }
 
-result<past_entities> history_watch::entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted,
+result<past_entities> history_watch::entities_at(const views::plan_view& plan, const std::vector<entity_ref>& wanted,
                                                  wall_time at) {
   if (plan.definition().history == domain::history_span::off)
     return error{
@@ -109,9 +109,9 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
     then.earliest = std::min(then.earliest, s.from);
   if (at < then.earliest)
     return error{errc::bad_value,
-                 "the history at the event's leader does not go back to " + codec::to_text(at) +
+                 "the history at the event's leader does not go back to " + json::to_text(at) +
                      " (a replay without the state does, and another leader may); its earliest moment is " +
-                     codec::to_text(then.earliest)};
+                     json::to_text(then.earliest)};
   const auto* stretch = history::stretch_for(all, at);
   auto is_up_to_date = [&](const history::stretch& s) {
     return s.partition == parts_.routes->partition_of(s.event) && s.last >= replicas.at(s.partition.value).applied;
@@ -124,4 +124,4 @@ result<past_entities> history_watch::entities_at(const http::plan_view& plan, co
   return then;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -4,13 +4,13 @@
 #include "actors/cluster_router.hpp"
 #include "actors/partition_status_table.hpp"
 #include "actors/worker.hpp"
-#include "cluster/partition/core.hpp"
 #include "base/core/result.hpp"
-#include "platform/history/recorder.hpp"
 #include "base/storage/rocks_store.hpp"
+#include "cluster/partition/core.hpp"
+#include "platform/history/recorder.hpp"
 #include "platform/views/read_models.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 struct past_entities {
   wall_time earliest{};
@@ -22,7 +22,7 @@ class history_watch {
 public:
   struct parts {
     storage::rocks_store* store = nullptr;
-    const http::read_models* models = nullptr;
+    const views::read_models* models = nullptr;
     actors::cluster_router* routes = nullptr;
     const actors::partition_status_table* statuses = nullptr;
   };
@@ -36,7 +36,7 @@ public:
   /// Blocks. Deletes the history of these events. It begins again at the checkpoint in force.
   void forget(const std::function<bool(event_number)>& is_meant);
   /// Blocks. `wanted` are of the plan's event.
-  result<past_entities> entities_at(const http::plan_view& plan, const std::vector<entity_ref>& wanted, wall_time at);
+  result<past_entities> entities_at(const views::plan_view& plan, const std::vector<entity_ref>& wanted, wall_time at);
 
 private:
   /// With `lock_` held.
@@ -51,4 +51,4 @@ private:
   actors::worker worker_{"history", 5};
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,14 +1,14 @@
 #include "services/audit/archive/housekeeping.hpp"
 
-#include "services/audit/archive/archive.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
-#include "services/delivery/feed_text.hpp"
 #include "platform/feed/expiry.hpp"
+#include "services/audit/archive/archive.hpp"
+#include "services/delivery/feed_text.hpp"
 
 #include <spdlog/spdlog.h>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -21,7 +21,7 @@ wall_time needed_from(const std::vector<domain::consumer>& all, partition_id par
       return {}; // its unread facts can have any time
     oldest = std::min(oldest, read_until);
     for (const auto& l : c.letters)
-      if (auto id = http::fact_id_from(l.last.fact); id && id->partition == partition)
+      if (auto id = delivery::fact_id_from(l.last.fact); id && id->partition == partition)
         oldest = std::min(oldest, id->at);
   }
   return oldest;
@@ -67,11 +67,12 @@ void housekeeping::archive_closed() {
 }
 
 bool housekeeping::update_archive(event_number event) {
-  auto update = [store = parts_.store](const event_feed& feed) {
+  auto update = [store = parts_.store](const indexing::event_feed& feed) {
     archive updated{*store, feed};
     return std::string{};
   };
-  auto outcome = awaited<result<std::string>>(stopping_, [&](auto done) { parts_.feeds->read(event, update, done); });
+  auto outcome =
+      rpc::awaited<result<std::string>>(stopping_, [&](auto done) { parts_.feeds->read(event, update, done); });
   return outcome && *outcome;
 }
 
@@ -120,4 +121,4 @@ void housekeeping::expire_facts() {
     spdlog::info("feed.expired records={}: records of deleted events, older than --feed-retention", records);
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -2,27 +2,27 @@
 #pragma once
 
 #include "actors/worker.hpp"
+#include "base/storage/rocks_store.hpp"
 #include "platform/indexing/event_feed_source.hpp"
 #include "platform/rpc/command_port.hpp"
-#include "base/storage/rocks_store.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <map>
 #include <set>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Thread-safe.
 class housekeeping {
 public:
   struct parts {
     storage::rocks_store* store = nullptr;
-    const http::read_models* models = nullptr;
-    command_port* commands = nullptr;
+    const views::read_models* models = nullptr;
+    rpc::command_port* commands = nullptr;
     std::uint32_t partitions = 0;
     std::chrono::seconds retention{}; // 0: facts never expire
     std::function<bool(event_number)> leads;
-    const audit::event_feed_source* feeds = nullptr;
+    const event_feed_source* feeds = nullptr;
     std::function<void(partition_id, const std::vector<log_index>&)> before_expiry;
   };
 
@@ -52,4 +52,4 @@ private:
   actors::worker worker_{"housekeeping", 10};
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

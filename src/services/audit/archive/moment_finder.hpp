@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Takes all facts in order. If their times pass the moment more than once, the fact that is closest before it wins,
 /// since the others border on a jump of the clock.
@@ -37,4 +37,4 @@ private:
   std::optional<fact> best_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,12 +1,12 @@
 #include "services/audit/archive/refund_list.hpp"
 
-#include "base/json/times.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/views.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -23,30 +23,30 @@ std::set<domain::refund_state> refund_states_called(const std::string& word) {
   return found;
 }
 
-void write_listed_refund(codec::json_writer& w, const booking& b, const domain::refund_record& refund,
-                         const http::plan_view& plan) {
+void write_listed_refund(json::json_writer& w, const reconciliation::booking& b, const domain::refund_record& refund,
+                         const views::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
-  w.field("userId", http::buyer_of(r.user));
+  w.field("userId", views::buyer_of(r.user));
   w.field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
-  w.field("updatedAt", codec::to_text(b.changed));
-  http::write_refund(w.key("refund"), plan, r.reservation, refund, http::detail_level::operators);
+  w.field("updatedAt", json::to_text(b.changed));
+  views::write_refund(w.key("refund"), plan, r.reservation, refund, views::detail_level::operators);
   w.end_object();
 }
 
 } // namespace
 
-result<std::string> list_refunds(const archive& all, const http::plan_view& plan, const http::sale_request& asked) {
+result<std::string> list_refunds(const archive& all, const views::plan_view& plan, const rpc::sale_request& asked) {
   auto states = refund_states_called(asked.state);
   if (states.empty())
     return error{errc::bad_value,
                  "state must be PENDING, SUCCEEDED, FAILED, UNCERTAIN, RESOLVED, or owed for FAILED and UNCERTAIN"};
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("timeZone", plan.definition().time_zone).key("refunds").begin_array();
   std::uint64_t listed = 0;
   std::optional<std::uint64_t> next;
-  all.each(asked.after, all.with_refunds(), [&](std::uint64_t number, const booking& b) {
+  all.each(asked.after, all.with_refunds(), [&](std::uint64_t number, const reconciliation::booking& b) {
     bool is_full = listed >= asked.count;
     for (const auto& refund : b.refunds) {
       if (!states.contains(refund.state))
@@ -67,4 +67,4 @@ result<std::string> list_refunds(const archive& all, const http::plan_view& plan
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

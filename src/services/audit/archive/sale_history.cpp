@@ -1,20 +1,20 @@
 #include "services/audit/archive/sale_history.hpp"
 
-#include "services/audit/archive/moment_finder.hpp"
-#include "services/audit/archive/refund_list.hpp"
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
 #include "base/core/overloaded.hpp"
 #include "base/core/text/text_id.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
+#include "services/audit/archive/moment_finder.hpp"
+#include "services/audit/archive/refund_list.hpp"
+#include "services/reconciliation/sale_book.hpp"
 
 #include <algorithm>
 
 #include <strings.h>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -31,7 +31,7 @@ struct named_place {
   bool is(const std::string& word) const { return word == id || word == name; }
 };
 
-std::vector<named_place> places_of(const booking& b, const http::plan_view& plan) {
+std::vector<named_place> places_of(const reconciliation::booking& b, const views::plan_view& plan) {
   std::vector<named_place> all;
   for (const auto& part : b.last.parts) {
     if (!plan.has(part.block))
@@ -47,7 +47,7 @@ std::vector<named_place> places_of(const booking& b, const http::plan_view& plan
 }
 
 /// An id goes before a name.
-result<const domain::placed_block*> block_called(const http::plan_view& plan, const std::string& word) {
+result<const domain::placed_block*> block_called(const views::plan_view& plan, const std::string& word) {
   std::map<std::string, const domain::placed_block*> by_id; // the newest of each
   for (const auto& block : plan.placed().blocks)
     if (block.id == word || named_place{block}.is(word))
@@ -64,10 +64,10 @@ result<const domain::placed_block*> block_called(const http::plan_view& plan, co
   return error{errc::bad_value, "several blocks have this name; take one of their ids: " + ids};
 }
 
-void write_booking(codec::json_writer& w, const booking& b, const http::plan_view& plan) {
+void write_booking(json::json_writer& w, const reconciliation::booking& b, const views::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
-  w.field("userId", http::buyer_of(r.user))
+  w.field("userId", views::buyer_of(r.user))
       .field("state", word_of(r.state))
       .field("count", r.seats)
       .key("places")
@@ -80,8 +80,8 @@ void write_booking(codec::json_writer& w, const booking& b, const http::plan_vie
     w.string(p.name);
   w.end_array();
   bool is_named = std::ranges::all_of(r.parts, [&](const auto& part) { return plan.has(part.block); });
-  if (is_named && http::needs_items(plan, r.parts))
-    http::write_items(w, plan, r.parts);
+  if (is_named && views::needs_items(plan, r.parts))
+    views::write_items(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
   if (!r.reason.empty())
     w.field("reason", r.reason);
@@ -90,30 +90,30 @@ void write_booking(codec::json_writer& w, const booking& b, const http::plan_vie
                                   b.refunds_in(domain::refund_state::uncertain));
   if (b.dispute != domain::dispute_state::none)
     w.field("dispute", word_of(b.dispute));
-  http::write_payment_fields(w, r);
+  views::write_payment_fields(w, r);
   if (b.step)
-    w.field("step", http::step_word(b.step->step)).field("attempts", b.step->attempt);
-  w.field("createdAt", codec::to_text(b.created)).field("updatedAt", codec::to_text(b.changed)).end_object();
+    w.field("step", views::step_word(b.step->step)).field("attempts", b.step->attempt);
+  w.field("createdAt", json::to_text(b.created)).field("updatedAt", json::to_text(b.changed)).end_object();
 }
 
 bool is_word_for(const std::string& word, domain::reservation_state state) {
   return is_known(state) && ::strcasecmp(word.c_str(), std::string{word_of(state)}.c_str()) == 0;
 }
 
-bool matches(const booking& b, const http::sale_request& asked) {
+bool matches(const reconciliation::booking& b, const rpc::sale_request& asked) {
   return (asked.user.empty() || asked.user == b.last.user) &&
          (asked.state.empty() || is_word_for(asked.state, b.last.state)) && b.created >= asked.from &&
          (asked.until == wall_time{} || b.created < asked.until);
 }
 
 /// The index also has those who gave the place back, but a list of confirmed reservations is a list of its owners.
-bool has_left_place(const booking& b, const http::plan_view& plan, const http::sale_request& asked) {
+bool has_left_place(const reconciliation::booking& b, const views::plan_view& plan, const rpc::sale_request& asked) {
   return !asked.place.empty() && is_word_for(asked.state, domain::reservation_state::confirmed) &&
          std::ranges::none_of(places_of(b, plan), [&](const named_place& place) { return place.is(asked.place); });
 }
 
 /// In whichever blocks the event's files have put it. Empty: in none.
-std::optional<archive::numbers> with_place(const archive& all, const http::plan_view& plan, const std::string& word) {
+std::optional<archive::numbers> with_place(const archive& all, const views::plan_view& plan, const std::string& word) {
   archive::numbers found;
   bool is_known = false;
   auto add = [&](block_number block, seat_index seat) {
@@ -138,7 +138,7 @@ archive::numbers with_reference(const archive& all, const std::string& word) {
   return found;
 }
 
-std::vector<entity_ref> entities_meant(const domain::placed_block* block, const http::sale_request& asked) {
+std::vector<entity_ref> entities_meant(const domain::placed_block* block, const rpc::sale_request& asked) {
   std::vector<entity_ref> all;
   if (block != nullptr)
     all.push_back(entity_ref::of_stock(asked.event, block->number, block->area));
@@ -216,7 +216,7 @@ struct sale_moment {
   std::int64_t count(domain::ticket_state state) const { return std::count(tickets.begin(), tickets.end(), state); }
 };
 
-void write_stock(codec::json_writer& w, const sale_moment::stock& s, const domain::placed_block& block,
+void write_stock(json::json_writer& w, const sale_moment::stock& s, const domain::placed_block& block,
                  bool with_holds) {
   std::int64_t held = 0;
   std::int64_t confirmed = 0;
@@ -240,7 +240,8 @@ void write_stock(codec::json_writer& w, const sale_moment::stock& s, const domai
   w.end_object();
 }
 
-void write_user(codec::json_writer& w, const sale_moment& then, const sale_book& book, const http::plan_view& plan) {
+void write_user(json::json_writer& w, const sale_moment& then, const reconciliation::sale_book& book,
+                const views::plan_view& plan) {
   w.key("user").begin_object().field("userId", then.user);
   if (then.ticket)
     w.field("ticketNumber", then.ticket.value).field("state", word_of(then.tickets[then.ticket.value - 1]));
@@ -253,8 +254,8 @@ void write_user(codec::json_writer& w, const sale_moment& then, const sale_book&
 
 } // namespace
 
-result<std::string> search_reservations(const archive& all, const http::plan_view& plan,
-                                        const http::sale_request& asked) {
+result<std::string> search_reservations(const archive& all, const views::plan_view& plan,
+                                        const rpc::sale_request& asked) {
   if (asked.lists_refunds)
     return list_refunds(all, plan, asked);
   bool is_a_state = asked.state.empty();
@@ -279,11 +280,11 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
     among = std::move(named);
   }
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("timeZone", plan.definition().time_zone).key("reservations").begin_array();
   std::uint64_t listed = 0;
   std::optional<std::uint64_t> next;
-  all.each(asked.after, among, [&](std::uint64_t number, const booking& b) {
+  all.each(asked.after, among, [&](std::uint64_t number, const reconciliation::booking& b) {
     if (!matches(b, asked) || has_left_place(b, plan, asked))
       return true;
     if (listed++ == asked.count)
@@ -299,8 +300,8 @@ result<std::string> search_reservations(const archive& all, const http::plan_vie
   return text;
 }
 
-result<std::string> replay_sale(const event_feed& feed, history_watch& history, const http::plan_view& plan,
-                                const http::sale_request& asked) {
+result<std::string> replay_sale(const indexing::event_feed& feed, history_watch& history, const views::plan_view& plan,
+                                const rpc::sale_request& asked) {
   const domain::placed_block* block = nullptr;
   if (!asked.place.empty()) {
     auto called = block_called(plan, asked.place);
@@ -309,16 +310,16 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
     block = *called;
   }
   sale_moment then{asked.user};
-  sale_book book;
+  reconciliation::sale_book book;
   std::optional<wall_time> earliest;
   log_index version = 0;
   moment_finder moment{asked.until};
-  feed.each([&](const told_fact& f) {
+  feed.each([&](const indexing::told_fact& f) {
     earliest = std::min(earliest.value_or(f.at), f.at);
     moment.take(f.index, f.at);
   });
   auto last = moment.found();
-  feed.each_after(0, [&](const told_fact& f) {
+  feed.each_after(0, [&](const indexing::told_fact& f) {
     if (f.index <= last && f.what) {
       version = f.index;
       then.take(*f.what);
@@ -326,21 +327,21 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
     }
     return f.index <= last;
   });
-  auto first = codec::to_text(earliest.value_or(asked.until));
+  auto first = json::to_text(earliest.value_or(asked.until));
   if (version == 0)
     return error{errc::bad_value,
-                 "the event did not exist yet at " + codec::to_text(asked.until) + "; its earliest moment is " + first};
+                 "the event did not exist yet at " + json::to_text(asked.until) + "; its earliest moment is " + first};
   auto past = asked.with_state ? history.entities_at(plan, entities_meant(block, asked), asked.until) : past_entities{};
   if (!past)
     return past.why();
   using state = domain::ticket_state;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object()
       .field("event", plan.definition().id)
-      .field("at", codec::to_text(asked.until))
+      .field("at", json::to_text(asked.until))
       .field("timeZone", plan.definition().time_zone)
-      .field("earliest", codec::to_text(std::max(*earliest, past->earliest)));
+      .field("earliest", json::to_text(std::max(*earliest, past->earliest)));
   w.field("version", version)
       .field("lastChange", then.change.what)
       .field("usersPerMinute", then.change.users_per_minute);
@@ -367,4 +368,4 @@ result<std::string> replay_sale(const event_feed& feed, history_watch& history, 
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,9 +1,9 @@
 #include "services/audit/reconciler/reconciler.hpp"
 
-#include "services/audit/deletion_check.hpp"
-#include "services/audit/reconciler/reconciler_reports.hpp"
 #include "base/core/overloaded.hpp"
 #include "platform/rpc/request_id.hpp"
+#include "services/audit/deletion_check.hpp"
+#include "services/audit/reconciler/reconciler_reports.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -21,7 +21,7 @@ std::vector<reconciliation::sale_status> reconciler::sales(bool only_led) const 
     auto plan = !only_led || parts_.leads(event->number()) ? event->summary() : nullptr;
     if (!plan)
       continue;
-    auto status = event->with_board([&](const http::serving_board& b) {
+    auto status = event->with_board([&](const views::serving_board& b) {
       return reconciliation::status_of({plan, &plan->placed()}, b.figures());
     });
     status.is_idle = event->is_idle();
@@ -55,18 +55,18 @@ bool reconciler::is_restore_secured(bool has_unlisted) {
 namespace {
 
 /// What prevents a certificate or a deletion, by the event's published state.
-std::optional<error> obstacle_to(http::sale_task task, const http::event_view& event, const http::plan_view& plan) {
-  return task == http::sale_task::deletion_check ? event_still_needed(event, plan, wall_now())
-                                                 : unfinished_sale(event, plan);
+std::optional<error> obstacle_to(rpc::sale_task task, const views::event_view& event, const views::plan_view& plan) {
+  return task == rpc::sale_task::deletion_check ? event_still_needed(event, plan, wall_now())
+                                                : unfinished_sale(event, plan);
 }
 
 } // namespace
 
-void reconciler::answer(const http::sale_request& asked, const rpc::on_text& done) {
+void reconciler::answer(const rpc::sale_request& asked, const rpc::on_text& done) {
   auto view = parts_.models.find(asked.event);
   if (!view)
     return done(error{errc::event_unknown, {}});
-  if (auto plan = asked.task != http::sale_task::reconcile ? view->plan() : nullptr)
+  if (auto plan = asked.task != rpc::sale_task::reconcile ? view->plan() : nullptr)
     if (auto obstacle = obstacle_to(asked.task, *view, *plan))
       return done(*obstacle);
   std::unique_lock lock{lock_};
@@ -85,7 +85,7 @@ void reconciler::finish(const reconciliation::request_answered& answered) {
   if (!answered.report)
     return asked.done(answered.report.why());
   const auto& report = **answered.report;
-  if (asked.task == http::sale_task::reconcile)
+  if (asked.task == rpc::sale_task::reconcile)
     return asked.done(reconciliation_report(report));
   auto view = parts_.models.find(asked.event);
   auto plan = view ? view->plan() : nullptr;
@@ -95,7 +95,7 @@ void reconciler::finish(const reconciliation::request_answered& answered) {
   if (auto obstacle = obstacle_to(asked.task, *view, *plan))
     return asked.done(*obstacle);
   auto certified = certificate(report, *view, *plan, *secrets);
-  if (certified && asked.task == http::sale_task::deletion_check)
+  if (certified && asked.task == rpc::sale_task::deletion_check)
     if (auto obstacle = records_still_needed(*report.compared.sale, asked.seal))
       return asked.done(*obstacle);
   asked.done(std::move(certified));

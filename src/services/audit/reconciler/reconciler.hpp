@@ -1,12 +1,12 @@
 // Connects the reconciliation state machine to the node: what it observes, where its calls go, and operators' requests.
 #pragma once
 
-#include "services/audit/reconciler/reconciler_actor.hpp"
-#include "services/audit/reconciler/snapshot_reader.hpp"
 #include "platform/auth/credentials.hpp"
-#include "services/payments/account_directory.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/sale_request.hpp"
+#include "services/audit/reconciler/reconciler_actor.hpp"
+#include "services/audit/reconciler/snapshot_reader.hpp"
+#include "services/payments/account_directory.hpp"
 
 namespace sluice::audit {
 
@@ -14,14 +14,14 @@ namespace sluice::audit {
 class reconciler {
 public:
   struct parts {
-    const http::read_models& models;
-    node::command_port& commands;
+    const views::read_models& models;
+    rpc::command_port& commands;
     payments::account_directory& accounts;
     const event_feed_source& feeds;
     caf::actor_system& system;
     std::chrono::seconds every;
     std::function<bool(event_number)> leads;
-    std::function<std::shared_ptr<const http::credentials>()> secrets;
+    std::function<std::shared_ptr<const auth::credentials>()> secrets;
   };
 
   explicit reconciler(parts p);
@@ -35,12 +35,12 @@ public:
   /// `has_unlisted`: the old cluster made payments that the provider's list cannot show. For one thread.
   bool is_restore_secured(bool has_unlisted);
   /// For the tasks `reconcile`, `certificate` and `deletion_check`. An event that passes the last gets its certificate.
-  void answer(const http::sale_request& asked, const rpc::on_text& done);
+  void answer(const rpc::sale_request& asked, const rpc::on_text& done);
 
 private:
   struct request {
     event_number event;
-    http::sale_task task{};
+    rpc::sale_task task{};
     std::string seal; // of a deletion check
     rpc::on_text done;
   };

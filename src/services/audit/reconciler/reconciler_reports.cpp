@@ -1,11 +1,11 @@
 #include "services/audit/reconciler/reconciler_reports.hpp"
 
-#include "platform/auth/order_proof.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "base/core/time/wall_clock.hpp"
-#include "services/reconciliation/verdict.hpp"
+#include "platform/auth/order_proof.hpp"
 #include "platform/views/json/views.hpp"
+#include "services/reconciliation/verdict.hpp"
 
 #include <algorithm>
 
@@ -15,7 +15,7 @@ std::string reconciliation_report(const reconciliation::sale_report& report) {
   constexpr std::size_t listed_max = 10'000;
   const auto& sale = *report.compared.sale;
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object()
       .field("event", sale.placed->definition.id)
       .field("ok", report.found.count == 0 && report.compared.provider != reconciliation::list_outcome::away);
@@ -36,19 +36,19 @@ std::string reconciliation_report(const reconciliation::sale_report& report) {
   return text;
 }
 
-std::optional<error> unfinished_sale(const http::event_view& event, const http::plan_view& plan) {
-  auto board = event.with_board([](const http::serving_board& b) { return b.figures(); });
+std::optional<error> unfinished_sale(const views::event_view& event, const views::plan_view& plan) {
+  auto board = event.with_board([](const views::serving_board& b) { return b.figures(); });
   if (board.phase != domain::event_phase::closed)
     return error{errc::event_in_sale,
                  "the sale is not over: close the event, and wait for its holds and payments to end"};
   bool is_cancelling = board.cancellation && !board.cancellation->visited_all;
-  if (http::stock_of(event, plan).held > 0 || board.charges_open > 0 || board.checkouts_open > 0 || is_cancelling)
+  if (views::stock_of(event, plan).held > 0 || board.charges_open > 0 || board.checkouts_open > 0 || is_cancelling)
     return error{errc::event_in_sale, "the sale is not over: wait for its last holds and payments to end"};
   return std::nullopt;
 }
 
-result<std::string> certificate(const reconciliation::sale_report& report, const http::event_view& event,
-                                const http::plan_view& plan, const http::credentials& secrets) {
+result<std::string> certificate(const reconciliation::sale_report& report, const views::event_view& event,
+                                const views::plan_view& plan, const auth::credentials& secrets) {
   if (report.found.count > 0)
     return error{errc::action_not_allowed, "the sale has mismatches; see `sluicectl reconcile`"};
   if (report.compared.provider == reconciliation::list_outcome::away)
@@ -56,28 +56,28 @@ result<std::string> certificate(const reconciliation::sale_report& report, const
   const auto& sale = *report.compared.sale;
   const auto& book = sale.records.book;
   auto refunded = reconciliation::refunds_in(book);
-  auto stock = http::stock_of(event, plan);
+  auto stock = views::stock_of(event, plan);
   // A seat that was kept by force and its withheld duplicate are one physical seat.
   auto capacity = std::max<std::uint64_t>(plan.definition().capacity(), stock.available + stock.confirmed);
   std::string claims;
-  codec::json_writer w{claims};
+  json::json_writer w{claims};
   w.begin_object()
       .field("iss", secrets.cluster_id)
       .field("certifies", "end of sale")
       .field("event", plan.definition().id);
-  w.field("at", codec::to_text(wall_now())).field("capacity", capacity).field("sold", book.sold);
+  w.field("at", json::to_text(wall_now())).field("capacity", capacity).field("sold", book.sold);
   w.field("refunded", refunded.seats).field("oversold", sale.oversold).field("revenue", book.revenue);
   w.field("refundedAmount", refunded.amount)
-      .field("moneyOwed", event.with_board([](const http::serving_board& b) { return b.figures().money_owed; }))
+      .field("moneyOwed", event.with_board([](const views::serving_board& b) { return b.figures().money_owed; }))
       .field("currency", plan.definition().currency)
       .field("provider", provider_word(report.compared));
   w.field("acceptedMismatches", sale.records.accepted.size()).field("seal", to_text(sale.seal)).end_object();
   std::string text;
-  codec::json_writer{text}
+  json::json_writer{text}
       .begin_object()
       .key("claims")
       .raw(claims)
-      .field("statement", http::signed_statement(*secrets.keys, claims))
+      .field("statement", auth::signed_statement(*secrets.keys, claims))
       .end_object();
   return text;
 }

@@ -2,17 +2,17 @@
 #pragma once
 
 #include "platform/auth/credentials.hpp"
-#include "services/reconciliation/messages.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/reconciliation/messages.hpp"
 
 namespace sluice::audit {
 
 std::string reconciliation_report(const reconciliation::sale_report& report);
 
 /// Why the sale cannot be certified yet; empty: it is over.
-std::optional<error> unfinished_sale(const http::event_view& event, const http::plan_view& plan);
+std::optional<error> unfinished_sale(const views::event_view& event, const views::plan_view& plan);
 
-result<std::string> certificate(const reconciliation::sale_report& report, const http::event_view& event,
-                                const http::plan_view& plan, const http::credentials& secrets);
+result<std::string> certificate(const reconciliation::sale_report& report, const views::event_view& event,
+                                const views::plan_view& plan, const auth::credentials& secrets);
 
 } // namespace sluice::audit

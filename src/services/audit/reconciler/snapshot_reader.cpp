@@ -19,7 +19,7 @@ std::chrono::nanoseconds thread_cpu() {
 void snapshot_reader::take(event_number event, on_snapshot done) {
   auto sale = std::make_shared<reconciliation::sale_snapshot>();
   auto failure = std::make_shared<std::string>("the event is changing its leader");
-  auto fill = [this, sale, failure](const node::event_feed& feed) -> result<std::string> {
+  auto fill = [this, sale, failure](const indexing::event_feed& feed) -> result<std::string> {
     auto view = models_.find(feed.event);
     auto began = thread_cpu();
     auto plan = view ? view->borrow_plan() : nullptr;
@@ -42,15 +42,15 @@ void snapshot_reader::take(event_number event, on_snapshot done) {
   });
 }
 
-void snapshot_reader::read(node::event_feed feed, const http::event_view& event, const http::plan_view& plan,
+void snapshot_reader::read(indexing::event_feed feed, const views::event_view& event, const views::plan_view& plan,
                            reconciliation::sale_snapshot& to) {
   if (std::lock_guard lock{lock_}; feed.since == 0 && feed.before.empty() && first_records_.contains(feed.event))
     feed.since = first_records_[feed.event];
-  auto board = event.with_board([](const http::serving_board& b) { return std::pair{b.version(), b.figures()}; });
+  auto board = event.with_board([](const views::serving_board& b) { return std::pair{b.version(), b.figures()}; });
   const auto& book = to.records.book;
   std::pair<std::int64_t, std::int64_t> sums; // as of the board
   log_index first = 0;
-  auto recount = node::verify_stock(feed, event, plan, [&](const node::told_fact& f) {
+  auto recount = verify_stock(feed, event, plan, [&](const indexing::told_fact& f) {
     to.records.take(f.at, *f.what);
     first = first == 0 ? f.index : first;
     if (f.index <= board.first)
@@ -63,7 +63,7 @@ void snapshot_reader::read(node::event_feed feed, const http::event_view& event,
   to.oversold = recount.oversold;
   to.seal = recount.seal;
   for (const auto& block : plan.placed().blocks)
-    event.with_block(block.number, [&](const http::block_view& b) {
+    event.with_block(block.number, [&](const views::block_view& b) {
       to.stock[block.number] = {b.counts.available, b.seats};
     });
   std::lock_guard lock{lock_};

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "platform/indexing/event_feed_source.hpp"
-#include "services/reconciliation/sale_snapshot.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/reconciliation/sale_snapshot.hpp"
 
 #include <mutex>
 
@@ -14,17 +14,17 @@ class snapshot_reader {
 public:
   using on_snapshot = std::function<void(result<std::shared_ptr<const reconciliation::sale_snapshot>>)>;
 
-  snapshot_reader(const http::read_models& models, const event_feed_source& feeds) : models_{models}, feeds_{feeds} {}
+  snapshot_reader(const views::read_models& models, const event_feed_source& feeds) : models_{models}, feeds_{feeds} {}
 
   /// Fails unless this node leads the event.
   void take(event_number event, on_snapshot done);
 
 private:
   /// Blocks, and throws as `event_feed::each` does.
-  void read(node::event_feed feed, const http::event_view& event, const http::plan_view& plan,
+  void read(indexing::event_feed feed, const views::event_view& event, const views::plan_view& plan,
             reconciliation::sale_snapshot& to);
 
-  const http::read_models& models_;
+  const views::read_models& models_;
   const event_feed_source& feeds_;
   std::mutex lock_;
   std::map<event_number, log_index> first_records_; // what an event's partition has before them is not read again

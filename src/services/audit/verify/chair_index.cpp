@@ -1,6 +1,6 @@
 #include "services/audit/verify/chair_index.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 using domain::stock_move;
 
@@ -82,4 +82,4 @@ std::vector<chair_index::clash> chair_index::clashes() const {
   return all;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

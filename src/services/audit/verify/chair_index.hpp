@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Built from the facts alone. It checks the machines, so it shares no code or state with them.
 class chair_index {
@@ -56,4 +56,4 @@ private:
   std::set<std::string> contested_;                 // chairs that had several owners at some time
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,17 +1,17 @@
 #include "services/audit/verify/fairness.hpp"
 
-#include "services/audit/verify/line_recount.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "services/audit/verify/line_recount.hpp"
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
-std::string fairness_of(const event_feed& feed, const std::string& event) {
+std::string fairness_of(const indexing::event_feed& feed, const std::string& event) {
   line_recount line;
   std::uint64_t unreadable = 0;
-  auto last = feed.each([&](const told_fact& f) {
+  auto last = feed.each([&](const indexing::told_fact& f) {
     if (f.what)
       line.take(f.at, *f.what);
     else
@@ -23,7 +23,7 @@ std::string fairness_of(const event_feed& feed, const std::string& event) {
     return waits.empty() ? std::int64_t{0} : waits[std::min(waits.size() - 1, waits.size() * percent / 100)];
   };
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("event", event).field("index", last).field("unreadable", unreadable);
   w.field("joined", line.joined).field("people", line.people()).field("cameAgain", line.came_again);
   w.field("admitted", line.admitted).field("overtaken", line.overtaken);
@@ -33,11 +33,11 @@ std::string fairness_of(const event_feed& feed, const std::string& event) {
   w.field("missedTheirTurn", line.missed).field("waiting", line.waiting()).end_object();
   w.field("wentAway", line.went_away).field("cameBack", line.came_back);
   if (line.joined > 0)
-    w.field("firstJoined", codec::to_text(line.first_joined));
+    w.field("firstJoined", json::to_text(line.first_joined));
   if (line.admitted > 0)
-    w.field("lastAdmitted", codec::to_text(line.last_admitted));
+    w.field("lastAdmitted", json::to_text(line.last_admitted));
   w.end_object();
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -5,10 +5,10 @@
 
 #include <string>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// JSON: who was let in before somebody who came earlier and was there, how long people waited, who was skipped and why, and
 /// who came more than once.
-std::string fairness_of(const event_feed& feed, const std::string& event);
+std::string fairness_of(const indexing::event_feed& feed, const std::string& event);
 
-} // namespace sluice::node
+} // namespace sluice::audit

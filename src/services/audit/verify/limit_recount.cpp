@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -192,4 +192,4 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   return over;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

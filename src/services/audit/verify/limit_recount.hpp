@@ -11,7 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Pass it every feed record of the event, in order.
 class limit_recount {
@@ -55,4 +55,4 @@ private:
   std::set<block_number> cancelled_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 line_recount::ticket& line_recount::of(ticket_number t) {
   if (tickets_.size() < t.value)
@@ -70,4 +70,4 @@ void line_recount::draw(const std::vector<ticket_number>& drawn) {
   }
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

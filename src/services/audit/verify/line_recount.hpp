@@ -11,7 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// Pass it every fact of the event, in order.
 class line_recount {
@@ -53,4 +53,4 @@ private:
   std::unordered_map<std::string, std::uint32_t> tickets_of_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,17 +1,17 @@
 #include "services/audit/verify/order_log.hpp"
 
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
 #include "base/core/overloaded.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
 constexpr std::size_t order_page_bytes = 2 * 1024 * 1024;
 
-void list(codec::json_writer& w, std::string_view name, const std::vector<ticket_number>& tickets) {
+void list(json::json_writer& w, std::string_view name, const std::vector<ticket_number>& tickets) {
   w.key(name).begin_array();
   for (auto t : tickets)
     w.number(t.value);
@@ -19,17 +19,17 @@ void list(codec::json_writer& w, std::string_view name, const std::vector<ticket
 }
 
 /// Appends the fact's line; nothing for one that is not about the line.
-void append(std::string& page, const told_fact& f, event_number number, const std::string& event,
-            http::order_secrets& secrets) {
+void append(std::string& page, const indexing::told_fact& f, event_number number, const std::string& event,
+            auth::order_secrets& secrets) {
   std::string line;
-  codec::json_writer w{line};
-  w.begin_object().field("index", f.index).field("at", codec::to_text(f.at));
+  json::json_writer w{line};
+  w.begin_object().field("index", f.index).field("at", json::to_text(f.at));
   bool is_told = true;
   std::visit(
       overloaded{
           [&](const domain::user_joined& m) {
             auto mark = secrets.mark_of(number, event, m);
-            w.field("joined", m.ticket.value).field("mark", http::base64url(mark));
+            w.field("joined", m.ticket.value).field("mark", crypto::base64url(mark));
             if (m.lane > 0)
               w.field("lane", m.lane);
           },
@@ -59,12 +59,12 @@ void append(std::string& page, const told_fact& f, event_number number, const st
 
 } // namespace
 
-std::string order_log_page(const event_feed& feed, const std::string& event, http::order_secrets& secrets,
+std::string order_log_page(const indexing::event_feed& feed, const std::string& event, auth::order_secrets& secrets,
                            log_index after) {
   std::string page;
   log_index last = after;
   bool has_more = false;
-  feed.each_after(after, [&](const told_fact& f) {
+  feed.each_after(after, [&](const indexing::told_fact& f) {
     if (page.size() > order_page_bytes && f.index != last) { // all of an entry, or nothing
       has_more = true;
       return false;
@@ -79,4 +79,4 @@ std::string order_log_page(const event_feed& feed, const std::string& event, htt
   return page.empty() ? "\n" : page; // an empty text would mean no answer
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -86,4 +86,4 @@ std::optional<payment_entry> payment_entry_of(const domain::fact& f) {
   return std::nullopt;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 struct payment_entry {
   std::string what; // "refund", "refund failed", "disputed", "reservation assigned", …
@@ -20,4 +20,4 @@ struct payment_entry {
 /// event, which has one entry of its own.
 std::optional<payment_entry> payment_entry_of(const domain::fact& f);
 
-} // namespace sluice::node
+} // namespace sluice::audit

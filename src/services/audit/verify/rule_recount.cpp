@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -191,4 +191,4 @@ void rule_recount::report(const acquisition& a, rule_kind kind, const std::strin
   found_.push_back({index_, a.hold, kind, id});
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

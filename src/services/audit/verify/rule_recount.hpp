@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 struct rule_breach {
   log_index index = 0; // of the entry
@@ -73,4 +73,4 @@ private:
   std::vector<rule_breach> listed_;
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,9 +1,9 @@
 #include "services/audit/verify/sealer.hpp"
 
-#include "formats/codec/fact.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "formats/codec/fact.hpp"
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -12,7 +12,7 @@ void append(std::string& bytes, std::uint64_t number) {
     bytes.push_back(static_cast<char>(number >> 8 * i & 0xFF));
 }
 
-void add_fact(http::sha256_stream& hash, const told_fact& f, std::string_view bytes) {
+void add_fact(crypto::sha256_stream& hash, const indexing::told_fact& f, std::string_view bytes) {
   std::string place;
   append(place, f.index);
   append(place, static_cast<std::uint64_t>(to_ms(f.at)));
@@ -39,7 +39,7 @@ sealer::sealer(std::optional<facts_seal> older, bool with_lasting, std::uint32_t
   compare(); // the older seal may cover no facts at all
 }
 
-void sealer::take(const told_fact& f) {
+void sealer::take(const indexing::told_fact& f) {
   add_fact(hash_, f, f.bytes);
   auto record = f.what && (lasting_hash_ || lasting_text_hash_) ? std::optional{without_people(*f.what)} : std::nullopt;
   if (lasting_text_hash_)
@@ -117,4 +117,4 @@ std::optional<bool> sealer::holds() const {
   return older_ && !is_outdated() ? std::optional{holds_} : std::nullopt;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,16 +1,16 @@
 // Computes the seals of an event's facts while they are read, and checks them against an older seal.
 #pragma once
 
-#include "platform/indexing/event_feed.hpp"
 #include "base/core/hash/facts_seal.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/privacy/free_text.hpp"
+#include "platform/indexing/event_feed.hpp"
 
 #include <optional>
 #include <string>
 #include <unordered_map>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 /// The plain seal covers every byte, so an erasure ends it. The lasting one numbers the users in the order in which they appear,
 /// and leaves out their addresses and, from `free_text_level` on, free text. Pass it every fact of the event, in order, from one thread.
@@ -21,7 +21,7 @@ public:
   explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true,
                   std::uint32_t level = domain::free_text_level);
 
-  void take(const told_fact& f);
+  void take(const indexing::told_fact& f);
 
   /// The seal of all facts taken so far. It is the lasting one while an erasure has yet to rewrite them.
   facts_seal now() const;
@@ -40,9 +40,9 @@ private:
   /// Empty: it is not computed.
   std::optional<facts_seal> lasting(bool covers_text) const;
 
-  http::sha256_stream hash_;
-  std::optional<http::sha256_stream> lasting_hash_;
-  std::optional<http::sha256_stream> lasting_text_hash_; // the earlier form, which covers free text
+  crypto::sha256_stream hash_;
+  std::optional<crypto::sha256_stream> lasting_hash_;
+  std::optional<crypto::sha256_stream> lasting_text_hash_; // the earlier form, which covers free text
   bool issues_text_seal_ = false;
   std::unordered_map<std::string, std::uint64_t> numbers_; // of users
   std::uint64_t users_ = 0;
@@ -54,4 +54,4 @@ private:
   bool has_erased_text_ = false; // among the facts that the older seal covers
 };
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,23 +1,23 @@
 #include "services/audit/verify/verify.hpp"
 
+#include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
+#include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "platform/views/json/views.hpp"
 #include "services/audit/verify/chair_index.hpp"
 #include "services/audit/verify/limit_recount.hpp"
 #include "services/audit/verify/line_recount.hpp"
 #include "services/audit/verify/payment_entry.hpp"
 #include "services/audit/verify/rule_recount.hpp"
 #include "services/audit/verify/sealer.hpp"
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
-#include "base/core/overloaded.hpp"
-#include "base/core/text/text_id.hpp"
-#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <vector>
 
-namespace sluice::node {
+namespace sluice::audit {
 
 namespace {
 
@@ -185,7 +185,7 @@ std::string difference(const domain::stock_counts& counts, const told_block& b) 
 
 constexpr std::size_t listed_max = 100;
 
-void write_clashes(codec::json_writer& w, const std::vector<chair_index::clash>& clashes) {
+void write_clashes(json::json_writer& w, const std::vector<chair_index::clash>& clashes) {
   w.key("twoOwners").begin_array();
   for (std::size_t i = 0; i < clashes.size() && i < listed_max; ++i) {
     w.begin_object().field("chair", clashes[i].chair).key("owners").begin_array();
@@ -198,12 +198,12 @@ void write_clashes(codec::json_writer& w, const std::vector<chair_index::clash>&
 
 /// Lists `kept` seats, which stay with their owners although the event file no longer has them, and `withheld` seats,
 /// which are not sold because they may be the same chairs.
-void write_conflicts(codec::json_writer& w, const http::event_view& event, const domain::placed_event& placed) {
+void write_conflicts(json::json_writer& w, const views::event_view& event, const domain::placed_event& placed) {
   for (bool kept : {true, false}) {
     std::size_t count = 0;
     w.key(kept ? "kept" : "withheld").begin_array();
     for (const auto& block : placed.blocks)
-      event.with_block(block.number, [&](const http::block_view& b) {
+      event.with_block(block.number, [&](const views::block_view& b) {
         for (seat_index i = 0; i < block.seats.size() && i < b.seats.size(); ++i) {
           const auto& seat = block.seats[i];
           bool is_meant = kept ? seat.kept && is_taken(b.seats[i]) : seat.withheld;
@@ -220,7 +220,7 @@ void write_conflicts(codec::json_writer& w, const http::event_view& event, const
   }
 }
 
-void write_breaches(codec::json_writer& w, const rule_recount& rules) {
+void write_breaches(json::json_writer& w, const rule_recount& rules) {
   w.field("rulesBroken", rules.breaches()).key("brokenRules").begin_array();
   for (const auto& breach : rules.listed()) {
     w.begin_object().field("index", breach.index); // no hold id: viewers read this
@@ -229,7 +229,7 @@ void write_breaches(codec::json_writer& w, const rule_recount& rules) {
   w.end_array();
 }
 
-void write_seal(codec::json_writer& w, const sealer& sealed) {
+void write_seal(json::json_writer& w, const sealer& sealed) {
   w.field("seal", to_text(sealed.now()));
   if (auto lasting = sealed.lasting())
     w.field("lastingSeal", to_text(*lasting));
@@ -240,9 +240,9 @@ void write_seal(codec::json_writer& w, const sealer& sealed) {
 }
 
 /// Writes a fact that records what an operator did; skips all others. `last` keeps the last change of the event.
-void write_record(codec::json_writer& w, const told_fact& f, domain::event_changed& last) {
-  auto begin = [&]() -> codec::json_writer& {
-    return w.begin_object().field("index", f.index).field("at", codec::to_text(f.at));
+void write_record(json::json_writer& w, const indexing::told_fact& f, domain::event_changed& last) {
+  auto begin = [&]() -> json::json_writer& {
+    return w.begin_object().field("index", f.index).field("at", json::to_text(f.at));
   };
   if (const auto* m = std::get_if<domain::event_changed>(&*f.what)) {
     last = *m;
@@ -276,18 +276,18 @@ void write_record(codec::json_writer& w, const told_fact& f, domain::event_chang
 
 /// One pass over the feed, which recounts the blocks. `also` sees each readable fact.
 struct stock_pass {
-  stock_pass(const event_feed& feed, const http::event_view& event, const http::plan_view& plan, sealer& sealed,
-             const std::function<void(const told_fact&)>& also) {
+  stock_pass(const indexing::event_feed& feed, const views::event_view& event, const views::plan_view& plan,
+             sealer& sealed, const std::function<void(const indexing::told_fact&)>& also) {
     // The machines' counts are as of each block's last change, so the recount of each block stops at that log index.
     std::map<block_number, log_index> until;
     for (const auto& block : plan.placed().blocks)
-      event.with_block(block.number, [&](const http::block_view& b) {
+      event.with_block(block.number, [&](const views::block_view& b) {
         said[block.number] = b.counts;
         until[block.number] = b.version;
       });
     recount told{until};
     chair_index chairs{plan.placed()};
-    last = feed.each([&](const told_fact& f) {
+    last = feed.each([&](const indexing::told_fact& f) {
       sealed.take(f);
       if (!f.what) {
         ++unreadable;
@@ -326,8 +326,8 @@ bool agrees(const domain::stock_counts& counts, const told_block& b) {
 
 } // namespace
 
-verified_stock verify_stock(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
-                            const std::function<void(const told_fact&)>& also) {
+verified_stock verify_stock(const indexing::event_feed& feed, const views::event_view& event,
+                            const views::plan_view& plan, const std::function<void(const indexing::told_fact&)>& also) {
   sealer sealed{{}, false};
   stock_pass pass{feed, event, plan, sealed, also};
   verified_stock found{{}, pass.clashes.size(), sealed.now()};
@@ -340,13 +340,13 @@ verified_stock verify_stock(const event_feed& feed, const http::event_view& even
   return found;
 }
 
-std::string verify_event(const event_feed& feed, const http::event_view& event, const http::plan_view& plan,
+std::string verify_event(const indexing::event_feed& feed, const views::event_view& event, const views::plan_view& plan,
                          std::optional<facts_seal> older, std::uint32_t level) {
   line_recount line;
   limit_recount limits;
   rule_recount rules;
   sealer sealed{std::move(older), true, level};
-  stock_pass pass{feed, event, plan, sealed, [&](const told_fact& f) {
+  stock_pass pass{feed, event, plan, sealed, [&](const indexing::told_fact& f) {
                     line.take(f.at, *f.what);
                     limits.take(*f.what);
                     rules.take(f.index, *f.what);
@@ -355,8 +355,8 @@ std::string verify_event(const event_feed& feed, const http::event_view& event, 
 
   std::string blocks;
   std::string mismatches;
-  codec::json_writer in_blocks{blocks};
-  codec::json_writer in_mismatches{mismatches};
+  json::json_writer in_blocks{blocks};
+  json::json_writer in_mismatches{mismatches};
   in_blocks.begin_array();
   in_mismatches.begin_array();
   domain::stock_counts total;
@@ -393,12 +393,12 @@ std::string verify_event(const event_feed& feed, const http::event_view& event, 
   in_blocks.end_array();
   in_mismatches.end_array();
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().field("ok", ok).field("event", plan.definition().id).field("index", pass.last);
   w.field("facts", pass.facts).field("unreadable", pass.unreadable);
   write_seal(w, sealed);
   w.field("joined", line.joined).field("admitted", line.admitted);
-  http::write_counts(w, total);
+  views::write_counts(w, total);
   w.field("oversold", oversold).field("seatsWithTwoOwners", two_owners).field("admissionInversions", line.overtaken);
   w.field("seatsOverLimit", over_limit);
   write_breaches(w, rules);
@@ -408,13 +408,13 @@ std::string verify_event(const event_feed& feed, const http::event_view& event, 
   return text;
 }
 
-std::string audit_event(const event_feed& feed, std::optional<facts_seal> older, std::uint32_t level) {
+std::string audit_event(const indexing::event_feed& feed, std::optional<facts_seal> older, std::uint32_t level) {
   std::string text;
-  codec::json_writer w{text};
+  json::json_writer w{text};
   w.begin_object().key("records").begin_array();
   domain::event_changed last;
   sealer sealed{std::move(older), true, level};
-  feed.each([&](const told_fact& f) {
+  feed.each([&](const indexing::told_fact& f) {
     sealed.take(f);
     if (f.what)
       write_record(w, f, last);
@@ -425,4 +425,4 @@ std::string audit_event(const event_feed& feed, std::optional<facts_seal> older,
   return text;
 }
 
-} // namespace sluice::node
+} // namespace sluice::audit

@@ -1,8 +1,8 @@
 // The output of all cluster policies. The host carries the actions out in order.
 #pragma once
 
-#include "cluster/raft/types.hpp"
 #include "base/core/ids.hpp"
+#include "cluster/raft/types.hpp"
 
 #include <cstdint>
 #include <set>

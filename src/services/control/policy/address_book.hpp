@@ -2,8 +2,8 @@
 // catalogue may be unreachable until they have spread.
 #pragma once
 
-#include "services/control/policy/actions.hpp"
 #include "base/core/ids.hpp"
+#include "services/control/policy/actions.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,9 +1,9 @@
 // The input of all cluster policies: what one node knows about the cluster at one moment, as plain data.
 #pragma once
 
-#include "cluster/raft/core.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "cluster/raft/core.hpp"
 #include "domain/publications.hpp"
 
 #include <cstdint>

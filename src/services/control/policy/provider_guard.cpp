@@ -1,7 +1,7 @@
 #include "services/control/policy/provider_guard.hpp"
 
-#include "services/control/policy/connectivity.hpp"
 #include "base/core/account_setting.hpp"
+#include "services/control/policy/connectivity.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -23,9 +23,9 @@ bool is_loopback_host(std::string_view host) {
 
 } // namespace
 
-codec::document parsed(std::string_view body) {
-  auto document = codec::parse_json(body, {.values_max = body.size() + 1});
-  return document ? std::move(*document) : codec::document{};
+json::document parsed(std::string_view body) {
+  auto document = json::parse_json(body, {.values_max = body.size() + 1});
+  return document ? std::move(*document) : json::document{};
 }
 
 json_view json_view::operator[](std::string_view name) const {
@@ -33,20 +33,20 @@ json_view json_view::operator[](std::string_view name) const {
   return field != nullptr ? json_view{*field} : json_view{};
 }
 
-std::span<const codec::document> json_view::items() const {
-  return is_array() ? std::span<const codec::document>{value_->items} : std::span<const codec::document>{};
+std::span<const json::document> json_view::items() const {
+  return is_array() ? std::span<const json::document>{value_->items} : std::span<const json::document>{};
 }
 
 std::optional<bool> json_view::boolean() const {
-  return is(codec::document::kind::boolean) ? std::optional{value_->boolean} : std::nullopt;
+  return is(json::document::kind::boolean) ? std::optional{value_->boolean} : std::nullopt;
 }
 
 std::optional<std::int64_t> json_view::integer() const {
-  return is(codec::document::kind::integer) ? std::optional{value_->integer} : std::nullopt;
+  return is(json::document::kind::integer) ? std::optional{value_->integer} : std::nullopt;
 }
 
 std::string_view json_view::text() const {
-  return is(codec::document::kind::string) ? std::string_view{value_->text} : std::string_view{};
+  return is(json::document::kind::string) ? std::string_view{value_->text} : std::string_view{};
 }
 
 std::optional<std::int64_t> json_view::amount() const {

@@ -12,26 +12,26 @@ namespace sluice::payments::adapters {
 constexpr std::size_t refunds_read_max = 128;
 
 /// Null if the text is not JSON.
-codec::document parsed(std::string_view body);
+json::document parsed(std::string_view body);
 
 /// A value within a document, which must outlive it. A missing value, or one of another type, reads as empty.
 class json_view {
 public:
   json_view() = default;
 
-  explicit json_view(const codec::document& value) : value_{&value} {}
+  explicit json_view(const json::document& value) : value_{&value} {}
 
-  explicit json_view(codec::document&&) = delete;
+  explicit json_view(json::document&&) = delete;
 
   json_view operator[](std::string_view name) const;
 
-  bool is(codec::document::kind kind) const { return value_ != nullptr && value_->is == kind; }
+  bool is(json::document::kind kind) const { return value_ != nullptr && value_->is == kind; }
 
-  bool is_object() const { return is(codec::document::kind::object); }
+  bool is_object() const { return is(json::document::kind::object); }
 
-  bool is_array() const { return is(codec::document::kind::array); }
+  bool is_array() const { return is(json::document::kind::array); }
 
-  std::span<const codec::document> items() const;
+  std::span<const json::document> items() const;
   std::optional<bool> boolean() const;
   std::optional<std::int64_t> integer() const;
   /// Unchecked: compare it, but do not store it.
@@ -46,7 +46,7 @@ public:
   std::string currency() const;
 
 private:
-  const codec::document* value_ = nullptr;
+  const json::document* value_ = nullptr;
 };
 
 /// 1 to 255 letters, digits, `_` and `-`.

@@ -75,7 +75,7 @@ public:
 
   result<http_call> request(const actors::provider_request& r) const override {
     std::string body;
-    codec::json_writer w{body};
+    json::json_writer w{body};
     if (r.makes_token) {
       w.begin_object().field("card", r.card).end_object();
       auto call = begin("POST", "/v1/tokens", "tokens");
@@ -151,7 +151,7 @@ public:
     auto document = parsed(reply.body);
     json_view body{document};
     // Some encoders write an empty list as null.
-    if (!is_success(reply) || (!body["payments"].is_array() && !body["payments"].is(codec::document::kind::null)))
+    if (!is_success(reply) || (!body["payments"].is_array() && !body["payments"].is(json::document::kind::null)))
       return page_without_list(q, reply, now);
     domain::list_page page;
     page.is = domain::list_page::outcome::listed;

@@ -33,10 +33,10 @@ signature_header signature_header_from(std::string_view text) {
 }
 
 bool is_signed_with(const std::string& secret, const signature_header& header, std::string_view signed_text) {
-  auto mac = http::hmac_sha256{secret}.sign(signed_text);
+  auto mac = crypto::hmac_sha256{secret}.sign(signed_text);
   auto expected = hex({reinterpret_cast<const std::uint8_t*>(mac.data()), mac.size()});
   return std::any_of(header.signatures.begin(), header.signatures.end(),
-                     [&](std::string_view signature) { return http::equal_secrets(signature, expected); });
+                     [&](std::string_view signature) { return crypto::equal_secrets(signature, expected); });
 }
 
 /// Empty if the signature is valid.

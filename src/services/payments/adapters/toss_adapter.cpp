@@ -24,7 +24,7 @@ constexpr std::int64_t card_amount_min = 100;
 constexpr milliseconds transactions_timeout{65'000}; // Toss asks for at least 60 s
 
 std::string basic_credential(const std::string& secret) {
-  auto text = http::base64url(secret + ":");
+  auto text = crypto::base64url(secret + ":");
   std::replace(text.begin(), text.end(), '-', '+');
   std::replace(text.begin(), text.end(), '_', '/');
   return "Authorization: Basic " + text.append((4 - text.size() % 4) % 4, '=');
@@ -40,7 +40,7 @@ std::string korean_time(wall_time t) {
 }
 
 /// Toss takes five values of 2 000 characters, and of 500 by its older documentation. The smaller size is used where it suffices.
-void write_metadata(codec::json_writer& w, std::string_view metadata) {
+void write_metadata(json::json_writer& w, std::string_view metadata) {
   auto fields = metadata_fields(metadata, 500);
   if (fields.size() > 5)
     fields = metadata_fields(metadata, 2'000);
@@ -84,7 +84,7 @@ public:
     if (r.step == charge_step::open ? !r.details.checkout : key.empty())
       return error{errc::bad_value, "Toss's key or the terms of this payment are not known"};
     std::string body;
-    codec::json_writer w{body};
+    json::json_writer w{body};
     w.begin_object();
     if (r.step == charge_step::open) {
       const auto& terms = *r.details.checkout;

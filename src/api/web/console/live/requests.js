@@ -1,4 +1,4 @@
-// What the view asks for while it is open. tests/e2e/console_bench.py reads this table to replay it.
+// What the view asks for while it is open. tests/bench/console_bench.py reads this table to replay it.
 import { api, path } from '../frame/index.js';
 
 const polls = {

@@ -1,8 +1,8 @@
-#include "node/monitoring/news_rules.hpp"
+#include "node/monitoring/staleness_rules.hpp"
 
 #include <catch2/catch.hpp>
 
-namespace news_rules_test {
+namespace staleness_rules_test {
 
 using namespace sluice::node;
 using numbers = std::vector<std::uint32_t>;
@@ -17,4 +17,4 @@ TEST_CASE("news: a node is cut off only if another node may do better", "[node]"
   CHECK(cut_off_partitions({leaderless, leaderless}) == numbers{0, 1}); // it hears no peer that could tell
 }
 
-} // namespace news_rules_test
+} // namespace staleness_rules_test

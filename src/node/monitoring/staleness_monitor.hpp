@@ -4,7 +4,7 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/partition_status_table.hpp"
 #include "actors/peer_desk.hpp"
-#include "platform/views/leader_news.hpp"
+#include "platform/views/leader_liveness.hpp"
 
 #include <mutex>
 #include <optional>
@@ -12,17 +12,17 @@
 
 namespace sluice::node {
 
-class news_monitor {
+class staleness_monitor {
 public:
   struct parts {
     std::uint32_t partitions = 0;
     const actors::peer_desk& peers;
     const actors::partition_status_table& statuses;
-    http::leader_news& news;
+    views::leader_liveness& news;
     actors::job_scheduler& jobs;
   };
 
-  explicit news_monitor(const parts& p);
+  explicit staleness_monitor(const parts& p);
 
   /// The partitions whose leaders this node does not hear although other nodes may. Not empty: clients should use
   /// another node. Thread-safe.

@@ -1,7 +1,7 @@
 // Warnings about the settings of sale_settings.hpp: what is valid but probably not meant.
+#include "domain/definition/json_pointer.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/definition/json_pointer.hpp"
 #include "domain/money.hpp"
 
 #include <set>
@@ -10,10 +10,10 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::size_t sale_doubts_max = 50;
+constexpr std::size_t sale_warnings_max = 50;
 
 void add_doubt(std::vector<definition_error>& doubts, std::string pointer, std::string detail) {
-  if (doubts.size() < sale_doubts_max)
+  if (doubts.size() < sale_warnings_max)
     doubts.push_back({std::move(pointer), std::move(detail)});
 }
 

@@ -9,11 +9,11 @@
 #include <atomic>
 #include <cstdint>
 
-namespace sluice::http {
+namespace sluice::views {
 
 /// News is a publication, or a status in which a node says that it leads. Statuses arrive twice a second on the same
 /// connection as publications, so a quiet event stays current. Reads no clock. Thread-safe and lock-free.
-class leader_news {
+class leader_liveness {
 public:
   /// Longer than a failover, and shorter than a request waits for its answer.
   static constexpr milliseconds silence_max{4'000};
@@ -21,7 +21,7 @@ public:
   static constexpr milliseconds step_max{500};
   static constexpr std::uint32_t partitions_max = 256;
 
-  leader_news() {
+  leader_liveness() {
     for (auto& silence : silences_)
       silence.store(unheard);
   }
@@ -57,4 +57,4 @@ private:
   std::array<std::atomic<milliseconds>, partitions_max> silences_;
 };
 
-} // namespace sluice::http
+} // namespace sluice::views

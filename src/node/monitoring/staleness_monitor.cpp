@@ -1,18 +1,18 @@
-#include "node/monitoring/news_monitor.hpp"
+#include "node/monitoring/staleness_monitor.hpp"
 
+#include "node/monitoring/staleness_rules.hpp"
 #include "services/control/policy/observation.hpp"
-#include "node/monitoring/news_rules.hpp"
 #include "sluice/peer.pb.h"
 
 #include <utility>
 
 namespace sluice::node {
 
-news_monitor::news_monitor(const parts& p) : parts_{p}, is_led_elsewhere_(p.partitions) {
+staleness_monitor::staleness_monitor(const parts& p) : parts_{p}, is_led_elsewhere_(p.partitions) {
   p.jobs.every(milliseconds{200}, "news from leaders", [this](time_point now) { step(now); });
 }
 
-void news_monitor::step(time_point now) {
+void staleness_monitor::step(time_point now) {
   parts_.news.advance(std::chrono::duration_cast<milliseconds>(now - stepped_.value_or(now)));
   stepped_ = now;
   for (std::uint32_t p = 0; p < parts_.partitions; ++p)
@@ -34,7 +34,7 @@ void news_monitor::step(time_point now) {
   is_led_elsewhere_ = std::move(is_led);
 }
 
-std::vector<std::uint32_t> news_monitor::cut_off() const {
+std::vector<std::uint32_t> staleness_monitor::cut_off() const {
   std::vector<partition_news> partitions(parts_.partitions);
   std::lock_guard lock{lock_};
   for (std::uint32_t p = 0; p < partitions.size(); ++p)

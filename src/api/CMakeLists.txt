@@ -1,0 +1,2 @@
+# What clients talk to.
+sluice_modules(OTHERS gate http web)

@@ -1,0 +1,2 @@
+# Types and I/O, without booking logic.
+sluice_modules(PURE core storage OTHERS crypto json net)

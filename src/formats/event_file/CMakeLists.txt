@@ -1,0 +1,1 @@
+sluice_library(sluice_event_file SPEED background LINKS sluice_json sluice_yaml sluice_domain)
