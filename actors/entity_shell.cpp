@@ -61,9 +61,9 @@ void carry(domain::effects& effects, std::uint32_t ordinal, partition::delivered
 /// the rules of the old level. Released levels must replay as they did.
 template <class Message>
 bool is_ahead_of(const entry_time& now, const Message& command) {
-  constexpr std::uint32_t checked_since = 5;
-  return now.level < domain::feature_level() && std::visit([](const auto& body) { return domain::level_of(body); },
-                                                           command) >= std::max(checked_since, now.level + 1);
+  return now.level < domain::feature_level() &&
+         std::visit([](const auto& body) { return domain::level_of(body); }, command) >=
+             std::max(domain::checked_commands_level, now.level + 1);
 }
 
 /// Empty between calls. One for each thread, not for each entity: an effect is large, and there are many sessions.

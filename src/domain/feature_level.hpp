@@ -1,29 +1,125 @@
-// What this program understands beyond what the first one did, and how a newer command is kept out of logs that older
-// programs still read.
+// Feature levels keep new commands and new behaviour out of logs that older programs still read. Level 1 is the first
+// release; every later feature has a constant here.
 #pragma once
 
 #include <cstdint>
 
 namespace sluice::domain {
 
-/// The newest level this program knows. Raised with every command or checkpoint field that older programs do not know:
-///   1  the first
-///   2  an event can be drained; operators' deeds are noted in the cluster's audit
-///   3  an event can move to another partition
-///   4  machines behave by the level of the entry they execute (`entry_time::level`): what they do otherwise from then on is
-///      behind `at.now.level >= 4`, so that older entries, and older nodes beside this one, come to the same state
-///   5  a buyer can cancel a reservation only until the event's `cancelUntil` (cancel_policy.hpp); a log's wall time
-///      can fall (base/core/time/wall_correction.hpp); payment accounts, redirects, external checkout and refunds as records
-///      (payment_types.hpp); the queue's rules of `queue_rules_level`
-///   6  not released yet: deferred removals and erasures, final refusals, screened waiting lists, the index of owners, appeals
-///      of disputes, and the erasure of free text
-/// Logs hold such commands only once the level is active in the cluster (`activate_feature`), which needs every member to
-/// know it. Alone in its file, so that a test can link a program of another level.
+/// The newest level that this program knows. A log holds the commands of a level only once that is active in the cluster
+/// (`activate_feature`), which needs every member to know it. Alone in its source file, so that a test can link a program
+/// of another level.
 std::uint32_t feature_level();
 
-/// From this level on, limits count per person across parties, admission by stock counts people, timeouts are suspended while
-/// nobody can enter, and a changed schedule is announced.
+// Level 2.
+
+/// An event can be drained.
+constexpr std::uint32_t drain_level = 2;
+/// Operators' actions are recorded in the cluster's audit log.
+constexpr std::uint32_t cluster_audit_level = 2;
+
+// Level 3.
+
+/// An event can move to another partition.
+constexpr std::uint32_t event_move_level = 3;
+
+// Level 4. From here on, machines also behave by the level of the entry that they execute (`entry_time::level`),
+// so that older entries and older nodes reach the same state.
+
+/// Absence, admission modes, adaptive rates, and admission by stock.
+constexpr std::uint32_t admission_control_level = 4;
+/// Identity modes that need proof, and callers' keys.
+constexpr std::uint32_t identity_level = 4;
+/// Parties, access codes and lanes.
+constexpr std::uint32_t party_level = 4;
+/// The pre-queue, raffles, and receipts for the queue's order.
+constexpr std::uint32_t raffle_level = 4;
+/// The queue can protect another site.
+constexpr std::uint32_t gate_level = 4;
+/// Bot challenges and bans.
+constexpr std::uint32_t abuse_level = 4;
+/// Notices to buyers.
+constexpr std::uint32_t notices_level = 4;
+/// The schedule overrides a manual open or close; sale statistics.
+constexpr std::uint32_t schedule_level = 4;
+/// A definition cannot take a seat from its owner; blocks know the sale's terms.
+constexpr std::uint32_t seat_ownership_level = 4;
+/// Seats have positions.
+constexpr std::uint32_t seat_positions_level = 4;
+/// Blocks check the limit per user; a hold is extended from its deadline.
+constexpr std::uint32_t hold_terms_level = 4;
+/// A hold can be paid until it expires, even if the sale has closed.
+constexpr std::uint32_t pay_after_close_level = 4;
+/// Lost, refused and stuck payments are detected and can be retried.
+constexpr std::uint32_t payment_recovery_level = 4;
+/// Payments carry the metadata by which the provider lists them.
+constexpr std::uint32_t listed_payments_level = 4;
+/// Warm-up and reconciliation.
+constexpr std::uint32_t sale_checks_level = 4;
+/// Past states can be replayed; the catalogue lists removed events.
+constexpr std::uint32_t history_level = 4;
+/// Key renewal; join tokens, card numbers and plain fingerprints stay out of the log.
+constexpr std::uint32_t secrets_level = 4;
+/// Consumers of the feed.
+constexpr std::uint32_t consumers_level = 4;
+
+// Level 5. It also has `wall_correction_level`, in base/core/time/wall_correction.hpp.
+
+/// Limits and admission by stock count people; timeouts pause; schedule changes are announced.
 constexpr std::uint32_t queue_rules_level = 5;
+/// The event records which admission settings were changed live.
+constexpr std::uint32_t live_settings_level = 5;
+/// Everything in sale_settings.hpp.
+constexpr std::uint32_t sale_settings_level = 5;
+/// Identities from an external provider.
+constexpr std::uint32_t identity_provider_level = 5;
+/// Gate passes name a device.
+constexpr std::uint32_t gate_device_level = 5;
+/// Buyers can cancel only until the event's `cancelUntil`.
+constexpr std::uint32_t cancel_deadline_level = 5;
+/// Payment accounts, redirects, external checkout, refund records, and restores.
+constexpr std::uint32_t accounts_level = 5;
+/// A session lists its holds.
+constexpr std::uint32_t hold_list_level = 5;
+/// Routed holds: rules per buyer, ticket types and buyer groups.
+constexpr std::uint32_t rules_level = 5;
+/// Best available, and seats kept off sale.
+constexpr std::uint32_t seating_level = 5;
+/// Exchanges, returns and cancelled areas.
+constexpr std::uint32_t exchange_level = 5;
+/// Waiting lists.
+constexpr std::uint32_t waiting_list_level = 5;
+/// Bookings by an operator.
+constexpr std::uint32_t box_office_level = 5;
+/// Tickets, check-in, door keys and contact addresses.
+constexpr std::uint32_t tickets_level = 5;
+/// Sales reports.
+constexpr std::uint32_t reports_level = 5;
+/// Erasure and retention of personal data.
+constexpr std::uint32_t erasure_level = 5;
+/// Sender names, overlapping secrets, concurrency, and skipped or deferred records.
+constexpr std::uint32_t delivery_level = 5;
+/// A command is not executed in an entry of a lower level than its own.
+constexpr std::uint32_t checked_commands_level = 5;
+
+// Level 6, which is not released yet.
+
+/// A removal or an erasure waits until its group has no other message in the entry.
+constexpr std::uint32_t deferral_level = 6;
+/// A refusal is its key's outcome; a visit does not end while a hold is being made.
+constexpr std::uint32_t final_answers_level = 6;
+/// Waiting lists skip entries without asking their sessions.
+constexpr std::uint32_t screening_level = 6;
+/// The event indexes who has held or booked.
+constexpr std::uint32_t owner_index_level = 6;
+/// A payment is not restored under the id of a buyer's hold.
+constexpr std::uint32_t hold_check_level = 6;
+/// An event refuses joins before it runs out of queue numbers.
+constexpr std::uint32_t queue_bound_level = 6;
+/// A dispute can be an inquiry, and can change after it was decided.
+constexpr std::uint32_t appeals_level = 6;
+/// Erasures remove free text.
+constexpr std::uint32_t free_text_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

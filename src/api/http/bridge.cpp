@@ -4,6 +4,7 @@
 #include "api/http/cors.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 
 #include <algorithm>
@@ -228,7 +229,7 @@ result<domain::idempotency> bridge::once(const call_ptr& c, const json::document
   c->fingerprinted = json::canonical_json(body);
   c->fingerprinted += '\n';
   c->fingerprinted += c->req.path;
-  bool is_sealed = auth_.has_secrets() && services_.models.catalogue()->feature_level >= 4;
+  bool is_sealed = auth_.has_secrets() && services_.models.catalogue()->feature_level >= domain::secrets_level;
   return is_sealed ? auth_.fingerprints().seal(*key, c->fingerprinted)
                    : auth::plain_fingerprint(*key, c->fingerprinted);
 }
@@ -237,7 +238,7 @@ rpc::requester::on_reply bridge::or_repeat(const call_ptr& c, rpc::requester::on
   return [this, c, done = std::move(done)](const domain::reply& reply, log_index version) {
     const auto* why = std::get_if<domain::refusal>(&reply);
     if (why == nullptr || why->why != errc::idempotency_key_reused || !auth_.has_secrets() ||
-        services_.models.catalogue()->feature_level < 4)
+        services_.models.catalogue()->feature_level < domain::secrets_level)
       return done(reply, version);
     auto key = idempotency_key(c->req);
     requester_.ask(entity_ref::of_session(c->who.event, c->who.user),

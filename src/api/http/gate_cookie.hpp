@@ -2,12 +2,13 @@
 #pragma once
 
 #include "api/http/bridge.hpp"
+#include "domain/feature_level.hpp"
 
 namespace sluice::http {
 
 /// Whether every node reads passes that name a device, and serves a waiting page that keeps the visitor's URL fragment.
 inline bool has_current_gate(bridge& b) {
-  return b.services().models.catalogue()->feature_level >= 5;
+  return b.services().models.catalogue()->feature_level >= domain::gate_device_level;
 }
 
 /// Adds the pass for this visit of c->event to the response. The pass names the device that claimed the turn, because

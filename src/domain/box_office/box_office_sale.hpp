@@ -1,14 +1,14 @@
 // What a reservation records if an operator booked it. Feature level 5.
 #pragma once
 
+#include "domain/feature_level.hpp"
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t box_office_level = 5;
 
 /// How a box office booking is paid. Sluice only records it.
 enum class tender : std::uint8_t { complimentary = 0, cash = 1, terminal = 2, invoice = 3 };

@@ -38,7 +38,7 @@ void catalogue::apply(const moment& at, const catalogue_message& m, effects& out
 
 /// For the audit. Not before every program knows that fact: what an entry gives must be equal on all of them.
 void catalogue::audit(cluster_changed what, effects& out) const {
-  if (state_.feature_level >= 2)
+  if (state_.feature_level >= cluster_audit_level)
     out.push_back(fact{std::move(what)});
 }
 
@@ -195,7 +195,7 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
       std::erase_if(state_.lost_events, [&](const auto& lost) { return lost.slug == n.slug; });
     else if (state_.feature_level >= accounts_level && state_.lost_events.size() < events_max)
       state_.lost_events.push_back({n.event, n.slug}); // its payments belong to the event that is applied again
-    if (state_.feature_level >= 4)
+    if (state_.feature_level >= history_level)
       state_.former_events.push_back({n.event, n.slug});
     if (state_.former_events.size() > events_max)
       state_.former_events.erase(state_.former_events.begin());

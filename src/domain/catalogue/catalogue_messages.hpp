@@ -4,6 +4,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/definition/sale_settings.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
 
 #include <cstdint>
@@ -55,7 +56,9 @@ struct add_key {
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.hash)(3, m.role)(4, m.request_id)(5, m.by); }
 
-  std::uint32_t level() const { return role == key_role::door ? 5 : role == key_role::caller ? 4 : 1; }
+  std::uint32_t level() const {
+    return role == key_role::door ? tickets_level : role == key_role::caller ? identity_level : 1;
+  }
 };
 
 /// Command.
@@ -246,7 +249,7 @@ struct renew_keys {
     f.bytes(1, m.wrapped_keys).bytes(2, m.replaced_keys)(3, m.by)(4, m.request_id);
   }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return secrets_level; }
 };
 
 /// Who may not join, hold or pay for a while.
@@ -271,7 +274,7 @@ struct ban_client {
 
   static void fields(auto& m, auto& f) { f(1, m.what)(2, m.request_id)(3, m.detail); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return abuse_level; }
 };
 
 /// Command. Feature level 4.
@@ -284,7 +287,7 @@ struct lift_ban {
 
   static void fields(auto& m, auto& f) { f(1, m.client)(2, m.by)(3, m.request_id); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return abuse_level; }
 };
 
 /// Command. Records in the audit what an operator did that no other log entry shows.
@@ -299,7 +302,7 @@ struct note_deed {
 
   static void fields(auto& m, auto& f) { f(1, m.what)(2, m.subject)(3, m.detail)(4, m.by)(5, m.request_id); }
 
-  static std::uint32_t level() { return 2; }
+  static std::uint32_t level() { return cluster_audit_level; }
 };
 
 // ---- events ----------------------------------------------------------------------------------------------------------
@@ -316,7 +319,7 @@ struct register_event {
 
   static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.request_id)(3, m.lost); }
 
-  std::uint32_t level() const { return lost.value != 0 ? 5 : 1; }
+  std::uint32_t level() const { return lost.value != 0 ? accounts_level : 1; }
 };
 
 /// Note of an event: what the catalogue lists.

@@ -63,7 +63,7 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
   auto* known = present(c.name);
   bool is_repeat = known != nullptr && known->disk == c.disk;
   // Names and disks are no secrets: whoever asks again shows what it was let in with.
-  if (is_repeat && (at.now.level < 4 || has_let_in(c))) {
+  if (is_repeat && (at.now.level < secrets_level || has_let_in(c))) {
     out.push_back(answer{joined_reply{known->id, known->generation, state_.replication}});
     return;
   }
@@ -84,7 +84,7 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
   }
   auto& token = state_.join_tokens[c.token_hash];
   token.spent = true;
-  if (at.now.level >= 4)
+  if (at.now.level >= secrets_level)
     token.spent_by = c.disk;
   node_entry node{{}, c.name, c.peer_address,     c.http_address, c.disk,
                   1,  c.role, node_state::active, c.version,      c.feature_level};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/feed_offset.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 
@@ -22,9 +23,6 @@ inline bool may_precede(const feed_position& from, const feed_position& to) {
   return from.is_before(to) || from.index < to.index;
 }
 
-constexpr std::uint32_t consumers_level = 4;
-/// Adds sender names, overlapping secrets, a chosen concurrency, and skipped and deferred records.
-constexpr std::uint32_t delivery_level = 5;
 constexpr const char* generation_over_text =
     "the consumer's members or offset changed: join again, and read from the offset that you get";
 

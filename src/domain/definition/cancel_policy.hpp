@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/time/time.hpp"
+#include "domain/feature_level.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -9,9 +10,6 @@
 #include <string_view>
 
 namespace sluice::domain {
-
-/// The feature level from which the deadline is enforced and an event can set its own.
-constexpr std::uint32_t cancel_deadline_level = 5;
 
 /// At most one member is set. With none, buyers can cancel until the event starts.
 struct cancel_policy {

@@ -10,6 +10,7 @@
 #include "domain/definition/sale_settings.hpp"
 #include "domain/definition/settings.hpp"
 #include "domain/definition/time_slot.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
 
 #include <array>
@@ -77,31 +78,31 @@ inline constexpr setting<admission_settings> admission_table[] = {
         8, "awayAfterSeconds", 0, 3'600,
         "time without a poll or heartbeat after which a waiting user counts as away; the queue skips such "
         "users and admits them first when they return; 0 disables this")
-        .since(4),
+        .since(admission_control_level),
     number<&admission_settings::away_ttl_seconds>(
         9, "awayTtlSeconds", 0, 604'800, "how long the queue entry of a user who is away is kept; 0 means 30 minutes")
-        .since(4),
+        .since(admission_control_level),
     flag<&admission_settings::admit_by_stock>(10, "admitByStock",
                                               "whether to admit only as many users as the remaining seats can serve")
-        .since(4),
+        .since(admission_control_level),
     choice<&admission_settings::mode>(
         11, "mode", mode_words,
         "who must queue: with `auto`, users who arrive while others wait or a limit is reached; with "
         "`always`, everyone; with `off`, nobody; `reject` refuses new users")
-        .since(4),
+        .since(admission_control_level),
     number<&admission_settings::queue_above_per_minute>(
         12, "queueAbovePerMinute", 0, 6'000'000,
         "join rate per minute above which every user must queue; 0 disables this")
-        .since(4),
+        .since(admission_control_level),
     flag<&admission_settings::adaptive>(
         13, "adaptive",
         "whether to lower the admission rate automatically while the payment provider, the nodes or the shop "
         "are overloaded")
-        .since(4),
+        .since(admission_control_level),
     number<&admission_settings::slowest_per_minute>(
         14, "slowestPerMinute", 0, 6'000'000,
         "lowest admission rate per minute that `adaptive` can set; 0 means a tenth of `usersPerMinute`")
-        .since(4),
+        .since(admission_control_level),
 };
 
 void admission_settings::fields(auto& m, auto& f) {
@@ -434,52 +435,52 @@ inline constexpr setting<event_definition> event_table[] = {
         19, "identity", identity_words,
         "how users are identified: `trusted` accepts any `userId`, `anonymous` generates one, `keyed` accepts "
         "a `userId` only from callers with a key, `signed` takes it from a token that your site signs")
-        .since(4, 2),
+        .since(identity_level, 2),
     number<&event_definition::pre_queue_seconds>(
         20, "preQueueSeconds", 0, 604'800,
         "how long before the sale opens users can join the queue; 0 means not before it opens")
-        .since(4),
+        .since(raffle_level),
     flag<&event_definition::receipts>(
         21, "receipts", "whether users get signed receipts with which anyone can verify the order of the queue")
-        .since(4),
+        .since(raffle_level),
     flag<&event_definition::raffle>(
         22, "raffle",
         "whether users who join before the sale opens are admitted in random order instead of arrival order")
-        .since(4),
+        .since(raffle_level),
     number<&event_definition::party_size>(
         23, "partySize", 0, 20,
         "maximum size of a party, which shares one queue entry and the sum of its members' limits; 0 disables "
         "parties")
-        .since(4),
+        .since(party_level),
     choice<&event_definition::gate>(
         24, "gate", gate_words,
         "whether the queue protects another site: with `fixed`, a visit ends after `activeTtlSeconds`; with "
         "`renewed`, it ends after that long without a request to the site")
-        .since(4),
+        .since(gate_level),
     choice<&event_definition::gate_when_down>(
         25, "gateWhenDown", gate_failure_words,
         "what the gate does while the event's queue is unavailable: `closed` admits no new users, `open` "
         "admits all requests (fail-open)")
-        .since(4),
+        .since(gate_level),
     choice<&event_definition::challenge>(
         26, "challenge", challenge_words,
         "who must solve a bot challenge: with `at-join`, every user; with `on-score`, users who behave like "
         "bots; `dry-run` only counts those users")
-        .since(4),
+        .since(abuse_level),
     choice<&event_definition::notices>(
         27, "notices", notice_words,
         "languages of the notifications, sent by webhook or e-mail, that tell buyers about their turn and "
         "their bookings")
-        .since(4),
+        .since(notices_level),
     choice<&event_definition::warm_up>(
         28, "warmUp", warm_up_words,
         "effect of the readiness check of stock, nodes and payment provider before the sale: `warn` only "
         "reports a failure, `require` keeps the sale closed until the check passes")
-        .since(4),
+        .since(sale_checks_level),
     choice<&event_definition::history>(
         29, "history", history_words,
         "how far back `sluicectl replay --state` can show the full state of the event, a block or a session")
-        .since(4),
+        .since(history_level),
     number<&event_definition::checkout_seconds>(
         30, "checkoutSeconds", 10, 1'800,
         "how long a buyer has to pay on the provider's page or in the shop's checkout; the seats stay reserved meanwhile")

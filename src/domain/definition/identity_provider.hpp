@@ -1,13 +1,13 @@
 // Whose tokens name the users of an event with `identity: signed`, beyond the single `identityKey`.
 #pragma once
 
+#include "domain/feature_level.hpp"
+
 #include <cstdint>
 #include <string>
 #include <vector>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t identity_provider_level = 5;
 
 struct identity_provider {
   std::string issuer = {};                 // what `iss` must be; empty: anything

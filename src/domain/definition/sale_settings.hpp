@@ -1,6 +1,8 @@
 // The parts of an event file that describe ticket types, rules per buyer, special seats and series.
 #pragma once
 
+#include "domain/feature_level.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -9,9 +11,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-/// The feature level that every setting in this file needs.
-constexpr std::uint32_t sale_settings_level = 5;
 
 constexpr std::size_t buyer_groups_max = 32;
 constexpr std::size_t ticket_types_max = 32;

@@ -1,6 +1,7 @@
 // What an event is told of the checks that nodes run on it: the warm-up before its sale, and reconciliation. Feature level 4.
 #pragma once
 
+#include "domain/feature_level.hpp"
 #include "domain/session/session_messages.hpp"
 
 #include <optional>
@@ -47,7 +48,7 @@ struct note_mismatches {
 
   static void fields(auto& m, auto& f) { f(1, m.found)(2, m.request_id); }
 
-  std::uint32_t level() const { return found.awaits_list || found.awaits_orders ? accounts_level : 4; }
+  std::uint32_t level() const { return found.awaits_list || found.awaits_orders ? accounts_level : sale_checks_level; }
 };
 
 /// Command of an operator: a mismatch is dealt with. With `parts`, a sale that only the payment provider knows is booked; their
@@ -68,7 +69,7 @@ struct settle_mismatch {
     f(1, m.mismatch)(2, m.what)(3, m.detail)(4, m.by)(5, m.request_id)(6, m.reservation)(7, m.parts)(8, m.amount);
   }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return sale_checks_level; }
 };
 
 /// Command of a node: what came of a warm-up of that revision.
@@ -82,7 +83,7 @@ struct note_warm_up {
 
   static void fields(auto& m, auto& f) { f(1, m.revision)(2, m.failure)(3, m.by)(4, m.request_id); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return sale_checks_level; }
 };
 
 } // namespace sluice::domain

@@ -210,7 +210,7 @@ void event::on(const moment& at, const control_event& c, effects& out) {
     what = "pause";
     break;
   case event_action::resume:
-    if (at.now.level >= schedule_counts && phase(at.now.wall) == event_phase::closed)
+    if (at.now.level >= schedule_level && phase(at.now.wall) == event_phase::closed)
       return refuse("the event is closed; open it instead");
     if (head_.paused)
       head_.paused = false; // a drain goes on behind it
@@ -228,7 +228,7 @@ void event::on(const moment& at, const control_event& c, effects& out) {
     if (!has_opened(at.now.wall) && phase(at.now.wall) == event_phase::prequeue)
       return refuse("the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens");
     head_.closed_by_hand = true;
-    if (at.now.level >= schedule_counts && definition().sale_opens_at && at.now.wall < *definition().sale_opens_at &&
+    if (at.now.level >= schedule_level && definition().sale_opens_at && at.now.wall < *definition().sale_opens_at &&
         !is_planted(planted::closed_for_good))
       head_.opened_by_hand = head_.closed_by_hand = head_.draining = head_.paused =
           false; // until the schedule opens it
@@ -336,7 +336,8 @@ void event::on(const moment& at, const set_admission& c, effects& out) {
     auto changed = std::make_shared<placed_event>(*head_.placed);
     changed->definition.admission = settings;
     for (const auto& row : admission_table)
-      if (auto& names = changed->set_live; at.now.level >= 5 && row.text_in(settings) != row.text_in(before) &&
+      if (auto& names = changed->set_live; at.now.level >= live_settings_level &&
+                                           row.text_in(settings) != row.text_in(before) &&
                                            std::find(names.begin(), names.end(), row.name) == names.end())
         names.emplace_back(row.name);
     ++changed->revision;
@@ -344,7 +345,7 @@ void event::on(const moment& at, const set_admission& c, effects& out) {
     configure_room(at, out);
     std::string detail;
     for (const auto& row : admission_table)
-      if (auto now = row.text_in(settings); now != row.text_in(before) && at.now.level >= schedule_counts)
+      if (auto now = row.text_in(settings); now != row.text_in(before) && at.now.level >= schedule_level)
         ((((detail += detail.empty() ? "" : ", ") += row.name) += ' ') += row.text_in(before) + " -> ") += now;
     out.push_back(fact{
         event_changed{"admission", settings.users_per_minute, settings.max_active_users, c.by, std::move(detail)}});
@@ -380,7 +381,7 @@ void event::on(const moment& at, const sale_settled& t, effects& out) {
   head_.revenue += t.amount;
   if (t.seats > 0) {
     head_.last_sale = at.now.wall;
-    if (at.now.level >= schedule_counts && !t.is_by_operator) {
+    if (at.now.level >= schedule_level && !t.is_by_operator) {
       head_.purchases += t.people;
       head_.purchased += static_cast<std::uint64_t>(t.seats);
     }
@@ -459,7 +460,7 @@ void event::tell_sale_window(const moment& at, effects& out) {
   if (open == head_.window_told_open || (!open && is_planted(planted::sale_never_closes)))
     return;
   head_.window_told_open = open;
-  if (open && head_.sold == 0 && head_.sold_out == wall_time{} && at.now.level >= schedule_counts)
+  if (open && head_.sold == 0 && head_.sold_out == wall_time{} && at.now.level >= schedule_level)
     head_.opened = at.now.wall;
   for (const auto& block : head_.placed->blocks)
     out.push_back(tell{ref_of(block), sale_window{open}});

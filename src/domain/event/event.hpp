@@ -116,10 +116,6 @@ struct event_head {
   owner_index owners; // since feature level 6
 };
 
-/// The feature level from which a sale closed by hand still opens when its file says, and a later opening in the file closes
-/// one opened by hand.
-constexpr std::uint32_t schedule_counts = 4;
-
 /// The event machine. Owned by one entity actor, hence unsynchronised. Deterministic.
 /// `begin` and `finish` frame each superstep's messages: lapses and promotions happen there, once for all of them.
 class event {

@@ -12,6 +12,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/event/check_messages.hpp"
 #include "domain/exchange/exchange_messages.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -47,7 +48,8 @@ struct define_event {
     if (after_restore)
       return accounts_level;
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
-    return std::max({is_new ? 4u : 1u, definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+    return std::max({is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
+                     definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
                      definition.retention_seconds == 0 ? 1u : erasure_level,
@@ -89,13 +91,12 @@ struct control_event {
 
   static void fields(auto& m, auto& f) { f(1, m.action)(2, m.text)(3, m.force)(4, m.by)(5, m.request_id); }
 
-  std::uint32_t level() const { return action == event_action::draw ? 4 : action == event_action::drain ? 2 : 1; }
+  std::uint32_t level() const {
+    return action == event_action::draw ? raffle_level : action == event_action::drain ? drain_level : 1;
+  }
 };
 
-/// From this feature level, a removal or an erasure waits until its group has no other message left in the entry.
-constexpr std::uint32_t deferral_level = 6;
-
-/// Below `deferral_level` it waits so many supersteps. No other chain of messages is longer, unless it meets a definition.
+/// Below `deferral_level`, a removal or an erasure waits so many supersteps. No other chain of messages is longer, unless it meets a definition.
 constexpr std::uint32_t removal_steps = 10;
 
 /// Tell of an event to itself: decide about the removal `steps` supersteps later, after all else that the entry does to
@@ -130,7 +131,9 @@ struct join {
 
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code)(100, m.groups); }
 
-  std::uint32_t level() const { return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : 4; }
+  std::uint32_t level() const {
+    return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : party_level;
+  }
 };
 
 /// Command of the holder of a queue token.
@@ -172,7 +175,7 @@ struct mark_away {
 
   static void fields(auto& m, auto& f) { f.steps(1, m.tickets); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the holder of the queue token was heard of again. Feature level 4.
@@ -184,7 +187,7 @@ struct come_back {
 
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.ticket); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the line's rate, within what the event allows. Feature level 4.
@@ -196,7 +199,7 @@ struct steer {
 
   static void fields(auto& m, auto& f) { f(1, m.users_per_minute)(2, m.why); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the admission rate that the payment account's rate limit allows this event; 0: no limit.
@@ -220,7 +223,7 @@ struct draw_places {
 
   static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return raffle_level; }
 };
 
 /// Command of a node: its signed word on the order of the line so far. Feature level 4.
@@ -231,7 +234,7 @@ struct state_order {
 
   static void fields(auto& m, auto& f) { f(1, m.statement); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return raffle_level; }
 };
 
 /// Command of a node: the owners of these tickets used the site behind the gate lately. Feature level 4.
@@ -242,7 +245,7 @@ struct renew_visits {
 
   static void fields(auto& m, auto& f) { f.steps(1, m.tickets); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return gate_level; }
 };
 
 /// Note of the ranking: counts up to this sequence have arrived.

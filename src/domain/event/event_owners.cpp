@@ -7,13 +7,6 @@
 
 namespace sluice::domain {
 
-namespace {
-
-/// From this feature level, a payment is not restored under the id of a buyer's hold.
-constexpr std::uint32_t hold_check_level = 6;
-
-} // namespace
-
 reply event::owner_of(const reservation_id& id) const {
   if (auto known = head_.restored.find(id); known != head_.restored.end())
     return owner_reply{known->second.owner()};

@@ -16,9 +16,6 @@ namespace sluice::domain {
 
 namespace {
 
-/// From here on seats are looked at one by one, and blocks know what holds are made under.
-constexpr std::uint32_t seats_have_owners = 4;
-
 /// A definition behind others of its entry waits so many supersteps: two for each of those that ask their blocks.
 constexpr std::uint32_t definition_steps = 4;
 
@@ -71,7 +68,7 @@ void event::consider(const moment& at, std::shared_ptr<const define_event> wish,
       out.push_back(tell{entity_ref::of_event(number_), put_off_definition{std::move(wish), steps - 1}});
     return;
   }
-  bool looks = at.now.level >= seats_have_owners;
+  bool looks = at.now.level >= seat_ownership_level;
   if (founded() && definition() == c.definition && !(looks && has_conflicts(*head_.placed))) {
     out.push_back(answer{event_reply{number_, head_.placed->revision, false}});
     return;
@@ -182,7 +179,7 @@ void event::apply_definition(const moment& at, const define_event& c, const take
   if (is_proven_from_now_on)
     placed->names_from = std::chrono::floor<std::chrono::seconds>(at.now.wall) + std::chrono::seconds{1};
   auto before = std::exchange(head_.placed, std::make_shared<const placed_event>(std::move(*placed)));
-  if (at.now.level >= schedule_counts && !is_planted(planted::opened_for_good) && before &&
+  if (at.now.level >= schedule_level && !is_planted(planted::opened_for_good) && before &&
       before->definition.sale_opens_at != definition().sale_opens_at && definition().sale_opens_at &&
       at.now.wall < *definition().sale_opens_at)
     head_.opened_by_hand = head_.closed_by_hand = head_.draining = head_.paused = false;
@@ -211,7 +208,7 @@ void event::apply_definition(const moment& at, const define_event& c, const take
 }
 
 void event::look_through(const moment& at, effects& out) {
-  if (at.now.level < seats_have_owners || asked_ || !head_.terms_told.currency.empty())
+  if (at.now.level < seat_ownership_level || asked_ || !head_.terms_told.currency.empty())
     return;
   tell_sale_terms(at, out);
   auto own = std::make_shared<const define_event>(define_event{definition(), 0, {}, {}, true});
@@ -251,7 +248,7 @@ void event::tell_blocks(const moment& at, const placed_event* before, effects& o
       for (const auto& seat : block.seats)
         seats.seats.push_back({seat.category, seat.retired ? 0 : prices.at(seat.category), !seat.on_sale()});
       out.push_back(tell{entity_ref::of_seat_block(number_, block.number), std::move(seats)});
-      if (at.now.level >= seats_have_owners)
+      if (at.now.level >= seat_ownership_level)
         name_seats(known, block, out);
     }
     if (known)
@@ -267,7 +264,7 @@ void event::tell_blocks(const moment& at, const placed_event* before, effects& o
 }
 
 void event::tell_sale_terms(const moment& at, effects& out) {
-  if (at.now.level < seats_have_owners)
+  if (at.now.level < seat_ownership_level)
     return;
   sale_terms terms{definition().currency, definition().limit_per_user, definition().payment,
                    head_.cancellation.has_value(), uses_routed_holds(definition()) || tracks_seats()};

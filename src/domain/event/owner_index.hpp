@@ -2,13 +2,12 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "domain/feature_level.hpp"
 
 #include <cstdint>
 #include <vector>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t owner_index_level = 6;
 
 /// Rows of the queue table, one bit each.
 class row_set {

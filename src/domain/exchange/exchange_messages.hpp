@@ -3,6 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -14,8 +15,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t exchange_level = 5;
 
 constexpr std::size_t exchanges_max = 100; // of one hold and its booking
 

@@ -2,6 +2,7 @@
 // frozen. It must be refused again, even if it could succeed by then.
 #pragma once
 
+#include "domain/feature_level.hpp"
 #include "domain/replies.hpp"
 
 #include <optional>
@@ -9,9 +10,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-/// From this feature level a refusal is its key's outcome, and a visit does not end while one of its holds is being made.
-constexpr std::uint32_t final_answers_level = 6;
 
 constexpr std::chrono::hours idempotency_key_retention{24};
 

@@ -5,6 +5,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/stock/parts.hpp"
 
 #include <cstdint>
@@ -14,9 +15,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-/// The feature level of payment accounts, redirects, external checkout, and refunds as records.
-constexpr std::uint32_t accounts_level = 5;
 
 /// The value of an event's `payment` for a shop that takes the money itself. No account can have this name.
 constexpr std::string_view external_payment = "external";
@@ -154,9 +152,6 @@ enum class refund_source : std::uint8_t {
 constexpr bool is_known(refund_source s) {
   return s >= refund_source::buyer && s <= refund_source::shop;
 }
-
-/// The feature level from which a dispute can be an inquiry, and can change again after it was decided.
-constexpr std::uint32_t appeals_level = 6;
 
 /// Of all disputes of one payment together.
 enum class dispute_state : std::uint8_t {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "domain/feature_level.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -10,8 +11,6 @@
 #include <string_view>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t erasure_level = 5;
 
 /// "erased-" and 26 characters. It differs from event to event, and is random once `salt` is deleted.
 std::string alias_for(std::string_view salt, event_number event, std::string_view user);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "domain/facts.hpp"
+#include "domain/feature_level.hpp"
 
 #include <cstdint>
 #include <string>
@@ -12,9 +13,6 @@ namespace sluice::domain {
 
 struct consumer;
 struct session_state;
-
-/// The feature level from which erasures remove free text.
-constexpr std::uint32_t free_text_level = 6;
 
 constexpr std::string_view erased_text = "(erased)";
 

@@ -11,7 +11,6 @@ namespace {
 
 /// Queue entries have 32-bit numbers that are never used again, and a raffle gives everybody a second one.
 constexpr std::uint32_t queue_entries_max = 1'000'000'000;
-constexpr std::uint32_t queue_bound_level = 6;
 
 /// Every join brings its claims, but a code is given only once. Only these groups end with a new queue entry.
 std::vector<std::string> groups_without_codes(const event_definition& d) {
@@ -50,7 +49,7 @@ void event::note_end(const ended_ticket& ended, effects& out) {
 }
 
 void event::on(const moment& at, const join& c, effects& out) {
-  if (at.now.level >= 4 && definition().identity != identity_mode::trusted && !c.proven) {
+  if (at.now.level >= identity_level && definition().identity != identity_mode::trusted && !c.proven) {
     // The bridge has yet to hear that the event asks for more than a name.
     out.push_back(answer{refusal{errc::node_not_ready, "the event has just changed how people join; try again", {}}});
     return;

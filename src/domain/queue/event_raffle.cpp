@@ -8,9 +8,8 @@
 namespace sluice::domain {
 
 void event::time_raffle(const moment& at, effects& out) {
-  constexpr std::uint32_t raffles = 4; // the feature level that knows them
   using enum raffle_state::stage;
-  if (at.now.level < raffles)
+  if (at.now.level < raffle_level)
     return;
   auto& r = head_.raffle;
   if (!has_opened(at.now.wall)) {

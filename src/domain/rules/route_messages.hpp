@@ -6,6 +6,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_sale.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/rules/type_counts.hpp"
 #include "domain/stock/parts.hpp"
 
@@ -16,8 +17,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t rules_level = 5;
 
 struct refusal;
 

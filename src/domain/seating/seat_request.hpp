@@ -3,15 +3,13 @@
 
 #include "base/core/errc.hpp"
 #include "base/core/ids.hpp"
+#include "domain/feature_level.hpp"
 
 #include <compare>
 #include <cstdint>
 #include <vector>
 
 namespace sluice::domain {
-
-/// The feature level of best available and of seats kept off sale.
-constexpr std::uint32_t seating_level = 5;
 
 constexpr std::uint32_t best_quantity_max = 100;
 

@@ -152,7 +152,7 @@ void area::on(const moment& at, const pin_hold& t, effects& out) {
     out.push_back(tell{holder, part_pinned{t.hold, number_, 0, why}});
     return;
   }
-  if (state_.stopped || (!state_.sale_open && at.now.level < pays_after_close)) {
+  if (state_.stopped || (!state_.sale_open && at.now.level < pay_after_close_level)) {
     out.push_back(
         tell{holder, part_pinned{t.hold, number_, 0, state_.stopped ? errc::sale_stopped : errc::event_closed}});
     return;

@@ -5,6 +5,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/exchange/exchange_messages.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/pulse.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -37,9 +38,6 @@ struct define_area {
   std::uint32_t category = 0;
   std::int64_t price = 0;
 };
-
-/// The feature level from which a hold can be paid until it ends, although the sale closed meanwhile.
-constexpr std::uint32_t pays_after_close = 4;
 
 /// Of the event: the sale opened or closed.
 struct sale_window {

@@ -1,6 +1,7 @@
 // Commands and queries about tickets and contact addresses. All need feature level 5.
 #pragma once
 
+#include "domain/feature_level.hpp"
 #include "domain/tickets/contact.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 
@@ -9,7 +10,6 @@
 
 namespace sluice::domain {
 
-constexpr std::uint32_t tickets_level = 5;
 constexpr std::size_t scan_id_bytes_max = 64;
 
 /// Command to a session, after the bridge has verified the ticket's code. Answered with `scan_reply`. The same `scan_id`

@@ -6,6 +6,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/result.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/stock/parts.hpp"
 
 #include <cstdint>
@@ -15,11 +16,6 @@
 #include <vector>
 
 namespace sluice::domain {
-
-constexpr std::uint32_t waiting_list_level = 5;
-
-/// From this feature level the event knows the standing of everybody who waits, and skips entries without asking their sessions.
-constexpr std::uint32_t screening_level = 6;
 
 /// An entry of any of an event's waiting lists, counted from 1 in the order of joining.
 using entry_number = id<struct entry_number_tag, std::uint32_t>;

@@ -18,8 +18,6 @@ namespace sluice::control {
 /// Name of a marker file that exists in a data folder while a restore into it is incomplete; sluicectl looks for it.
 constexpr const char* restore_begun = "restoring";
 
-/// From this feature level on, payments carry the metadata by which the provider lists them.
-constexpr std::uint32_t listed_payments_level = 4;
 /// Name of the store's fact that the data was restored or recovered from a cluster below that level: "1".
 constexpr const char* unlisted_fact = "unlisted-payments";
 

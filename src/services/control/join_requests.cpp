@@ -1,6 +1,7 @@
 #include "services/control/join_requests.hpp"
 
 #include "base/crypto/crypto.hpp"
+#include "domain/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "services/control/policy/peer_address.hpp"
 #include "sluice/peer.pb.h"
@@ -67,7 +68,7 @@ void handle_join_request(const join_context& context, const link::join_request& 
   auto catalogue = context.models.catalogue();
   // The node must present the token itself, since its hash is in logs and backups. Older programs send only the hash;
   // from feature level 4 on they cannot join.
-  if (!request.token.empty() || catalogue->feature_level >= 4)
+  if (!request.token.empty() || catalogue->feature_level >= domain::secrets_level)
     command->token_hash = crypto::sha256_hex(request.token);
   if (!catalogue->founded)
     return done({}, "this cluster is not founded yet; try again");

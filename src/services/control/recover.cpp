@@ -1,5 +1,6 @@
 #include "actors/partition.hpp"
 #include "cluster/partition/wire.hpp"
+#include "domain/feature_level.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
@@ -118,7 +119,7 @@ void recover_unsafe(storage::log_store& store, const std::string& cluster) {
     lost = before + (lost.empty() ? "" : ", " + lost); // an earlier recovery that no founding followed
   store.put_fact(outdated_fact, "");                   // even an outdated copy is all there is
   store.put_fact("founder", "1");                      // lets partitions without a replica here start empty
-  if (std::stoul(store.get_fact("feature-level").value_or("1")) < listed_payments_level)
+  if (std::stoul(store.get_fact("feature-level").value_or("1")) < domain::listed_payments_level)
     store.put_fact(unlisted_fact, "1");
   store.put_fact("founding-epoch", std::to_string(epoch));
   store.put_fact("lost", lost);

@@ -3,6 +3,7 @@
 #include "base/json/document.hpp"
 #include "base/storage/snapshot_sink.hpp"
 #include "cluster/partition/wire.hpp"
+#include "domain/feature_level.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
 #include "services/control/identity.hpp"
@@ -171,7 +172,7 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
     put_in_force(store, m.partitions[p], records[p]);
   // Founding raises the feature level, so this is the last moment at which the old one is known.
   bool is_listed = std::any_of(records.begin(), records.end(),
-                               [](const auto& r) { return r.feature_level() >= listed_payments_level; });
+                               [](const auto& r) { return r.feature_level() >= domain::listed_payments_level; });
   store.put_fact(unlisted_fact, is_listed ? "" : "1");
   // Last: until the folder has an identity, an interrupted restore can start over.
   found_restored(store, name, static_cast<std::uint32_t>(m.partitions.size()), m.epoch + 1);

@@ -4,6 +4,7 @@
 #include "base/json/times.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/sale_checks.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/payment/restores.hpp"
 #include "domain/privacy/retention.hpp"
 #include "platform/auth/verification_key.hpp"
@@ -61,7 +62,7 @@ bool forget_seating_hints(domain::event_definition& d) {
 
 void adapt_to_level(declared_event& declared, std::uint32_t level) {
   auto& [definition, doubts] = declared;
-  if (level < 4 && domain::has_positions(definition)) {
+  if (level < domain::seat_positions_level && domain::has_positions(definition)) {
     domain::forget_positions(definition);
     doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
                                    "activate-feature 4)"});

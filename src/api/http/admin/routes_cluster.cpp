@@ -209,8 +209,7 @@ void move_event(bridge& b, const call_ptr& c) {
   };
   if (!read_body(b, c, false, fields))
     return;
-  constexpr std::uint32_t moves_from_level = 3; // see domain/feature_level.hpp
-  if (b.services().models.catalogue()->feature_level < moves_from_level)
+  if (b.services().models.catalogue()->feature_level < domain::event_move_level)
     return b.fail(c, errc::version_too_old,
                   "moving events needs feature level 3; activate it with: sluicectl cluster activate-feature 3");
   c->parameters = {slug};

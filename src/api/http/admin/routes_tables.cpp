@@ -1,6 +1,7 @@
 // Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
 #include "api/http/feed_calls.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/feature_level.hpp"
 #include "services/reports/report_text.hpp"
 
 #include <spdlog/spdlog.h>
@@ -14,8 +15,6 @@ namespace sluice::http::routes {
 namespace {
 
 using reports::report_kind;
-
-constexpr std::uint32_t reports_level = 5;
 
 struct table_request {
   reports::report_query query;
@@ -141,7 +140,7 @@ bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
 
 void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector<event_number>& events,
                const std::string& time_zone) {
-  if (!has_table_parameters(b, c, kind) || !b.is_active(c, reports_level))
+  if (!has_table_parameters(b, c, kind) || !b.is_active(c, domain::reports_level))
     return;
   auto request = read_table_request(c->req, kind);
   if (!request)

@@ -2,6 +2,7 @@
 #include "api/http/public/hold_request.hpp"
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -52,8 +53,7 @@ void show_hold(bridge& b, const call_ptr& c) {
 }
 
 void list_holds(bridge& b, const call_ptr& c) {
-  constexpr std::uint32_t lists_holds = 5; // below this feature level, a leader may answer without them
-  if (!b.is_active(c, lists_holds))
+  if (!b.is_active(c, domain::hold_list_level))
     return;
   b.partitions().ask(session_of(c), domain::ask_reservations{}, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))

@@ -6,6 +6,7 @@
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
@@ -85,8 +86,7 @@ void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key
 
 void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number,
                           rpc::requester::on_reply done) {
-  constexpr std::uint32_t numbers_stay_out = 4; // feature level from which card numbers stay out of the log
-  if (b.services().models.catalogue()->feature_level < numbers_stay_out || b.services().node.cards == nullptr) {
+  if (b.services().models.catalogue()->feature_level < domain::secrets_level || b.services().node.cards == nullptr) {
     command.card = std::move(number);
     return b.propose_once(c, command, std::move(done));
   }

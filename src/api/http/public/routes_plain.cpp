@@ -7,6 +7,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
+#include "domain/feature_level.hpp"
 
 #include <algorithm>
 
@@ -198,9 +199,9 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   if (!v.text.empty())
     page.add("<p class=\"message\">" + html_escaped(v.text) + "</p>");
   using state = domain::ticket_state;
-  constexpr std::uint32_t keeps_turns = 5; // from this feature level on, a turn waits for a postponed sale
   bool is_early = v.phase == domain::event_phase::prequeue || v.phase == domain::event_phase::scheduled;
-  if (v.state == state::admitted && is_early && b.services().models.catalogue()->feature_level >= keeps_turns) {
+  if (v.state == state::admitted && is_early &&
+      b.services().models.catalogue()->feature_level >= domain::queue_rules_level) {
     page.paragraph(page.say("Your turn is kept until the sale opens. This page refreshes itself.",
                             "판매가 시작될 때까지 내 차례가 유지됩니다. 이 화면은 자동으로 새로 고쳐집니다."));
     if (v.opens_at)

@@ -4,6 +4,7 @@
 #include "domain/definition/placement.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/feature_level.hpp"
 
 #include <algorithm>
 #include <set>
@@ -79,7 +80,7 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
         if (seat < b.seats.size() && domain::is_taken(b.seats[seat]))
           taken.seats[block.number].push_back(seat);
     });
-  bool looks = feature_level >= 4;
+  bool looks = feature_level >= domain::seat_ownership_level;
   auto made = domain::place(placed.number, &placed, stock, next, looks ? &taken : nullptr, force);
   if (!made)
     return made.why();
@@ -93,7 +94,7 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   const auto& current = plan.definition();
   const auto& set_live = plan.placed().set_live;
   // Below level 5 the log does not say where a setting came from.
-  bool may_be_set_live = feature_level < 5 && plan.placed().revision > 1;
+  bool may_be_set_live = feature_level < domain::live_settings_level && plan.placed().revision > 1;
   for (const auto& row : domain::admission_table) {
     auto live = row.text_in(current.admission);
     bool was_set_live = std::find(set_live.begin(), set_live.end(), row.name) != set_live.end();
@@ -123,7 +124,8 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
       event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
   bool tells_queue = has_queue && (next.starts_at != current.starts_at || next.sale_opens_at != current.sale_opens_at);
-  if (next.notices != domain::notice_languages::off && feature_level >= 5 && (tells_buyers || tells_queue))
+  if (next.notices != domain::notice_languages::off && feature_level >= domain::queue_rules_level &&
+      (tells_buyers || tells_queue))
     doubts.push_back({"/notices", std::string{"sends the new time to everybody "} +
                                       (tells_buyers ? "with a booking or " : "") +
                                       "in the queue at once, which cannot be undone"});

@@ -2,6 +2,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 
 #include "base/core/time/wall_correction.hpp"
+#include "domain/feature_level.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -125,7 +126,6 @@ void line_checker::on(const entry_stamp&, event_number event, const domain::sale
 
 /// What was done by hand counts no more.
 void line_checker::back_to_schedule(const entry_stamp& at, line& l) {
-  constexpr std::uint32_t schedule_level = 4;
   if (at.level >= schedule_level)
     l.flags = {};
 }
