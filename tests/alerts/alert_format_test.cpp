@@ -25,7 +25,7 @@ alert expiring(std::string file) {
 
 TEST_CASE("alert texts: every alert has both languages and a section of the runbook", "[alerts]") {
   std::set<std::string> anchors;
-  std::ifstream runbook{test::source_tree() / "docs" / "runbook.md"};
+  std::ifstream runbook{test::source_tree() / "docs/reference/runbook.md"};
   for (std::string line; std::getline(runbook, line);)
     if (line.starts_with("##")) {
       auto anchor = '#' + ascii_lower_case(line.substr(line.find(' ') + 1));

@@ -1,5 +1,5 @@
 // Compares forecasts with what then happened in simulated sales. `analytics_tests "[backtest]"` prints the table of
-// docs/forecast.md.
+// docs/explanation/forecast.md.
 #include "analytics/simulated_sale.hpp"
 
 #include <iostream>

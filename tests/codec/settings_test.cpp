@@ -51,10 +51,10 @@ std::string schema_of(const setting<Owner>& s) {
 } // namespace
 
 TEST_CASE("settings: the manual's table has their rows", "[codec][settings]") {
-  auto manual = text_of("docs/event-files.md");
+  auto manual = text_of("docs/reference/event-file.md");
   auto has = [&](const std::string& row) {
     if (manual.find(row) == std::string::npos)
-      FAIL_CHECK("docs/event-files.md needs this row:\n" << row);
+      FAIL_CHECK("docs/reference/event-file.md needs this row:\n" << row);
   };
   for (const auto& row : domain::event_table)
     has(manual_row(row, ""));
@@ -63,10 +63,10 @@ TEST_CASE("settings: the manual's table has their rows", "[codec][settings]") {
 }
 
 TEST_CASE("settings: the page about robots has the rows of limits", "[codec][settings]") {
-  auto manual = text_of("docs/robots.md");
+  auto manual = text_of("docs/how-to/integrate/rate-limits.md");
   for (const auto& row : domain::limit_table)
     if (manual.find(manual_row(row, "")) == std::string::npos)
-      FAIL_CHECK("docs/robots.md needs this row:\n" << manual_row(row, ""));
+      FAIL_CHECK("docs/how-to/integrate/rate-limits.md needs this row:\n" << manual_row(row, ""));
 }
 
 TEST_CASE("settings: openapi.json has their schemas", "[codec][settings]") {

@@ -14,7 +14,7 @@ using namespace sluice;
 TEST_CASE("runbook page: every code's link has its anchor, and no link leaves the node", "[console]") {
   auto page = test::test_node{}.get("/admin/runbook").body;
   std::vector<std::string> codes{"TEST"};
-  std::ifstream runbook{test::source_tree() / "docs" / "runbook.md"};
+  std::ifstream runbook{test::source_tree() / "docs/reference/runbook.md"};
   for (std::string line; std::getline(runbook, line);)
     if (line.starts_with("### "))
       codes.push_back(line.substr(4));

@@ -43,7 +43,7 @@ finding only_finding(const observation& o) {
 } // namespace
 
 TEST_CASE("runbook: it has one section for each code, with the code's severity and scope", "[diagnosis]") {
-  std::ifstream runbook{test::source_tree() / "docs" / "runbook.md"};
+  std::ifstream runbook{test::source_tree() / "docs/reference/runbook.md"};
   REQUIRE(runbook.is_open());
   std::multiset<std::string> sections;
   for (std::string line; std::getline(runbook, line);) {

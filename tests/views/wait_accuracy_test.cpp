@@ -1,4 +1,4 @@
-// Wait estimates against the real waits of simulated sales. `views_tests "[.accuracy]"` prints the figures of docs/http.md.
+// Wait estimates against the real waits of simulated sales. `views_tests "[.accuracy]"` prints the figures of docs/reference/http.md.
 #include "views/wait_simulation.hpp"
 
 #include <algorithm>

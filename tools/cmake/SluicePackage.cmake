@@ -51,9 +51,15 @@ install(FILES "${packaging}/completion" DESTINATION share/bash-completion/comple
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo/" DESTINATION ${documents}/examples COMPONENT programs
         PATTERN festival.yaml EXCLUDE) # it needs the payment account that tools/run sets up
-foreach(page going-live monitoring runbook)
-  install(FILES "${PROJECT_SOURCE_DIR}/docs/${page}.md" DESTINATION ${documents} COMPONENT programs)
+# These pages of the manual are installed side by side, so the links between them lose their folders.
+foreach(page how-to/integrate/going-live.md how-to/operate/monitoring.md reference/runbook.md)
+  cmake_path(GET page FILENAME name)
+  add_custom_command(OUTPUT "${made}/${name}" DEPENDS "${PROJECT_SOURCE_DIR}/docs/${page}" VERBATIM
+    COMMAND sed -E "s,[(][./a-z-]*/(going-live|monitoring|runbook)[.]md,(\\1.md,g" "${PROJECT_SOURCE_DIR}/docs/${page}" > "${made}/${name}")
+  list(APPEND installed_pages "${made}/${name}")
 endforeach()
+add_custom_target(installed-pages ALL DEPENDS ${installed_pages})
+install(FILES ${installed_pages} DESTINATION ${documents} COMPONENT programs)
 install(DIRECTORY "${packaging}/monitoring" DESTINATION share/sluice COMPONENT programs)
 
 install(FILES "${PROJECT_SOURCE_DIR}/cluster/sluiced.service" "${packaging}/sandbox-provider.service"

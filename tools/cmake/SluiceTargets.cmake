@@ -1,4 +1,4 @@
-# How libraries, programs and their translation units are declared. docs/contributing.md explains the choices.
+# How libraries, programs and their translation units are declared. docs/development/contributing.md explains the choices.
 
 # Three quarters of the compile time go into optimisation, so only code that serves buyers' requests gets all of it.
 set(SLUICE_OPTIMISE_hot "")

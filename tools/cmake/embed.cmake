@@ -86,10 +86,11 @@ function(page folder name)
   file(WRITE "${FOLDER}/${name}" "${html}")
 endfunction()
 
-# runbook(): docs/runbook.md as a page, with the anchors that alerts link to. Links to other pages of the manual become their names.
+# runbook(): docs/reference/runbook.md as a page, with the anchors that alerts link to. Links to other pages become their paths.
 function(runbook)
   find_program(CMARK cmark-gfm REQUIRED)
-  execute_process(COMMAND "${CMARK}" --extension table "${WEB}/../../../docs/runbook.md" OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND "${CMARK}" --extension table "${WEB}/../../../docs/reference/runbook.md"
+                  OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   string(REGEX MATCHALL "<h[23]>[^<;]+<" headings "${text}")
   foreach(heading IN LISTS headings)
     string(REGEX REPLACE "^<h.>|[^A-Za-z0-9_ -]" "" id "${heading}")
@@ -98,7 +99,8 @@ function(runbook)
     string(REGEX REPLACE "^(<h.)" "\\1 id=\"${id}\"" anchored "${heading}")
     string(REPLACE "${heading}" "${anchored}" text "${text}")
   endforeach()
-  string(REGEX REPLACE "<a href=\"([a-z-]+\\.md)[^\"]*\">(([^<]|</?code>)*)</a>" "\\2 <small>(docs/\\1)</small>" text "${text}")
+  string(REGEX REPLACE "<a href=\"([a-z-]+\\.md)" "<a href=\"../reference/\\1" text "${text}")
+  string(REGEX REPLACE "<a href=\"\\.\\./([a-z/-]+\\.md)[^\"]*\">(([^<]|</?code>)*)</a>" "\\2 <small>(docs/\\1)</small>" text "${text}")
   string(REPLACE "<table>" "<table tabindex=\"0\">" text "${text}") # it scrolls on a phone
   page(console runbook.html)
   file(READ "${FOLDER}/runbook.html" html)

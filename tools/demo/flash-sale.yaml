@@ -1,5 +1,5 @@
 # A shop's limited release: 1 000 items in sizes, one of each product for a customer, paid in the shop's own checkout.
-# See docs/flash-sale.md, which starts the example shop.
+# See docs/tutorials/flash-sale.md, which starts the example shop.
 id: drop
 name: Spring Collection
 startsAt: 2030-03-15T10:00

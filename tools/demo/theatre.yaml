@@ -1,4 +1,4 @@
-# A theatre's run of twenty performances, with adult and child prices and house seats. See docs/theatre.md.
+# A theatre's run of twenty performances, with adult and child prices and house seats. See docs/tutorials/theatre.md.
 id: hamlet
 name: Hamlet
 venue: Opera House

@@ -1,4 +1,4 @@
-# A term's course registration: 300 sections with times, credits and waiting lists. See docs/university.md.
+# A term's course registration: 300 sections with times, credits and waiting lists. See docs/tutorials/university.md.
 id: registration
 name: Course Registration, Autumn 2030
 include: imported/courses.yaml # the sections, imported from courses.csv

@@ -1,5 +1,5 @@
 // A shop that takes payments itself, for events with `payment: external`. It charges nobody, and keeps its orders in memory.
-// docs/external-checkout.md explains the flow. It needs Node.js 18 or later, and nothing else.
+// docs/how-to/integrate/external-checkout.md explains the flow. It needs Node.js 18 or later, and nothing else.
 //
 //     SLUICE_KEY=<caller key> node shop.mjs SLUICE_URL[,SLUICE_URL…] PORT [URL of Sluice's pages]
 import { createHash, randomUUID, timingSafeEqual } from 'node:crypto';

@@ -14,7 +14,7 @@ add_custom_command(
   COMMAND "${CMAKE_COMMAND}" "-DESBUILD=${ESBUILD}" "-DWEB=${CMAKE_CURRENT_SOURCE_DIR}" "-DFOLDER=${CMAKE_CURRENT_BINARY_DIR}/served"
           -P "${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake"
   COMMAND embed-pages served embedded_pages.cpp
-  DEPENDS ${pages} embed-pages "${PROJECT_SOURCE_DIR}/docs/runbook.md" "${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake")
+  DEPENDS ${pages} embed-pages "${PROJECT_SOURCE_DIR}/docs/reference/runbook.md" "${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake")
 add_library(sluice_web STATIC embedded_pages.cpp)
 sluice_compile(sluice_web cold none)
 target_link_libraries(sluice_web PUBLIC ZLIB::ZLIB)

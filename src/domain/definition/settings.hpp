@@ -1,5 +1,5 @@
 // A setting of an event is one row of a table: event files, the admin API, checks, differences, the wire format,
-// `sluicectl`, openapi.json and the table in docs/event-files.md all follow from it.
+// `sluicectl`, openapi.json and the table in docs/reference/event-file.md all follow from it.
 #pragma once
 
 #include <algorithm>

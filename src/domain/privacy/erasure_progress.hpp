@@ -1,4 +1,4 @@
-// What other modules derive from the catalogue's list of erasures. The deadlines are those of docs/personal-data.md.
+// What other modules derive from the catalogue's list of erasures. The deadlines are those of docs/how-to/sell/personal-data.md.
 #pragma once
 
 #include "domain/privacy/erasure_ledger.hpp"

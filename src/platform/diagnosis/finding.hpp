@@ -1,5 +1,5 @@
 // A finding is one thing that an operator should know about a node, the cluster or a sale. Its code is stable, and has
-// a section in docs/runbook.md.
+// a section in docs/reference/runbook.md.
 #pragma once
 
 #include "base/core/time/time.hpp"

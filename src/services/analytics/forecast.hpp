@@ -1,4 +1,4 @@
-// Projects the wait and the time of sell-out with a fluid model of the queue; docs/forecast.md has the method and its error.
+// Projects the wait and the time of sell-out with a fluid model of the queue; docs/explanation/forecast.md has the method and its error.
 // Reads no clock. It is not replicated and decides nothing in a sale, so it may use floating point.
 #pragma once
 

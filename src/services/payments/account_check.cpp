@@ -68,7 +68,7 @@ check_item judge_connection(const account_settings& account, const call_result& 
 check_item judge_key(const account_settings& account, const check_evidence& e) {
   const auto& a = e.answer;
   auto replace = "put a valid key into the file that " + option_of(account, "secret-file") + " names";
-  constexpr const char* grant = "grant the key the permissions that docs/going-live.md lists";
+  constexpr const char* grant = "grant the key the permissions that docs/how-to/integrate/going-live.md lists";
   if (a.fault == domain::call_fault::key_refused && a.status == 403)
     return {"key", check_verdict::failed, with_detail("the key lacks a permission", a.detail), grant};
   if (a.fault == domain::call_fault::key_refused)
@@ -106,16 +106,16 @@ check_item judge_list(const domain::list_page& page) {
   using outcome = domain::list_page::outcome;
   if (page.is == outcome::listed && page.fault == domain::call_fault::key_refused)
     return {"list", check_verdict::warning, "the key lacks the permission to list disputes",
-            "grant the key the permissions that docs/going-live.md lists"};
+            "grant the key the permissions that docs/how-to/integrate/going-live.md lists"};
   if (page.is == outcome::listed)
     return {"list", check_verdict::ok, "the provider lists its payments"};
   if (page.is == outcome::not_offered)
     return {"list", check_verdict::warning,
             "the provider offers no list of payments, so a restore cannot find payments made after the backup",
-            "implement the list that docs/payments.md describes"};
+            "implement the list that docs/reference/provider-protocol.md describes"};
   if (page.fault == domain::call_fault::key_refused)
     return {"list", check_verdict::failed, with_detail("the key lacks the permission to list payments", page.failure),
-            "grant the key the permissions that docs/going-live.md lists"};
+            "grant the key the permissions that docs/how-to/integrate/going-live.md lists"};
   return {"list", check_verdict::warning, with_detail("the list of payments could not be read", page.failure),
           "try again; reconciliation needs the list"};
 }
@@ -123,7 +123,7 @@ check_item judge_list(const domain::list_page& page) {
 check_item judge_page(const domain::provider_answer& opened, const std::optional<domain::provider_answer>& expired) {
   auto failed = [](const char* what, const domain::provider_answer& a) {
     const char* fix = a.fault == domain::call_fault::key_refused
-                          ? "grant the key the permissions that docs/going-live.md lists"
+                          ? "grant the key the permissions that docs/how-to/integrate/going-live.md lists"
                       : a.fault == domain::call_fault::invalid
                           ? "correct what the provider names, in its dashboard or with its support"
                           : "try again, and check the provider's status";
@@ -145,7 +145,7 @@ check_item judge_refusal(const refused_call& refused, const account_state& after
           with_detail(refused.calls + " were refused since " + json::to_text(refused.since) + " (" +
                           std::to_string(refused.count) + " in a row)",
                       refused.reason),
-          "see PAYMENT_CALLS_REFUSED in docs/runbook.md"};
+          "see PAYMENT_CALLS_REFUSED in docs/reference/runbook.md"};
 }
 
 check_item judge_public_url(const account_settings& account, const std::string& url) {

@@ -16,7 +16,7 @@ namespace sluice::privacy {
 
 namespace {
 
-constexpr std::chrono::minutes rest_max{10}; // counts towards the deadline in docs/personal-data.md
+constexpr std::chrono::minutes rest_max{10}; // counts towards the deadline in docs/how-to/sell/personal-data.md
 /// The node's fact that has `installed_snapshots` as of the last time they were known to hold no erased names.
 constexpr const char* clean_snapshots_fact = "purged.snapshots";
 

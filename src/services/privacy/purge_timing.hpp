@@ -10,7 +10,7 @@
 
 namespace sluice::privacy {
 
-/// The trim of the logs waits this long for a rush to pass, and then each node's purge does. See docs/personal-data.md.
+/// The trim of the logs waits this long for a rush to pass, and then each node's purge does. See docs/how-to/sell/personal-data.md.
 inline constexpr std::chrono::minutes rush_wait_max{15};
 
 /// Unsynchronised.

@@ -20,7 +20,7 @@ struct mismatch {
   enum class repair : std::uint8_t { none, book, cancel };
 
   std::string id = {};        // stays the same while the difference does
-  std::string_view kind = {}; // as docs/checks.md lists them
+  std::string_view kind = {}; // as docs/how-to/operate/checks.md lists them
   /// Of a payment, it begins the audit text of an acceptance, and so tells an accepted difference from a new one. Rewording
   /// it makes accepted mismatches appear again.
   std::string detail = {};

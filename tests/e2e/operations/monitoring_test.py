@@ -103,7 +103,7 @@ class Dashboard(unittest.TestCase):
         self.assertTrue(all(errors[1:]), errors)
 
     def test_the_rules_link_to_sections_of_the_runbook(self):
-        headings = re.findall(r"(?m)^#+ (.*)$", (REPOSITORY / "docs/runbook.md").read_text())
+        headings = re.findall(r"(?m)^#+ (.*)$", (REPOSITORY / "docs/reference/runbook.md").read_text())
         anchors = re.findall(r'runbook\.md#([\w-]+)"', (MONITORING / "rules.yml").read_text())
         self.assertTrue(anchors)
         self.assertLessEqual(set(anchors), {h.lower().replace(" ", "-") for h in headings})

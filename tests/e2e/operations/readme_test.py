@@ -17,8 +17,9 @@ import unittest
 from harness import OUTPUT, PROGRAMS, REPOSITORY, Client, Customer, free_port, main, wait_for
 from hosted_provider import HostedProvider
 
-PAGES = ["README.md", "docs/first-sale.md", "docs/event-files.md", "docs/gate.md", "docs/robots.md", "docs/feed.md", "docs/checks.md",
-         "docs/theatre.md", "docs/university.md", "docs/flash-sale.md"]
+PAGES = ["README.md", "docs/tutorials/first-sale.md", "docs/how-to/sell/events.md", "docs/how-to/integrate/gate.md",
+         "docs/how-to/integrate/rate-limits.md", "docs/reference/feed.md", "docs/how-to/operate/checks.md",
+         "docs/tutorials/theatre.md", "docs/tutorials/university.md", "docs/tutorials/flash-sale.md"]
 SAMPLE = """\
 # Title
 Some words.

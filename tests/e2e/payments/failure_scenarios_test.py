@@ -1,4 +1,4 @@
-"""The five failures of docs/operating.md, on real processes."""
+"""The five failures of docs/how-to/operate/troubleshooting.md, on real processes."""
 import http.server
 import json
 import secrets

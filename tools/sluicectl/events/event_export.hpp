@@ -1,4 +1,4 @@
-// event export: writes everything about one event to a file, and can then delete the event. docs/operating.md describes
+// event export: writes everything about one event to a file, and can then delete the event. docs/how-to/sell/events.md describes
 // the file.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Estimates how long somebody in a queue still waits, or says why that is unknown. docs/http.md has the method and its accuracy.
+// Estimates how long somebody in a queue still waits, or says why that is unknown. docs/reference/http.md has the method and its accuracy.
 #pragma once
 
 #include "base/core/time/clock_source.hpp"

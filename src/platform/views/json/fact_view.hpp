@@ -1,4 +1,4 @@
-// Facts as JSON: schema 1 of the feed, as docs/feed.md and openapi.json have it. Fields and types are only ever added.
+// Facts as JSON: schema 1 of the feed, as docs/reference/feed.md and openapi.json have it. Fields and types are only ever added.
 #pragma once
 
 #include "base/json/document.hpp"

@@ -1,4 +1,4 @@
-// Sluice's own provider protocol; see docs/payments.md. The `state` in an answer decides, whatever the HTTP status.
+// Sluice's own provider protocol; see docs/reference/provider-protocol.md. The `state` in an answer decides, whatever the HTTP status.
 #include "base/core/text/text_id.hpp"
 #include "services/payments/adapters/adapters.hpp"
 #include "services/payments/adapters/answer_reading.hpp"
