@@ -213,6 +213,14 @@ TEST_CASE("crypto: sealed keys open with their own key only", "[http][tokens]") 
   CHECK_FALSE(unseal(key, "short"));
 }
 
+TEST_CASE("crypto: base64 has the standard alphabet and padding", "[http][tokens]") {
+  CHECK(crypto::base64("").empty());
+  CHECK(crypto::base64("f") == "Zg==");
+  CHECK(crypto::base64("fo") == "Zm8=");
+  CHECK(crypto::base64("foo") == "Zm9v");
+  CHECK(crypto::base64("\xfb\xff") == "+/8=");
+}
+
 TEST_CASE("crypto: base64url has one text per value", "[http][tokens]") {
   CHECK(base64url("\xff\xfe") == "__4");
   CHECK(from_base64url("__4") == "\xff\xfe");

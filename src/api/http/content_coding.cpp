@@ -1,7 +1,8 @@
 #include "api/http/content_coding.hpp"
 
+#include "base/core/text/ascii.hpp"
+
 #include <algorithm>
-#include <cctype>
 
 #include <zlib.h>
 
@@ -61,11 +62,11 @@ content_coding best_coding(std::string_view accept_encoding, content_coding most
         best = std::max(best, coding);
     item.clear();
   };
-  for (unsigned char c : accept_encoding) {
+  for (char c : accept_encoding) {
     if (c == ',')
       take_item();
     else if (c != ' ' && c != '\t')
-      item += static_cast<char>(std::tolower(c));
+      item += ascii_lower_case(c);
   }
   take_item();
   return best;

@@ -1,5 +1,7 @@
 #include "api/http/request_parsing.hpp"
 
+#include "base/core/text/ascii.hpp"
+
 #include <boost/beast/core/string.hpp>
 
 #include <algorithm>
@@ -78,7 +80,7 @@ std::optional<std::chrono::milliseconds> preferred_wait(const net::request& r, s
   std::string text;
   for (char c : r.prefer)
     if (c != ' ' && c != '\t' && c != '"')
-      text += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      text += ascii_lower_case(c);
   text.insert(0, 1, ',');
   auto at = text.find(",wait=");
   if (at == std::string::npos)

@@ -22,6 +22,9 @@ std::array<std::uint8_t, Size> random_bytes() {
   return bytes;
 }
 
+/// RFC 4648 base64 with the standard alphabet and padding.
+std::string base64(std::string_view bytes);
+
 std::string base64url(std::string_view bytes);
 void append_base64url(std::string& out, std::string_view bytes);
 /// Accepts only unpadded base64url with unused bits zero, so that each value has exactly one text. Empty otherwise.

@@ -1,5 +1,7 @@
 #include "base/net/client_address.hpp"
 
+#include "base/core/text/edited_text.hpp"
+
 #include <boost/asio/ip/address.hpp>
 
 #include <algorithm>
@@ -10,13 +12,7 @@ namespace sluice::net {
 namespace {
 
 constexpr std::array<std::uint8_t, 12> v4_prefix{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF};
-
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view blanks = " \t\"";
-  auto first = text.find_first_not_of(blanks);
-  return first == std::string_view::npos ? std::string_view{}
-                                         : text.substr(first, text.find_last_not_of(blanks) - first + 1);
-}
+constexpr std::string_view blanks_and_quotes = " \t\"";
 
 /// Without a port: "192.0.2.1:443" or "[2001:db8::1]:443".
 std::string_view host_in(std::string_view text) {
@@ -43,7 +39,7 @@ bool is_within(const client_address& address, std::initializer_list<std::string_
 
 std::optional<client_address> client_address::from(std::string_view text) {
   boost::system::error_code failed;
-  auto parsed = boost::asio::ip::make_address(std::string{host_in(trimmed(text))}, failed);
+  auto parsed = boost::asio::ip::make_address(std::string{host_in(trimmed_view(text, blanks_and_quotes))}, failed);
   if (failed)
     return std::nullopt;
   auto v6 =
@@ -77,7 +73,7 @@ client_address client_address::network(unsigned v4_bits, unsigned bits) const {
 }
 
 std::optional<address_range> address_range::from(std::string_view text) {
-  text = trimmed(text);
+  text = trimmed_view(text, blanks_and_quotes);
   auto slash = text.find('/');
   auto first = client_address::from(text.substr(0, slash));
   if (!first)

@@ -1,12 +1,12 @@
 #include "base/net/http_client.hpp"
 
+#include "base/core/text/ascii.hpp"
 #include "base/net/address_guard.hpp"
 #include "base/net/smtp_session.hpp"
 
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <cctype>
 #include <cstdlib>
 #include <mutex>
 #include <optional>
@@ -128,10 +128,8 @@ private:
     curl_easy_getinfo(handle(), CURLINFO_RETRY_AFTER, &seconds);
     response_.retry_after = std::chrono::seconds{seconds};
     for (curl_header* h = nullptr; (h = curl_easy_nextheader(handle(), CURLH_HEADER, -1, h)) != nullptr;) {
-      std::string name{h->name};
-      std::transform(name.begin(), name.end(), name.begin(), [](unsigned char c) { return std::tolower(c); });
       std::string_view value{h->value};
-      response_.headers.emplace(std::move(name),
+      response_.headers.emplace(ascii_lower_case(h->name),
                                 value.substr(0, value.find('\r'))); // libcurl 7 keeps an empty one's CR
     }
   }

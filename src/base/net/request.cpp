@@ -4,20 +4,6 @@
 
 namespace sluice::net {
 
-namespace {
-
-int hex_value(char c) {
-  if (c >= '0' && c <= '9')
-    return c - '0';
-  if (c >= 'a' && c <= 'f')
-    return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F')
-    return c - 'A' + 10;
-  return -1;
-}
-
-} // namespace
-
 bool names_tag(std::string_view if_none_match, std::string_view tag) {
   auto opaque = [](std::string_view text) { return text.starts_with("W/") ? text.substr(2) : text; };
   tag = opaque(tag);
@@ -48,11 +34,10 @@ std::optional<std::string> percent_decoded(std::string_view text) {
     }
     if (i + 2 >= text.size())
       return std::nullopt;
-    int high = hex_value(text[i + 1]);
-    int low = hex_value(text[i + 2]);
-    if (high < 0 || low < 0 || (high == 0 && low == 0))
+    auto byte = from_hex(text.substr(i + 1, 2));
+    if (!byte || byte->front() == '\0')
       return std::nullopt;
-    decoded += static_cast<char>(high << 4 | low);
+    decoded += *byte;
     i += 2;
   }
   if (!is_utf8(decoded))

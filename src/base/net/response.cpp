@@ -1,5 +1,6 @@
 #include "base/net/response.hpp"
 
+#include "base/core/text/ascii.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 
@@ -218,7 +219,7 @@ std::string title_of(errc e) {
     else if (title.empty())
       title += c;
     else
-      title += static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+      title += ascii_lower_case(c);
   }
   return title;
 }

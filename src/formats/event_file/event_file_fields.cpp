@@ -1,5 +1,6 @@
 #include "formats/event_file/event_file_fields.hpp"
 
+#include "base/core/text/edited_text.hpp"
 #include "domain/money.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
@@ -27,8 +28,7 @@ void add_codes(json::object_reader& r, const json::document& d, std::vector<std:
     auto code = access_code(typed);
     if (code.empty())
       continue;
-    auto first = typed.find_first_not_of(' ');
-    auto inner = typed.substr(first, typed.find_last_not_of(' ') - first + 1);
+    auto inner = trimmed_view(typed, " ");
     if (std::count(inner.begin(), inner.end(), ' ') > 1)
       doubts.push_back({r.pointer_to("codes"),
                         "have \"" + std::string{inner.substr(0, 60)} +

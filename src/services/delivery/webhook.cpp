@@ -10,13 +10,6 @@ namespace {
 
 constexpr std::string_view secret_prefix = "whsec_";
 
-std::string padded_base64(std::string_view bytes) {
-  auto text = crypto::base64url(bytes);
-  std::replace(text.begin(), text.end(), '-', '+');
-  std::replace(text.begin(), text.end(), '_', '/');
-  return text.append((4 - text.size() % 4) % 4, '=');
-}
-
 /// RFC 2047: lines of at most 76 characters, each with whole letters.
 std::string encoded_words(std::string_view text) {
   constexpr std::size_t word_bytes = 39;
@@ -27,7 +20,7 @@ std::string encoded_words(std::string_view text) {
       --size;
     words.append(words.empty() ? "" : "\r\n ")
         .append("=?UTF-8?B?")
-        .append(padded_base64(text.substr(0, size)))
+        .append(crypto::base64(text.substr(0, size)))
         .append("?=");
     text.remove_prefix(size);
   }
@@ -48,7 +41,7 @@ std::string mailbox_text(const std::string& name, const std::string& address) {
 
 std::string new_webhook_secret() {
   auto bytes = crypto::random_bytes<32>();
-  return std::string{secret_prefix} + padded_base64(std::string{bytes.begin(), bytes.end()});
+  return std::string{secret_prefix} + crypto::base64(std::string{bytes.begin(), bytes.end()});
 }
 
 std::optional<std::string> webhook_key(std::string_view secret) {
@@ -59,7 +52,7 @@ std::optional<std::string> webhook_key(std::string_view secret) {
   std::replace(text.begin(), text.end(), '+', '-');
   std::replace(text.begin(), text.end(), '/', '_');
   auto key = crypto::from_base64url(text);
-  return key && key->size() >= 24 && key->size() <= 64 && padded_base64(*key) == secret ? key : std::nullopt;
+  return key && key->size() >= 24 && key->size() <= 64 && crypto::base64(*key) == secret ? key : std::nullopt;
 }
 
 std::vector<std::string> webhook_fields(const std::vector<std::string>& keys, const std::string& id, wall_time now,
@@ -69,7 +62,7 @@ std::vector<std::string> webhook_fields(const std::vector<std::string>& keys, co
   std::string signatures = "webhook-signature:";
   for (const auto& key : keys) {
     auto signature = crypto::hmac_sha256{key}.sign(content);
-    signatures.append(" v1,").append(padded_base64({signature.data(), signature.size()}));
+    signatures.append(" v1,").append(crypto::base64({signature.data(), signature.size()}));
   }
   return {"webhook-id: " + id, "webhook-timestamp: " + seconds, std::move(signatures)};
 }
@@ -98,7 +91,7 @@ std::string mail_text(const notice& what, const std::string& sender, const std::
   for (char c : what.text)
     (body += c == '\n' ? "\r" : "") += c;
   for (std::size_t at = 0; at < body.size(); at += line_bytes)
-    text.append(padded_base64(std::string_view{body}.substr(at, line_bytes))).append("\r\n");
+    text.append(crypto::base64(std::string_view{body}.substr(at, line_bytes))).append("\r\n");
   return text;
 }
 

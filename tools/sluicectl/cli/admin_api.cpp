@@ -21,14 +21,8 @@ node_address address_or_throw(const std::string& url) {
   return *address;
 }
 
-std::string trimmed(std::string text) {
-  while (!text.empty() && (text.back() == '\n' || text.back() == '\r' || text.back() == ' '))
-    text.pop_back();
-  return text;
-}
-
 std::string checked_key(std::string key, const std::string& from) {
-  key = trimmed(std::move(key));
+  key.erase(key.find_last_not_of(" \r\n") + 1);
   bool ok = !key.empty() && key.size() <= key_bytes_max;
   for (char c : key)
     ok = ok && c > 0x20 && c < 0x7F;

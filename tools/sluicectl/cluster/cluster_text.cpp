@@ -1,5 +1,6 @@
 #include "sluicectl/cluster/cluster_text.hpp"
 
+#include "base/core/text/ascii.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/finding_json.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -14,12 +15,6 @@ namespace sluice::ctl {
 namespace {
 
 using json::document;
-
-std::string lower(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
-  return text;
-}
 
 std::string joined(const std::vector<std::string>& parts) {
   std::string text;
@@ -96,9 +91,9 @@ void add_nodes(std::vector<std::string>& lines, const node_list& nodes) {
   table t{{"NODE", "ID", "ROLE", "STATE", "REACHABLE", "PEER ADDRESS", "HTTP ADDRESS", "VERSION", "DISK FREE"}};
   for (const auto& [id, node] : nodes.all()) {
     const auto* disk = node->find("diskFreeBytes");
-    t.add({nodes.name_of(id), std::to_string(id), lower(text_in(*node, "role")), lower(text_in(*node, "state")),
-           reachable(*node) ? "yes" : "NO", text_in(*node, "peerAddress"), text_in(*node, "httpAddress"),
-           text_in(*node, "version"), disk ? size_text(disk->integer) : std::string{}});
+    t.add({nodes.name_of(id), std::to_string(id), ascii_lower_case(text_in(*node, "role")),
+           ascii_lower_case(text_in(*node, "state")), reachable(*node) ? "yes" : "NO", text_in(*node, "peerAddress"),
+           text_in(*node, "httpAddress"), text_in(*node, "version"), disk ? size_text(disk->integer) : std::string{}});
   }
   for (auto& line : t.lines())
     lines.push_back(std::move(line));

@@ -1,9 +1,8 @@
 #include "sluicectl/events/logo.hpp"
 
+#include "base/crypto/crypto.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "sluicectl/events/event_text.hpp"
-
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -31,14 +30,6 @@ std::string_view kind_of(std::string_view bytes) {
   return bytes.substr(0, 1'000).find("<svg") != std::string_view::npos ? "svg+xml" : "";
 }
 
-std::string base64(std::string_view bytes) {
-  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');
-  auto size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                              reinterpret_cast<const unsigned char*>(bytes.data()), static_cast<int>(bytes.size()));
-  text.resize(static_cast<std::size_t>(size));
-  return text;
-}
-
 } // namespace
 
 void take_in_logo(json::document& event, const std::string& path, std::vector<json::document_error>& errors) {
@@ -61,7 +52,7 @@ void take_in_logo(json::document& event, const std::string& path, std::vector<js
   auto kind = kind_of(bytes);
   if (kind.empty())
     return fail(file.string() + " is not a PNG, JPEG, WebP, GIF or SVG image");
-  logo->text = "data:image/" + std::string{kind} + ";base64," + base64(bytes);
+  logo->text = "data:image/" + std::string{kind} + ";base64," + crypto::base64(bytes);
 }
 
 } // namespace sluice::ctl

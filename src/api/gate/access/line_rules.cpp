@@ -3,6 +3,7 @@
 #include "api/gate/access/request_path.hpp"
 #include "api/gate/access/rule_path.hpp"
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "base/core/text/text_id.hpp"
 
 #include <algorithm>
@@ -12,17 +13,13 @@ namespace sluice::gate {
 
 namespace {
 
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view blanks = " \t\r\n";
-  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
-  return text.substr(0, text.find_last_not_of(blanks) + 1);
-}
+constexpr std::string_view rule_blanks = " \t\r\n";
 
 std::vector<std::string_view> entries_of(std::string_view text, char separator) {
   std::vector<std::string_view> entries;
   while (!text.empty()) {
     auto end = std::min(text.find(separator), text.size());
-    entries.push_back(trimmed(text.substr(0, end)));
+    entries.push_back(trimmed_view(text.substr(0, end), rule_blanks));
     text.remove_prefix(std::min(end + 1, text.size()));
   }
   return entries;
@@ -34,14 +31,15 @@ std::string add_rule(rule_set& all, std::string_view text, const web_address& us
   if (equals == std::string_view::npos)
     return "'" + std::string{text} + "' must be a path and an event, such as /tickets=concert";
   std::string why;
-  auto path = read_rule_path(trimmed(text.substr(0, equals)), why);
+  auto path = read_rule_path(trimmed_view(text.substr(0, equals), rule_blanks), why);
   if (!path)
     return why;
   auto at = std::min(text.find('@', equals), text.size());
-  std::string event{trimmed(text.substr(equals + 1, at - equals - 1))};
+  auto event = trimmed(text.substr(equals + 1, at - equals - 1), rule_blanks);
   if (!event.empty() && !is_valid_name(event))
     return "'" + event + "' is not a valid event id";
-  auto site = at < text.size() ? web_address::from(trimmed(text.substr(at + 1))) : std::optional{usual_site};
+  auto site =
+      at < text.size() ? web_address::from(trimmed_view(text.substr(at + 1), rule_blanks)) : std::optional{usual_site};
   if (!site || site->path != "/")
     return "'" + std::string{text} + "' must name a site such as http://127.0.0.1:3000";
   for (const auto& known : all.rules) {

@@ -2,6 +2,7 @@
 // of URLs and access logs.
 #include "api/http/admin/admin_calls.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "platform/rpc/customers.hpp"
@@ -26,12 +27,10 @@ event_number event_ever_called(const domain::catalogue_update& catalogue, std::s
 
 std::string read_search_text(json::object_reader& r) {
   constexpr std::size_t bytes_max = 512; // a booking's link must fit
-  constexpr const char* blanks = " \t\r\n";
   const auto* given = r.take("query", json::document::kind::string, true);
   if (given == nullptr)
     return {};
-  auto text = given->text.substr(0, given->text.find_last_not_of(blanks) + 1);
-  text.erase(0, text.find_first_not_of(blanks));
+  auto text = trimmed(given->text, " \t\r\n");
   if (text.empty() || text.size() > bytes_max || control_in(text))
     r.fail("query", "must be 1 to 512 bytes without control characters: a user id, e-mail address, reservation id, "
                     "short code, order id or seat");

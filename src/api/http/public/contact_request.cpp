@@ -1,5 +1,6 @@
 #include "api/http/public/contact_request.hpp"
 
+#include "base/core/text/edited_text.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <utility>
@@ -22,8 +23,7 @@ bool is_contact_address(std::string_view text) {
 std::string read_email(json::object_reader& r) {
   std::string email;
   r.read("email", email);
-  email.erase(0, email.find_first_not_of(' '));
-  email.erase(email.find_last_not_of(' ') + 1);
+  email = trimmed(email, " ");
   if (!email.empty() && !is_contact_address(email))
     r.fail("email", "must be an e-mail address in ASCII, such as ann@example.com");
   return email;

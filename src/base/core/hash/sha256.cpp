@@ -1,6 +1,7 @@
 #include "base/core/hash/sha256.hpp"
 
 #include "base/core/assert.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <openssl/evp.h>
 
@@ -30,14 +31,7 @@ sha256_digest sha256(std::string_view bytes) {
 }
 
 std::string hex_of(const sha256_digest& digest) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  text.reserve(2 * digest.size());
-  for (auto byte : digest) {
-    text += digits[byte >> 4];
-    text += digits[byte & 15];
-  }
-  return text;
+  return hex(digest);
 }
 
 } // namespace sluice

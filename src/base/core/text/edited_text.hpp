@@ -18,11 +18,16 @@ inline void end_lines(std::string& text) {
       text[i] = '\n';
 }
 
-/// Without the blanks around it.
-inline std::string trimmed(std::string_view text, std::string_view blanks = " \t") {
+/// The part of `text` between its leading and trailing `blanks`.
+constexpr std::string_view trimmed_view(std::string_view text, std::string_view blanks = " \t") {
   auto first = text.find_first_not_of(blanks);
-  return first == std::string_view::npos ? std::string{}
-                                         : std::string{text.substr(first, text.find_last_not_of(blanks) - first + 1)};
+  return first == std::string_view::npos ? std::string_view{}
+                                         : text.substr(first, text.find_last_not_of(blanks) - first + 1);
+}
+
+/// A copy of `trimmed_view`.
+inline std::string trimmed(std::string_view text, std::string_view blanks = " \t") {
+  return std::string{trimmed_view(text, blanks)};
 }
 
 } // namespace sluice

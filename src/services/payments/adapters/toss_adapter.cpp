@@ -24,10 +24,7 @@ constexpr std::int64_t card_amount_min = 100;
 constexpr milliseconds transactions_timeout{65'000}; // Toss asks for at least 60 s
 
 std::string basic_credential(const std::string& secret) {
-  auto text = crypto::base64url(secret + ":");
-  std::replace(text.begin(), text.end(), '-', '+');
-  std::replace(text.begin(), text.end(), '_', '/');
-  return "Authorization: Basic " + text.append((4 - text.size() % 4) % 4, '=');
+  return "Authorization: Basic " + crypto::base64(secret + ":");
 }
 
 /// "2027-01-15T17:00:00": Toss reads times as Korea Standard Time.
