@@ -138,21 +138,6 @@ plain_answer plain_client::must(std::string_view method, std::string_view path, 
   return given;
 }
 
-std::string plain_client::raw(std::string_view bytes) {
-  std::string all;
-  if (!open() || !send_all(bytes))
-    return all;
-  char piece[16 * 1024];
-  for (;;) {
-    auto size = receive(piece);
-    if (size <= 0)
-      break;
-    all.append(piece, static_cast<std::size_t>(size));
-  }
-  close();
-  return all;
-}
-
 bool wait_until_up(const target& to, std::string_view path, std::chrono::milliseconds patience) {
   auto until = clock::now() + patience;
   while (clock::now() < until) {

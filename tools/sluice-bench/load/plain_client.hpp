@@ -45,9 +45,6 @@ public:
   plain_answer must(std::string_view method, std::string_view path, std::string_view body = {},
                     std::string_view fields = {});
 
-  /// Sends bytes as they are and gives back what comes until the other side closes or `timeout` passes.
-  std::string raw(std::string_view bytes);
-
   void close();
 
 private:
