@@ -272,7 +272,7 @@ void cluster_sim::consume(replica& r) {
   auto me = r.id.value - 1;
   for (auto& f : out_.fetches) {
     ++counts_.snapshots_offered;
-    auto takes = stormy_ ? dice_.spread(1 * ms, 3 * second) : dice_.between(1 * ms, 100 * ms);
+    auto takes = stormy_ ? spread(dice_, 1 * ms, 3 * second) : dice_.between(1 * ms, 100 * ms);
     schedule(now_ + takes, kind::fetched, me, r.life, refs_.put(std::move(f.ref)));
   }
   for (auto& l : out_.loads)
@@ -324,7 +324,7 @@ void cluster_sim::new_role(replica& r, const raft::role_changed& now) {
     harass(r);
   if (stormy_ && weather_.plot == plot::promotion && act_ == 1)
     scene_of_promotion(1, r); // before its first entry leaves
-  schedule(now_ + (weather_.plot == plot::dance ? 100 : dice_.spread(1 * ms, 100 * ms)), kind::administer, 0, 0, 1);
+  schedule(now_ + (weather_.plot == plot::dance ? 100 : spread(dice_, 1 * ms, 100 * ms)), kind::administer, 0, 0, 1);
 }
 
 void cluster_sim::proposal_done(const raft::proposal_result& p) {

@@ -147,7 +147,7 @@ void cluster_sim::checkpoint(replica& r) {
   std::memcpy(manifest.data(), &r.state, sizeof r.state);
   raft::snapshot_ref ref{r.applied, safety_.at(r.applied).term, r.members,
                          std::make_shared<const std::string>(std::move(manifest))};
-  schedule(now_ + dice_.spread(1 * ms, 500 * ms), kind::checkpointed, r.id.value - 1, r.life,
+  schedule(now_ + spread(dice_, 1 * ms, 500 * ms), kind::checkpointed, r.id.value - 1, r.life,
            refs_.put(std::move(ref)));
 }
 

@@ -48,7 +48,7 @@ void cluster_sim::fault(const event& e) {
     auto* r = dice_.coin() ? leader() : random_up();
     if (r) {
       ++counts_.pauses;
-      pause(*r, now_ + dice_.spread(20 * ms, weather_.pause_max));
+      pause(*r, now_ + spread(dice_, 20 * ms, weather_.pause_max));
     }
     return again(kind::pause, weather_.pause_every);
   }
@@ -178,7 +178,7 @@ void cluster_sim::crash(replica& r, std::int64_t down_for, bool forgets_all) {
 }
 
 void cluster_sim::crash_some() {
-  auto down_for = [this] { return dice_.spread(5 * ms, weather_.restart_max); };
+  auto down_for = [this] { return spread(dice_, 5 * ms, weather_.restart_max); };
   if (dice_.permille(weather_.all_permille)) {
     ++counts_.power_cuts;
     for (auto& r : nodes_)
@@ -214,10 +214,10 @@ void cluster_sim::harass(replica& leader) {
   if (dice_.coin()) {
     for (std::size_t i = 0; i < nodes_.size(); ++i)
       cut_[me][i] = dice_.coin();
-    schedule(now_ + dice_.spread(50 * ms, 1 * second), kind::unsplit);
+    schedule(now_ + spread(dice_, 50 * ms, 1 * second), kind::unsplit);
   }
   if (dice_.coin())
-    schedule(now_ + dice_.spread(1 * ms, 300 * ms), kind::harass, me, leader.life);
+    schedule(now_ + spread(dice_, 1 * ms, 300 * ms), kind::harass, me, leader.life);
 }
 
 /// Every leader is asked for another change of a configuration of four: one more voter, or one less.
@@ -316,7 +316,7 @@ void cluster_sim::split() {
           links += " " + std::to_string(i + 1) + ">" + std::to_string(j + 1);
     say("split, links cut:" + links);
   }
-  schedule(now_ + dice_.spread(50 * ms, weather_.split_max), kind::unsplit);
+  schedule(now_ + spread(dice_, 50 * ms, weather_.split_max), kind::unsplit);
 }
 
 /// Never the logs of half of the voters at once, in any configuration that may be in force: nobody could promise anything.
@@ -340,7 +340,7 @@ void cluster_sim::wipe() {
   auto* r = random_up();
   if (!r || r->lost || r->disk.log.last() == 0)
     return;
-  lose_disk(*r, dice_.spread(5 * ms, 2 * second));
+  lose_disk(*r, spread(dice_, 5 * ms, 2 * second));
 }
 
 /// What it acknowledged may still be counted after its disk has lost it.
@@ -474,7 +474,7 @@ void cluster_sim::administer() {
     if (end == 1 && r.core && l) { // it may be taken back meanwhile
       auto known = l->core->status();
       if (known.members == target_ && known.members_index <= known.commit_index)
-        schedule(now_ + dice_.spread(1 * ms, 2 * second), kind::vacate, r.id.value - 1, r.life,
+        schedule(now_ + spread(dice_, 1 * ms, 2 * second), kind::vacate, r.id.value - 1, r.life,
                  vacancies_.put({known.members_term, known.members_index}));
     }
     if (end != 0)
@@ -505,7 +505,7 @@ void cluster_sim::client() {
     return;
   proposals_.push_back({now_, r->id.value, r->life});
   std::uint64_t id = proposals_.size();
-  std::string payload(static_cast<std::size_t>(dice_.spread(8, weather_.payload_max)), 'p');
+  std::string payload(static_cast<std::size_t>(spread(dice_, 8, weather_.payload_max)), 'p');
   std::memcpy(payload.data(), &id, sizeof id);
   give(*r, raft::propose{id, std::make_shared<const std::string>(std::move(payload))});
   if (!proposals_.back().answered)

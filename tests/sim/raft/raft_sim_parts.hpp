@@ -1,8 +1,9 @@
-// The small parts of the simulator: chance, slabs, logs, disks.
+// The small parts of the simulator: slabs, logs, disks.
 #pragma once
 
 #include "base/core/hash/hash.hpp"
 #include "cluster/raft/types.hpp"
+#include "sim/chance.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -12,45 +13,17 @@
 
 namespace sluice::sim {
 
-/// All randomness of a run. SplitMix64: small, fast, the same everywhere.
-class chance {
-public:
-  explicit chance(std::uint64_t seed) : state_{seed} {}
+using simulation::chance;
 
-  std::uint64_t next() {
-    state_ += 0x9E3779B97F4A7C15ull;
-    auto z = state_;
-    z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9ull;
-    z = (z ^ (z >> 27)) * 0x94D049BB133111EBull;
-    return z ^ (z >> 31);
-  }
-
-  std::uint64_t below(std::uint64_t n) { return n < 2 ? 0 : next() % n; }
-
-  std::int64_t between(std::int64_t low, std::int64_t high) {
-    return high <= low ? low : low + static_cast<std::int64_t>(below(static_cast<std::uint64_t>(high - low) + 1));
-  }
-
-  bool permille(std::uint64_t p) { return p != 0 && below(1000) < p; }
-
-  bool coin() { return (next() & 1) != 0; }
-
-  /// Small and large magnitudes alike.
-  std::int64_t spread(std::int64_t low, std::int64_t high) {
-    auto top = low;
-    while (top < high && coin())
-      top = std::min(high, top * 2 + 1);
-    for (int i = 0; i < 3 && top < high && coin(); ++i)
-      top = std::min(high, top * 8 + 1);
-    return between(low, top);
-  }
-
-  /// Around `mean`, never far above: the time to the next fault.
-  std::int64_t about(std::int64_t mean) { return between(mean / 4, mean * 7 / 4); }
-
-private:
-  std::uint64_t state_;
-};
+/// Small and large magnitudes alike. `chance::spread` has another distribution, which would change the run of every seed.
+inline std::int64_t spread(chance& dice, std::int64_t low, std::int64_t high) {
+  auto top = low;
+  while (top < high && dice.coin())
+    top = std::min(high, top * 2 + 1);
+  for (int i = 0; i < 3 && top < high && dice.coin(); ++i)
+    top = std::min(high, top * 8 + 1);
+  return dice.between(low, top);
+}
 
 /// Things that wait in events, by number.
 template <class T>

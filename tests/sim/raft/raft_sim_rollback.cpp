@@ -72,7 +72,7 @@ void cluster_sim::roll_back(replica& r) {
   if (!may_lose_disk() || std::any_of(nodes_.begin(), nodes_.end(), [](const replica& n) { return n.lost; }))
     return;
   if (r.core)
-    crash(r, dice_.spread(5 * ms, 1 * second));
+    crash(r, spread(dice_, 5 * ms, 1 * second));
   if (r.disk.state.rejoining)
     return; // its disk no longer tells how much it has forgotten
   ++counts_.rollbacks;

@@ -125,7 +125,7 @@ void cluster_sim::scene_of_stranger(std::uint32_t act, replica& leader) {
     actor_ = stranger.id;
     target_.learners.insert(actor_);
     administer();
-    return next_act(1, dice_.spread(1 * ms, 500 * ms));
+    return next_act(1, spread(dice_, 1 * ms, 500 * ms));
   }
   case 1:
     for (auto& links : cut_)

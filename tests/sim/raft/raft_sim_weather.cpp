@@ -8,13 +8,13 @@ namespace {
 
 void network(weather& w, chance& dice) {
   if (dice.coin())
-    w.loss_permille = static_cast<std::uint64_t>(dice.spread(1, 300));
+    w.loss_permille = static_cast<std::uint64_t>(spread(dice, 1, 300));
   if (dice.coin()) {
-    w.dup_permille = static_cast<std::uint64_t>(dice.spread(1, 400));
-    w.dup_delay_max = dice.spread(1 * ms, 5 * second);
+    w.dup_permille = static_cast<std::uint64_t>(spread(dice, 1, 400));
+    w.dup_delay_max = spread(dice, 1 * ms, 5 * second);
   }
-  w.latency_min = dice.spread(100, 60 * ms);
-  w.latency_max = w.latency_min + dice.spread(50, 60 * ms);
+  w.latency_min = spread(dice, 100, 60 * ms);
+  w.latency_max = w.latency_min + spread(dice, 50, 60 * ms);
   w.fifo = dice.coin();
 }
 
@@ -25,13 +25,13 @@ void faults(weather& w, chance& dice) {
     w.many_permille = dice.coin() ? dice.below(300) : 0;
     w.all_permille = dice.coin() ? dice.below(300) : 0;
   }
-  w.restart_max = dice.spread(20 * ms, 4 * second);
+  w.restart_max = spread(dice, 20 * ms, 4 * second);
   if (dice.coin())
     w.pause_every = dice.between(300 * ms, 5 * second);
-  w.pause_max = dice.spread(50 * ms, 4 * second);
+  w.pause_max = spread(dice, 50 * ms, 4 * second);
   if (dice.coin())
     w.split_every = dice.between(300 * ms, 5 * second);
-  w.split_max = dice.spread(100 * ms, 4 * second);
+  w.split_max = spread(dice, 100 * ms, 4 * second);
   w.partial_splits = dice.coin();
   if (dice.coin())
     w.slow_disk_every = dice.between(500 * ms, 5 * second);
@@ -53,13 +53,13 @@ void faults(weather& w, chance& dice) {
 }
 
 void load(weather& w, chance& dice) {
-  w.proposals_per_second = dice.spread(2, 1000);
-  w.outstanding_max = static_cast<std::size_t>(dice.spread(1, 1000));
-  w.payload_max = dice.spread(8, 4000);
-  w.reads_per_second = dice.coin() ? dice.spread(1, 200) : 0;
+  w.proposals_per_second = spread(dice, 2, 1000);
+  w.outstanding_max = static_cast<std::size_t>(spread(dice, 1, 1000));
+  w.payload_max = spread(dice, 8, 4000);
+  w.reads_per_second = dice.coin() ? spread(dice, 1, 200) : 0;
   if (dice.below(4) != 0)
-    w.snapshot_every = static_cast<log_index>(dice.spread(5, 20'000));
-  w.tail_max = static_cast<log_index>(dice.spread(0, 2'000));
+    w.snapshot_every = static_cast<log_index>(spread(dice, 5, 20'000));
+  w.tail_max = static_cast<log_index>(spread(dice, 0, 2'000));
   w.fetch_fails_permille = dice.coin() ? 300 : 0;
 }
 
@@ -67,23 +67,23 @@ void load(weather& w, chance& dice) {
 void limits(weather& w, chance& dice) {
   auto& c = w.core;
   if (dice.coin())
-    c.append_bytes_max = static_cast<std::size_t>(dice.spread(100, 100'000));
+    c.append_bytes_max = static_cast<std::size_t>(spread(dice, 100, 100'000));
   if (dice.coin())
     c.in_flight_requests_max = static_cast<std::size_t>(dice.between(1, 8));
   if (dice.coin())
-    c.in_flight_bytes_max = static_cast<std::size_t>(dice.spread(100, 1'000'000));
+    c.in_flight_bytes_max = static_cast<std::size_t>(spread(dice, 100, 1'000'000));
   if (dice.coin())
-    c.uncommitted_entries_max = static_cast<std::size_t>(dice.spread(4, 4096));
+    c.uncommitted_entries_max = static_cast<std::size_t>(spread(dice, 4, 4096));
   if (dice.coin())
-    c.uncommitted_bytes_max = static_cast<std::size_t>(dice.spread(100, 1'000'000));
+    c.uncommitted_bytes_max = static_cast<std::size_t>(spread(dice, 100, 1'000'000));
   if (dice.coin())
-    c.cached_bytes_max = static_cast<std::size_t>(dice.spread(1, 100'000));
+    c.cached_bytes_max = static_cast<std::size_t>(spread(dice, 1, 100'000));
   if (dice.coin())
-    c.committed_entries_max = static_cast<std::size_t>(dice.spread(1, 100));
+    c.committed_entries_max = static_cast<std::size_t>(spread(dice, 1, 100));
   if (dice.coin())
-    c.reads_max = static_cast<std::size_t>(dice.spread(1, 100));
+    c.reads_max = static_cast<std::size_t>(spread(dice, 1, 100));
   if (dice.coin())
-    c.promote_lag_max = static_cast<log_index>(dice.spread(1, 1000));
+    c.promote_lag_max = static_cast<log_index>(spread(dice, 1, 1000));
 }
 
 /// Nothing else happens to those of a scene, and they are few.
@@ -210,8 +210,8 @@ weather forecast(chance& dice) {
   faults(w, dice);
   load(w, dice);
   limits(w, dice);
-  w.disk_min = dice.spread(20, 5 * ms);
-  w.disk_max = w.disk_min + dice.spread(20, 100 * ms);
+  w.disk_min = spread(dice, 20, 5 * ms);
+  w.disk_max = w.disk_min + spread(dice, 20, 100 * ms);
   auto chosen = dice.below(10);
   constexpr plot plots[] = {plot::figure_eight, plot::dance, plot::siege, plot::amnesia, plot::echo};
   constexpr plot scenes[] = {plot::promotion, plot::sleeper, plot::flood, plot::stranger};
