@@ -41,8 +41,6 @@ public:
 
   const membership& at(log_index index) const { return *item_at(index).members; }
 
-  log_index index_at(log_index index) const { return item_at(index).index; }
-
 private:
   struct item {
     log_index index;

@@ -29,8 +29,6 @@ public:
   /// True after `Expect: 100-continue`: the client waits for a go-ahead before it sends the body.
   bool expects_continue() const { return expects_continue_; }
 
-  bool has_host() const { return hosts_ == 1; }
-
   bool is_http11() const { return request_.version >= 11; }
 
 private:

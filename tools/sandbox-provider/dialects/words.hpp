@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,14 +43,6 @@ inline bool is_web_url(std::string_view url) {
 template <class Enum, std::size_t Size>
 std::string_view word_for(Enum value, const std::array<std::string_view, Size>& words) {
   return words.at(static_cast<std::size_t>(value));
-}
-
-template <class Enum, std::size_t Size>
-std::optional<Enum> enum_for(std::string_view word, const std::array<std::string_view, Size>& words) {
-  auto found = std::find(words.begin(), words.end(), word);
-  if (found == words.end())
-    return std::nullopt;
-  return static_cast<Enum>(found - words.begin());
 }
 
 } // namespace sluice::sandbox::dialects
