@@ -2,6 +2,7 @@
 #include "sim/checkers/check_money.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "domain/payment/dispute_failures.hpp"
 
 #include <algorithm>
 
@@ -94,7 +95,7 @@ std::string money_checker::differs_paid(const booking& b, const payment& p) cons
     return "the provider has refunded " + std::to_string(p.refunded()) + ", Sluice counts " + std::to_string(paid_out) +
            " as paid and " + std::to_string(claimed - paid_out) + " as owed or resolved";
   auto is_settled_by_bank = [](const domain::refund_record& refund) {
-    return refund.failure.starts_with("DISPUTE_LOST");
+    return domain::is_settled_by_dispute(refund.failure);
   };
   if (b.dispute == domain::dispute_state::won &&
       (std::min(b.withheld, b.left()) > 0 || std::ranges::any_of(b.refunds, is_settled_by_bank)))

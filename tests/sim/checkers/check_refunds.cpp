@@ -1,6 +1,7 @@
 // Every refund has a cause, returns only seats that its reservation has, and takes no more than is left.
 #include "sim/checkers/check_money.hpp"
 
+#include "domain/payment/dispute_failures.hpp"
 #include "sim/sales/items.hpp"
 
 #include <algorithm>
@@ -130,7 +131,8 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
   auto& known = b.refunds[f.refund.number - 1];
   bool is_resolved = f.refund.state == refund_state::resolved;
   run_.counts[deed::refund_resolved] += is_resolved ? 1 : 0;
-  bool is_paid_by_hand = known.failure.starts_with("DISPUTE_LOST") && !f.refund.failure.starts_with("DISPUTE_LOST");
+  bool is_paid_by_hand =
+      domain::is_settled_by_dispute(known.failure) && !domain::is_settled_by_dispute(f.refund.failure);
   bool goes_back = (is_resolved && !known.is_owed() && !is_paid_by_hand) || known.replaced_by != 0 ||
                    (known.state == refund_state::succeeded && f.refund.state == refund_state::pending);
   if (f.is_new || goes_back || f.refund.amount > known.amount || f.refund.parts != known.parts)
