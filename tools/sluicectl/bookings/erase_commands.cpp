@@ -50,6 +50,12 @@ std::string user_with_address(admin_api& api, const std::string& email) {
   return users.front();
 }
 
+/// For a customer who may not be the intended one: with --yes, nobody sees who was found before the erasure.
+void refuse_if_unattended(const erase_arguments& a, const std::string& message) {
+  if (a.is_confirmed && !a.is_dry_run)
+    throw failure{exit_code::refused, message};
+}
+
 /// `is_unrecorded`: --force names a user id that no event has, so the operator has probably meant one of the others.
 void check_other_matches(admin_api& api, const erase_arguments& a, const std::string& text, bool is_unrecorded) {
   auto others = users_matching(api, text, false);
@@ -58,12 +64,12 @@ void check_other_matches(admin_api& api, const erase_arguments& a, const std::st
     return;
   auto warning = "other customers who match and are not erased: " + std::to_string(others.size()) +
                  "; list them with `sluicectl find`";
-  if (is_unrecorded)
+  if (is_unrecorded) {
     warning = "--force takes this text as a user id, and no event has that id; " + warning +
               ", and erase them by their user ids";
-  if (is_unrecorded && a.is_confirmed && !a.is_dry_run)
-    throw failure{exit_code::refused,
-                  warning + ". Nothing was erased; to erase this id anyway, confirm it on a terminal without --yes"};
+    refuse_if_unattended(
+        a, warning + ". Nothing was erased; to erase this id anyway, confirm it on a terminal without --yes");
+  }
   say("sluicectl: " + warning);
 }
 
@@ -124,11 +130,11 @@ void take_found_customer(admin_api& api, erase_arguments& a, const json::documen
   auto text = std::exchange(a.user, user.empty() ? a.user : user);
   if (!a.email.empty())
     return;
-  // The address may be the user id of somebody who is already erased, and with --yes nobody sees who was found instead.
-  if (a.is_confirmed && !a.is_dry_run && text != a.user && text.find('@') != std::string::npos)
-    throw failure{exit_code::refused, "no customer has exactly this user id, so nothing was erased. The customer " +
-                                          printable(a.user) +
-                                          " has it as an address; to erase them, give that user id or use --email"};
+  // The address may be the user id of somebody who is already erased.
+  if (text != a.user && text.find('@') != std::string::npos)
+    refuse_if_unattended(a, "no customer has exactly this user id, so nothing was erased. The customer " +
+                                printable(a.user) +
+                                " has it as an address; to erase them, give that user id or use --email");
   check_other_matches(api, a, text, a.is_forced && list_in(plan, "events").empty());
 }
 
