@@ -5,6 +5,7 @@
 #include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -62,26 +63,14 @@ std::string provider_text(const json::document& told) {
                              : "no payments to compare: the event is free, or the shop takes the money";
 }
 
-/// Runs the check, prints its report, and fails unless it is ok.
-void run_check(const settings& s, const std::string& event, const std::string& action, const api_fields& f,
-               void (*print)(const json::document&), const std::string& otherwise) {
+/// Runs the check, prints its report and returns it. `may_repeat`: the request is sent again during an election.
+json::document run_check(const settings& s, const std::string& event, const std::string& action, const api_fields& f,
+                         void (*print)(const json::document&), bool may_repeat = false) {
   admin_api api{s};
   auto request = [&] { return api.send(verb::post, sale_path(event, "actions/" + action), f.json(), action, true); };
-  // An acceptance is not repeated: the first one may have been recorded.
-  bool may_repeat = action == "reconcile" && (!f.lists.contains("accept") || f.lists.at("accept").empty());
   auto told = may_repeat ? outlasting_elections(request) : request();
   s.json ? put_line(told.text) : print(told.body);
-  if (flag_in(told.body, "ok"))
-    return;
-  const auto& mismatches = list_in(told.body, "mismatches");
-  auto text = event + otherwise;
-  if (std::ranges::any_of(mismatches, [](const auto& m) { return flag_in(m, "repairable"); }))
-    text += "; --repair applies the repairs listed above";
-  if (!mismatches.empty())
-    text += "; --accept ID --reason TEXT accepts a mismatch without repair";
-  else if (text_in(told.body, "provider") == "AWAY")
-    text += "; try again when the payment provider is reachable";
-  throw failure{exit_code::refused, text};
+  return std::move(told.body);
 }
 
 void print_reconciled(const json::document& told) {
@@ -203,15 +192,30 @@ void reconcile_event(const settings& s, const std::string& event, const api_fiel
             "' again and applies every automatic repair, also for new mismatches.\n"
             "It books lost sales, and cancels bookings that the provider has refunded: their tickets stop being valid, their seats go "
             "back on sale, and their buyers may get a notice. It cannot be undone.");
-  run_check(s, event, "reconcile", f, print_reconciled, " is not reconciled");
+  // An acceptance is not repeated: the first one may have been recorded.
+  bool may_repeat = !f.lists.contains("accept") || f.lists.at("accept").empty();
+  auto report = run_check(s, event, "reconcile", f, print_reconciled, may_repeat);
+  if (flag_in(report, "ok"))
+    return;
+  const auto& mismatches = list_in(report, "mismatches");
+  auto text = event + " is not reconciled";
+  if (std::ranges::any_of(mismatches, [](const auto& m) { return flag_in(m, "repairable"); }))
+    text += "; --repair applies the repairs listed above";
+  if (!mismatches.empty())
+    text += "; --accept ID --reason TEXT accepts a mismatch without repair";
+  else if (text_in(report, "provider") == "AWAY")
+    text += "; try again when the payment provider is reachable";
+  throw failure{exit_code::refused, text};
 }
 
 void warm_up_event(const settings& s, const std::string& event) {
-  run_check(s, event, "warm-up", {}, print_warmth, " is not ready for its sale");
+  if (!flag_in(run_check(s, event, "warm-up", {}, print_warmth), "ok"))
+    throw failure{exit_code::refused, event + " is not ready for its sale"};
 }
 
 void rehearse_event(const settings& s, const std::string& event, const api_fields& f) {
-  run_check(s, event, "rehearse", f, print_rehearsed, " did not pass its rehearsal");
+  if (!flag_in(run_check(s, event, "rehearse", f, print_rehearsed), "ok"))
+    throw failure{exit_code::refused, event + " did not pass its rehearsal"};
 }
 
 } // namespace sluice::ctl
