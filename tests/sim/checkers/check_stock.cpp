@@ -46,7 +46,7 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
     changes_[event].met_stop.insert(f.hold);
     bool is_forced = asked != nullptr &&
-                     (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff || asked->is_by_shop);
+                     (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff() || asked->is_by_shop());
     if (known.stopped_at < at.index && sells && !is_restore && !is_forced)
       return fail(at, event, "block " + std::to_string(f.block.value) + " sells although it is stopped");
   } else if (sells && is_restore) {
@@ -134,7 +134,7 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   const auto* asked = asked_.hold(f.hold);
   if (asked == nullptr || asked->event != event)
     return fail(at, event, "hold " + to_text(f.hold) + " was made, but nobody asked for it");
-  if (!asked->is_restore && !asked->is_by_staff && !(asked->is_by_shop && has_stopped_blocks(event)))
+  if (!asked->is_restore && !asked->is_by_staff() && !(asked->is_by_shop() && has_stopped_blocks(event)))
     check_sale(at, event);
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];

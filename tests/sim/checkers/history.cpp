@@ -54,21 +54,14 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
   using domain::hold_purpose;
   auto event = to.event;
   if (const auto* c = m.get_if<domain::exchange_items>()) {
-    holds_.insert_or_assign(c->hold, asked_hold{event,
-                                                to.user,
-                                                {},
-                                                c->take,
-                                                false,
-                                                hold_purpose::exchange,
-                                                c->best,
-                                                c->source == domain::refund_source::admin});
-    holds_.at(c->hold).is_by_shop = c->source == domain::refund_source::shop;
+    holds_.insert_or_assign(c->hold,
+                            asked_hold{event, to.user, {}, c->take, false, hold_purpose::exchange, c->best, c->source});
     exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(
         to.user + " " + c->key, *c); // a restored booking has had several owners
   }
   if (const auto* c = m.get_if<domain::book_at_box_office>()) {
     holds_.insert_or_assign(c->hold,
-                            asked_hold{event, to.user, {}, c->parts, false, hold_purpose::booking, c->best, true, *c});
+                            asked_hold{event, to.user, {}, c->parts, false, hold_purpose::booking, c->best, {}, *c});
     payments_.emplace(c->reservation, asked_payment{event, to.user, {}, c->hold, domain::payment_method::box_office});
   }
   if (const auto* c = m.get_if<domain::join_waiting_list>()) {

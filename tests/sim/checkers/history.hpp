@@ -21,10 +21,14 @@ struct asked_hold {
   bool is_restore = false; // of a payment that was found after a restore
   domain::hold_purpose purpose{};
   std::optional<domain::best_wish> best = {};
-  bool is_by_staff = false; // an operator's exchange, which neither a closed sale nor a stopped block refuses
+  std::optional<domain::refund_source> exchange_source = {};
   std::optional<domain::book_at_box_office> booking = {};
-  bool is_by_shop =
-      false; // a shop's exchange, which counts as by staff while the shop repeats its orders after a restore
+
+  /// A box office booking or an operator's exchange, which a closed sale does not refuse.
+  bool is_by_staff() const { return booking || exchange_source == domain::refund_source::admin; }
+
+  /// A shop's exchange counts as by staff while the shop repeats its orders after a restore.
+  bool is_by_shop() const { return exchange_source == domain::refund_source::shop; }
 
   bool ignores_limits() const { return booking && booking->sale.ignores_limits; }
 
