@@ -58,6 +58,15 @@ export const event = (id, o) =>
  * @returns {Promise<import('./items.js').Sale | null>} null without an answer
  */
 export const checkCancelled = (id, signal) => event(id, { signal, tries: 2 }).catch(() => null);
+/**
+ * Calls `checkCancelled` if the node has said that the sale is closed.
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @param {...(string | undefined)} states the sale's phase, a problem's code, or the states of waiting list entries
+ */
+export function checkIfClosed(id, signal, ...states) {
+  if (states.includes('CLOSED') || states.includes('EVENT_CLOSED')) checkCancelled(id, signal);
+}
 export const availability = (id, o) => bodyOf('GET', `${at(id)}/availability`, 'categories', o);
 export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 

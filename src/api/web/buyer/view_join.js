@@ -176,7 +176,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       api.availability(id, { signal, tries: 2 }),
     ]);
     if (s.opensAt && s.opensAt !== event.saleWindow?.opensAt) event.saleWindow = (await api.event(id, { signal, tries: 2 })).saleWindow;
-    if (s.phase === 'CLOSED') api.checkCancelled(id, signal);
+    api.checkIfClosed(id, signal, s.phase);
     const p = phase(s.phase);
     const waiting = s.waitingUsers
       ? s.waitingUsers === 1

@@ -292,7 +292,7 @@ export async function mount(root, context) {
     } catch (problem) {
       if (signal.aborted) return;
       if (endsVisit(problem)) return end('EXPIRED', seen.phase);
-      if (problem.code === 'EVENT_CLOSED') api.checkCancelled(id, signal);
+      api.checkIfClosed(id, signal, problem.code);
       if (problem.code === 'EVENT_NOT_OPEN') return; // postponed, as the next update shows
       box.show(problem);
     } finally {

@@ -130,7 +130,7 @@ export async function mount(root, { id, rest, signal, title }) {
     /** @type {Entry[]} */
     const entries = await api.waitingList(id, token, { signal, ...options });
     if (read !== reads || signal.aborted) return;
-    if (!document.hidden && entries.some((entry) => entry.state === 'CLOSED')) api.checkCancelled(id, signal);
+    if (!document.hidden) api.checkIfClosed(id, signal, ...entries.map((entry) => entry.state));
     const rank = (/** @type {Entry} */ entry) => ['WAITING', 'OFFERED'].indexOf(entry.state);
     const nodes = entries
       .sort((a, b) => rank(b) - rank(a) || b.entryId - a.entryId)

@@ -183,8 +183,8 @@ export async function mount(root, context) {
 
   /** The cancellation of an event ends its holds. */
   async function checkSale() {
-    const status = await api.status(id, { signal, tries: 1 }).catch(() => {});
-    if (status?.phase === 'CLOSED') api.checkCancelled(id, signal);
+    const status = await api.status(id, { signal, tries: 1 }).catch(() => null);
+    api.checkIfClosed(id, signal, status?.phase);
   }
 
   function unpaid(problem) {

@@ -57,7 +57,7 @@ export async function mount(root, { id, signal, go, title }) {
       sending = false;
       busy(action, false);
       if (!problem.passing) store.update(id, { holding: undefined });
-      if (problem.code === 'EVENT_CLOSED') api.checkCancelled(id, signal);
+      api.checkIfClosed(id, signal, problem.code);
       if (endsVisit(problem)) return gone(problem);
       chooser.refused(problem);
     }
@@ -106,7 +106,7 @@ export async function mount(root, { id, signal, go, title }) {
   const showStatus = async () => {
     const { message, phase } = await api.status(id, { signal, tries: 1 });
     note.show(message);
-    if (phase === 'CLOSED') api.checkCancelled(id, signal);
+    api.checkIfClosed(id, signal, phase);
   };
   every(15_000, catchUp, signal);
   document.addEventListener('visibilitychange', catchUp, { signal });
