@@ -19,7 +19,7 @@ WIDGET = """window.turnstile = { render(place, { sitekey, callback }) {
 } };"""
 
 
-WORK = (pathlib.Path(__file__).parents[2] / "src/api/web/buyer/work.js").read_text().replace("export ", "")
+WORK = (pathlib.Path(__file__).parents[2] / "src/api/web/buyer/client/work.js").read_text().replace("export ", "")
 SOLVE = WORK + """const began = performance.now();
   return solve({ task: arguments[0], parts: 16, bits: 13 }).then(() => (performance.now() - began) / 1000);"""
 

@@ -114,7 +114,7 @@ file(COPY "${WEB}/" DESTINATION "${sources}")
 file(WRITE "${sources}/package.json" "{}\n") # the stubs are CommonJS modules
 file(ARCHIVE_EXTRACT INPUT "${WEB}/scripts-3ac4ff2.tar.gz" DESTINATION "${FOLDER}.released")
 file(GLOB_RECURSE released "${FOLDER}.released/*")
-set(unchanged base.css controls.css views.css docs.css icon.svg openapi.json)
+set(unchanged ui/base.css ui/controls.css ui/views.css docs.css icon.svg openapi.json)
 list(TRANSFORM unchanged PREPEND "${WEB}/buyer/")
 file(COPY ${released} ${unchanged} DESTINATION "${FOLDER}")
 split()

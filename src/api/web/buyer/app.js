@@ -1,23 +1,23 @@
 // Which view is on: told by the address (#/, #/event/<id>/<step>, #/<view>/<id>) and by what is stored about that event.
-import { onEvent, onTrouble, Problem } from './api.js';
-import { wear } from './appearance.js';
-import { el, say, setText } from './dom.js';
-import { language, t } from './format.js';
-import { takeOver } from './hand_over.js';
-import { watchHealth } from './health.js';
+import { onEvent, onTrouble, Problem } from './client/api.js';
+import { wear } from './ui/appearance.js';
+import { el, say, setText } from './ui/dom.js';
+import { language, t } from './ui/format.js';
+import { takeOver } from './queue/hand_over.js';
+import { watchHealth } from './client/health.js';
 import { isFree } from './items.js';
-import { offerOtherLanguage, restoreTyped } from './language_switch.js';
-import { takeReturn } from './pay_elsewhere.js';
-import { explain } from './problems.js';
+import { offerOtherLanguage, restoreTyped } from './ui/language_switch.js';
+import { takeReturn } from './booking/pay_elsewhere.js';
+import { explain } from './ui/problems.js';
 import { loadPurchase } from './purchase_loader.js';
-import * as store from './store.js';
-import * as viewCancelled from './view_cancelled.js';
-import * as viewEvents from './view_events.js';
-import * as viewInside from './view_inside.js';
-import * as viewJoin from './view_join.js';
-import * as viewLine from './view_line.js';
-import * as viewSeries from './view_series.js';
-import { arriveFromGate, noteWayBack } from './way_back.js';
+import * as store from './client/store.js';
+import * as viewCancelled from './events/view_cancelled.js';
+import * as viewEvents from './events/view_events.js';
+import * as viewInside from './queue/view_inside.js';
+import * as viewJoin from './queue/view_join.js';
+import * as viewLine from './queue/view_line.js';
+import * as viewSeries from './events/view_series.js';
+import { arriveFromGate, noteWayBack } from './queue/way_back.js';
 
 const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
 const steps = [

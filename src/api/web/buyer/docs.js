@@ -1,5 +1,5 @@
 // Reads /openapi.json to people: calls by topic, each with what it takes and answers; then the shapes they share.
-import { el, say } from './dom.js';
+import { el, say } from './ui/dom.js';
 
 let spec;
 

@@ -11,8 +11,8 @@ import { follow } from '../connection/follower.js';
 import { browser, whileShown } from '../connection/platform.js';
 import { pause, Problem, request } from '../connection/request.js';
 import { ticketSubject } from '../connection/ticket.js';
-import { ask } from './widget.js';
-import { solve } from './work.js';
+import { ask } from './client/widget.js';
+import { solve } from './client/work.js';
 
 const home = new URL('.', document.currentScript.src);
 const texts = {

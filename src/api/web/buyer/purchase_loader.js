@@ -1,7 +1,7 @@
 // Loads the purchase bundle: all that comes after the queue. See ../README.md.
-import * as api from './api.js';
-import { el, sleep } from './dom.js';
-import * as store from './store.js';
+import * as api from './client/api.js';
+import { el, sleep } from './ui/dom.js';
+import * as store from './client/store.js';
 
 const file = 'pages/purchase.json'; // the build adds the content's hash
 const nodesTried = 6;

@@ -1,5 +1,5 @@
 // Reads QR codes with the phone's camera, where the browser has BarcodeDetector.
-import { sleep } from '../buyer/dom.js';
+import { sleep } from '../buyer/ui/dom.js';
 
 /** @type {any} */
 const Detector = Reflect.get(window, 'BarcodeDetector');

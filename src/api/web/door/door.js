@@ -1,9 +1,9 @@
 // The page for door staff: sign in, choose the event, scan. A ticket's QR code is a link to this page, with the ticket's code as
 // its fragment; `#key=KEY` signs in.
 import './translations.js'; // first, because modules translate while they load
-import { button, el } from '../buyer/dom.js';
-import { clock, date, language, t } from '../buyer/format.js';
-import { offerOtherLanguage } from '../buyer/language_switch.js';
+import { button, el } from '../buyer/ui/dom.js';
+import { clock, date, language, t } from '../buyer/ui/format.js';
+import { offerOtherLanguage } from '../buyer/ui/language_switch.js';
 import { changePost, listEvents, post } from './post.js';
 import { explainRefusal } from './scan_card.js';
 import { showScanner } from './view_scanner.js';

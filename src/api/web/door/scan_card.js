@@ -1,6 +1,6 @@
 // One scan: its verdict in a word and a colour, the ticket, and the way to undo it.
-import { busy, button, el, isBusy, say } from '../buyer/dom.js';
-import { clock, date, moment, t } from '../buyer/format.js';
+import { busy, button, el, isBusy, say } from '../buyer/ui/dom.js';
+import { clock, date, moment, t } from '../buyer/ui/format.js';
 import { placeOf } from '../buyer/tickets/ticket_words.js';
 import { checkIn, undoCheckIn } from './post.js';
 

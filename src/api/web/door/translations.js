@@ -1,5 +1,5 @@
 // Registers this page's Korean.
-import { addKorean } from '../buyer/format.js';
+import { addKorean } from '../buyer/ui/format.js';
 import { korean } from './korean.js';
 
 addKorean(korean);

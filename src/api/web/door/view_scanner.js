@@ -1,6 +1,6 @@
 // The door's main view: the event with its count, the ways to enter a code, and the latest scans.
-import { button, el, every, setText } from '../buyer/dom.js';
-import { clock, count, date, t } from '../buyer/format.js';
+import { button, el, every, setText } from '../buyer/ui/dom.js';
+import { clock, count, date, t } from '../buyer/ui/format.js';
 import { canReadCodes, readCodes } from './camera.js';
 import { readEvent } from './post.js';
 import { scanCard } from './scan_card.js';

@@ -1,9 +1,9 @@
 // Which changes a buyer can make to a booking, and the link to them.
-import { now } from '../api.js';
-import { el } from '../dom.js';
-import { canCancel, t } from '../format.js';
+import { now } from '../client/api.js';
+import { el } from '../ui/dom.js';
+import { canCancel, t } from '../ui/format.js';
 import { countOf, itemsOf, takesItems } from '../items.js';
-import * as store from '../store.js';
+import * as store from '../client/store.js';
 
 /**
  * @typedef {import('../items.js').Order & {reservationId: string, event: string, state: string, amount: number, currency: string,

@@ -1,8 +1,8 @@
 // The round trip to a payment provider's page or to the organiser's shop. The tokens stay in this browser's storage, and no URL
 // carries one.
-import * as api from './api.js';
-import { language } from './format.js';
-import * as store from './store.js';
+import * as api from '../client/api.js';
+import { language } from '../ui/format.js';
+import * as store from '../client/store.js';
 
 /**
  * @param {{payment?: {checkoutUrl?: string}, id: string}} event

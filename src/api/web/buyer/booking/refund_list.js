@@ -1,7 +1,7 @@
 // The refunds of a booking, below what it still has.
-import { el } from './dom.js';
-import { moment, money, seatName, t, tickets } from './format.js';
-import { itemsOf } from './items.js';
+import { el } from '../ui/dom.js';
+import { moment, money, seatName, t, tickets } from '../ui/format.js';
+import { itemsOf } from '../items.js';
 
 /** @type {Record<string, string>} */
 const states = {

@@ -1,16 +1,16 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
-import * as api from './api.js';
-import { bookingChanges } from './booking/changes.js';
-import { button, el, every, say, setText } from './dom.js';
-import { canCancel, cancelTerms, t } from './format.js';
-import { askFirst, eventHead, orderTable, problemBox, timer } from './parts.js';
+import * as api from '../client/api.js';
+import { bookingChanges } from './changes.js';
+import { button, el, every, say, setText } from '../ui/dom.js';
+import { canCancel, cancelTerms, t } from '../ui/format.js';
+import { askFirst, eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
 import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
 import { refundList } from './refund_list.js';
 import { headingOf, stageOf, words } from './reservation_words.js';
-import { seatPictures } from './seat_legend.js';
-import * as store from './store.js';
-import { follow } from './stream.js';
-import { ownTickets } from './tickets/own_tickets.js';
+import { seatPictures } from '../seats/seat_legend.js';
+import * as store from '../client/store.js';
+import { follow } from '../client/stream.js';
+import { ownTickets } from '../tickets/own_tickets.js';
 
 const settled = ['CONFIRMED', 'FAILED', 'CANCELLED', 'REFUNDED', 'REFUND_FAILED'];
 const waiting = ['OPENING', 'ABANDONING', 'PAYING', 'REFUND_PENDING'];

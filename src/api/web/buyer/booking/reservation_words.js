@@ -1,6 +1,6 @@
 // What the page says about a reservation in each of its stages.
-import { money, t, timeOfDay } from './format.js';
-import { explain, explainDecline } from './problems.js';
+import { money, t, timeOfDay } from '../ui/format.js';
+import { explain, explainDecline } from '../ui/problems.js';
 
 /**
  * @typedef {{amount: number, state: string, source: string, createdAt: string, seats: {id: string, row: string, number: string}[],

@@ -1,8 +1,8 @@
 // A booking made in this browser, looked at again.
-import { el } from './dom.js';
-import { t } from './format.js';
+import { el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
 import { showReservation } from './reservation_card.js';
-import * as store from './store.js';
+import * as store from '../client/store.js';
 
 export async function mount(root, { id, signal, title }) {
   const booking = store.bookings().find((b) => b.id === id);

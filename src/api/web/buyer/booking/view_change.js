@@ -1,15 +1,15 @@
 // Changes a booking: returns some of its items, or exchanges them for others.
-import * as api from '../api.js';
-import { busy, button, el, isBusy, say, setText } from '../dom.js';
-import { itemText, money, t } from '../format.js';
+import * as api from '../client/api.js';
+import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
+import { itemText, money, t } from '../ui/format.js';
 import { countOf, itemsOf } from '../items.js';
-import { askFirst, eventHead, problemBox } from '../parts.js';
+import { askFirst, eventHead, problemBox } from '../ui/parts.js';
 import { requestItems } from '../purchase/choice.js';
 import { chooser } from '../purchase/chooser.js';
 import { labelled, numbers, select, ticked } from '../purchase/fields.js';
 import { explainRefusal } from '../purchase/refusals.js';
-import { keepOrder } from '../server_state.js';
-import * as store from '../store.js';
+import { keepOrder } from '../client/server_state.js';
+import * as store from '../client/store.js';
 import { needsTurn, possibleChanges } from './changes.js';
 
 /** @typedef {import('../items.js').Item} Item */

@@ -1,11 +1,11 @@
 // The end of a journey: what became of the payment, and what to do next.
-import * as api from './api.js';
-import { button, el } from './dom.js';
-import { t } from './format.js';
+import * as api from '../client/api.js';
+import { button, el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
 import { reservationOf } from './pay_elsewhere.js';
 import { showReservation } from './reservation_card.js';
-import { keepOrder } from './server_state.js';
-import * as store from './store.js';
+import { keepOrder } from '../client/server_state.js';
+import * as store from '../client/store.js';
 
 export async function mount(root, { id, signal, go, title, step }) {
   const own = store.journey(id);

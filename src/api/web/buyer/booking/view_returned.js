@@ -1,7 +1,7 @@
 // Back from a payment in a browser that did not begin it. A banking app often opens another browser than the one it came from.
-import { el } from './dom.js';
-import { t } from './format.js';
-import * as store from './store.js';
+import { el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import * as store from '../client/store.js';
 
 /**
  * @param {HTMLElement} root

@@ -1,14 +1,14 @@
 // A buyer's waiting lists at one event: positions, offers, and the form to join another list.
-import * as api from '../api.js';
-import { busy, button, el, every, isBusy, say, setText } from '../dom.js';
-import { count, itemText, t } from '../format.js';
-import { bookedAs, switchToOwner } from '../identity.js';
+import * as api from '../client/api.js';
+import { busy, button, el, every, isBusy, say, setText } from '../ui/dom.js';
+import { count, itemText, t } from '../ui/format.js';
+import { bookedAs, switchToOwner } from '../client/identity.js';
 import { nameOf } from '../items.js';
-import { askFirst, eventHead, problemBox, timer } from '../parts.js';
-import { explain } from '../problems.js';
+import { askFirst, eventHead, problemBox, timer } from '../ui/parts.js';
+import { explain } from '../ui/problems.js';
 import { waitingAddress } from '../purchase/catalogue.js';
-import { adoptOrders } from '../server_state.js';
-import * as store from '../store.js';
+import { adoptOrders } from '../client/server_state.js';
+import * as store from '../client/store.js';
 import { listsOnOffer, waitingForm } from './waiting_form.js';
 
 /**

@@ -1,14 +1,14 @@
 // The form to join a waiting list.
-import * as api from '../api.js';
-import { busy, el, isBusy } from '../dom.js';
-import { itemText, t } from '../format.js';
+import * as api from '../client/api.js';
+import { busy, el, isBusy } from '../ui/dom.js';
+import { itemText, t } from '../ui/format.js';
 import { byId, itemsOf } from '../items.js';
-import { problemBox } from '../parts.js';
+import { problemBox } from '../ui/parts.js';
 import { isEligible, typesFor } from '../purchase/catalogue.js';
 import { requestItems } from '../purchase/choice.js';
 import { emailField, labelled, numbers, select } from '../purchase/fields.js';
 import { explainRefusal } from '../purchase/refusals.js';
-import * as store from '../store.js';
+import * as store from '../client/store.js';
 import { needsTurn, possibleChanges } from './changes.js';
 
 /** @typedef {{kind: string, id: string, name: string, category: string, limits: number[]}} List `kind`: area or category */

@@ -1,10 +1,10 @@
 // Calls to the node. Addresses are relative: a proxy may have put the page into a folder of another site.
-import { NodeClock } from '../connection/node_clock.js';
-import { browser } from '../connection/platform.js';
-import { request, send } from '../connection/request.js';
+import { NodeClock } from '../../connection/node_clock.js';
+import { browser } from '../../connection/platform.js';
+import { request, send } from '../../connection/request.js';
 import { answerTo, deviceCode } from './robot_check.js';
 
-export { Problem } from '../connection/request.js';
+export { Problem } from '../../connection/request.js';
 
 // A code for this device, which events that look for robots are told.
 let device = null;
@@ -55,7 +55,7 @@ export const event = (id, o) =>
  * Only the event's description tells a cancellation from the end of a sale. If it is one, app.js replaces the view.
  * @param {string} id
  * @param {AbortSignal} signal
- * @returns {Promise<import('./items.js').Sale | null>} null without an answer
+ * @returns {Promise<import('../items.js').Sale | null>} null without an answer
  */
 export const checkCancelled = (id, signal) => event(id, { signal, tries: 2 }).catch(() => null);
 /**

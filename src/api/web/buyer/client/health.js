@@ -1,8 +1,8 @@
 // The line at the foot of the page: does this page reach the sale? What is wrong with a node, its operator reads in /readyz.
-import { browser } from '../connection/platform.js';
+import { browser } from '../../connection/platform.js';
 import { onTrouble, readiness } from './api.js';
-import { setText } from './dom.js';
-import { t, timeOfDay } from './format.js';
+import { setText } from '../ui/dom.js';
+import { t, timeOfDay } from '../ui/format.js';
 
 const every = 15_000;
 

@@ -1,5 +1,5 @@
 // Shows the node that this browser is no robot, where it asks for that: by a moment of work, or by the widget of a provider.
-import { t } from './format.js';
+import { t } from '../ui/format.js';
 import { ask } from './widget.js';
 import { digest, solve } from './work.js';
 

@@ -1,13 +1,13 @@
 // Brings what this browser has stored in line with the server, which also knows what another device or an `intent` has done.
 import * as api from './api.js';
-import { itemsOf } from './items.js';
+import { itemsOf } from '../items.js';
 import * as store from './store.js';
 
 /**
- * @typedef {import('./items.js').Named} Named
- * @typedef {import('./items.js').Sale} Sale
- * @typedef {import('./items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean}} Hold
- * @typedef {import('./items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
+ * @typedef {import('../items.js').Named} Named
+ * @typedef {import('../items.js').Sale} Sale
+ * @typedef {import('../items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean}} Hold
+ * @typedef {import('../items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
  *   holdId: string, createdAt: string}} Reservation
  */
 

@@ -1,6 +1,6 @@
 // What survives a reload: one journey per event, in this browser. Written before a request leaves, so that a repeat after
 // a reload is the same request to the node.
-import { countOf, itemsOf } from './items.js';
+import { countOf, itemsOf } from '../items.js';
 
 const prefix = 'sluice.';
 // Storage may be blocked, full or cleared at any time. The page therefore keeps the text of every entry that it has seen, and works

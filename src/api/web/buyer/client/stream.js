@@ -1,12 +1,12 @@
 // Follows something on the node for a view, and tells the whole page when the connection is lost.
-import { follow as followOn } from '../connection/follower.js';
-import { browser, whileShown } from '../connection/platform.js';
+import { follow as followOn } from '../../connection/follower.js';
+import { browser, whileShown } from '../../connection/platform.js';
 import { absolute } from './api.js';
 import { noteUpdates } from './health.js';
 
 /**
  * @template T
- * @param {import('../connection/follower.js').Subject<T>} subject
+ * @param {import('../../connection/follower.js').Subject<T>} subject
  * @param {AbortSignal} signal
  */
 export function follow(subject, signal) {

@@ -1,14 +1,14 @@
 // Replaces the queue, the selection, the checkout and the waiting lists of a cancelled event, and links to the visitor's bookings.
-import * as api from './api.js';
-import { el, say } from './dom.js';
-import { moment, t } from './format.js';
-import { eventHead } from './parts.js';
-import { adoptOrders } from './server_state.js';
-import * as store from './store.js';
+import * as api from '../client/api.js';
+import { el, say } from '../ui/dom.js';
+import { moment, t } from '../ui/format.js';
+import { eventHead } from '../ui/parts.js';
+import { adoptOrders } from '../client/server_state.js';
+import * as store from '../client/store.js';
 
 /**
  * @param {HTMLElement} root
- * @param {{id: string, signal: AbortSignal, known?: {event?: import('./items.js').Sale}, title: (text: string) => void}} context
+ * @param {{id: string, signal: AbortSignal, known?: {event?: import('../items.js').Sale}, title: (text: string) => void}} context
  */
 export async function mount(root, { id, signal, known, title }) {
   const event = known?.event ?? (await api.event(id, { signal }));

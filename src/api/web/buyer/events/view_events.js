@@ -1,11 +1,11 @@
 // The events, and where one stands in each.
-import * as api from './api.js';
-import { button, el, every, meter, say, setText, sleep } from './dom.js';
-import { clock, count, date, dateParts, day, moment, money, month, prices, t } from './format.js';
-import { displacedGuest, switchUser } from './identity.js';
-import { phase } from './problems.js';
-import { preloadPurchase } from './purchase_loader.js';
-import * as store from './store.js';
+import * as api from '../client/api.js';
+import { button, el, every, meter, say, setText, sleep } from '../ui/dom.js';
+import { clock, count, date, dateParts, day, moment, money, month, prices, t } from '../ui/format.js';
+import { displacedGuest, switchUser } from '../client/identity.js';
+import { phase } from '../ui/problems.js';
+import { preloadPurchase } from '../purchase_loader.js';
+import * as store from '../client/store.js';
 
 const shownAtOnce = 60;
 const became = {

@@ -1,10 +1,10 @@
 // The dates of one production, by month.
-import * as api from './api.js';
-import { el, every, setText } from './dom.js';
-import { clock, date, day, dateParts, t } from './format.js';
-import { phase } from './problems.js';
+import * as api from '../client/api.js';
+import { el, every, setText } from '../ui/dom.js';
+import { clock, date, day, dateParts, t } from '../ui/format.js';
+import { phase } from '../ui/problems.js';
 
-/** @typedef {import('./items.js').Sale & {phase: string}} Performance */
+/** @typedef {import('../items.js').Sale & {phase: string}} Performance */
 
 /** @param {Performance} event */
 function tile(event) {

@@ -1,11 +1,11 @@
 // An access code that is entered after joining: it adds the code's buyer groups.
-import * as api from '../api.js';
-import { busy, el, isBusy, say } from '../dom.js';
-import { t } from '../format.js';
-import { currentUser } from '../identity.js';
+import * as api from '../client/api.js';
+import { busy, el, isBusy, say } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { currentUser } from '../client/identity.js';
 import { nameOf } from '../items.js';
-import { problemBox } from '../parts.js';
-import * as store from '../store.js';
+import { problemBox } from '../ui/parts.js';
+import * as store from '../client/store.js';
 
 /**
  * @param {import('../items.js').Sale} event

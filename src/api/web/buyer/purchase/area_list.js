@@ -1,6 +1,6 @@
 // The event's areas: standing room, courses or products. A long list has a search, and shows one page of it at a time.
-import { button, el, setText } from '../dom.js';
-import { count, t } from '../format.js';
+import { button, el, setText } from '../ui/dom.js';
+import { count, t } from '../ui/format.js';
 import { nameOf } from '../items.js';
 import { entryRow, oneOf } from './area_row.js';
 import { entriesOf } from './catalogue.js';

@@ -1,6 +1,6 @@
 // One entry of the list of areas: an area with its quantity, or a product with its sizes.
-import { button, el, setText } from '../dom.js';
-import { count, money, priceRange, t } from '../format.js';
+import { button, el, setText } from '../ui/dom.js';
+import { count, money, priceRange, t } from '../ui/format.js';
 import { byId, isFree, nameOf } from '../items.js';
 import { priceOf, sizeName, typesFor, waitingListOf } from './catalogue.js';
 import { ruleWords } from './refusals.js';

@@ -1,6 +1,6 @@
 // The list of what is chosen, with its total and the button to go on.
-import { button, el, setText } from '../dom.js';
-import { count, itemText, money, priceRange, t } from '../format.js';
+import { button, el, setText } from '../ui/dom.js';
+import { count, itemText, money, priceRange, t } from '../ui/format.js';
 import { countOf, isFree, nameOf } from '../items.js';
 import { priceOf, typesFor } from './catalogue.js';
 import { select } from './fields.js';

@@ -1,6 +1,6 @@
 // The request for the best available seats: how many of each ticket type, and further wishes.
-import { el } from '../dom.js';
-import { priceRange, t } from '../format.js';
+import { el } from '../ui/dom.js';
+import { priceRange, t } from '../ui/format.js';
 import { byId, isFree, pricesIn } from '../items.js';
 import { isEligible, typesFor } from './catalogue.js';
 import { labelled, numbers, select, setOptions, ticked } from './fields.js';

@@ -1,11 +1,11 @@
 // Everything to choose from, and the selection: used at a buyer's turn, while they wait, and in an exchange.
-import * as api from '../api.js';
-import { button, el, say, sleep } from '../dom.js';
-import { count, seatName, t } from '../format.js';
+import * as api from '../client/api.js';
+import { button, el, say, sleep } from '../ui/dom.js';
+import { count, seatName, t } from '../ui/format.js';
 import { byId, nameOf, takesItems } from '../items.js';
-import { SeatMap } from '../seat_map.js';
-import { looks } from '../seat_shape.js';
-import { Stock } from '../stock.js';
+import { SeatMap } from '../seats/seat_map.js';
+import { looks } from '../seats/seat_shape.js';
+import { Stock } from '../seats/stock.js';
 import { areaList } from './area_list.js';
 import { basket } from './basket.js';
 import { bestSeats } from './best_seats.js';

@@ -1,7 +1,7 @@
 // Form controls that several views of the purchase share.
-import { el } from '../dom.js';
-import { count, t } from '../format.js';
-import * as store from '../store.js';
+import { el } from '../ui/dom.js';
+import { count, t } from '../ui/format.js';
+import * as store from '../client/store.js';
 
 /**
  * @param {string} text

@@ -1,6 +1,6 @@
 // The errors that only a purchase can meet, each as a sentence and what to do next.
-import { t } from '../format.js';
-import { addProblems } from '../problems.js';
+import { t } from '../ui/format.js';
+import { addProblems } from '../ui/problems.js';
 
 addProblems({
   NO_ADJACENT_SEATS: [t`There are not enough seats next to each other.`, t`Accept separate seats, or choose fewer.`],

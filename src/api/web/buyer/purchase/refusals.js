@@ -1,7 +1,7 @@
 // A refused selection in words that name the rule and the items.
-import { count, seatName, t } from '../format.js';
+import { count, seatName, t } from '../ui/format.js';
 import { byId, nameOf } from '../items.js';
-import { explain } from '../problems.js';
+import { explain } from '../ui/problems.js';
 
 /**
  * @typedef {import('../items.js').Sale} Sale

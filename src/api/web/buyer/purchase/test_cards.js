@@ -1,5 +1,5 @@
 // The sandbox provider's test cards, in the words of somebody who pays. No money moves with any of them.
-import { t } from '../format.js';
+import { t } from '../ui/format.js';
 
 export const testCards = [
   { number: '4242424242424242', what: t`is accepted` },

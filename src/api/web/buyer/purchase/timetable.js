@@ -1,6 +1,6 @@
 // The week, or the days, of what a buyer has booked and chosen.
-import { el } from '../dom.js';
-import { dateParts, t } from '../format.js';
+import { el } from '../ui/dom.js';
+import { dateParts, t } from '../ui/format.js';
 import { counted } from './rules.js';
 
 /** @typedef {import('../items.js').Slot} Slot */

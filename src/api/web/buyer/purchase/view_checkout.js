@@ -1,12 +1,12 @@
 // A held order: pay for it, keep it a little longer, or release it.
-import * as api from '../api.js';
-import { busy, button, el, every, isBusy, say, sleep } from '../dom.js';
-import { cancelTerms, money, t, timeOfDay } from '../format.js';
-import { askFirst, eventHead, orderTable, problemBox, timer } from '../parts.js';
-import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../pay_elsewhere.js';
-import { endsVisit, isGone } from '../problems.js';
-import { seatPictures } from '../seat_legend.js';
-import * as store from '../store.js';
+import * as api from '../client/api.js';
+import { busy, button, el, every, isBusy, say, sleep } from '../ui/dom.js';
+import { cancelTerms, money, t, timeOfDay } from '../ui/format.js';
+import { askFirst, eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
+import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../booking/pay_elsewhere.js';
+import { endsVisit, isGone } from '../ui/problems.js';
+import { seatPictures } from '../seats/seat_legend.js';
+import * as store from '../client/store.js';
 import { waitingAddress } from './catalogue.js';
 import { emailField } from './fields.js';
 import { rareTestCards, spaced, testCards } from './test_cards.js';

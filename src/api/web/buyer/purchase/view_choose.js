@@ -1,13 +1,13 @@
 // The buyer's turn: they make a selection, and it is held for them.
-import * as api from '../api.js';
-import { busy, button, el, every, say } from '../dom.js';
-import { t } from '../format.js';
+import * as api from '../client/api.js';
+import { busy, button, el, every, say } from '../ui/dom.js';
+import { t } from '../ui/format.js';
 import { isFree } from '../items.js';
-import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../parts.js';
-import { waitingListLink } from '../preparation.js';
-import { endsVisit } from '../problems.js';
-import { adoptOrders } from '../server_state.js';
-import * as store from '../store.js';
+import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
+import { waitingListLink } from '../queue/preparation.js';
+import { endsVisit } from '../ui/problems.js';
+import { adoptOrders } from '../client/server_state.js';
+import * as store from '../client/store.js';
 import { visitChooser } from './visit_chooser.js';
 
 /**

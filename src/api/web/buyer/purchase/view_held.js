@@ -1,10 +1,10 @@
 // Back at the selection while an order is held: the buyer pays for it, or releases it before choosing again.
-import * as api from '../api.js';
-import { busy, button, el, isBusy, say } from '../dom.js';
-import { t } from '../format.js';
-import { eventHead, orderTable, problemBox, timer } from '../parts.js';
-import { isGone } from '../problems.js';
-import * as store from '../store.js';
+import * as api from '../client/api.js';
+import { busy, button, el, isBusy, say } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
+import { isGone } from '../ui/problems.js';
+import * as store from '../client/store.js';
 
 export async function mount(root, { id, signal, go, title }) {
   const event = await api.event(id, { signal });

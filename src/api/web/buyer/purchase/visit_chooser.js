@@ -1,8 +1,8 @@
 // The chooser for a new order. The selection is stored with the visit, so one that is prepared in line is there at the turn.
-import { el } from '../dom.js';
-import { t } from '../format.js';
-import { problemBox } from '../parts.js';
-import * as store from '../store.js';
+import { el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
+import * as store from '../client/store.js';
 import { accessCode } from './access_code.js';
 import { chooser } from './chooser.js';
 

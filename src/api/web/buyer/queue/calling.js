@@ -1,7 +1,7 @@
 // Calls somebody who looks elsewhere when the turn comes: by a sound and a notice of the browser, if they asked for it.
-import { button, el } from './dom.js';
-import { t, timeOfDay } from './format.js';
-import * as store from './store.js';
+import { button, el } from '../ui/dom.js';
+import { t, timeOfDay } from '../ui/format.js';
+import * as store from '../client/store.js';
 
 /// Two short tones, made here: nothing is loaded.
 function ring(audio) {

@@ -1,8 +1,8 @@
 // One queue entry on more than one device: a link that carries its token. It stands behind the #, which no server sees.
-import { button, el, say } from './dom.js';
-import { t } from './format.js';
-import { adoptToken } from './identity.js';
-import * as store from './store.js';
+import { button, el, say } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { adoptToken } from '../client/identity.js';
+import * as store from '../client/store.js';
 
 export function handOver(event) {
   const { token, ticket } = store.journey(event.id);

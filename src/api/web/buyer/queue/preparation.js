@@ -1,14 +1,14 @@
 // What a person can do before their turn: prepare a selection, and look after their waiting lists.
-import * as api from './api.js';
-import { el, every, say, setText } from './dom.js';
-import { t } from './format.js';
-import { problemBox } from './parts.js';
-import { loadPurchase } from './purchase_loader.js';
-import * as store from './store.js';
+import * as api from '../client/api.js';
+import { el, every, say, setText } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
+import { loadPurchase } from '../purchase_loader.js';
+import * as store from '../client/store.js';
 
 /**
  * Nothing is loaded until the person opens it: most people in a long line need no updates of the stock.
- * @param {import('./items.js').Sale} event
+ * @param {import('../items.js').Sale} event
  * @param {AbortSignal} signal
  * @returns {HTMLElement}
  */

@@ -1,5 +1,5 @@
 // Checks a receipt against what the node has signed, in this browser: the way from the ticket up to the signed root.
-import { call } from './api.js';
+import { call } from '../client/api.js';
 
 const text = new TextEncoder();
 

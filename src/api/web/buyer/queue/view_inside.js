@@ -1,10 +1,10 @@
 // The turn has come in front of another site: on to it.
-import * as api from './api.js';
-import { el, say } from './dom.js';
-import { t } from './format.js';
-import { eventHead, problemBox } from './parts.js';
-import { endsVisit } from './problems.js';
-import * as store from './store.js';
+import * as api from '../client/api.js';
+import { el, say } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { eventHead, problemBox } from '../ui/parts.js';
+import { endsVisit } from '../ui/problems.js';
+import * as store from '../client/store.js';
 import { wayBack } from './way_back.js';
 
 const tooSoon = 10_000; // whoever is back by then was sent back

@@ -1,13 +1,13 @@
 // One event, and the door to its line.
-import * as api from './api.js';
-import { busy, el, every, isBusy, setText } from './dom.js';
-import { count, lineOpening, money, opening, t, tickets } from './format.js';
-import { bookedAs } from './identity.js';
-import { hasWaitingLists, isFree, pricesIn } from './items.js';
-import { eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
+import * as api from '../client/api.js';
+import { busy, el, every, isBusy, setText } from '../ui/dom.js';
+import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
+import { bookedAs } from '../client/identity.js';
+import { hasWaitingLists, isFree, pricesIn } from '../items.js';
+import { eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
-import { phase } from './problems.js';
-import * as store from './store.js';
+import { phase } from '../ui/problems.js';
+import * as store from '../client/store.js';
 import { keepsCookies } from './way_back.js';
 
 const eventFreshFor = 60_000;

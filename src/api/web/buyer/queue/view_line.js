@@ -1,18 +1,18 @@
 // The position in line, until it is one's turn.
-import { ticketSubject } from '../connection/ticket.js';
-import * as api from './api.js';
-import { busy, button, el, every, say, setText } from './dom.js';
+import { ticketSubject } from '../../connection/ticket.js';
+import * as api from '../client/api.js';
+import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
-import { count, priceRange, t, timeOfDay, wait } from './format.js';
+import { count, priceRange, t, timeOfDay, wait } from '../ui/format.js';
 import { handOver } from './hand_over.js';
-import { hasWaitingLists, isFree, pricesIn } from './items.js';
-import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from './parts.js';
+import { hasWaitingLists, isFree, pricesIn } from '../items.js';
+import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
-import { endsVisit, explain, phase } from './problems.js';
-import { preloadPurchase } from './purchase_loader.js';
-import { adoptOrders } from './server_state.js';
-import * as store from './store.js';
-import { follow } from './stream.js';
+import { endsVisit, explain, phase } from '../ui/problems.js';
+import { preloadPurchase } from '../purchase_loader.js';
+import { adoptOrders } from '../client/server_state.js';
+import * as store from '../client/store.js';
+import { follow } from '../client/stream.js';
 
 const speakEvery = 15_000;
 const stockEvery = 10_000;

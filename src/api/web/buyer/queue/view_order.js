@@ -1,10 +1,10 @@
 // The order of one line, open to everybody: what is signed of it, and whether one's own receipt holds.
-import * as api from './api.js';
-import { button, busy, el, isBusy, say } from './dom.js';
-import { count, moment, t, wait } from './format.js';
-import { eventHead, problemBox } from './parts.js';
+import * as api from '../client/api.js';
+import { button, busy, el, isBusy, say } from '../ui/dom.js';
+import { count, moment, t, wait } from '../ui/format.js';
+import { eventHead, problemBox } from '../ui/parts.js';
 import { canCheck, checkReceipt, isReceipt } from './receipt_check.js';
-import * as store from './store.js';
+import * as store from '../client/store.js';
 
 const seconds = (ms) => Math.round(ms / 1000);
 

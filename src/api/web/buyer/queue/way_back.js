@@ -1,5 +1,5 @@
 // A line in front of another site: where on that site somebody wanted to go before they came to wait.
-import * as store from './store.js';
+import * as store from '../client/store.js';
 
 /// Takes `?to=` out of the address, and keeps it with the event. The server that sent people here may not have encoded it, so it
 /// is all that follows.

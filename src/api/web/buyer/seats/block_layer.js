@@ -1,6 +1,6 @@
 // The blocks of the hall, where they stand, with their price and how many seats are available.
-import { el, setText, svg } from '../dom.js';
-import { count, t } from '../format.js';
+import { el, setText, svg } from '../ui/dom.js';
+import { count, t } from '../ui/format.js';
 import { grown, overlap, pointText, seatSize } from './geometry.js';
 import { coversSeats, outlineOf } from './plan.js';
 

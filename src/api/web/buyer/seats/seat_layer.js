@@ -1,8 +1,8 @@
 // The seats in view, as a grid for keyboards and screen readers. Seats outside the view have no element, so the page stays
 // small however large the hall is.
-import { svg } from '../dom.js';
-import { t } from '../format.js';
-import { seatPath } from '../seat_shape.js';
+import { svg } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { seatPath } from './seat_shape.js';
 import { contains, grown, nearest, nearestTowards, overlap, pointText, seatSize } from './geometry.js';
 import { nameBeforeRow } from './plan.js';
 

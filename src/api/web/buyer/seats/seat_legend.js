@@ -1,10 +1,10 @@
 // What the map's shapes mean, and the picture of a buyer's own seats.
-import { el, svg } from './dom.js';
-import { t } from './format.js';
+import { el, svg } from '../ui/dom.js';
+import { t } from '../ui/format.js';
 import { kinds, looks, seatPath } from './seat_shape.js';
-import { frontMark } from './seats/block_layer.js';
-import { boxOf, grown, overlap, pointText, seatSize } from './seats/geometry.js';
-import { outlineOf } from './seats/plan.js';
+import { frontMark } from './block_layer.js';
+import { boxOf, grown, overlap, pointText, seatSize } from './geometry.js';
+import { outlineOf } from './plan.js';
 import { loadPlan } from './stock.js';
 
 const wholeHallSeatsMax = 600; // a larger hall's picture shows only the buyer's blocks

@@ -1,19 +1,19 @@
 // One map of the whole hall: its blocks from afar, and its seats from near.
-import { button, el, say, setText, svg } from './dom.js';
-import { money, seatName, t } from './format.js';
+import { button, el, say, setText, svg } from '../ui/dom.js';
+import { money, seatName, t } from '../ui/format.js';
 import { legend } from './seat_legend.js';
 import { kinds, lookOf, looks } from './seat_shape.js';
-import { BlockLayer, frontMark } from './seats/block_layer.js';
-import { boxOf, contains, distance, grown, nearest, nearestTowards, pointText, seatSize } from './seats/geometry.js';
-import { listenForGestures } from './seats/gestures.js';
-import { arrows, SeatLayer } from './seats/seat_layer.js';
-import { seatPixels, Viewport } from './seats/viewport.js';
+import { BlockLayer, frontMark } from './block_layer.js';
+import { boxOf, contains, distance, grown, nearest, nearestTowards, pointText, seatSize } from './geometry.js';
+import { listenForGestures } from './gestures.js';
+import { arrows, SeatLayer } from './seat_layer.js';
+import { seatPixels, Viewport } from './viewport.js';
 
 /**
- * @typedef {import('./seats/plan.js').Block} Block
- * @typedef {import('./seats/plan.js').Plan} Plan
- * @typedef {import('./seats/plan.js').Seat} Seat
- * @typedef {import('./seats/geometry.js').Point} Point
+ * @typedef {import('./plan.js').Block} Block
+ * @typedef {import('./plan.js').Plan} Plan
+ * @typedef {import('./plan.js').Seat} Seat
+ * @typedef {import('./geometry.js').Point} Point
  *
  * @typedef {object} Options
  * @property {AbortSignal} signal

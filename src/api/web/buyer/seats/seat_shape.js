@@ -1,5 +1,5 @@
 // How a seat looks: the shape is its category, what is done to the shape is its state. Colour comes on top of both.
-import { t } from './format.js';
+import { t } from '../ui/format.js';
 
 const polygon = (corners, r, turn = 0) =>
   'M' +

@@ -1,8 +1,8 @@
 // The status of every seat and the counts of blocks and areas, kept up to date by a stream or by polling.
-import * as api from './api.js';
-import { sleep } from './dom.js';
-import { Plan, statusCodes } from './seats/plan.js';
-import { follow } from './stream.js';
+import * as api from '../client/api.js';
+import { sleep } from '../ui/dom.js';
+import { Plan, statusCodes } from './plan.js';
+import { follow } from '../client/stream.js';
 
 /** @typedef {{id: string, capacity: number, available: number, held: number, confirmed: number, blocked: number}} Counts */
 

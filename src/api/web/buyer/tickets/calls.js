@@ -1,6 +1,6 @@
 // The calls about a booking's tickets. `token` is the buyer's, or the key from the booking's link.
-import * as api from '../api.js';
-import * as store from '../store.js';
+import * as api from '../client/api.js';
+import * as store from '../client/store.js';
 
 /**
  * @typedef {object} Booked

@@ -1,7 +1,7 @@
 // Says where a booking's mail goes, and sends it again, also to a corrected address.
-import { busy, el, isBusy, say, setText } from '../dom.js';
-import { t } from '../format.js';
-import { problemBox } from '../parts.js';
+import { busy, el, isBusy, say, setText } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
 import { resend } from './calls.js';
 
 /** @param {any} problem */

@@ -1,8 +1,8 @@
 // The tickets below a buyer's own reservation. They are loaded again whenever the booking has changed.
-import { button, el } from '../dom.js';
-import { t } from '../format.js';
-import { problemBox } from '../parts.js';
-import * as store from '../store.js';
+import { button, el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
+import * as store from '../client/store.js';
 import { loadTickets } from './calls.js';
 import { ticketPanel } from './ticket_panel.js';
 

@@ -1,6 +1,6 @@
 // One ticket, complete enough to be printed and handed on by itself.
-import { el } from '../dom.js';
-import { clock, date, t, timeOfDay } from '../format.js';
+import { el } from '../ui/dom.js';
+import { clock, date, t, timeOfDay } from '../ui/format.js';
 import { placeOf } from './ticket_words.js';
 
 /**

@@ -1,8 +1,8 @@
 // A confirmed booking's tickets, and the ways to take them along: print, calendar, link and mail.
-import * as api from '../api.js';
-import { button, el } from '../dom.js';
-import { t } from '../format.js';
-import { problemBox } from '../parts.js';
+import * as api from '../client/api.js';
+import { button, el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
 import { calendarFile } from './calls.js';
 import { mailForm } from './mail_form.js';
 import { ticketCard } from './ticket_card.js';

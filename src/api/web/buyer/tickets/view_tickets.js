@@ -1,11 +1,11 @@
 // A booking as the link in its mail opens it, on any device. People pass such links on, so it cannot change the booking.
-import * as api from '../api.js';
-import { el } from '../dom.js';
-import { t } from '../format.js';
-import { eventHead, orderTable } from '../parts.js';
-import { refundList } from '../refund_list.js';
-import { headings } from '../reservation_words.js';
-import * as store from '../store.js';
+import * as api from '../client/api.js';
+import { el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { eventHead, orderTable } from '../ui/parts.js';
+import { refundList } from '../booking/refund_list.js';
+import { headings } from '../booking/reservation_words.js';
+import * as store from '../client/store.js';
 import { loadTickets } from './calls.js';
 import { ticketPanel } from './ticket_panel.js';
 

@@ -1,6 +1,6 @@
 // Elements in one line each. Text only ever goes in as text.
-import { browser } from '../connection/platform.js';
-import { pause } from '../connection/request.js';
+import { browser } from '../../connection/platform.js';
+import { pause } from '../../connection/request.js';
 
 const svgSpace = 'http://www.w3.org/2000/svg';
 

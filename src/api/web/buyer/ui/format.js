@@ -2,9 +2,9 @@
 //
 // English stands where it is said, as t`${n} available`. Other languages say the same sentence by sentence, found by the English
 // one with its gaps numbered: '{0} available'.
-import { byId, itemsOf, nameOf, pricesIn } from './items.js';
+import { byId, itemsOf, nameOf, pricesIn } from '../items.js';
 import { korean } from './korean.js';
-import * as store from './store.js';
+import * as store from '../client/store.js';
 
 /// Some browsers report tags such as "en_US" or "C", which Intl refuses.
 function validTags(tag) {

@@ -1,6 +1,6 @@
 // The button that changes the language. That reloads the page, so whatever a reload would lose travels in the history entry.
 import { language } from './format.js';
-import * as store from './store.js';
+import * as store from '../client/store.js';
 
 /** @param {HTMLElement} button */
 export function offerOtherLanguage(button) {

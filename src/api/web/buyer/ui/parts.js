@@ -1,5 +1,5 @@
 // Pieces several views share: the head of an event, a problem, an order, a clock that runs down.
-import { now } from './api.js';
+import { now } from '../client/api.js';
 import { busy, button, el, every, isBusy, say, setText } from './dom.js';
 import { clock, countdown, date, money, orderLines, spokenTime, t } from './format.js';
 import { explain } from './problems.js';

@@ -1,5 +1,5 @@
 // Calls of the admin API. When the session has ended, a call waits for the operator to sign in again, and is then repeated.
-import { el } from '../../buyer/dom.js';
+import { el } from '../../buyer/ui/dom.js';
 import { readJson, send } from './http.js';
 import { credentials, session } from './session.js';
 import { signInAgain } from './sign_in.js';

@@ -1,6 +1,6 @@
 // Charts, drawn by Chart.js, each with its figures as a table.
-import { el } from '../../buyer/dom.js';
-import { count } from '../../buyer/format.js';
+import { el } from '../../buyer/ui/dom.js';
+import { count } from '../../buyer/ui/format.js';
 import { timeText } from './format.js';
 import { table, update } from './parts.js';
 import { t } from './words.js';

@@ -1,5 +1,5 @@
 // Modal dialogs.
-import { button, el } from '../../buyer/dom.js';
+import { button, el } from '../../buyer/ui/dom.js';
 import { form } from './forms.js';
 import { actions, toast } from './parts.js';
 import { t } from './words.js';

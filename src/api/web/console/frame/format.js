@@ -1,5 +1,5 @@
 // Numbers, money and times for operators.
-import { count, language, money as price } from '../../buyer/format.js';
+import { count, language, money as price } from '../../buyer/ui/format.js';
 import { parseAmount } from './amounts.js';
 import { t } from './words.js';
 

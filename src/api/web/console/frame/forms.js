@@ -1,5 +1,5 @@
 // Fields, forms and buttons that wait for the node.
-import { busy, button, el, isBusy } from '../../buyer/dom.js';
+import { busy, button, el, isBusy } from '../../buyer/ui/dom.js';
 import { actions } from './parts.js';
 import { isAbort, problemNote } from './problems.js';
 

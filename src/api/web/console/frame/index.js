@@ -1,7 +1,7 @@
 // What a view may use.
-export { button, el, say, setText, svg } from '../../buyer/dom.js';
-export { count, language } from '../../buyer/format.js';
-export { newKey } from '../../buyer/store.js';
+export { button, el, say, setText, svg } from '../../buyer/ui/dom.js';
+export { count, language } from '../../buyer/ui/format.js';
+export { newKey } from '../../buyer/client/store.js';
 export { Problem } from '../../connection/request.js';
 export { go, href, redraw, setQuery } from './address.js';
 export { api, download, path } from './api.js';

@@ -1,5 +1,5 @@
 // The building blocks of views.
-import { el } from '../../buyer/dom.js';
+import { el } from '../../buyer/ui/dom.js';
 import { t } from './words.js';
 
 /**

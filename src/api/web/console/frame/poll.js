@@ -1,5 +1,5 @@
 // Keeps a view up to date, and says so when it cannot.
-import { setText } from '../../buyer/dom.js';
+import { setText } from '../../buyer/ui/dom.js';
 import { explain, isAbort } from './problems.js';
 import { t } from './words.js';
 

@@ -1,6 +1,6 @@
 // Errors in the reader's language, followed by the node's own, English, details.
-import { el } from '../../buyer/dom.js';
-import { language } from '../../buyer/format.js';
+import { el } from '../../buyer/ui/dom.js';
+import { language } from '../../buyer/ui/format.js';
 import { Problem } from '../../connection/request.js';
 import { t } from './words.js';
 

@@ -1,7 +1,7 @@
 // The page around a view: navigation, heading, and the choice of the view by the address.
-import { button, el } from '../../buyer/dom.js';
-import { language } from '../../buyer/format.js';
-import { setLanguage } from '../../buyer/store.js';
+import { button, el } from '../../buyer/ui/dom.js';
+import { language } from '../../buyer/ui/format.js';
+import { setLanguage } from '../../buyer/client/store.js';
 import { currentAddress, href, match, redraw } from './address.js';
 import { api, path } from './api.js';
 import { closeDialogs } from './dialog.js';

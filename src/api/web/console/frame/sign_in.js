@@ -1,5 +1,5 @@
 // Signing in: as a page at first, and as a dialog over the view when the session has ended.
-import { button, el } from '../../buyer/dom.js';
+import { button, el } from '../../buyer/ui/dom.js';
 import { openDialog } from './dialog.js';
 import { field, form } from './forms.js';
 import { nodeUrl } from './http.js';

@@ -1,5 +1,5 @@
 // Each folder has its own table, so that one English word can have different translations in different views.
-import { language } from '../../buyer/format.js';
+import { language } from '../../buyer/ui/format.js';
 
 /**
  * @param {Record<string, string>} korean by the English sentence with its gaps numbered: '{0} sold'
