@@ -15,8 +15,6 @@
 
 namespace sluice::http {
 
-namespace asio = boost::asio;
-
 /// One for each I/O thread; the counters are the node's. Every call passed in must have its event and plan set.
 class abuse_filter {
 public:

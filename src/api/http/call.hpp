@@ -13,6 +13,8 @@
 
 namespace sluice::http {
 
+namespace asio = boost::asio;
+
 struct route;
 
 /// One request while its route handles it. Shared by the callbacks that answer it.

@@ -15,8 +15,6 @@
 
 namespace sluice::http {
 
-namespace asio = boost::asio;
-
 /// What a request waits for: the end of a payment, or also the link to the provider's page.
 enum class awaited : std::uint8_t { outcome, redirect };
 

@@ -8,8 +8,6 @@
 
 namespace sluice::json {
 
-namespace json = boost::json;
-
 namespace {
 
 /// Builds the tree as the parser calls. `refused` says why it stopped the parse.
@@ -28,13 +26,13 @@ struct tree_builder {
   std::size_t values_max = 0;
   std::size_t keys_max = 0;
 
-  bool refuse(const char* why, json::error_code& ec) {
+  bool refuse(const char* why, boost::json::error_code& ec) {
     refused = why;
-    ec = json::error::syntax;
+    ec = boost::json::error::syntax;
     return false;
   }
 
-  document* place(json::error_code& ec) {
+  document* place(boost::json::error_code& ec) {
     if (++values > values_max) {
       refuse("it has too many values", ec);
       return nullptr;
@@ -58,7 +56,7 @@ struct tree_builder {
     return &parent.fields.back().value;
   }
 
-  bool begin(document::kind kind, json::error_code& ec) {
+  bool begin(document::kind kind, boost::json::error_code& ec) {
     auto* d = place(ec);
     if (d == nullptr)
       return false;
@@ -67,40 +65,40 @@ struct tree_builder {
     return true;
   }
 
-  bool on_document_begin(json::error_code&) { return true; }
+  bool on_document_begin(boost::json::error_code&) { return true; }
 
-  bool on_document_end(json::error_code&) { return true; }
+  bool on_document_end(boost::json::error_code&) { return true; }
 
-  bool on_object_begin(json::error_code& ec) { return begin(document::kind::object, ec); }
+  bool on_object_begin(boost::json::error_code& ec) { return begin(document::kind::object, ec); }
 
-  bool on_object_end(std::size_t, json::error_code&) {
+  bool on_object_end(std::size_t, boost::json::error_code&) {
     open.pop_back();
     return true;
   }
 
-  bool on_array_begin(json::error_code& ec) { return begin(document::kind::array, ec); }
+  bool on_array_begin(boost::json::error_code& ec) { return begin(document::kind::array, ec); }
 
-  bool on_array_end(std::size_t, json::error_code&) {
+  bool on_array_end(std::size_t, boost::json::error_code&) {
     open.pop_back();
     return true;
   }
 
-  bool on_key_part(json::string_view part, std::size_t, json::error_code&) {
+  bool on_key_part(boost::json::string_view part, std::size_t, boost::json::error_code&) {
     key.append(part.data(), part.size());
     return true;
   }
 
-  bool on_key(json::string_view part, std::size_t, json::error_code&) {
+  bool on_key(boost::json::string_view part, std::size_t, boost::json::error_code&) {
     key.append(part.data(), part.size());
     return true;
   }
 
-  bool on_string_part(json::string_view part, std::size_t, json::error_code&) {
+  bool on_string_part(boost::json::string_view part, std::size_t, boost::json::error_code&) {
     text.append(part.data(), part.size());
     return true;
   }
 
-  bool on_string(json::string_view part, std::size_t, json::error_code& ec) {
+  bool on_string(boost::json::string_view part, std::size_t, boost::json::error_code& ec) {
     text.append(part.data(), part.size());
     auto* d = place(ec);
     if (d == nullptr)
@@ -111,12 +109,12 @@ struct tree_builder {
     return true;
   }
 
-  bool on_number_part(json::string_view part, json::error_code&) {
+  bool on_number_part(boost::json::string_view part, boost::json::error_code&) {
     text.append(part.data(), part.size());
     return true;
   }
 
-  bool on_int64(std::int64_t value, json::string_view, json::error_code& ec) {
+  bool on_int64(std::int64_t value, boost::json::string_view, boost::json::error_code& ec) {
     text.clear();
     auto* d = place(ec);
     if (d == nullptr)
@@ -127,13 +125,15 @@ struct tree_builder {
   }
 
   // Beyond int64: no field of ours is that large, so it is kept as a number that fits no integer field.
-  bool on_uint64(std::uint64_t, json::string_view part, json::error_code& ec) { return on_real(part, ec); }
+  bool on_uint64(std::uint64_t, boost::json::string_view part, boost::json::error_code& ec) {
+    return on_real(part, ec);
+  }
 
-  bool on_double(double value, json::string_view part, json::error_code& ec) {
+  bool on_double(double value, boost::json::string_view part, boost::json::error_code& ec) {
     return std::isfinite(value) ? on_real(part, ec) : refuse("a number is out of range", ec);
   }
 
-  bool on_real(json::string_view part, json::error_code& ec) {
+  bool on_real(boost::json::string_view part, boost::json::error_code& ec) {
     text.append(part.data(), part.size());
     auto* d = place(ec);
     if (d == nullptr)
@@ -144,7 +144,7 @@ struct tree_builder {
     return true;
   }
 
-  bool on_bool(bool value, json::error_code& ec) {
+  bool on_bool(bool value, boost::json::error_code& ec) {
     auto* d = place(ec);
     if (d == nullptr)
       return false;
@@ -153,26 +153,26 @@ struct tree_builder {
     return true;
   }
 
-  bool on_null(json::error_code& ec) { return place(ec) != nullptr; }
+  bool on_null(boost::json::error_code& ec) { return place(ec) != nullptr; }
 
-  bool on_comment_part(json::string_view, json::error_code&) { return true; }
+  bool on_comment_part(boost::json::string_view, boost::json::error_code&) { return true; }
 
-  bool on_comment(json::string_view, json::error_code&) { return true; }
+  bool on_comment(boost::json::string_view, boost::json::error_code&) { return true; }
 };
 
-std::string explain(const json::error_code& ec) {
-  if (ec == json::error::too_deep)
+std::string explain(const boost::json::error_code& ec) {
+  if (ec == boost::json::error::too_deep)
     return "it is nested too deeply";
-  if (ec == json::error::incomplete)
+  if (ec == boost::json::error::incomplete)
     return "it ends too early";
-  if (ec == json::error::extra_data)
+  if (ec == boost::json::error::extra_data)
     return "something follows the value";
-  if (ec == json::error::key_too_large)
+  if (ec == boost::json::error::key_too_large)
     return "a key is too long";
-  if (ec == json::error::expected_utf16_escape || ec == json::error::illegal_leading_surrogate ||
-      ec == json::error::illegal_trailing_surrogate)
+  if (ec == boost::json::error::expected_utf16_escape || ec == boost::json::error::illegal_leading_surrogate ||
+      ec == boost::json::error::illegal_trailing_surrogate)
     return "a \\u escape is half of a pair";
-  if (ec == json::error::exponent_overflow)
+  if (ec == boost::json::error::exponent_overflow)
     return "a number is out of range";
   return "it is not well-formed";
 }
@@ -180,15 +180,15 @@ std::string explain(const json::error_code& ec) {
 } // namespace
 
 result<document> parse_json(std::string_view text, const json_limits& limits) {
-  json::parse_options options;
+  boost::json::parse_options options;
   options.max_depth = limits.depth_max;
-  json::basic_parser<tree_builder> parser{options};
+  boost::json::basic_parser<tree_builder> parser{options};
   parser.handler().values_max = limits.values_max;
   parser.handler().keys_max = limits.keys_max;
-  json::error_code ec;
+  boost::json::error_code ec;
   auto used = parser.write_some(false, text.data(), text.size(), ec);
   if (!ec && used < text.size())
-    ec = json::error::extra_data;
+    ec = boost::json::error::extra_data;
   if (ec)
     return error{errc::bad_json, parser.handler().refused ? parser.handler().refused : explain(ec)};
   return std::move(parser.handler().root);

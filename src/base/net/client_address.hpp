@@ -54,7 +54,7 @@ client_address real_client(const client_address& peer, std::string_view forwarde
 
 namespace sluice::net {
 
-/// Whether an outbound call may connect to an address, such as `http::is_public`. Empty: to any.
+/// Whether an outbound call may connect to an address, such as `is_public`. Empty: to any.
 using address_filter = std::function<bool(const client_address&)>;
 
 } // namespace sluice::net

@@ -27,7 +27,7 @@ struct resource_usage {
   bool is_shop_healthy = true; // see --sale-health
 };
 
-/// Sets the flags in http::edge that make the bridges reject joins. Thread-safe.
+/// Sets the flags in net::edge that make the bridges reject joins. Thread-safe.
 class resource_monitor {
 public:
   struct parts {

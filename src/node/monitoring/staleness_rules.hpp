@@ -8,7 +8,7 @@
 namespace sluice::node {
 
 struct partition_news {
-  bool is_stale = false;         // see http::leader_liveness
+  bool is_stale = false;         // see views::leader_liveness
   bool is_led_elsewhere = false; // a recent status of a peer names a leader for it
 };
 

@@ -27,7 +27,7 @@ private:
   std::map<node_id, time_point> last_seen_;
 };
 
-/// Lowers each byte of `shortest` to the one in a node's report, see http::silence. The report may have any length.
+/// Lowers each byte of `shortest` to the one in a node's report, see views::silence. The report may have any length.
 void merge_silences(std::string& shortest, std::string_view reported);
 
 /// The time between two reports of the visits that used the site: a fifth of a visit's idle timeout, at least 1 s.

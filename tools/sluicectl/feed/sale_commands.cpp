@@ -26,7 +26,7 @@ table reservation_table(const std::string& time_zone) {
       {"RESERVATION", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "COUNT", "AMOUNT", "PLACES", "REASON"}};
 }
 
-/// By name where ids were made from names, see codec::made_id.
+/// By name where ids were made from names, see event_file::made_id.
 std::string places_text(const json::document& reservation) {
   auto ids = texts_in(reservation, "places");
   return ids.find('~') == std::string::npos ? ids : texts_in(reservation, "placeNames");

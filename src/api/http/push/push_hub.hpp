@@ -20,8 +20,6 @@
 
 namespace sluice::http {
 
-namespace asio = boost::asio;
-
 /// One open stream. Owned by the hub and used only on its thread.
 class push_stream;
 class plan_broadcast;

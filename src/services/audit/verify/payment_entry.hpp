@@ -13,7 +13,7 @@ struct payment_entry {
   reservation_id reservation;
   std::string by;     // name of the admin key; empty: no operator did it
   std::string detail; // identifies no customer
-  std::string reason; // free text, which may; see http::redacted_audit
+  std::string reason; // free text, which may; see views::redacted_audit
 };
 
 /// Empty for routine records: a buyer's own cancellation, a refund that was paid, and the single refunds of a cancelled
