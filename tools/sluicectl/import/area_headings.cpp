@@ -100,15 +100,7 @@ area_candidates area_candidates_in(const table_row& row, const area_column_choic
 }
 
 void settle_area_columns(area_header& header, const area_column_choices& choices, const std::string& currency) {
-  auto candidates = area_candidates_in(header.row, choices, currency);
-  for (const auto& [role, choice] : choices)
-    if (!choice.empty() && !candidates.contains(role))
-      header.errors.push_back("has no column '" + choice + "', which --column names: give a heading of this line");
-  for (const auto& [role, columns] : candidates) {
-    header.columns[role] = columns.front();
-    if (columns.size() > 1)
-      header.errors.push_back(several_columns_text(header.row, name_of(role), columns));
-  }
+  assign_columns(header, area_candidates_in(header.row, choices, currency), choices);
   auto has = [&header](area_column role) { return header.columns.contains(role); };
   if (!has(area_column::code) && !has(area_column::name))
     header.errors.emplace_back(

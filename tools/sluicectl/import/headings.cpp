@@ -113,15 +113,7 @@ private:
 };
 
 void settle_columns(table_header& header, const column_choices& choices, const std::string& currency) {
-  auto candidates = column_candidates{header.row, choices, currency}.best;
-  for (const auto& [role, choice] : choices)
-    if (!choice.empty() && !candidates.contains(role))
-      header.errors.push_back("has no column '" + choice + "', which --column names: give a heading of this line");
-  for (const auto& [role, columns] : candidates) {
-    header.columns[role] = columns.front();
-    if (columns.size() > 1)
-      header.errors.push_back(several_columns_text(header.row, name_of(role), columns));
-  }
+  assign_columns(header, column_candidates{header.row, choices, currency}.best, choices);
 }
 
 void settle_price_unit(table_header& header, const column_choices& choices, const std::string& currency) {

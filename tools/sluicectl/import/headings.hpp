@@ -69,4 +69,17 @@ std::string quoted_headings(const table_row& row, const std::vector<std::size_t>
 /// The error for columns that fit one role equally well.
 std::string several_columns_text(const table_row& row, std::string_view role, const std::vector<std::size_t>& columns);
 
+/// Gives each role its first candidate column. Adds an error for a chosen heading that is missing, and for a role with several columns.
+template <class Header, class Candidates, class Choices>
+void assign_columns(Header& header, const Candidates& candidates, const Choices& choices) {
+  for (const auto& [role, choice] : choices)
+    if (!choice.empty() && !candidates.contains(role))
+      header.errors.push_back("has no column '" + choice + "', which --column names: give a heading of this line");
+  for (const auto& [role, columns] : candidates) {
+    header.columns[role] = columns.front();
+    if (columns.size() > 1)
+      header.errors.push_back(several_columns_text(header.row, name_of(role), columns));
+  }
+}
+
 } // namespace sluice::ctl
