@@ -22,8 +22,9 @@ namespace sluice::bench {
 
 struct target {
   sockaddr_in at{};
-  std::string host;     // for the Host field
-  bool has_tls = false; // only plain_client supports it
+  std::string host;          // for the Host field
+  std::string ca_file = {};  // if set, plain_client uses TLS and trusts this authority
+  std::string tls_name = {}; // the name in the node's certificate
 };
 
 /// From "http://127.0.0.1:8080" (or without the scheme). Throws std::runtime_error.

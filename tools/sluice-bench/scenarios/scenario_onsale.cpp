@@ -132,7 +132,7 @@ private:
     const std::map<std::string, std::string> files{
         {"page", "/"}, {"icon", "/pages/icon.svg"}, {"bundle", plan_.bundle}};
     for (const auto& [name, path] : files) {
-      auto file = browser.must("GET", path, {}, "Accept-Encoding: gzip, deflate, br\r\n");
+      auto file = browser.must("GET", path, {}, "Accept-Encoding: gzip, deflate, br");
       auto caching = file.header("Cache-Control");
       report_.add(name + "Bytes", static_cast<double>(file.body.size()), "B");
       report_.add(name + "CacheControl", caching);
