@@ -14,9 +14,9 @@ import tempfile
 import time
 
 from harness import Node, Provider
-from programs import wait_for
+from programs import REPOSITORY, wait_for
 
-CONSOLE = pathlib.Path(__file__).resolve().parents[2] / "src" / "api" / "web" / "console"
+CONSOLE = REPOSITORY / "src" / "api" / "web" / "console"
 CONSOLES, TURNS, TURN_SECONDS = 40, 4, 4
 
 

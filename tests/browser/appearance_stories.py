@@ -1,5 +1,5 @@
 """How it looks in the dark, and on a small phone."""
-from node import CONCERT, SMALL
+from stack import CONCERT, SMALL
 from page_case import GOOD, PageTest
 
 

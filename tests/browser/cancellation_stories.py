@@ -1,5 +1,5 @@
 """The organiser cancels an event or an area while buyers have its pages open."""
-from node import COURSE, SMALL
+from stack import COURSE, SMALL
 from page_case import PageTest
 
 COURSES = dict(COURSE, limitPerUser=4, areas=[

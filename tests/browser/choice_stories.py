@@ -1,5 +1,5 @@
 """Best seats, ticket types, and seats and areas in one order; waiting lists after a sell-out."""
-from node import CONCERT, SMALL, http
+from stack import CONCERT, SMALL, http
 from page_case import PageTest
 
 TYPES = dict(

@@ -1,13 +1,12 @@
 """What the tests of the console share: one node, one browser, a key for each role, and the checks of every view."""
-import pathlib
-import signal
-import sys
 import unittest
 
+import page_case
 import webdriver
 from page_case import AT_REST, OUTPUT, World
+from programs import PROGRAMS
 
-AXE = pathlib.Path(__file__).resolve().parents[2] / "build" / "outside" / "node_modules" / "axe-core" / "axe.min.js"
+AXE = PROGRAMS.parent / "outside" / "node_modules" / "axe-core" / "axe.min.js"
 VIOLATIONS = """return axe.run({resultTypes: ['violations']}).then((result) =>
   result.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html.slice(0, 200)}: ${n.failureSummary}`)))"""
 DESKTOP, PHONE = (1280, 900), (375, 740, True)
@@ -72,14 +71,4 @@ class ConsoleTest(unittest.TestCase):
 
 
 def main():
-    reason = webdriver.missing() or (not AXE.exists() and "axe-core is not installed; tools/check installs it")
-    if reason:
-        print(f"SKIPPED: {reason}")
-        sys.exit(77)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
-    try:
-        result = unittest.main(verbosity=2, exit=False).result
-    finally:
-        World.end()
-    print(f"screenshots are in {OUTPUT}")
-    sys.exit(0 if result.wasSuccessful() else 1)
+    page_case.main(webdriver.missing() or ("" if AXE.exists() else "axe-core is not installed; tools/check installs it"))

@@ -1,12 +1,10 @@
 """The console on three nodes: sessions across nodes, the cluster's actions, and the loss of a majority.
 Runs only under `tools/check --all`."""
-import sys
 
-sys.dont_write_bytecode = True
-from console_case import ConsoleTest, main  # noqa: E402
-from alerts_test import Pager  # noqa: E402
-from cluster import ClusterCase  # noqa: E402
-from harness import Customer, definition, wait_for  # noqa: E402
+from console_case import ConsoleTest, main
+from alerts_test import Pager
+from cluster import ClusterCase
+from harness import Customer, definition, wait_for
 
 
 def url_of(node):

@@ -3,10 +3,10 @@
 import urllib.parse
 
 from console_case import ConsoleTest, main
-from node import CONCERT
+from stack import CONCERT
 from page_case import GOOD, POOR
 
-import console_bench  # in tests/e2e, which node.py has added to the path
+import console_bench
 
 FIGURES = "return Object.fromEntries([...document.querySelectorAll('.figures > div')].map((f) => [f.children[0].textContent, f.children[1].textContent]))"
 
@@ -78,13 +78,13 @@ class Live(ConsoleTest):
         self.browser.dark(True)
         self.look("live-ko")
 
-        self.stack.kill_node()
+        self.stack.node.kill()
         try:
             self.browser.wait_text("실시간 아님", ".live-status")
             self.assertEqual(self.browser.run(FIGURES), figures)
             self.look("live-outage")
         finally:
-            self.stack.start_node()
+            self.stack.node.start()
         self.browser.wait_text("동시 입장 상한 2명", ".live-status")
         self.browser.reload()
         self.await_figures(figures)

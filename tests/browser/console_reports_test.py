@@ -3,14 +3,11 @@
 import csv
 import pathlib
 import secrets
-import sys
 import tempfile
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from console_case import ConsoleTest, main  # noqa: E402
-from node import CONCERT, http  # noqa: E402
-from page_case import OUTPUT  # noqa: E402
+from console_case import ConsoleTest, main
+from stack import CONCERT, http
+from page_case import OUTPUT
 
 
 class Reports(ConsoleTest):

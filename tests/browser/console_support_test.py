@@ -1,12 +1,11 @@
 """The console's Support view and box office."""
 import json
-import pathlib
 import re
 
 from console_case import ConsoleTest, main
-from node import CONCERT
+from programs import REPOSITORY
+from stack import CONCERT
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
 CARD, DECLINED = "4242424242424242", "4000000000009995"
 # The node carries out the first POST to a reservation, but its answer is lost.
 LOSE_AN_ANSWER = """const real = window.fetch;
@@ -228,10 +227,10 @@ class Support(ConsoleTest):
         self.assertNotIn("Support", self.browser.text("#menu"))
 
     def test_the_console_and_sluicectl_have_words_for_every_code(self):
-        schemas = json.loads((ROOT / "src/api/web/buyer/openapi.json").read_text())["components"]["schemas"]
+        schemas = json.loads((REPOSITORY / "src/api/web/buyer/openapi.json").read_text())["components"]["schemas"]
         codes = schemas["CustomerHistoryEntry"]["properties"]["code"]["enum"]
         for file in ("src/api/web/console/support/history_words.js", "tools/sluicectl/bookings/history_words.cpp"):
-            self.assertEqual(re.findall(r"""^ +\{?['"]([a-z]+\.[a-z_]+)['"]""", (ROOT / file).read_text(), re.M), codes, file)
+            self.assertEqual(re.findall(r"""^ +\{?['"]([a-z]+\.[a-z_]+)['"]""", (REPOSITORY / file).read_text(), re.M), codes, file)
 
 
 if __name__ == "__main__":

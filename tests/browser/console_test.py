@@ -1,14 +1,11 @@
 """The console on one node: signing in, events and their files, delivery, payments, backups and alerts."""
 import json
-import pathlib
 import socket
-import sys
 
-sys.dont_write_bytecode = True
-from console_case import ConsoleTest, main  # noqa: E402
-from node import CONCERT, COURSE, NEXT_YEAR, http  # noqa: E402
-from page_case import GOOD, World  # noqa: E402
-from programs import wait_for  # noqa: E402
+from console_case import ConsoleTest, main
+from stack import CONCERT, COURSE, NEXT_YEAR, http
+from page_case import GOOD, World
+from programs import wait_for
 
 TALK = """\
 id: {id}
@@ -78,7 +75,7 @@ class SignIn(ConsoleTest):
 
 class Events(ConsoleTest):
     def upload(self, text, name="event.yaml", encoding="utf-8"):
-        file = pathlib.Path(World.folder) / name
+        file = World.folder / name
         file.write_text(text, encoding)
         self.browser.call("POST", f"/element/{self.browser.find('input[type=file]')}/value", {"text": str(file)})
 
@@ -195,13 +192,13 @@ class Operations(ConsoleTest):
             return [x["kind"] for x in self.stack.admin("GET", "/deadletters")["letters"] if x["state"] == "DEAD"]
         self.stack.put_event(**{**CONCERT, "id": "owed"})
         booked = [buy(self.stack, "owed", seat) for seat in ("A-1-1", "A-1-2")]
-        self.stack.hosted.habits(refunds="refuse")
-        self.addCleanup(self.stack.hosted.habits, refunds="succeed")
+        self.stack.provider.habits(refunds="refuse")
+        self.addCleanup(self.stack.provider.habits, refunds="succeed")
         for count, one in enumerate(booked, 1):
             wait_for(lambda: self.stack.admin("GET", f"/reservations/{one}")["state"] == "CONFIRMED", 30, "the booking")
             http("POST", f"{self.url}/admin/v1/reservations/{one}/refunds", {"allSeats": True, "reason": "ill"}, self.stack.key, Idempotency_Key=one)
             wait_for(lambda: letters() == ["payment"] * count, 30, "the failed refund", 0.2)
-        self.stack.hosted.habits(refunds="succeed")
+        self.stack.provider.habits(refunds="succeed")
         closed = socket.socket()  # bound, but not listening
         self.addCleanup(closed.close)
         closed.bind(("127.0.0.1", 0))
@@ -261,7 +258,7 @@ class Operations(ConsoleTest):
     def test_a_mismatch_raises_an_alert_and_is_accepted(self):
         self.stack.put_event(**{**CONCERT, "id": "odd"})
         booking = buy(self.stack, "odd", "A-1-1")
-        refund = f"http://127.0.0.1:{self.stack.provider_port}/v1/payments/{booking}/refund"
+        refund = f"http://127.0.0.1:{self.stack.provider.port}/v1/payments/{booking}/refund"
         self.assertEqual(http("POST", refund, {"amount": 8900, "currency": "EUR"}, Idempotency_Key="by-hand")[0], 200)
         self.open("/events/odd/file")
         self.browser.press("a", "Check for mismatches")

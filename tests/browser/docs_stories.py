@@ -1,5 +1,5 @@
 """/docs: the interface as people read it."""
-from node import http
+from stack import http
 from page_case import PageTest
 
 CALLS = "return [...document.querySelectorAll('.call:not([id^=shape-])')].filter((c) => !c.hidden && c.checkVisibility()).length"

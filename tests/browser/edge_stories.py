@@ -1,15 +1,14 @@
 """People who have to show that they are no robots: by a moment of work, or by the widget of a provider."""
 import http.server
 import pathlib
-import sys
 import tempfile
 import threading
 
-from node import SMALL, Stack, programs_folder
+from programs import REPOSITORY
+from stack import SMALL, Stack
 from page_case import OUTPUT, PageTest
 
-sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
-from edge_test import Judge  # noqa: E402
+from edge_test import Judge
 
 WIDGET = """window.turnstile = { render(place, { sitekey, callback }) {
   const button = document.createElement('button');
@@ -19,7 +18,7 @@ WIDGET = """window.turnstile = { render(place, { sitekey, callback }) {
 } };"""
 
 
-WORK = (pathlib.Path(__file__).parents[2] / "src/api/web/buyer/client/work.js").read_text().replace("export ", "")
+WORK = (REPOSITORY / "src/api/web/buyer/client/work.js").read_text().replace("export ", "")
 SOLVE = WORK + """const began = performance.now();
   return solve({ task: arguments[0], parts: 16, bits: 13 }).then(() => (performance.now() - began) / 1000);"""
 
@@ -67,7 +66,7 @@ class Widget(PageTest):
         folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-widget-"))
         (folder / "secret").write_text("the secret\n")
         (OUTPUT / "widget").mkdir(parents=True, exist_ok=True)
-        cls.own = Stack(programs_folder(), folder, OUTPUT / "widget",
+        cls.own = Stack(folder, OUTPUT / "widget",
                         ["--challenge-provider", "turnstile", "--challenge-site-key", "0x4AAA", "--challenge-secret", folder / "secret",
                          "--challenge-verify", f"http://127.0.0.1:{judge.server_port}/siteverify"])
         cls.addClassCleanup(cls.own.stop)

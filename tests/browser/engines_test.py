@@ -2,17 +2,13 @@
 """A whole purchase in WebKit and in Firefox, with a lost connection while the turn comes. Exits with 77 if either is missing."""
 import pathlib
 import shutil
-import signal
-import sys
 import tempfile
-import unittest
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-import relay  # noqa: E402
-from node import SMALL, Stack, free_port, programs_folder  # noqa: E402
-from other_browsers import Firefox, WebKit  # noqa: E402
-from page_case import OUTPUT, PageSteps  # noqa: E402
+import relay
+from programs import free_port
+from stack import SMALL, Stack
+from other_browsers import Firefox, WebKit
+from page_case import OUTPUT, PageSteps, main
 
 
 class Engines(PageSteps):
@@ -21,7 +17,7 @@ class Engines(PageSteps):
         folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-engine-"))
         self.addCleanup(shutil.rmtree, folder, ignore_errors=True)
         OUTPUT.mkdir(parents=True, exist_ok=True)
-        stack = Stack(programs_folder(), folder, OUTPUT)
+        stack = Stack(folder, OUTPUT)
         self.addCleanup(stack.stop)
         network = relay.Relay(("127.0.0.1", stack.port))
         self.addCleanup(network.close)
@@ -57,9 +53,4 @@ class Engines(PageSteps):
 
 
 if __name__ == "__main__":
-    reason = WebKit.missing() or Firefox.missing()
-    if reason:
-        print(f"SKIPPED: {reason}")
-        sys.exit(77)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
-    unittest.main(verbosity=2)
+    main(WebKit.missing() or Firefox.missing())

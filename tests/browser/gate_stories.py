@@ -4,17 +4,16 @@ import http.server
 import pathlib
 import shutil
 import subprocess
-import sys
 import tempfile
 import threading
 import unittest
 
-from node import SMALL, free_port
+from programs import free_port
+from stack import SMALL
 from page_case import PageTest, World
 
-sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
-import gate_test  # noqa: E402
-from programs import PROGRAMS  # noqa: E402
+import gate_test
+from programs import PROGRAMS
 
 
 class SecureNginx(gate_test.Nginx):
@@ -33,7 +32,7 @@ class Gate(PageTest):
         cls.site = gate_test.Site()
         cls.addClassCleanup(cls.site.server_close)
         cls.addClassCleanup(cls.site.shutdown)
-        folder = pathlib.Path(World.folder) / "gate"
+        folder = World.folder / "gate"
         folder.mkdir()
         cls.front = SecureNginx(folder, cls.site.server_address[1], World.stack.port).start()
         cls.addClassCleanup(cls.front.kill)

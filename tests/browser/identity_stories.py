@@ -1,5 +1,5 @@
 """Two people share one browser: a link's token decides whose visit it shows."""
-from node import CONCERT, SMALL
+from stack import CONCERT, SMALL
 from page_case import PageTest
 
 

@@ -1,8 +1,7 @@
 """From the list of events to the receipt, and what may come in between."""
 import re
-import signal
 import webdriver
-from node import CONCERT, COURSE, SMALL
+from stack import CONCERT, COURSE, SMALL
 from page_case import GOOD, POOR, SLOW, PageTest, from_now
 
 
@@ -149,7 +148,7 @@ class Journey(PageTest):
         self.sell(CONCERT)
         self.join()
         self.choose("B-5-5")
-        self.stack.provider.send_signal(signal.SIGSTOP)  # the payment must outlast the reload
+        self.stack.provider.pause()  # the payment must outlast the reload
         try:
             self.pay()
             self.browser.wait_text("Your payment is under way")
@@ -157,7 +156,7 @@ class Journey(PageTest):
             self.browser.wait_text("Your payment is under way")
             self.look("06-paying")
         finally:
-            self.stack.provider.send_signal(signal.SIGCONT)
+            self.stack.provider.resume()
         self.browser.wait_text("Your booking is confirmed", seconds=30)
         self.assertEqual(len(self.own_reservations()), 1)
 
@@ -210,13 +209,13 @@ class Journey(PageTest):
         self.sell(CONCERT)
         self.join()
         self.choose("A-3-7")
-        self.stack.provider_mode("down")
+        self.stack.provider.control(mode="down")
         try:
             self.pay()
             self.browser.wait_text("The payment provider has not answered since", seconds=20)
             self.browser.wait_text("Your order is held")
         finally:
-            self.stack.provider_mode("normal")
+            self.stack.provider.control(mode="normal")
         self.browser.wait_text("Your booking is confirmed", seconds=30)
 
     def test_nothing_to_pay(self):

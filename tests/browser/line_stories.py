@@ -6,7 +6,7 @@ import re
 import time
 import urllib.request
 
-from node import CONCERT, SMALL, http
+from stack import CONCERT, SMALL, http
 from page_case import PageTest, from_now
 
 NO_STREAMS = "delete window.EventSource;"
@@ -345,12 +345,12 @@ class Line(PageTest):
         inside, *_ = self.crowd(2)
         self.join()
         self.place(3)
-        self.stack.kill_node()
+        self.stack.node.kill()
         told = "return !document.getElementById('banner').hidden"
         self.browser.wait(lambda: self.browser.run(told), "a word about it", 20)
         self.browser.wait_text("Reconnecting. You keep your position in line.", ".why")
         self.assertEqual(self.browser.text(".place"), "…", "an old position is not shown as current")
-        self.stack.start_node()
+        self.stack.node.start()
         self.browser.wait(lambda: self.browser.text(".place") == "3", "the unchanged place to be shown again", 60)
         self.assertTrue(self.browser.run("return document.querySelector('.why').hidden"))
         self.stack.complete(self.event, inside)

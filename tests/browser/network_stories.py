@@ -2,7 +2,7 @@
 import subprocess
 
 import relay
-from node import CONCERT, SMALL
+from stack import CONCERT, SMALL
 from page_case import PageTest
 from programs import wait_for
 

@@ -7,17 +7,13 @@ import pathlib
 import re
 import secrets
 import shutil
-import sys
 import tempfile
 import time
 import unittest
 import urllib.parse
-import urllib.request
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from node import CONCERT, COURSE, NEXT_YEAR, Stack, http, programs_folder  # noqa: E402
-from programs import wait_for  # noqa: E402
+from stack import CONCERT, COURSE, NEXT_YEAR, Stack, http
+from programs import wait_for
 
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "number": (int, float), "boolean": bool}
 
@@ -128,7 +124,7 @@ class Running(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-openapi-"))
-        cls.stack = Stack(programs_folder(), cls.folder, cls.folder)
+        cls.stack = Stack(cls.folder, cls.folder)
         cls.addClassCleanup(shutil.rmtree, cls.folder, True)
         cls.addClassCleanup(cls.stack.stop)
         cls.specification = Specification(http("GET", cls.stack.url + "/openapi.json")[1])
@@ -349,7 +345,7 @@ class Walk(Running):
         self.ask("DELETE", one + "/payment", 202, token=token)
         self.assertEqual(self.ask("GET", one + "?waitMs=15000", 200, token=token)["reason"], "PAYMENT_ABANDONED")
         paying = begin()
-        back = self.stack.hosted.pay(paying["redirectUrl"])
+        back = self.stack.provider.pay(paying["redirectUrl"])
         self.assertIn("303", self.specification.operation("GET", urllib.parse.urlsplit(back).path)["responses"])
         one = "/reservations/" + paying["reservationId"]
         self.assertEqual(self.ask("GET", f"/api/v1{one}?waitMs=15000", 200, token=token)["state"], "CONFIRMED")
@@ -357,10 +353,10 @@ class Walk(Running):
         self.send_example("/api/v1/payments/stripe/webhook", 400)
         self.ask("DELETE", "/api/v1" + one, 422, {"seats": ["A-1-1"]}, token)
 
-        self.stack.hosted.habits(refunds="refuse")
+        self.stack.provider.habits(refunds="refuse")
         self.send_example(f"/admin/v1{one}/refunds", 200, key, seats=["A-1-2"])
         wait_for(lambda: self.ask("GET", "/admin/v1" + one, 200, token=key)["refunds"][0]["state"] == "FAILED")
-        self.stack.hosted.behave()
+        self.stack.provider.behave()
         self.ask("GET", "/admin/v1/events/hosted/refunds?state=owed", 200, token=key)
         self.send_example(f"/admin/v1{one}/refunds/1/resolve", 200, key)
         self.send_example(f"/admin/v1{one}/assign", 409, key)
@@ -439,9 +435,9 @@ class Walk(Running):
 
     def lines(self, path):
         self.specification.operation("GET", path.split("?")[0])
-        request = urllib.request.Request(self.stack.url + path, headers={"Authorization": "Bearer " + self.stack.key})
-        with urllib.request.urlopen(request, timeout=30) as answer:
-            facts = [json.loads(line) for line in answer]
+        answer = self.stack.node.client(self.stack.key).get(path)
+        self.assertEqual(answer.status, 200, answer)
+        facts = [json.loads(line) for line in answer.body.splitlines()]
         for fact in facts:
             self.specification.check({"$ref": "#/components/schemas/Fact"}, fact, fact["type"])
         return facts

@@ -1,7 +1,7 @@
 """A line whose order is open, in the organiser's own look; places by lot; and the line without JavaScript."""
 import base64
 
-from node import SMALL
+from stack import SMALL
 from page_case import PageTest, from_now
 
 LOGO = "data:image/svg+xml;base64," + base64.b64encode(

@@ -4,14 +4,17 @@ import json
 import os
 import pathlib
 import shutil
+import signal
+import sys
 import tempfile
 import unittest
 
+import harness
 import webdriver
-from node import Stack, free_port, programs_folder
+from programs import PROGRAMS, free_port
+from stack import Stack
 
-OUTPUT = pathlib.Path(os.environ.get("SLUICE_TEST_OUTPUT") or
-                      pathlib.Path(__file__).resolve().parents[2] / "build" / "test-output" / "browser")
+OUTPUT = pathlib.Path(os.environ.get("SLUICE_TEST_OUTPUT") or PROGRAMS.parent / "test-output" / "browser")
 CONTRAST = (pathlib.Path(__file__).parent / "contrast.js").read_text()
 # Two pictures in a row without anything that moves, but for what never ends.
 AT_REST = """
@@ -36,9 +39,9 @@ class World:
         if cls.stack:
             return
         OUTPUT.mkdir(parents=True, exist_ok=True)
-        cls.folder = tempfile.mkdtemp(prefix="sluice-page-")
-        cls.stack = Stack(programs_folder(), cls.folder, OUTPUT, cls.options)
-        cls.browser = webdriver.Browser(free_port(), cls.folder + "/profile", OUTPUT / "chromedriver.log")
+        cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-page-"))
+        cls.stack = Stack(cls.folder, OUTPUT, cls.options)
+        cls.browser = webdriver.Browser(free_port(), cls.folder / "profile", OUTPUT / "chromedriver.log")
 
     @classmethod
     def end(cls):
@@ -173,3 +176,12 @@ class PageTest(PageSteps):
 
     def own_reservations(self):
         return self.stack.reservations(self.journey()["token"])
+
+
+def main(skip_reason=""):
+    """Runs the calling file's tests, and stops the shared node and browser."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
+    try:
+        harness.main(skip_reason)
+    finally:
+        World.end()

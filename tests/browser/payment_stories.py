@@ -1,7 +1,7 @@
 """Paying on a provider's page or in a shop, and what a booking shows after refunds. On a phone, in both languages."""
 import secrets
 
-from node import CONCERT, http
+from stack import CONCERT, http
 from page_case import PageTest
 from programs import wait_for
 
@@ -13,7 +13,7 @@ class PaymentTest(PageTest):
     def setUp(self):
         super().setUp()
         self.browser.size(360, 740, True)
-        self.hosted = self.stack.hosted
+        self.hosted = self.stack.provider
         self.addCleanup(self.hosted.behave)
 
     def hold(self, *seats, **event):

@@ -1,19 +1,14 @@
 #!/usr/bin/env python3
 """In Chromium, on three nodes: a buyer pays in each of the three ways while the event's leader is killed, and is then refunded
 in part. The ledger of the provider or the shop agrees with Sluice to the cent. Exits with 77 without Chromium or Node.js."""
-import pathlib
 import shutil
-import signal
-import sys
 
-sys.dont_write_bytecode = True
-sys.path += [str(pathlib.Path(__file__).parent), str(pathlib.Path(__file__).parents[1] / "e2e")]
-import webdriver  # noqa: E402
-from cluster import ClusterCase  # noqa: E402
-from example_shop import ExampleShop  # noqa: E402
-from harness import Customer, definition, free_port, main, wait_for  # noqa: E402
-from hosted_provider import HostedProvider, url_of  # noqa: E402
-from page_case import OUTPUT, PageSteps  # noqa: E402
+import webdriver
+from cluster import ClusterCase
+from example_shop import ExampleShop
+from harness import Customer, definition, free_port, wait_for
+from hosted_provider import HostedProvider, url_of
+from page_case import OUTPUT, PageSteps, main
 
 SEATS = ("A-1-1", "A-1-2", "A-1-3")
 
@@ -133,9 +128,4 @@ class Payments(ClusterCase, PageSteps):
 
 
 if __name__ == "__main__":
-    reason = webdriver.missing() or (not shutil.which("node") and "node is not installed")
-    if reason:
-        print(f"SKIPPED: {reason}")
-        sys.exit(77)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
-    main()
+    main(webdriver.missing() or ("" if shutil.which("node") else "node is not installed"))

@@ -1,6 +1,7 @@
 """The phones that people have: older browsers, storage that fails, clocks that are set, large text, odd languages."""
 import webdriver
-from node import CONCERT, SMALL, free_port
+from programs import free_port
+from stack import CONCERT, SMALL
 from page_case import OUTPUT, PageTest, World
 
 OLD_IPHONE = """delete AbortSignal.timeout; delete AbortSignal.any; delete AbortSignal.prototype.reason;
@@ -133,7 +134,7 @@ class Phone(PageTest):
             self.browser.wait(lambda: self.browser.run("return document.documentElement.lang") == "en", "English")
         ready = {"events": ".event .price", "join": ".state:not(:empty)", "line": ".waiting progress[value]", "seats": ".chosen li",
                  "checkout": ".seat-map[width]", "receipt": "[data-stage=CONFIRMED]"}
-        self.browser = webdriver.Browser(free_port(), World.folder + "/large-text", OUTPUT / "large-text.log", "--blink-settings=defaultFontSize=32")
+        self.browser = webdriver.Browser(free_port(), World.folder / "large-text", OUTPUT / "large-text.log", "--blink-settings=defaultFontSize=32")
         self.addCleanup(self.browser.close)
         self.browser.size(390, 844, mobile=True)
         self.sell(CONCERT, admission={"usersPerMinute": 6000, "maxActiveUsers": 1})

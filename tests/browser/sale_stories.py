@@ -4,14 +4,14 @@ import re
 import shutil
 import subprocess
 import tempfile
-import types
 
 import webdriver
-from node import Stack, http, programs_folder
+from programs import REPOSITORY
+from stack import Stack, http
 from page_case import GOOD, OUTPUT, PageSteps, World
-from example_shop import ExampleShop  # after node, which extends the path
+from example_shop import ExampleShop
 
-DEMOS = pathlib.Path(__file__).resolve().parents[2] / "tools" / "demo"
+DEMOS = REPOSITORY / "tools" / "demo"
 QR = "svg.qr"
 # Whether the element is on the screen before any scrolling, and nothing covers its middle.
 ON_FIRST_SCREEN = """const e = document.querySelector(arguments[0]);
@@ -28,7 +28,7 @@ class SaleTest(PageSteps):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-sale-"))
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
         shutil.copytree(DEMOS, self.folder / "demo")
-        self.stack, self.browser = Stack(programs_folder(), self.folder, OUTPUT), World.browser
+        self.stack, self.browser = Stack(self.folder, OUTPUT), World.browser
         self.addCleanup(self.stack.stop)
         self.addCleanup(self.browser.open, "about:blank")
         self.browser.size(390, 844, mobile=True)
@@ -36,8 +36,7 @@ class SaleTest(PageSteps):
         self.browser.complaints()
 
     def ctl(self, *words):
-        done = subprocess.run([programs_folder() / "sluicectl", "--url", self.stack.url, "--key-file", self.folder / "node" / "admin.key", *words],
-                              capture_output=True, text=True, timeout=120)
+        done = self.stack.node.ctl(*words)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
@@ -256,7 +255,7 @@ class FlashSale(SaleTest):
     event = "drop"
 
     def test_from_the_sizes_through_the_shop(self):
-        shop = ExampleShop(self.folder, self.stack.key, types.SimpleNamespace(host="127.0.0.1", port=self.stack.port)).start()
+        shop = ExampleShop(self.folder, self.stack.key, self.stack.node).start()
         self.addCleanup(shop.stop)
         self.apply("flash-sale.yaml", (r"127\.0\.0\.1:3000", f"127.0.0.1:{shop.port}"), (r"maxActiveUsers: \d+", "maxActiveUsers: 1"),
                    (r"(id: hoodie-l,.*capacity: )\d+", r"\g<1>1"))

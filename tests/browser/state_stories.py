@@ -1,5 +1,5 @@
 """The page shows what the server knows: holds and bookings made elsewhere, the draw, and a postponed opening."""
-from node import CONCERT, SMALL, http
+from stack import CONCERT, SMALL, http
 from page_case import PageTest, from_now
 
 

@@ -1,7 +1,7 @@
 """From the checkout's address to the scan at the door, on a phone."""
 import subprocess
 
-from node import SMALL, http
+from stack import SMALL, http
 from page_case import PageTest
 
 # Stands in for the phone's camera, which sees the codes in `inView`.

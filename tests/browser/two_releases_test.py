@@ -3,20 +3,15 @@
 Exits with 77 without Chromium or the last release."""
 import collections
 import itertools
-import pathlib
 import re
-import signal
-import sys
 
-sys.dont_write_bytecode = True
-sys.path += [str(pathlib.Path(__file__).parent), str(pathlib.Path(__file__).parents[1] / "e2e")]
-import relay  # noqa: E402
-import webdriver  # noqa: E402
-from harness import Customer, definition, free_port, main  # noqa: E402
-from page_case import OUTPUT, PageSteps  # noqa: E402
-from programs import PROGRAMS  # noqa: E402
-from release_upgrade_test import ReleasedCluster  # noqa: E402
-from released import why_no_release  # noqa: E402
+import relay
+import webdriver
+from harness import Customer, definition, free_port
+from page_case import OUTPUT, PageSteps, main
+from programs import PROGRAMS
+from release_upgrade_test import ReleasedCluster
+from released import why_no_release
 
 
 class TwoReleases(ReleasedCluster, PageSteps):
@@ -70,9 +65,4 @@ class TwoReleases(ReleasedCluster, PageSteps):
 
 
 if __name__ == "__main__":
-    reason = webdriver.missing() or why_no_release()
-    if reason:
-        print(f"SKIPPED: {reason}")
-        sys.exit(77)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # what was started is stopped
-    main()
+    main(webdriver.missing() or why_no_release())

@@ -1,9 +1,10 @@
 """Every sentence of the pages is translated, with the same gaps, in a file that is loaded when the sentence is shown."""
-import pathlib
 import re
 import unittest
 
-WEB = pathlib.Path(__file__).resolve().parents[2] / "src" / "api" / "web"
+from programs import REPOSITORY
+
+WEB = REPOSITORY / "src" / "api" / "web"
 
 
 def sentences(source):

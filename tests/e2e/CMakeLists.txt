@@ -1,5 +1,4 @@
 # Whole programs over real sockets: nodes, the sandbox provider and the operator's tool. Python's standard library only.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # e2e_test(file TIMEOUT seconds [CORES n] [LONG] [NAME name OPTIONS ...]): one file, one entry for CTest, or more of different
 # names; a LONG one only with SLUICE_ALL_TESTS.
@@ -14,7 +13,7 @@ function(e2e_test file)
   if(NOT TEST_NAME)
     set(TEST_NAME ${file})
   endif()
-  add_test(NAME e2e_${TEST_NAME} COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${file}.py" ${TEST_OPTIONS})
+  add_test(NAME e2e_${TEST_NAME} COMMAND "${PROJECT_SOURCE_DIR}/tests/e2e/run" ${file} ${TEST_OPTIONS})
   set_tests_properties(e2e_${TEST_NAME} PROPERTIES
     LABELS e2e
     TIMEOUT ${TEST_TIMEOUT}

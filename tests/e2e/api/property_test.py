@@ -3,13 +3,10 @@ describes, errors are problems with a named code, and nothing brings the node do
 import os
 import random
 import re
-import sys
 
 import contract
-from harness import REPOSITORY, Case, Customer, definition, main
-
-sys.path.append(str(REPOSITORY / "tests" / "browser"))
-from openapi_live_test import Specification  # noqa: E402
+from harness import Case, Customer, definition, main
+from openapi_live_test import Specification
 
 REQUESTS = 20_000
 IDS = ["show", "A", "floor", "none", "x" * 64, "x" * 65, "..", "%2e%2e", "a%00b", "%", "%C3%A9", "0",

@@ -209,7 +209,7 @@ class Nemesis(HistoryChecks, ClusterCase):
         print(f"\nseed {OPTIONS.seed}: {len(h.operations)} operations, {h.unknown} tries unknown, terms "
               f"{self.terms_before} to {self.term()}; {counts}; {dict(struck)}")
         for name, why in self.skipped.items():
-            print(f"SKIPPED {name}: {why}")
+            print(f"SKIPPED: {name}: {why}")
         for name in left_out:
             print(f"LEFT OUT {name}: the time was over")
         few = 5 * OPTIONS.minutes

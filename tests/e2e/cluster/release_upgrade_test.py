@@ -1,10 +1,9 @@
 """Rolling upgrades from the real sluiced of the last release. Unlike upgrade_test.py, whose old node is built from today's source,
 these show whether old and new nodes compute the same from one log."""
-import sys
 
 from cluster import PARTITIONS, ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller
-from harness import SKIPPED, Customer, definition, main, wait_for
+from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from programs import PROGRAMS
 from released import RELEASED, RELEASED_LEVEL, why_no_release
@@ -131,7 +130,4 @@ class CarriedOver(ReleasedCluster):
 
 
 if __name__ == "__main__":
-    if why := why_no_release():
-        print("SKIPPED:", why)
-        sys.exit(SKIPPED)
-    main()
+    main(why_no_release())

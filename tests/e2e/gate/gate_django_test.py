@@ -8,12 +8,11 @@ import re
 import shutil
 import ssl
 import subprocess
-import sys
 import urllib.parse
 
 from gate_test import PLACES, SAMPLES, Caddy, HAProxy, Nginx, OwnGate
 from gate_transport_test import make_certificate
-from harness import SKIPPED, Case, Client, free_port, main, wait_for
+from harness import Case, Client, free_port, main, wait_for
 from programs import REPOSITORY
 
 PYTHON = "/usr/bin/python3"  # Debian's python3-django is installed for this one
@@ -210,7 +209,5 @@ class Django(Case):
 
 
 if __name__ == "__main__":
-    if subprocess.run([PYTHON, "-c", "import django"], capture_output=True).returncode != 0:
-        print("SKIPPED: Django is not here (package python3-django)")
-        sys.exit(SKIPPED)
-    main()
+    has_django = subprocess.run([PYTHON, "-c", "import django"], capture_output=True).returncode == 0
+    main("" if has_django else "Django is not here (package python3-django)")

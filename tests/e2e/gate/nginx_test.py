@@ -8,12 +8,11 @@ import secrets
 import shutil
 import ssl
 import subprocess
-import sys
 import threading
 import time
 
 from cluster_load_test import Load
-from harness import SKIPPED, Case, Customer, Node, definition, free_port, main, wait_for
+from harness import Case, Customer, Node, definition, free_port, main, wait_for
 from history_checks import HistoryChecks
 from programs import PROGRAMS
 from samples import SAMPLES, Sample
@@ -476,7 +475,4 @@ class Through(FrontCase):
 
 
 if __name__ == "__main__":
-    if NGINX is None:
-        print("SKIPPED: nginx is not here (package nginx-light)")
-        sys.exit(SKIPPED)
-    main()
+    main("" if NGINX else "nginx is not here (package nginx-light)")

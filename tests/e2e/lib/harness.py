@@ -190,10 +190,16 @@ class Case(unittest.TestCase):
         return told
 
 
-def main():
-    """Runs the calling file's tests. 77 when everything was skipped, so that CTest says so."""
-    program = unittest.main(module="__main__", exit=False, verbosity=2)
-    result = program.result
-    if result.wasSuccessful() and result.testsRun and len(result.skipped) == result.testsRun:
+def main(skip_reason=""):
+    """Runs the calling file's tests, unless there is a reason to skip them. Prints a line "SKIPPED: ..." for whatever was
+    skipped, which tools/check collects, and exits with 77 if nothing ran."""
+    if skip_reason:
+        print("SKIPPED:", skip_reason)
         sys.exit(SKIPPED)
-    sys.exit(0 if result.wasSuccessful() else 1)
+    result = unittest.main(module="__main__", exit=False, verbosity=2).result
+    for test, reason in result.skipped:
+        print(f"SKIPPED: {test.id().replace('__main__.', '')}: {reason}")
+    if not result.wasSuccessful() or not (result.testsRun or result.skipped):
+        sys.exit(1)
+    # A class whose set-up is skipped appears in `skipped`, but not in `testsRun`.
+    sys.exit(0 if result.testsRun > sum(isinstance(test, unittest.TestCase) for test, _ in result.skipped) else SKIPPED)

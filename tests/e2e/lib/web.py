@@ -70,19 +70,19 @@ class Client:
         self.close()
 
     def get(self, path, token=None, **headers):
-        return self.request("GET", path, token=token, headers=_fields(headers))
+        return self.request("GET", path, token=token, headers=header_fields(headers))
 
     def post(self, path, body=None, token=None, key=None, **headers):
-        fields = _fields(headers)
+        fields = header_fields(headers)
         if key is not None:
             fields["Idempotency-Key"] = key
         return self.request("POST", path, body, token, fields)
 
     def delete(self, path, token=None, **headers):
-        return self.request("DELETE", path, token=token, headers=_fields(headers))
+        return self.request("DELETE", path, token=token, headers=header_fields(headers))
 
 
-def _fields(names):
+def header_fields(names):
     """If_None_Match="x" becomes If-None-Match: x."""
     return {name.replace("_", "-"): value for name, value in names.items()}
 
@@ -128,7 +128,7 @@ class EventStream:
     """Server-sent events, read one by one."""
 
     def __init__(self, port, path, token=None, timeout=20, host="127.0.0.1", **headers):
-        fields = _fields(headers)
+        fields = header_fields(headers)
         if token:
             fields["Authorization"] = f"Bearer {token}"
         self.answer = None

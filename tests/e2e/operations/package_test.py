@@ -6,13 +6,12 @@ import resource
 import shutil
 import stat
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
 from debian_package import BUILD, make_package, why_no_package
-from harness import REPOSITORY, SKIPPED, Case, Customer, Node, definition, free_port, main, wait_for
+from harness import REPOSITORY, Case, Customer, Node, definition, free_port, main, wait_for
 from machine import Machine, programs_missing
 
 UNIT = "usr/lib/systemd/system/sluiced.service"
@@ -385,7 +384,4 @@ class Booted(InstalledCase):
 
 
 if __name__ == "__main__":
-    if why := why_no_package():
-        print("SKIPPED:", why)
-        sys.exit(SKIPPED)
-    main()
+    main(why_no_package())

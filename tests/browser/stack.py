@@ -1,106 +1,53 @@
 """A node and a sandbox provider of their own, with events to sell."""
-import json
-import os
-import pathlib
 import secrets
-import subprocess
-import sys
 import time
-import urllib.error
-import urllib.request
+import urllib.parse
 
-sys.path.append(str(pathlib.Path(__file__).parents[1] / "e2e"))
-from hosted_provider import HostedProvider  # noqa: E402
-from programs import free_port  # noqa: E402
+from hosted_provider import HostedProvider, url_of
+from programs import Node
+from web import Client, header_fields
 
 NEXT_YEAR = time.gmtime().tm_year + 1  # a node refuses a new event that began more than a month ago
 
 
 def http(method, url, body=None, token=None, **fields):
-    """(status, body). Errors are answers, too."""
-    headers = {"Accept": "application/json", **{k.replace("_", "-"): v for k, v in fields.items()}}
-    if body is not None:
-        headers["Content-Type"] = "application/json"
-        body = json.dumps(body).encode()
-    if token:
-        headers["Authorization"] = f"Bearer {token}"
-    try:
-        with urllib.request.urlopen(urllib.request.Request(url, body, headers, method=method), timeout=20) as answer:
-            text = answer.read()
-            return answer.status, json.loads(text) if text else {}
-    except urllib.error.HTTPError as error:
-        text = error.read()
-        return error.code, json.loads(text) if text else {}
+    """The status and the parsed body of one request."""
+    parts = urllib.parse.urlsplit(url)
+    answer = Client(parts.port, token, 20, parts.hostname).request(
+        method, url.removeprefix(f"http://{parts.netloc}"), body, headers=header_fields({"Accept": "application/json", **fields}))
+    return answer.status, answer.json if answer.body else {}
 
 
 class Stack:
-    def __init__(self, programs, data, output, options=()):
-        self.options = options
-        self.programs = pathlib.Path(programs)
-        self.data = pathlib.Path(data)
-        self.output = pathlib.Path(output)
-        self.provider_port = free_port()
-        self.provider = self._start("sandbox-provider", "--listen", f"127.0.0.1:{self.provider_port}",
-                                    "--data", self.data / "provider")
-        self.hosted = HostedProvider(self.data, self.provider_port)  # a client of that process, for the accounts `stripe` and `toss`
-        self.port = free_port()
-        self.url = f"http://127.0.0.1:{self.port}"
-        self.node = None
+    """Keeps its data in the folder `data`, and the programs' logs in `output`."""
+
+    def __init__(self, data, output, options=()):
+        self.provider = HostedProvider(data)
+        self.node = Node(data, self.provider.port, *options)
+        self.provider.attach(self.node)
+        for program in (self.provider, self.node):
+            program.log = output / program.log.name
+            program.start()
+        self.port, self.url, self.key, self.admin = self.node.port, url_of(self.node), self.node.key, self.node.admin
         self.inside = []  # (event, queue token) of customers let in
-        self.start_node()
-        self.key = (self.data / "node" / "admin.key").read_text().strip()
-
-    def _start(self, program, *arguments):
-        with open(self.output / f"{program}.log", "ab") as log:
-            return subprocess.Popen([str(self.programs / program), *map(str, arguments)], stdout=log, stderr=log)
-
-    def start_node(self):
-        self.node = self._start("sluiced", "--data", self.data / "node", "--listen", f"127.0.0.1:{self.port}",
-                                "--payment-provider", f"127.0.0.1:{self.provider_port}", "--partitions", "4",
-                                *self.hosted.flags(self.url), *self.options)
-        until = time.monotonic() + 30
-        while True:
-            try:
-                if http("GET", self.url + "/readyz")[0] == 200:
-                    return
-            except OSError:
-                pass
-            if self.node.poll() is not None or time.monotonic() > until:
-                raise RuntimeError(f"the node does not start; see {self.output}/sluiced.log")
-            time.sleep(0.1)
-
-    def kill_node(self):
-        self.node.kill()
-        self.node.wait()
 
     def stop(self):
-        for process in (self.node, self.provider):
-            process.terminate()
-        for process in (self.node, self.provider):
-            try:
-                process.wait(20)
-            except subprocess.TimeoutExpired:
-                process.kill()
+        self.node.end()
+        self.provider.end()
 
     # ---- the operator ----
 
-    def admin(self, method, path, body=None, expect=(200, 201, 204)):
-        status, answer = http(method, self.url + "/admin/v1" + path, body, self.key)
-        if status not in expect:
-            raise RuntimeError(f"{method} {path}: {status} {answer}")
-        return answer
-
     def act(self, event, action, body=None):
-        return self.admin("POST", f"/events/{event}/actions/{action}", body or {})
+        return self.node.act(event, action, body)
 
     def put_event(self, **event):
         definition = {"venue": "Harbour Hall", "currency": "EUR", "timeZone": "Europe/Berlin",
                       "startsAt": f"{NEXT_YEAR}-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300,
                       "admission": {"usersPerMinute": 60000, "maxActiveUsers": 1000}, **event}
-        self.admin("PUT", f"/events/{definition['id']}", definition)
+        self.node.put_event(definition)
 
     def stats(self, event):
-        return self.admin("GET", f"/events/{event}/stats")
+        return self.node.stats(event)
 
     # ---- other customers ----
 
@@ -142,14 +89,9 @@ class Stack:
         assert status == 200, answer
         return answer["reservations"]
 
-    def provider_mode(self, mode):
-        status, answer = http("POST", f"http://127.0.0.1:{self.provider_port}/control", {"mode": mode})
-        assert status == 200, answer
-
     def captured(self):
         """How many payments the provider has taken, and how many of them twice."""
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.provider_port}/totals", timeout=5) as answer:
-            totals = json.load(answer)
+        totals = self.provider.totals()
         return totals["captured"]["count"], totals["doubleCaptures"]
 
 
@@ -181,8 +123,3 @@ SMALL = dict(  # one person at a time: everybody else waits
     sections=[{"id": "room", "name": "Room", "blocks": [{"id": "room", "name": "The room", "category": "all",
                                                         "rows": 5, "seatsPerRow": 8}]}],
     admission={"usersPerMinute": 6000, "maxActiveUsers": 1})
-
-
-def programs_folder():
-    here = pathlib.Path(__file__).resolve().parents[2]
-    return pathlib.Path(os.environ.get("SLUICE_BIN") or here / "build" / "bin")
