@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/core/entity.hpp"
+#include "base/core/large_variant.hpp"
 #include "domain/facts.hpp"
 #include "domain/messages.hpp"
 #include "domain/publications.hpp"
@@ -74,7 +75,7 @@ struct charge_closed {
 /// The whole placement group ended: its entities and records go.
 struct forget_group {};
 
-using effect = std::variant<answer, tell, note, publish, charge, charge_closed, fact, forget_group>;
+using effect = large_variant<std::variant<answer, tell, note, publish, charge, charge_closed, fact, forget_group>>;
 using effects = std::vector<effect>;
 
 /// Where in the log a message is being applied.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_facts.hpp"
@@ -300,10 +301,11 @@ struct user_rescheduled {
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation); }
 };
 
-using fact = std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined,
-                          stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn,
-                          order_stated, visits_renewed, payment_stepped, user_called, sale_checked, refund_moved,
-                          payment_noted, items_held, rules_defined, user_rescheduled, ticket_scanned, tickets_requested,
-                          contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved, users_erased>;
+using fact = large_variant<
+    std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined, stock_moved,
+                 reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
+                 visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted, items_held,
+                 rules_defined, user_rescheduled, ticket_scanned, tickets_requested, contact_noted, off_sale_changed,
+                 items_exchanged, waiting_entry_moved, users_erased>>;
 
 } // namespace sluice::domain

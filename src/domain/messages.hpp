@@ -63,6 +63,9 @@ inline constexpr bool is_one_of = false;
 template <class Body, class... Alternatives>
 inline constexpr bool is_one_of<Body, std::variant<Alternatives...>> = (std::is_same_v<Body, Alternatives> || ...);
 
+template <class Body, class Variant>
+inline constexpr bool is_one_of<Body, large_variant<Variant>> = is_one_of<Body, Variant>;
+
 /// What entities of all these kinds can be told.
 template <class Body, entity_kind... Kinds>
 concept is_for = (is_one_of<Body, typename understood_by<Kinds>::message> && ...);

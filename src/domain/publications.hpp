@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/messages.hpp"
@@ -323,7 +324,7 @@ struct ranking_update {
   friend bool operator==(const ranking_update&, const ranking_update&) = default;
 };
 
-using publication = std::variant<board_update, block_update, event_placed, event_removed, reservation_update,
-                                 catalogue_update, ranking_update, tickets_drawn>;
+using publication = large_variant<std::variant<board_update, block_update, event_placed, event_removed,
+                                               reservation_update, catalogue_update, ranking_update, tickets_drawn>>;
 
 } // namespace sluice::domain

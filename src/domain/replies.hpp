@@ -3,6 +3,7 @@
 
 #include "base/core/errc.hpp"
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/catalogue/consumers_messages.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
@@ -216,9 +217,10 @@ struct owner_reply {
   friend bool operator==(const owner_reply&, const owner_reply&) = default;
 };
 
-using reply = std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
-                           event_reply, registered_reply, joined_reply, consumers_reply, owner_reply, tickets_reply,
-                           scan_reply, contact_reply, owners_reply, waiting_list_reply, erasure_reply, retention_reply,
-                           obstacles_reply, erasure_listed>;
+using reply =
+    large_variant<std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply,
+                               reservations_reply, event_reply, registered_reply, joined_reply, consumers_reply,
+                               owner_reply, tickets_reply, scan_reply, contact_reply, owners_reply, waiting_list_reply,
+                               erasure_reply, retention_reply, obstacles_reply, erasure_listed>>;
 
 } // namespace sluice::domain

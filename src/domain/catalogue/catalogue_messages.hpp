@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/feature_level.hpp"
@@ -345,9 +346,9 @@ struct event_summary {
   friend bool operator==(const event_summary&, const event_summary&) = default;
 };
 
-using catalogue_message =
+using catalogue_message = large_variant<
     std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node, found_cluster,
                  set_replication, activate_feature, renew_keys, ban_client, lift_ban, note_deed, register_event,
-                 event_summary, request_erasure, settle_erasure, begin_purge, note_purged>;
+                 event_summary, request_erasure, settle_erasure, begin_purge, note_purged>>;
 
 } // namespace sluice::domain

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/feed_offset.hpp"
+#include "base/core/large_variant.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
@@ -264,8 +265,8 @@ struct report_sent {
   }
 };
 
-using consumers_message =
-    std::variant<pulse, add_consumer, control_consumer, change_member, commit_offset, report_sent, redact_letters>;
+using consumers_message = large_variant<
+    std::variant<pulse, add_consumer, control_consumer, change_member, commit_offset, report_sent, redact_letters>>;
 
 struct ask_consumers {
   std::string name;              // empty: all

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/event/check_messages.hpp"
@@ -371,15 +372,14 @@ struct check_assignment {
   std::string asked; // that session's user
 };
 
-using event_message =
-    std::variant<pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave,
-                 claim_turn, complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits,
-                 count_received, stock_changed, stock_taken, holding_changed, visit_done, sale_settled, charges_changed,
-                 note_mismatches, settle_mismatch, note_warm_up, ask_cancel_deadline, cancel_event, cap_admission,
-                 route_hold, types_changed, check_restore, owner_changed, check_assignment, served_changed,
-                 person_served, check_ins_changed, set_off_sale, ask_return_deadline, cancel_area, list_user,
-                 leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users,
-                 deferred_erasure, session_released, note_retention>;
+using event_message = large_variant<std::variant<
+    pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave, claim_turn,
+    complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits, count_received, stock_changed,
+    stock_taken, holding_changed, visit_done, sale_settled, charges_changed, note_mismatches, settle_mismatch,
+    note_warm_up, ask_cancel_deadline, cancel_event, cap_admission, route_hold, types_changed, check_restore,
+    owner_changed, check_assignment, served_changed, person_served, check_ins_changed, set_off_sale,
+    ask_return_deadline, cancel_area, list_user, leave_waiting_list, offer_settled, offer_ended, reconsider_user,
+    buyer_standing, erase_users, deferred_erasure, session_released, note_retention>>;
 
 /// The user's own ticket.
 struct ask_ticket {

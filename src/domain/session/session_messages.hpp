@@ -3,6 +3,7 @@
 
 #include "base/core/errc.hpp"
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/box_office/box_office_messages.hpp"
 #include "domain/definition/schedule_change.hpp"
@@ -311,16 +312,15 @@ struct adopt_reservation {
   std::string from; // its last owner; empty: it comes back, because the new one could not take it
 };
 
-using session_message =
-    std::variant<pulse, hold_routed, groups_granted, open_visit, close_visit, request_hold, extend_hold, release_hold,
-                 part_held, part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled,
-                 retry_charge, cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout,
-                 book_external, release_external, refund_reservation, resolve_refund, note_provider_change,
-                 restore_payment, assign_reservation, deferred_payment, event_cancelled, restore_checked,
-                 report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
-                 check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact,
-                 exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list, try_offer,
-                 withdraw_offer, watch_buyer, prepare_erasure, release_session, adopt_session, rename_partners>;
+using session_message = large_variant<std::variant<
+    pulse, hold_routed, groups_granted, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
+    part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge,
+    cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout, book_external, release_external,
+    refund_reservation, resolve_refund, note_provider_change, restore_payment, assign_reservation, deferred_payment,
+    event_cancelled, restore_checked, report_reservation, adopt_reservation, count_member, member_counted,
+    share_changed, share_excess, check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets,
+    set_offer_contact, exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list,
+    try_offer, withdraw_offer, watch_buyer, prepare_erasure, release_session, adopt_session, rename_partners>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 
@@ -356,7 +356,7 @@ struct ask_repeat {
   static void fields(auto& m, auto& f) { f(1, m.forms); }
 };
 
-using session_query =
-    std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat, ask_tickets, ask_obstacles, ask_contact>;
+using session_query = large_variant<
+    std::variant<ask_hold, ask_reservation, ask_reservations, ask_repeat, ask_tickets, ask_obstacles, ask_contact>>;
 
 } // namespace sluice::domain

@@ -3,6 +3,7 @@
 
 #include "base/core/errc.hpp"
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/feature_level.hpp"
@@ -178,13 +179,13 @@ struct give_back {
 };
 
 using seat_block_message =
-    std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
-                 extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back, sale_stop,
-                 book_lost_sale, hold_lost_sale, track_seats, replace_part>;
+    large_variant<std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
+                               extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
+                               sale_stop, book_lost_sale, hold_lost_sale, track_seats, replace_part>>;
 
 using area_message =
-    std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided, hold_places,
-                 extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back, sale_stop,
-                 book_lost_sale, hold_lost_sale, replace_part>;
+    large_variant<std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided, hold_places,
+                               extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
+                               sale_stop, book_lost_sale, hold_lost_sale, replace_part>>;
 
 } // namespace sluice::domain

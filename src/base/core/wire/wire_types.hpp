@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 
 #include <cstdint>
@@ -47,6 +48,9 @@ struct is_variant : std::false_type {};
 
 template <class... T>
 struct is_variant<std::variant<T...>> : std::true_type {};
+
+template <class Variant>
+struct is_variant<large_variant<Variant>> : std::true_type {};
 
 template <class T>
 concept time = std::is_same_v<T, log_time> || std::is_same_v<T, wall_time> || std::is_same_v<T, milliseconds>;
