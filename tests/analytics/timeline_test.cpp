@@ -77,8 +77,8 @@ void check_totals(recorded_timeline& timeline, group& sale) {
   std::int64_t held = 0;
   for (const auto& [block, counts] : head.stock)
     held += counts.held + counts.confirmed;
-  CHECK(sums.sold == static_cast<std::int64_t>(head.sold));
-  CHECK(sums.revenue == head.revenue);
+  CHECK(sums.sold == static_cast<std::int64_t>(head.sales.sold));
+  CHECK(sums.revenue == head.sales.revenue);
   CHECK(sums.taken == held);
 }
 
@@ -197,12 +197,12 @@ TEST_CASE("timeline: a cancellation leaves the totals once, at either feature le
   CHECK(timeline.read().head().sums.now().held == 4);
   sale.settle("alice", charge_step::capture, charge_outcome::done);
   check_totals(timeline, sale);
-  CHECK(sale.head().sold == 4);
+  CHECK(sale.head().sales.sold == 4);
   sale.run(sale.alice, cancel_reservation{sale.first, true});
   check_totals(timeline, sale);
   sale.settle("alice", charge_step::refund, charge_outcome::done);
   check_totals(timeline, sale);
-  CHECK(sale.head().sold == 0);
+  CHECK(sale.head().sales.sold == 0);
   CHECK(timeline.read().head().sums.purchases == 1);
 }
 

@@ -40,7 +40,7 @@ TEST_CASE("codec: a checkout, partial refunds and a cancellation survive a resta
   restart(g);
   g.redirect();
   restart(g);
-  CHECK(g.head().checkouts_open == 1);
+  CHECK(g.head().payments.checkouts_open == 1);
   g.hint();
   restart(g);
   g.report(charge_step::check, payment_state::authorised);
@@ -59,7 +59,7 @@ TEST_CASE("codec: a checkout, partial refunds and a cancellation survive a resta
   CHECK(g.open_charge(charge_step::refund).amount == 15'000);
   g.accept_refund();
   CHECK(g.head().cancellation->progress.visited_all);
-  CHECK(g.head().money_owed == 5'000);
+  CHECK(g.head().payments.money_owed == 5'000);
   CHECK(g.block(1).counts().available == 10);
   CHECK(g.the_area(3).state().terms.cancelled);
   g.check_quiet();

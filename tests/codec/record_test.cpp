@@ -74,9 +74,9 @@ TEST_CASE("codec: an event comes back from a checkpoint of many small steps", "[
   auto loaded = codec::load(ref, c.pieces(), static_cast<const domain::event*>(nullptr));
   CHECK(loaded.room().count() == g.the_event().room().count());
   CHECK(loaded.room().visits() == g.the_event().room().visits());
-  CHECK(*loaded.head().placed == *g.the_event().head().placed);
-  CHECK(loaded.head().text == "soon");
-  CHECK(loaded.head().draining);
+  CHECK(*loaded.head().placement.placed == *g.the_event().head().placement.placed);
+  CHECK(loaded.head().schedule.text == "soon");
+  CHECK(loaded.head().schedule.draining);
   CHECK(loaded.head().requests == g.the_event().head().requests);
   CHECK(loaded.head().stock == g.the_event().head().stock);
   REQUIRE(loaded.room().book().last() == g.the_event().room().book().last());
@@ -129,9 +129,9 @@ TEST_CASE("codec: what stays with its owner against the file, and what holds are
   auto ref = entity_ref::of_event(group::number);
   g.get<event_reply>(ref, define_event{d, 1, "test", {}, true});
   auto again = codec::load(ref, all_of(g.the_event()), static_cast<const domain::event*>(nullptr));
-  CHECK(again.head().placed->blocks == g.the_event().head().placed->blocks);
-  CHECK(has_conflicts(*again.head().placed));
-  CHECK(again.head().terms_told == sale_terms{"JPY", 3});
+  CHECK(again.head().placement.placed->blocks == g.the_event().head().placement.placed->blocks);
+  CHECK(has_conflicts(*again.head().placement.placed));
+  CHECK(again.head().blocks.terms == sale_terms{"JPY", 3});
   auto block = entity_ref::of_seat_block(group::number, {1});
   CHECK(codec::load(block, all_of(g.block(1)), static_cast<const seat_block*>(nullptr)).state().terms ==
         sale_terms{"JPY", 3});

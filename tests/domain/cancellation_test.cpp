@@ -35,7 +35,7 @@ struct booked_show : group {
     CHECK(answer.state == reservation_state::refund_pending);
     CHECK(awaits(charge_step::refund));
     CHECK(block(1).counts().available == 10);
-    CHECK(the_event().head().sold == 0);
+    CHECK(the_event().head().sales.sold == 0);
   }
 
   void check_refuses() {
@@ -45,7 +45,7 @@ struct booked_show : group {
     CHECK(of("alice").state().reservations == before.reservations);
     CHECK(charges.empty());
     CHECK(block(1).counts().confirmed == 2);
-    CHECK(the_event().head().sold == 2);
+    CHECK(the_event().head().sales.sold == 2);
     CHECK(std::none_of(facts.begin(), facts.end(),
                        [](const fact& f) { return std::holds_alternative<reservation_moved>(f); }));
   }
@@ -133,7 +133,7 @@ TEST_CASE("cancellation: a repeated one keeps its answer and refunds once", "[do
   CHECK(g.get<reservation_reply>(g.buyer, g.request) == first);
   REQUIRE(g.charges.size() == 1);
   CHECK(g.charges.front().attempt == 1);
-  CHECK(g.the_event().head().revenue == 0);
+  CHECK(g.the_event().head().sales.revenue == 0);
 }
 
 TEST_CASE("cancellation: durations are read in several spellings and written in one", "[domain][cancellation]") {

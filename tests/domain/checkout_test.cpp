@@ -15,8 +15,8 @@ TEST_CASE("scenario 1: a slow authentication outlasts the hold and the visit", "
   g.redirect();
   CHECK(g.look().redirect_url == paid_sale::page().redirect_url);
   CHECK(g.look().pay_before == g.now.wall + paid_sale::window);
-  CHECK(g.head().charges_open == 0); // admission is steered by this one
-  CHECK(g.head().checkouts_open == 1);
+  CHECK(g.head().payments.charges_open == 0); // admission is steered by this one
+  CHECK(g.head().payments.checkouts_open == 1);
   g.wait(299s);
   CHECK(g.charges.empty());
   g.wait(20s);
@@ -30,8 +30,8 @@ TEST_CASE("scenario 1: a slow authentication outlasts the hold and the visit", "
   CHECK(g.open_charge(charge_step::capture).details->ref == paid_sale::page().ref);
   g.report(charge_step::capture, payment_state::captured);
   CHECK(g.look().state == reservation_state::confirmed);
-  CHECK(g.head().revenue == paid_sale::price);
-  CHECK(g.head().checkouts_total == 1);
+  CHECK(g.head().sales.revenue == paid_sale::price);
+  CHECK(g.head().payments.checkouts_total == 1);
   g.check_quiet();
 }
 
@@ -168,7 +168,7 @@ TEST_CASE("scenario 7: an authorisation after the seats were freed is never capt
   REQUIRE(g.charges.size() == 1);
   g.report(charge_step::cancel, payment_state::voided);
   CHECK(g.times(reservation_state::failed) == 1);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   g.check_quiet();
 }
 
@@ -299,7 +299,7 @@ TEST_CASE("checkout: a stored error gets new keys, and then the payment is given
   CHECK(g.open_charge(charge_step::cancel).details->generation == 1);
   if (GENERATE(true, false)) { // a provider without authorisations may still carry out one of the captures
     g.report(charge_step::cancel, payment_state::expired);
-    CHECK(g.head().charges_resting == 1);
+    CHECK(g.head().payments.charges_resting == 1);
     g.wait(1s);
   }
   g.report(charge_step::cancel, payment_state::voided);
@@ -325,7 +325,7 @@ TEST_CASE("checkout: feature level 4 has none of the new fields, and its payment
   g.settle("alice", charge_step::authorise, charge_outcome::done);
   CHECK_FALSE(g.open_charge(charge_step::capture).details);
   CHECK(g.all<reservation_moved>().back().method == payment_method{});
-  CHECK(g.head().checkouts_total == 0);
+  CHECK(g.head().payments.checkouts_total == 0);
   g.now.level = 5;
   g.settle("alice", charge_step::capture, charge_outcome::unknown);
   g.wait(1s);

@@ -49,7 +49,7 @@ struct hall : group {
   }
 
   const placed_seat& placed(std::uint32_t in, seat_index seat) {
-    return the_event().head().placed->blocks[in - 1].seats[seat];
+    return the_event().head().placement.placed->blocks[in - 1].seats[seat];
   }
 };
 
@@ -112,7 +112,7 @@ TEST_CASE("edited seats: what is free moves, and is sold where it is", "[domain]
   CHECK(h.why_refused() == "applied");
   CHECK(h.wish("bob", 2, 1, 5) == errc::seat_not_available);
   CHECK(h.wish("bob", 3, 2, 10) == errc::ok);
-  CHECK_FALSE(has_conflicts(*h.the_event().head().placed));
+  CHECK_FALSE(has_conflicts(*h.the_event().head().placement.placed));
 }
 
 TEST_CASE("edited seats: by force a seat stays with its owner, and its twin is sold to nobody",
@@ -167,7 +167,7 @@ TEST_CASE("edited seats: by force a seat stays with its owner, and its twin is s
     h.run(entity_ref::of_session(group::number, "alice"), release_hold{h.alice, group::hold_named(1)});
     CHECK(h.wish("bob", 4, 1, 0) == errc::seat_not_available);
     CHECK(h.why_refused() == "applied");
-    CHECK_FALSE(has_conflicts(*h.the_event().head().placed));
+    CHECK_FALSE(has_conflicts(*h.the_event().head().placement.placed));
     CHECK(h.wish("bob", 5, twin_block, twin) == errc::ok);
   }
 }
@@ -177,7 +177,7 @@ TEST_CASE("edited seats: by force, whatever may be a kept chair is sold to nobod
   REQUIRE(h.wish("alice", 1, 1, 4) == errc::ok); // row 1, seat 5
   auto& blocks = h.file.sections[0].blocks;
   auto is_withheld = [&](const std::string& id) {
-    for (const auto& block : h.the_event().head().placed->blocks)
+    for (const auto& block : h.the_event().head().placement.placed->blocks)
       for (const auto& seat : block.seats)
         if (!seat.retired && seat.id == id)
           return seat.withheld;
@@ -221,7 +221,7 @@ TEST_CASE("edited seats: by force, whatever may be a kept chair is sold to nobod
     CHECK(is_withheld("x5"));
     h.file = first;
     CHECK(h.why_refused() == "applied");
-    CHECK_FALSE(has_conflicts(*h.the_event().head().placed));
+    CHECK_FALSE(has_conflicts(*h.the_event().head().placement.placed));
     CHECK(h.wish("bob", 2, 1, 4) == errc::seat_not_available);
   }
   SECTION("a chair nobody recognises is named, and rows behind it are on sale") {
@@ -229,7 +229,7 @@ TEST_CASE("edited seats: by force, whatever may be a kept chair is sold to nobod
     blocks[0].rows.push_back({"2", {{"A-25", "5", 0}}});
     CHECK(h.why_refused(true) == "applied");
     CHECK(
-        describe_conflicts(*h.the_event().head().placed) ==
+        describe_conflicts(*h.the_event().head().placement.placed) ==
         "1 seat stays with its owner as it was: A-5; no other seat of the file was recognised as A-5 (A, row 1, seat 5): see "
         "that nobody else gets its chair");
   }
@@ -275,7 +275,7 @@ TEST_CASE("edited names: what one ticket says is sold to nobody else", "[domain]
     blocks[0].name = "Left";
     blocks[0].rows.push_back({"2", {{"A-21", "1", 0}}});
     CHECK(h.why_refused() == "applied");
-    CHECK_FALSE(has_conflicts(*h.the_event().head().placed));
+    CHECK_FALSE(has_conflicts(*h.the_event().head().placement.placed));
   }
   SECTION("two blocks change names") {
     REQUIRE(h.wish("alice", 1, 1, 0) == errc::ok);
@@ -356,7 +356,7 @@ TEST_CASE("edited areas: places are not taken from their owners, nor sold twice"
     floor.capacity = 3;
     CHECK(h.why_refused() == "EVENT_IN_SALE: area 'floor' has 4 places held or sold; its capacity cannot be lower");
     CHECK(h.why_refused(true) == "applied");
-    CHECK(describe_conflicts(*h.the_event().head().placed) ==
+    CHECK(describe_conflicts(*h.the_event().head().placement.placed) ==
           "1 places of 'floor' stay with their owners beyond what the file has");
     h.file.name = "Another name";
     CHECK(h.why_refused() == "applied");
@@ -398,7 +398,7 @@ TEST_CASE("edited areas: places are not taken from their owners, nor sold twice"
     CHECK(take(h.bob, 3, 4, 1));
     CHECK(take(h.bob, 4, 5, 5));
     CHECK(
-        describe_conflicts(*h.the_event().head().placed) ==
+        describe_conflicts(*h.the_event().head().placement.placed) ==
         "4 places of 'floor' stay with their owners beyond what the file has; 'front' sells 4 places fewer, as it may be "
         "the same room");
   }
@@ -480,7 +480,7 @@ TEST_CASE("edited terms: the next hold has them, whoever is inside already", "[d
       std::swap(entry[0], entry[1]);
     auto r = h.run_entry(entry);
     const auto& held = std::get<hold_reply>(*r[first ? 0 : 1]);
-    CHECK(held.currency == h.the_event().head().placed->definition.currency);
+    CHECK(held.currency == h.the_event().head().placement.placed->definition.currency);
   }
   SECTION("a limit raised") {
     h.file.limit_per_user = 9;
@@ -518,7 +518,7 @@ TEST_CASE("edited seats: below feature level 4 all is as it was", "[domain][even
     g.run(to_event, pulse{});
     CHECK(std::get<refusal>(*g.hold("alice", id, 3, {group::seats(2, {10})})).why == errc::seat_not_available);
     CHECK(
-        describe_conflicts(*g.the_event().head().placed) ==
+        describe_conflicts(*g.the_event().head().placement.placed) ==
         "1 seat stays with its owner as it was: A-3; 1 not on sale while that lasts, as it may be the same chair: A-3 in B");
     file.sections[0].blocks[0].rows[0].seats[1].number = "2";
     CHECK(g.define(file).changed);

@@ -64,7 +64,7 @@ TEST_CASE("event cancellation: a payment that completes later is refunded", "[do
   CHECK(g.look().state == reservation_state::refunded);
   CHECK(g.look().refunds.at(0).source == refund_source::event);
   CHECK(g.look().refunds.at(0).reason == "storm");
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   g.check_quiet();
 }
 
@@ -76,9 +76,9 @@ TEST_CASE("event cancellation: a disputed payment is not refunded, and is owed u
   g.run(g.alice, note_provider_change{g.first, {.dispute = dispute}});
   g.get<done>(g.event_ref, cancel_event{"storm"});
   g.wait(1s);
-  CHECK(g.head().sold == 0);
-  CHECK(g.head().revenue == (dispute == dispute_state::open ? 0 : paid_sale::price)); // a chargeback is no refund
-  CHECK(g.head().money_owed == (dispute == dispute_state::open ? paid_sale::price : 0));
+  CHECK(g.head().sales.sold == 0);
+  CHECK(g.head().sales.revenue == (dispute == dispute_state::open ? 0 : paid_sale::price)); // a chargeback is no refund
+  CHECK(g.head().payments.money_owed == (dispute == dispute_state::open ? paid_sale::price : 0));
   g.check_quiet();
 }
 
@@ -120,14 +120,14 @@ TEST_CASE("event cancellation: every buyer is refunded once, a bounded number at
   for (int round = 0; round < 3; ++round) {
     g.wait(5s);
     CHECK(g.block(1).counts().held == 0); // alice's hold does not wait for the refunds
-    CHECK(std::ssize(g.charges) <= event::refunds_in_flight_max);
+    CHECK(std::ssize(g.charges) <= refunds_in_flight_max);
     CHECK(g.refused(g.event_ref, forced_removal) == errc::event_in_sale);
     for (; !g.charges.empty(); ++refunds)
       g.settle(owners.at(g.charges.front().reservation), charge_step::refund, charge_outcome::done);
   }
   CHECK(refunds == buyers);
   CHECK(g.times(reservation_state::refunded) == buyers);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.revenue == 0);
   CHECK(g.the_area(3).counts().available == 1'000);
   g.get<done>(g.event_ref, control_event{event_action::remove, {}, false, "root"});
 }

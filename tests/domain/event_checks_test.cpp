@@ -47,7 +47,7 @@ TEST_CASE("event: a required warm-up gates the opening", "[domain][checks]") {
     g.get<ticket_reply>(show, join{"early"});
     g.pass(1min);
     g.get<done>(show, note_warm_up{2, "cold", {}});
-    CHECK(g.the_event().head().raffle.at == raffle_state::stage::closed);
+    CHECK(g.the_event().head().raffle.progress.at == raffle_state::stage::closed);
   }
   SECTION("another definition needs its own") {
     d.sale_opens_at.reset();
@@ -81,8 +81,8 @@ TEST_CASE("event: a mismatch stops its blocks and no others", "[domain][checks]"
   g.get<done>(show, lost);
   g.get<done>(show, lost);
   CHECK(g.the_area(3).counts().confirmed == 4);
-  CHECK(g.the_event().head().sold == 6);
-  CHECK(g.the_event().head().revenue == 700);
+  CHECK(g.the_event().head().sales.sold == 6);
+  CHECK(g.the_event().head().sales.revenue == 700);
   g.get<done>(show, note_mismatches{});
   CHECK(std::get<refusal>(*g.hold("alice", id, 5, {group::seats(1, {5})})).why == errc::seat_not_available);
   CHECK(std::holds_alternative<hold_reply>(*g.hold("alice", id, 6, {group::seats(1, {1}), group::places(3, 1)})));
@@ -98,14 +98,14 @@ TEST_CASE("event: a stuck payment keeps its seats, is counted, and can be tried 
   g.settle("alice", charge_step::authorise, charge_outcome::done);
   g.pass(121s);
   g.settle("alice", charge_step::capture, charge_outcome::unknown);
-  CHECK(g.the_event().head().payments_stuck == 1);
+  CHECK(g.the_event().head().payments.payments_stuck == 1);
   CHECK(g.block(1).counts().confirmed == 1);
   CHECK(g.charges.empty());
   for (int twice = 0; twice < 2; ++twice)
     g.get<done>(entity_ref::of_session(group::number, "alice"), retry_charge{group::reservation_named(1)});
   CHECK(g.charges.at(0).attempt == 2);
   g.settle("alice", charge_step::capture, charge_outcome::done);
-  CHECK(g.the_event().head().payments_stuck == 0);
+  CHECK(g.the_event().head().payments.payments_stuck == 0);
 }
 
 } // namespace event_checks_test

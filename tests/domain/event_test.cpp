@@ -126,7 +126,7 @@ TEST_CASE("event: what is sold cannot be defined away", "[domain][event]") {
     bigger.categories[0].price = 7'000;
     CHECK(g.define(bigger).changed);
     CHECK(g.block(1).counts() == stock_counts{10, 1, 0, 0});
-    const auto& placed = *g.the_event().head().placed;
+    const auto& placed = *g.the_event().head().placement.placed;
     CHECK(placed.blocks[0].seats[0].id == "A-1");
     CHECK(placed.blocks[0].seats[10].id == "A-0");
     auto held = std::get<hold_reply>(*g.hold("alice", id, 2, {group::seats(1, {10})}));
@@ -134,7 +134,7 @@ TEST_CASE("event: what is sold cannot be defined away", "[domain][event]") {
   }
 
   SECTION("and its categories may be named in another order, with new ones between") {
-    auto before = *g.the_event().head().placed;
+    auto before = *g.the_event().head().placement.placed;
     auto turned = d;
     auto count = static_cast<std::uint32_t>(d.categories.size());
     std::reverse(turned.categories.begin(), turned.categories.end());
@@ -146,7 +146,7 @@ TEST_CASE("event: what is sold cannot be defined away", "[domain][event]") {
     for (auto& area : turned.areas)
       area.category = count - area.category;
     CHECK(g.define(turned).changed);
-    const auto& placed = *g.the_event().head().placed;
+    const auto& placed = *g.the_event().head().placement.placed;
     CHECK(placed.blocks == before.blocks);
     CHECK(placed.categories.size() == count + 1);
     CHECK(placed.categories.back() == "extra");
@@ -243,14 +243,14 @@ TEST_CASE("event: a removal is decided after all else in its entry", "[domain][e
       bob_joined = std::holds_alternative<ticket_reply>(a->body);
   CHECK(bob_joined);
   auto next = std::get<tell>(out.front());
-  for (int step = 0; e.head().placed && step < 16; ++step) {
+  for (int step = 0; e.head().placement.placed && step < 16; ++step) {
     out.clear();
     e.begin(at, out);
     e.apply(at, std::get<event_message>(next.body), out);
     if (const auto* again = std::get_if<tell>(&out.front()))
       next = *again;
   }
-  CHECK_FALSE(e.head().placed);
+  CHECK_FALSE(e.head().placement.placed);
 }
 
 TEST_CASE("event: the ranking hears one count at a time, and the newest next", "[domain][event]") {
@@ -299,14 +299,14 @@ TEST_CASE("event: a name that nobody had to prove never leads to a place that wa
     g.define(as(identity_mode::trusted).definition);
     auto ticket = g.get<ticket_reply>(the_event, join{"ada"}).ticket;
     CHECK(g.refused(the_event, as(identity_mode::anonymous)) == errc::event_in_sale); // who of two is Ada?
-    CHECK(g.the_event().head().placed->names_from == wall_time{});
+    CHECK(g.the_event().head().placement.placed->names_from == wall_time{});
     g.get<event_reply>(the_event, as(identity_mode::keyed)); // a hole may be closed: her shop knows
     CHECK(g.get<ticket_reply>(the_event, join{"ada", true}).ticket == ticket);
-    auto from = g.the_event().head().placed->names_from;
+    auto from = g.the_event().head().placement.placed->names_from;
     CHECK(from > g.now.wall);
     CHECK(from <= g.now.wall + std::chrono::seconds{1});
     g.get<event_reply>(the_event, as(identity_mode::anonymous));
-    CHECK(g.the_event().head().placed->names_from == from);
+    CHECK(g.the_event().head().placement.placed->names_from == from);
   }
   SECTION("not in older entries") {
     g.define(as(identity_mode::anonymous).definition);

@@ -30,7 +30,7 @@ TEST_CASE("scenario 22: a repeated book gives the same reservation, and another 
     auto pinned = g.get<reservation_reply>(g.alice, checkout(1));
     CHECK(pinned.pay_before == g.now.wall + paid_sale::window);
     CHECK(g.get<reservation_reply>(g.alice, checkout(7)) == pinned);
-    CHECK(g.head().checkouts_open == 1);
+    CHECK(g.head().payments.checkouts_open == 1);
     g.wait(500s); // beyond the hold's own end
   }
   auto booked = g.get<reservation_reply>(g.alice, order("A", 1));
@@ -41,7 +41,7 @@ TEST_CASE("scenario 22: a repeated book gives the same reservation, and another 
   CHECK(g.refused(g.alice, release_external{the_hold}) == errc::order_conflict);
   CHECK(g.times(reservation_state::confirmed) == 1);
   CHECK(g.block(1).counts().confirmed == 4);
-  CHECK(g.head().revenue == paid_sale::price);
+  CHECK(g.head().sales.revenue == paid_sale::price);
   g.check_quiet();
 }
 
@@ -52,7 +52,7 @@ TEST_CASE("scenario 22: a book that comes too late books nothing", "[domain][ext
   g.wait(400s);
   CHECK(g.refused(g.alice, order("A", 2)) == errc::hold_lapsed);
   CHECK(g.block(1).counts().available == 10);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   g.check_quiet();
 }
 
@@ -75,7 +75,7 @@ TEST_CASE("external: the shop's commands in one entry run one after another", "[
   for (std::size_t i = 0; i < 4; ++i)
     CHECK(std::get<reservation_reply>(answers[i].value()).reservation == g.first);
   CHECK(std::get<refusal>(answers[4].value()).why == errc::order_conflict);
-  CHECK(g.head().sold == 4);
+  CHECK(g.head().sales.sold == 4);
   g.check_quiet();
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("external: buyers can neither pay nor cancel, not even for free seats"
   CHECK(g.refused(g.alice, abandon_payment{g.first}) == errc::method_not_accepted);
   g.get<reservation_reply>(g.alice, order("A", 1));
   CHECK(g.refused(g.alice, cancel_reservation{g.first}) == errc::cancellation_closed);
-  CHECK(g.head().sold == 5);
+  CHECK(g.head().sales.sold == 5);
 }
 
 TEST_CASE("external: the shop's refunds are recorded, and no provider is called", "[domain][external]") {
@@ -130,7 +130,7 @@ TEST_CASE("external: the shop's refunds are recorded, and no provider is called"
       g.get<reservation_reply>(g.alice, refund_reservation{.reservation = g.first, .key = "2", .source = source});
   CHECK(rest.state == (source == refund_source::shop ? reservation_state::refunded : reservation_state::cancelled));
   CHECK(g.block(1).counts().available == 10);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.revenue == 0);
   g.check_quiet();
 }
 

@@ -104,7 +104,7 @@ TEST_CASE("payment: a refused capture leaves the hold as it was, too", "[domain]
   REQUIRE(g.awaits(charge_step::cancel));
   g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::voided);
   CHECK(g.charges.empty());
-  CHECK(g.the_event().head().charges_open == 0);
+  CHECK(g.the_event().head().payments.charges_open == 0);
   g.pass(300s);
   g.pulse_all();
   CHECK(g.block(1).counts().available == 10);
@@ -146,8 +146,8 @@ TEST_CASE("payment: given up, the provider is asked ever more rarely, for a week
   };
   nothing_yet();
   const auto& head = g.the_event().head();
-  CHECK(head.charges_open == 0);
-  CHECK(head.charges_resting == 1);
+  CHECK(head.payments.charges_open == 0);
+  CHECK(head.payments.charges_resting == 1);
   auto next_look = [&] {
     auto due = g.of("alice").next_deadline(g.now);
     REQUIRE(due);
@@ -163,16 +163,16 @@ TEST_CASE("payment: given up, the provider is asked ever more rarely, for a week
     }
     CHECK(next_look() == 1h);
     g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::voided);
-    CHECK(head.charges_resting == 0);
+    CHECK(head.payments.charges_resting == 0);
     CHECK_FALSE(g.of("alice").next_deadline(g.now));
   }
   SECTION("a desk that was gone reports it") {
     auto first = group::reservation_named(1);
     g.run(alice, charge_settled{first, charge_step::authorise, 1, charge_outcome::done, {}, payment_state::authorised});
-    CHECK(head.charges_open == 1);
-    CHECK(head.charges_resting == 0);
+    CHECK(head.payments.charges_open == 1);
+    CHECK(head.payments.charges_resting == 0);
     g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::voided);
-    CHECK(head.charges_open == 0);
+    CHECK(head.payments.charges_open == 0);
   }
   SECTION("however often that is reported, the void is soon tried again") {
     for (int i = 0; i < 12; ++i)
@@ -191,7 +191,7 @@ TEST_CASE("payment: given up, the provider is asked ever more rarely, for a week
     g.settle("alice", charge_step::cancel, charge_outcome::unknown);
     next_look();
     nothing_yet();
-    CHECK(head.charges_resting == 1);
+    CHECK(head.payments.charges_resting == 1);
   }
   SECTION("nothing ever comes") {
     int looks = 0;
@@ -202,7 +202,7 @@ TEST_CASE("payment: given up, the provider is asked ever more rarely, for a week
     }
     CHECK(looks > 100);
     CHECK(looks < 200);
-    CHECK(head.charges_resting == 0);
+    CHECK(head.payments.charges_resting == 0);
   }
   SECTION("the event can be removed, by force and knowingly") {
     g.get<done>(entity_ref::of_event(group::number), complete_visit{"alice", {1}});
@@ -233,7 +233,7 @@ TEST_CASE("payment: an authorisation that comes after all is voided, and then no
   }
   SECTION("after it had nothing, which may change") {
     g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::none);
-    CHECK(head.charges_resting == 1);
+    CHECK(head.payments.charges_resting == 1);
   }
   SECTION("after a week, when nobody asks any more") {
     g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::none);
@@ -241,21 +241,21 @@ TEST_CASE("payment: an authorisation that comes after all is voided, and then no
       next_look();
       g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::none);
     }
-    CHECK(head.charges_resting == 0);
+    CHECK(head.payments.charges_resting == 0);
   }
   g.run(
       alice,
       charge_settled{
           group::reservation_named(1), charge_step::authorise, 1, charge_outcome::done, {}, payment_state::authorised});
-  CHECK(head.charges_open == 1);
-  CHECK(head.charges_resting == 0);
+  CHECK(head.payments.charges_open == 1);
+  CHECK(head.payments.charges_resting == 0);
   if (g.charges.empty())
     next_look();
   g.settle("alice", charge_step::cancel, charge_outcome::done, {}, payment_state::voided);
   CHECK(g.charges.empty());
   CHECK_FALSE(g.of("alice").next_deadline(g.now));
-  CHECK(head.charges_open == 0);
-  CHECK(head.charges_resting == 0);
+  CHECK(head.payments.charges_open == 0);
+  CHECK(head.payments.charges_resting == 0);
   g.run(entity_ref::of_event(group::number), complete_visit{"alice", {1}});
   g.get<done>(entity_ref::of_event(group::number), control_event{event_action::remove, {}, false, "test"});
 }

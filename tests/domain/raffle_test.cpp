@@ -99,7 +99,7 @@ TEST_CASE("raffle: the public value counts only if nobody could know it before",
   CHECK(std::get<refusal>(*say("7")).detail.find("can still enter") != std::string::npos);
   g.pass(1h);
   CHECK(*say("7") == reply{done{}});
-  CHECK(g.the_event().head().raffle.value == "7");
+  CHECK(g.the_event().head().raffle.progress.value == "7");
   CHECK(std::get<refusal>(*say("8")).detail == "the value was given already");
 }
 
@@ -136,7 +136,7 @@ TEST_CASE("raffle: given up before lots were drawn, it leaves the line as it is"
   g.joins("bob");
   g.pass(1h);
   CHECK(g.phase() == event_phase::prequeue);
-  auto d = g.the_event().head().placed->definition;
+  auto d = g.the_event().head().placement.placed->definition;
   d.raffle = false;
   g.get<event_reply>(line, define_event{d, 1, ""});
   g.get<done>(line, draw_places{seed, {}});
@@ -146,7 +146,7 @@ TEST_CASE("raffle: given up before lots were drawn, it leaves the line as it is"
 
 TEST_CASE("raffle: what decides it cannot be changed for those who joined", "[domain][raffle]") {
   raffle g;
-  auto d = g.the_event().head().placed->definition;
+  auto d = g.the_event().head().placement.placed->definition;
   d.raffle_value = "the lottery's numbers";
   g.get<event_reply>(line, define_event{d, 1, ""}); // nobody was told yet
   g.joins("alice");

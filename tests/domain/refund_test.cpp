@@ -54,8 +54,8 @@ TEST_CASE("scenario 18: two of four seats are refunded one after the other", "[d
   CHECK(count_of(r.parts) == 2);
   CHECK(refunded_amount(r.refunds) == 10'000);
   CHECK(g.block(1).counts().available == 8);
-  CHECK(g.head().sold == 2);
-  CHECK(g.head().revenue == 10'000);
+  CHECK(g.head().sales.sold == 2);
+  CHECK(g.head().sales.revenue == 10'000);
   CHECK(g.times(reservation_state::confirmed) == 1);
   g.check_quiet();
   CHECK(count_of(g.get<reservation_reply>(g.alice, g.by_redirect(1)).parts) == 4); // the payment's first answer
@@ -96,12 +96,12 @@ TEST_CASE("refund: a cancellation can keep a fee, which can be refunded later", 
   g.check_quiet();
   CHECK(g.note_change({.refunds = {{"re_1", 1, 18'000, refund_state::succeeded}}}).state ==
         reservation_state::refunded);
-  CHECK(g.head().revenue == 2'000);
+  CHECK(g.head().sales.revenue == 2'000);
   CHECK(g.refund("rest", {}).refunds.back().amount == 2'000);
   g.accept_refund();
   CHECK(g.refused(g.alice, refund_reservation{g.first, "more"}) == errc::not_refundable);
-  CHECK(g.head().revenue == 0);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.revenue == 0);
+  CHECK(g.head().sales.sold == 0);
 }
 
 TEST_CASE("refund: their number is bounded, but a cancellation is always possible", "[domain][refund]") {
@@ -126,8 +126,8 @@ TEST_CASE("scenario 19: a refund that is refused, or fails a week later, is mone
   }
   CHECK(g.look().state == reservation_state::refund_failed);
   CHECK(g.look().refunds.at(0).failure == "expired_or_canceled_card");
-  CHECK(g.head().refunds_failed == 1);
-  CHECK(g.head().money_owed == paid_sale::price);
+  CHECK(g.head().payments.refunds_failed == 1);
+  CHECK(g.head().payments.money_owed == paid_sale::price);
   g.check_quiet();
   CHECK(g.refused(g.event_ref, control_event{event_action::remove, {}, true, "root"}) == errc::event_in_sale);
   SECTION("an operator retries it") {
@@ -146,9 +146,9 @@ TEST_CASE("scenario 19: a refund that is refused, or fails a week later, is mone
   }
   CHECK(g.look().state == reservation_state::refunded);
   CHECK(refunded_amount(g.look().refunds) == paid_sale::price);
-  CHECK(g.head().refunds_failed == 0);
-  CHECK(g.head().money_owed == 0);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().payments.refunds_failed == 0);
+  CHECK(g.head().payments.money_owed == 0);
+  CHECK(g.head().sales.revenue == 0);
   g.get<done>(g.event_ref, control_event{event_action::remove, {}, false, "root"});
 }
 
@@ -156,10 +156,10 @@ TEST_CASE("refund: a failed partial refund that is paid in the dashboard counts 
   booking g;
   g.refund("part", {}, 3'000);
   g.fault(charge_step::refund, charge_outcome::refused, call_fault::invalid);
-  CHECK(g.head().money_owed == 3'000);
+  CHECK(g.head().payments.money_owed == 3'000);
   auto r = g.note_change({.refunded = 3'000, .refunds = {{"re_x", 0, 3'000, refund_state::succeeded}}});
   CHECK(refunded_amount(r.refunds) == 3'000);
-  CHECK(g.head().money_owed == 0);
+  CHECK(g.head().payments.money_owed == 0);
   CHECK(g.refund("rest", {}).refunds.back().amount == paid_sale::price - 3'000);
 }
 
@@ -167,9 +167,9 @@ TEST_CASE("refund: a lost dispute settles what was owed", "[domain][refund]") {
   booking g;
   g.note_change({.dispute = dispute_state::open});
   g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
-  CHECK(g.head().money_owed == paid_sale::price);
+  CHECK(g.head().payments.money_owed == paid_sale::price);
   CHECK(g.note_change({.dispute = dispute_state::lost}).refunds.at(0).state == refund_state::resolved);
-  CHECK(g.head().money_owed == 0);
+  CHECK(g.head().payments.money_owed == 0);
 }
 
 TEST_CASE("refund: what a lost dispute withheld is owed once the appeal is won", "[domain][refund]") {
@@ -178,11 +178,11 @@ TEST_CASE("refund: what a lost dispute withheld is owed once the appeal is won",
   g.get<reservation_reply>(g.alice, cancel_reservation{g.first, true});
   for (int round = 0; round < 2; ++round) {
     g.decide(dispute_state::lost);
-    CHECK(g.head().money_owed == 0);
+    CHECK(g.head().payments.money_owed == 0);
     g.decide(dispute_state::open);
     CHECK(g.decide(dispute_state::won).state == reservation_state::refund_failed);
-    CHECK(g.head().money_owed == paid_sale::price);
-    CHECK(g.head().revenue == 0);
+    CHECK(g.head().payments.money_owed == paid_sale::price);
+    CHECK(g.head().sales.revenue == 0);
   }
   g.get<reservation_reply>(g.alice, resolve_refund{g.first, g.look().refunds.back().number, true});
   CHECK(g.open_charge(charge_step::refund).amount == paid_sale::price);
@@ -200,13 +200,13 @@ TEST_CASE("refund: a lost dispute settles a refund that fails before or after it
     g.fault(charge_step::refund, charge_outcome::unknown, call_fault::stored_error);
   else
     g.settle("alice", charge_step::refund, charge_outcome::refused, "CHARGE_DISPUTED");
-  CHECK(g.head().money_owed == (is_lost_first ? 0 : paid_sale::price));
+  CHECK(g.head().payments.money_owed == (is_lost_first ? 0 : paid_sale::price));
   CHECK(g.decide(dispute_state::lost).state == reservation_state::refunded);
-  CHECK(g.head().money_owed == 0);
+  CHECK(g.head().payments.money_owed == 0);
   auto refunds = g.decide(dispute_state::won).refunds;
   REQUIRE(refunds.size() == 1);
   CHECK(refunds[0].state == (is_uncertain ? refund_state::uncertain : refund_state::failed));
-  CHECK(g.head().money_owed == paid_sale::price);
+  CHECK(g.head().payments.money_owed == paid_sale::price);
 }
 
 TEST_CASE("refund: a won appeal owes nothing that an operator has settled or chosen to keep", "[domain][refund]") {
@@ -230,7 +230,7 @@ TEST_CASE("refund: a won appeal owes nothing that an operator has settled or cho
     g.get<reservation_reply>(g.alice, refund_reservation{g.first, "seats", {}, 0, true});
   }
   CHECK(g.decide(dispute_state::won).refunds.size() == 1);
-  CHECK(g.head().money_owed == 0);
+  CHECK(g.head().payments.money_owed == 0);
 }
 
 TEST_CASE("refund: an inquiry allows refunds, and a second dispute forbids them again", "[domain][refund]") {
@@ -254,7 +254,7 @@ TEST_CASE("refund: one that a restore has lost is not taken for a new one with i
   g.report(charge_step::refund, payment_state::captured, lost);
   CHECK(g.look().refunds.at(0).state == refund_state::failed);
   CHECK(g.note_change(lost).refunds.at(0).state == refund_state::failed);
-  CHECK(g.head().money_owed == amount);
+  CHECK(g.head().payments.money_owed == amount);
 }
 
 TEST_CASE("refund: silence repeats the call, and a stored error leaves it to an operator", "[domain][refund]") {
@@ -269,11 +269,11 @@ TEST_CASE("refund: silence repeats the call, and a stored error leaves it to an 
   g.fault(charge_step::refund, charge_outcome::unknown, call_fault::stored_error);
   CHECK(g.look().refunds.at(0).state == refund_state::uncertain);
   CHECK(g.look().state == reservation_state::confirmed);
-  CHECK(g.head().money_owed == 3'000);
+  CHECK(g.head().payments.money_owed == 3'000);
   g.check_quiet();
   CHECK(g.note_change({.refunded = 3'000, .refunds = {{"re_1", 1, 3'000, refund_state::succeeded}}}).refunds.size() ==
         1);
-  CHECK(g.head().money_owed == 0);
+  CHECK(g.head().payments.money_owed == 0);
 }
 
 TEST_CASE("scenario 20: a refund in the provider's dashboard is recorded once, and not paid again",
@@ -287,7 +287,7 @@ TEST_CASE("scenario 20: a refund in the provider's dashboard is recorded once, a
       CHECK(g.note_change(*said).refunds.size() == 1);
     CHECK(g.look().refunds.at(0).source == refund_source::provider);
     CHECK(g.look().refunds.at(0).provider_id == "re_x");
-    CHECK(g.head().revenue == 17'000);
+    CHECK(g.head().sales.revenue == 17'000);
     CHECK(g.block(1).counts().confirmed == 4);
     g.check_quiet();
     g.refund("all", {});
@@ -302,7 +302,7 @@ TEST_CASE("scenario 20: a refund in the provider's dashboard is recorded once, a
   }
   CHECK(g.look().state == reservation_state::refunded);
   CHECK(refunded_amount(g.look().refunds) == paid_sale::price);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.revenue == 0);
 }
 
 TEST_CASE("scenario 20: a dispute is recorded, and the operator decides about the seats", "[domain][refund]") {
@@ -342,14 +342,14 @@ TEST_CASE("refund: one that began at feature level 4 finishes at level 5", "[dom
   CHECK(g.refused(g.alice, refund_reservation{g.first, "again"}) == errc::not_refundable);
   if (GENERATE(true, false)) {
     g.settle("alice", charge_step::refund, charge_outcome::refused);
-    CHECK(g.head().money_owed == paid_sale::price);
+    CHECK(g.head().payments.money_owed == paid_sale::price);
     g.get<reservation_reply>(g.alice, resolve_refund{g.first, 1, true});
   }
   g.settle("alice", charge_step::refund, charge_outcome::done);
   auto before = g.look();
   CHECK(before.state == reservation_state::refunded);
   CHECK(g.get<reservation_reply>(g.alice, note_provider_change{g.first, {.refunded = paid_sale::price}, 0}) == before);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.revenue == 0);
   g.check_quiet();
 }
 

@@ -46,18 +46,18 @@ struct picture {
 picture picture_of(group& g) {
   const auto& head = g.the_event().head();
   const auto& room = g.the_event().room();
-  picture p{head.text,
-            head.opened_by_hand,
-            head.closed_by_hand,
-            head.paused,
-            head.draining,
+  picture p{head.schedule.text,
+            head.schedule.opened_by_hand,
+            head.schedule.closed_by_hand,
+            head.schedule.paused,
+            head.schedule.draining,
             0,
             {},
             room.count(),
             room.visits(),
-            head.sold,
-            head.revenue,
-            head.charges_open,
+            head.sales.sold,
+            head.sales.revenue,
+            head.payments.charges_open,
             g.of("alice").state(),
             g.block(1).state(),
             g.block(2).state(),
@@ -65,9 +65,9 @@ picture picture_of(group& g) {
             g.facts.size(),
             g.notes.size(),
             g.charges};
-  if (head.placed) {
-    p.revision = head.placed->revision;
-    p.definition = head.placed->definition;
+  if (head.placement.placed) {
+    p.revision = head.placement.placed->revision;
+    p.definition = head.placement.placed->definition;
   }
   return p;
 }
@@ -155,7 +155,7 @@ TEST_CASE("repeat: setting an event up", "[domain][repeat]") {
   CHECK(thrice_as<event_reply>(g, the_event, define_event{wider, 43, "root", "r2"}).revision == 2);
   // applied by somebody else since: a late repeat must not bring the old one back
   CHECK(g.get<event_reply>(the_event, define_event{d, 42, "root", "r1"}) == defined);
-  CHECK(g.the_event().head().placed->definition == wider);
+  CHECK(g.the_event().head().placement.placed->definition == wider);
   // while an operator who applies it again means it
   CHECK(g.get<event_reply>(the_event, define_event{d, 44, "root", "r3"}).revision == 3);
 }
@@ -179,16 +179,16 @@ TEST_CASE("repeat: what operators say is done and told once", "[domain][repeat]"
   SECTION("a repeat does not undo what was said since") {
     g.get<event_reply>(the_event, rate(6'000, "fast"));
     g.get<event_reply>(the_event, rate(120, "slow"));
-    CHECK(g.the_event().head().placed->definition.admission.users_per_minute == 6'000);
+    CHECK(g.the_event().head().placement.placed->definition.admission.users_per_minute == 6'000);
     g.get<done>(the_event, control(event_action::pause, "pause"));
-    CHECK_FALSE(g.the_event().head().paused);
+    CHECK_FALSE(g.the_event().head().schedule.paused);
   }
   SECTION("a refusal stays one") {
     g.get<done>(the_event, control(event_action::close, "close again"));
     CHECK(g.refused(the_event, control(event_action::pause, "late")) == errc::action_not_allowed);
     g.get<done>(the_event, control(event_action::open, "open again"));
     CHECK(g.refused(the_event, control(event_action::pause, "late")) == errc::action_not_allowed);
-    CHECK_FALSE(g.the_event().head().paused);
+    CHECK_FALSE(g.the_event().head().schedule.paused);
   }
   SECTION("said anew, it is told anew") {
     g.get<done>(the_event, control(event_action::say, "another"));
@@ -380,7 +380,7 @@ TEST_CASE("repeat: both copies of a command in one entry", "[domain][repeat]") {
     CHECK(std::get<reservation_reply>(*answers[0]).state == reservation_state::paying);
     CHECK_FALSE(answers[1]);
     CHECK(g.charges.size() == 1);
-    CHECK(g.the_event().head().charges_open == 1);
+    CHECK(g.the_event().head().payments.charges_open == 1);
   }
   SECTION("joined, claimed and left once") {
     auto joined = g.run_together(the_event, {join{"bob"}, join{"bob"}});
@@ -425,17 +425,17 @@ TEST_CASE("repeat: a payment from the hold to the refund", "[domain][repeat]") {
   settled(charge_step::capture, charge_outcome::done, 2);
   settled(charge_step::capture, charge_outcome::unknown, 1);
   CHECK(g.state_of("alice", 1) == reservation_state::confirmed);
-  CHECK(g.the_event().head().sold == 2);
+  CHECK(g.the_event().head().sales.sold == 2);
   CHECK(g.get<reservation_reply>(alice, pay) == paying); // what was said then, to the last field
 
   cancel_reservation cancel{group::reservation_named(1)};
   CHECK(thrice_as<reservation_reply>(g, alice, cancel).state == reservation_state::refund_pending);
-  CHECK(g.the_event().head().sold == 0);
+  CHECK(g.the_event().head().sales.sold == 0);
 
   SECTION("refunded") {
     settled(charge_step::refund, charge_outcome::done);
     CHECK(thrice_as<reservation_reply>(g, alice, cancel).state == reservation_state::refunded);
-    CHECK(g.the_event().head().charges_open == 0);
+    CHECK(g.the_event().head().payments.charges_open == 0);
   }
   SECTION("the refund is stuck: cancelled it stays") {
     for (std::uint32_t attempt = 1; g.state_of("alice", 1) == reservation_state::refund_pending; ++attempt) {
@@ -463,10 +463,10 @@ TEST_CASE("repeat: a payment of nothing, and one that failed", "[domain][repeat]
 
   auto pay = payment_of(id, 1, 1, payment_method::free);
   CHECK(thrice_as<reservation_reply>(g, alice, pay).state == reservation_state::confirmed);
-  CHECK(g.the_event().head().sold == 2);
+  CHECK(g.the_event().head().sales.sold == 2);
   cancel_reservation cancel{group::reservation_named(1)};
   CHECK(thrice_as<reservation_reply>(g, alice, cancel).state == reservation_state::cancelled);
-  CHECK(g.the_event().head().sold == 0);
+  CHECK(g.the_event().head().sales.sold == 0);
 }
 
 TEST_CASE("repeat: a payment by redirect, and its refunds", "[domain][repeat]") {
@@ -491,7 +491,7 @@ TEST_CASE("repeat: a payment by redirect, and its refunds", "[domain][repeat]") 
     g.accept_refund();
     thrice_as<reservation_reply>(g, alice,
                                  note_provider_change{g.first, {.refunded = 1'500, .dispute = dispute_state::won}, 2});
-    CHECK(g.the_event().head().revenue == test::paid_sale::price - 1'500);
+    CHECK(g.the_event().head().sales.revenue == test::paid_sale::price - 1'500);
     thrice_as<done>(g, the_event, cap_admission{120, "the account's limit"});
     thrice_as<done>(g, the_event, cancel_event{"storm", "root", "r1"});
     CHECK(told(g, "cancelled") == 1);
@@ -513,7 +513,7 @@ TEST_CASE("repeat: the shop's checkout", "[domain][repeat]") {
   thrice_as<reservation_reply>(g, alice, begin_external_checkout{hold, g.first, 60s});
   thrice_as<reservation_reply>(g, alice, release_external{hold});
   thrice_as<reservation_reply>(g, alice, book_external{hold, group::reservation_named(2), "A", test::paid_sale::price});
-  CHECK(g.the_event().head().sold == 4);
+  CHECK(g.the_event().head().sales.sold == 4);
 }
 
 TEST_CASE("repeat: a payment is restored and assigned once", "[domain][repeat]") {
@@ -540,7 +540,7 @@ TEST_CASE("repeat: scans at the door, and a booking's mail", "[domain][repeat]")
   thrice(g, alice, undo_check_in{g.first, {{1}, 0, 0}, "scan", "north"}, 900ms, same_ticket);
   thrice_as<done>(g, alice, send_tickets{g.first, buyer_contact{"alice@example.org"}, "request"});
   thrice_as<done>(g, alice, set_offer_contact{{"alice@example.org"}});
-  CHECK(g.the_event().head().checked_in == 0);
+  CHECK(g.the_event().head().sales.checked_in == 0);
 }
 
 TEST_CASE("repeat: the catalogue", "[domain][repeat]") {
@@ -600,7 +600,7 @@ TEST_CASE("repeat: a booking at the box office", "[domain][repeat]") {
   booking.sale = {tender::cash, false, "root"};
   auto guest = entity_ref::of_session(group::number, "guest");
   CHECK(thrice_as<reservation_reply>(g, guest, booking).state == reservation_state::confirmed);
-  CHECK(g.the_event().head().sold == 3);
+  CHECK(g.the_event().head().sales.sold == 3);
 }
 
 TEST_CASE("repeat: exchanges, returns, waiting lists and the cancellation of an area", "[domain][repeat]") {

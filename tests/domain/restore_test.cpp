@@ -52,7 +52,7 @@ TEST_CASE("restore: a restored booking can be found and refunded like any other"
   CHECK(g.times(reservation_state::confirmed) == 1);
   CHECK(g.owner_of(g.lost) == g.keeper.user);
   CHECK(g.owner_of(reservation_id{booked.hold.bytes}) == g.keeper.user);
-  CHECK(g.head().sold == 4);
+  CHECK(g.head().sales.sold == 4);
 
   auto twin = g.found();
   twin.reservation.bytes[7] = 1;
@@ -66,7 +66,7 @@ TEST_CASE("restore: a restored booking can be found and refunded like any other"
   g.accept_refund(refund_state::succeeded, g.keeper.user);
   CHECK(g.block(1).counts().confirmed == 1);
   CHECK(g.the_area(3).counts().confirmed == 1);
-  CHECK(g.head().revenue == 5'700);
+  CHECK(g.head().sales.revenue == 5'700);
 }
 
 TEST_CASE("restore: a payment cannot take the id of a buyer's hold", "[domain][restore]") {
@@ -120,9 +120,9 @@ TEST_CASE("restore: a payment without seats is undone at the provider", "[domain
   auto wish = g.found();
   wish.parts.clear();
   CHECK(g.get<reservation_reply>(g.keeper, wish).state == reservation_state::failed);
-  CHECK(g.head().charges_open == 1);
+  CHECK(g.head().payments.charges_open == 1);
   g.report(charge_step::cancel, payment_state::voided, {}, g.keeper.user);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   g.check_quiet();
 }
 
@@ -142,7 +142,7 @@ TEST_CASE("restore: an assigned booking is its buyer's own", "[domain][restore]"
   CHECK(g.of("bop").state().empty());
   CHECK(std::get<refusal>(*g.hold("bob", g.admit("bob"), 2, {group::seats(2, {0})})).why == errc::limit_per_user);
   CHECK(g.get<reservation_reply>(g.bob, cancel_reservation{g.lost}).state == reservation_state::refund_pending);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
 }
 
 TEST_CASE("restore: a booking replaces its buyer's record of the same payment only if that has failed",
@@ -174,7 +174,7 @@ TEST_CASE("restore: a cancelled event refunds restored bookings, whenever they c
   if (is_late)
     g.get<reservation_reply>(g.keeper, g.found());
   CHECK(g.open_charge(charge_step::refund).amount == 11'400);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   CHECK(g.longest_entry <= 10); // a removal in the same entry is decided after that
 }
 

@@ -104,7 +104,7 @@ TEST_CASE("event: a definition after a restore sells nothing that the lost clust
   auto floor = d.areas;
   d.areas.clear();
   apply();
-  const auto& found = g.the_event().head().found;
+  const auto& found = g.the_event().head().guard.found;
   CHECK(found.awaits_list);
   auto id = g.admit("alice");
   CHECK(std::get<refusal>(*g.hold("alice", id, 1, {group::seats(1, {0})})).why == errc::sale_stopped);

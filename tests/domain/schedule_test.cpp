@@ -229,9 +229,9 @@ TEST_CASE("schedule: a long queue is told in bounded steps, and slowly while tur
   g.wait(1ms);
   CHECK(g.all<user_rescheduled>().size() == 100);
   g.get<done>(g.queue, draw_places{std::string(64, 'a'), {}});
-  g.wait(event::announcement_step);
+  g.wait(schedule_announcement::step_interval);
   CHECK(g.all<user_rescheduled>().size() == 105);
-  g.wait(event::announcement_step);
+  g.wait(schedule_announcement::step_interval);
   CHECK_FALSE(g.the_event().head().announcement);
   CHECK(g.all<user_rescheduled>().size() == 110); // u109 has three rows
 }

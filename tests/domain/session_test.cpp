@@ -280,8 +280,8 @@ TEST_CASE("session: seats are confirmed before the money is captured, the reserv
   g.settle("alice", charge_step::capture, charge_outcome::done);
   CHECK(g.state_of("alice", 1) == reservation_state::confirmed);
   CHECK(g.charges.empty());
-  CHECK(g.the_event().head().sold == 2);
-  CHECK(g.the_event().head().revenue == 10'000);
+  CHECK(g.the_event().head().sales.sold == 2);
+  CHECK(g.the_event().head().sales.revenue == 10'000);
   CHECK(g.the_event().room().active() == 0); // the slot is free at once
 }
 
@@ -393,8 +393,8 @@ TEST_CASE("session: an authorisation nobody knows about is given up and voided",
     g.settle("alice", charge_step::cancel, charge_outcome::done);
   }
   CHECK(g.charges.empty());
-  CHECK(g.the_event().head().charges_open == 0); // else the event could never be removed
-  CHECK(g.the_event().head().charges_resting == 0);
+  CHECK(g.the_event().head().payments.charges_open == 0); // else the event could never be removed
+  CHECK(g.the_event().head().payments.charges_resting == 0);
 }
 
 TEST_CASE("session: an unknown capture is asked again, never undone blindly", "[domain][session]") {
@@ -488,12 +488,12 @@ TEST_CASE("session: a cancelled reservation gives seats and money back, once", "
   g.get<reservation_reply>(alice, cancel_reservation{group::reservation_named(1)});
   CHECK(g.state_of("alice", 1) == reservation_state::refund_pending);
   CHECK(g.block(1).counts().available == 10);
-  CHECK(g.the_event().head().sold == 0);
+  CHECK(g.the_event().head().sales.sold == 0);
   g.get<reservation_reply>(alice, cancel_reservation{group::reservation_named(1)});
   CHECK(g.charges.size() == 1);
   g.settle("alice", charge_step::refund, charge_outcome::done);
   CHECK(g.state_of("alice", 1) == reservation_state::refunded);
-  CHECK(g.the_event().head().revenue == 0);
+  CHECK(g.the_event().head().sales.revenue == 0);
 }
 
 TEST_CASE("session: leaving releases what is not being paid for", "[domain][session]") {

@@ -125,7 +125,7 @@ TEST_CASE("erasure: a booking outlives its buyer's name", "[domain][erasure]") {
   CHECK(g.of("alice").state() == session_state{});
   CHECK(g.of(alias("alice")).state().keys.empty());
   CHECK(g.look(g.first, alias("alice")) == booking);
-  CHECK(g.head().sold == 4);
+  CHECK(g.head().sales.sold == 4);
   REQUIRE(g.all<users_erased>().size() == 1);
   CHECK(g.all<users_erased>()[0].users == erasing({"alice"}).users);
 
@@ -134,7 +134,7 @@ TEST_CASE("erasure: a booking outlives its buyer's name", "[domain][erasure]") {
     g.wait(1s);
     g.accept_refund(refund_state::succeeded, alias("alice"));
     CHECK(g.look(g.first, alias("alice")).state == reservation_state::refunded);
-    CHECK(g.head().revenue == 0);
+    CHECK(g.head().sales.revenue == 0);
   }
   SECTION("it takes no new address") {
     send_tickets again{g.first, buyer_contact{"alice@example.org"}, "again", "root"};

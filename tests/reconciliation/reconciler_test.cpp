@@ -210,7 +210,7 @@ TEST_CASE("scenario 20: a dashboard refund and a dispute are recorded and named"
   CHECK(w.booking_of(disputed).dispute == dispute_state::open);
   auto both = ids{id_of("PROVIDER_REFUND", refunded), id_of("DISPUTED", disputed)};
   CHECK(w.listed(true) == both);
-  CHECK(w.cluster.the_event().head().sold == 2);
+  CHECK(w.cluster.the_event().head().sales.sold == 2);
   CHECK(w.cluster.charges.empty());
   CHECK(w.listed(false, both).empty());
   w.change(disputed).report.dispute = dispute_state::lost;

@@ -159,7 +159,7 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
     w.provider.list_habit = nullptr;
     w.pass(31s);
     REQUIRE(w.listed(true).empty());
-    CHECK(w.cluster.the_event().head().sold == paid.size());
+    CHECK(w.cluster.the_event().head().sales.sold == paid.size());
     CHECK(w.cluster.charges.size() == 6 - paid.size());
   }
 }

@@ -125,9 +125,9 @@ public:
     restart();
   }
 
-  const placed_event& placed() { return *cluster.the_event().head().placed; }
+  const placed_event& placed() { return *cluster.the_event().head().placement.placed; }
 
-  const mismatches& found() { return cluster.the_event().head().found; }
+  const mismatches& found() { return cluster.the_event().head().guard.found; }
 
   std::string sale() { return sale_name(placed().definition.id, sale_key); }
 
@@ -273,7 +273,7 @@ private:
   observation observe() {
     auto board = std::find_if(cluster.publications.rbegin(), cluster.publications.rend(),
                               [](const auto& p) { return std::holds_alternative<board_update>(p); });
-    auto status = status_of(cluster.the_event().head().placed, std::get<board_update>(*board));
+    auto status = status_of(cluster.the_event().head().placement.placed, std::get<board_update>(*board));
     status.sale_key = sale_key;
     return {std::make_shared<catalogue_update>(catalogue),
             {{{}, false, false, provider.lag}, {"stripe", true, true, provider.lag}},
@@ -282,15 +282,15 @@ private:
 
   std::shared_ptr<const sale_snapshot> snapshot() {
     auto sale = std::make_shared<sale_snapshot>();
-    sale->placed = cluster.the_event().head().placed;
+    sale->placed = cluster.the_event().head().placement.placed;
     sale->found = found();
     for (std::size_t i = 0; i < records_seen.value_or(cluster.facts.size()); ++i)
       sale->records.take(times_[i], cluster.facts[i]);
     for (const auto& seat : cluster.block(1).state().seats)
       sale->stock[{1}].seats.push_back(seat.status);
     if (!records_seen) {
-      sale->extra_seats = static_cast<std::int64_t>(cluster.the_event().head().sold) - sale->records.book.sold;
-      sale->extra_revenue = cluster.the_event().head().revenue - sale->records.book.revenue;
+      sale->extra_seats = static_cast<std::int64_t>(cluster.the_event().head().sales.sold) - sale->records.book.sold;
+      sale->extra_revenue = cluster.the_event().head().sales.revenue - sale->records.book.revenue;
     }
     return sale;
   }

@@ -35,9 +35,9 @@ TEST_CASE("box office: a guest without a queue entry gets seats, places and tick
   CHECK(made.order_id == "receipt 7");
   CHECK(g.charges.empty());
   CHECK(g.status_of(1, 1) == seat_status::confirmed);
-  CHECK(g.head().sold == 3);
-  CHECK(g.head().revenue == 11'500);
-  CHECK(g.head().purchased == 0); // admission by stock learns nothing from it
+  CHECK(g.head().sales.sold == 3);
+  CHECK(g.head().sales.revenue == 11'500);
+  CHECK(g.head().sales.purchased == 0); // admission by stock learns nothing from it
   CHECK(g.taken("child") == 1);
   CHECK(g.the_event().room().book().last() == ticket_number{});
   CHECK(std::get<owner_reply>(g.the_event().ask(g.now, ask_owner{c.reservation})).user == "guest");
@@ -88,7 +88,7 @@ TEST_CASE("box office: a refusal leaves nothing behind", "[box_office]") {
   CHECK(g.status_of(1, 0) == seat_status::available);
   CHECK(g.the_area(theatre::floor).counts().held == 0);
   CHECK(g.taken("child") == 0);
-  CHECK(g.head().restored.empty());
+  CHECK(g.head().owners.restored.empty());
   CHECK(g.of("guest").state().empty());
 
   c.parts.erase(c.parts.begin() + 1);
@@ -120,7 +120,7 @@ TEST_CASE("box office: a key books once in the whole event", "[box_office]") {
     CHECK(std::get<refusal>(answers[1].value()).why == errc::idempotency_key_in_use);
     CHECK(std::get<refusal>(answers[2].value()).why == errc::idempotency_key_reused);
   }
-  CHECK(g.head().sold == 1);
+  CHECK(g.head().sales.sold == 1);
 }
 
 TEST_CASE("box office: the operator chooses whether the rules per buyer apply", "[box_office]") {
@@ -200,8 +200,8 @@ TEST_CASE("box office: only an operator changes the booking, and no provider is 
   CHECK(g.refund("ann", id, {group::seats(1, {1})}).state == reservation_state::confirmed);
   CHECK(g.refund("ann", id, {}).state == reservation_state::refunded);
   CHECK(g.charges.empty());
-  CHECK(g.head().sold == 0);
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.sold == 0);
+  CHECK(g.head().sales.revenue == 0);
 }
 
 TEST_CASE("box office: a complimentary ticket stays free in a better category", "[box_office]") {
@@ -233,7 +233,7 @@ TEST_CASE("box office: guests are reached by cancellations and by a new date", "
   g.run_entry({{g.session_of("late"), late}, {g.queue, cancel_event{"storm", "root"}}});
   g.settles();
   CHECK(g.booking("guest", first).state == reservation_state::cancelled);
-  CHECK(g.head().sold == 0);
+  CHECK(g.head().sales.sold == 0);
   CHECK(g.charges.empty());
   CHECK(g.refuses("other", g.order({group::seats(1, {2})})) == errc::event_closed);
 }

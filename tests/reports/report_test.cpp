@@ -80,7 +80,8 @@ struct reported_sale : box_office_group {
       asked.place = area;
       asked.cursor = wanted->cursor;
       asked.count = wanted->count;
-      auto text = audit::report_page(audit::archive{store, {&store, number, {1}, 0, {}, {}}}, *head().placed, asked);
+      auto text =
+          audit::report_page(audit::archive{store, {&store, number, {1}, 0, {}, {}}}, *head().placement.placed, asked);
       if (auto why = text ? builder->take(*text) : text.why())
         return *why;
     }
@@ -147,7 +148,7 @@ public:
     for (const auto& [id, user] : owners_) {
       auto found = std::get<tickets_reply>(g_.of(user).ask(g_.now, ask_tickets{id}));
       for (const auto& t : found.bookings.at(0).tickets) {
-        const auto& block = g_.head().placed->blocks.at(t.key.block.value - 1);
+        const auto& block = g_.head().placement.placed->blocks.at(t.key.block.value - 1);
         if (t.status == ticket_status::valid)
           all.push_back(to_text(id) + " " + block.id + " " + (block.area ? "" : block.seats[t.key.seat].id) +
                         (t.used ? " 1" : " 0"));
@@ -317,8 +318,8 @@ TEST_CASE("reports: whatever happens, all totals agree with the event and with e
     for (const char* by : {"day", "category,ticketType", "payment,hour"}) {
       auto r = g.sales(by);
       INFO("seed " << seed << ", round " << round << ", by " << by);
-      REQUIRE(sum(r, "tickets") == static_cast<std::int64_t>(g.head().sold));
-      REQUIRE(sum(r, "revenue") == g.head().revenue);
+      REQUIRE(sum(r, "tickets") == static_cast<std::int64_t>(g.head().sales.sold));
+      REQUIRE(sum(r, "revenue") == g.head().sales.revenue);
       REQUIRE(sum(r, "moved") == 0);
       REQUIRE(sum(r, "refunded") == sum(refunds, "amount"));
       REQUIRE(sum(r, "returned") == sum(refunds, "returned"));

@@ -20,7 +20,7 @@ struct listed_sale : ruled_sale {
 
   static control_event control(event_action action) { return {action, {}, false, "root"}; }
 
-  const event_head& head() { return the_event().head(); }
+  event_head_view head() { return the_event().head(); }
 
   /// Enters, books and leaves.
   reservation_id buys(const char* user, std::vector<wanted_part> parts) {
@@ -70,7 +70,7 @@ struct listed_sale : ruled_sale {
     return get<waiting_list_reply>(session_of(user), listing(std::move(wish))).entries.at(0).entry.number;
   }
 
-  listed_entry entry(entry_number number) { return head().lists.listed(number); }
+  listed_entry entry(entry_number number) { return head().waitlists.lists.listed(number); }
 
   waiting_state state(entry_number number) { return entry(number).entry.state; }
 
@@ -100,7 +100,7 @@ struct listed_sale : ruled_sale {
       pass(std::chrono::milliseconds{100});
       pulse_all();
     }
-    REQUIRE_FALSE(head().lists.due(false));
+    REQUIRE_FALSE(head().waitlists.lists.due(false));
     REQUIRE(longest_entry <= removal_steps);
   }
 

@@ -27,7 +27,7 @@ struct paid_sale : group {
   admission_id alice_visit;
   reservation_id first = reservation_named(1);
 
-  const event_head& head() { return the_event().head(); }
+  event_head_view head() { return the_event().head(); }
 
   reservation_reply look(const reservation_id& id, const std::string& user = "alice") {
     auto found = of(user).ask(now, ask_reservation{id});
@@ -129,10 +129,10 @@ struct paid_sale : group {
   void check_quiet() {
     CHECK(charges.empty());
     CHECK_FALSE(of("alice").next_deadline(now));
-    CHECK(head().charges_open == 0);
-    CHECK(head().charges_resting == 0);
-    CHECK(head().checkouts_open == 0);
-    CHECK(head().payments_stuck == 0);
+    CHECK(head().payments.charges_open == 0);
+    CHECK(head().payments.charges_resting == 0);
+    CHECK(head().payments.checkouts_open == 0);
+    CHECK(head().payments.payments_stuck == 0);
   }
 };
 

@@ -91,7 +91,7 @@ struct ruled_sale : group {
                                   refund_reservation{id, "key-" + std::to_string(++ids_made), std::move(parts)});
   }
 
-  std::int64_t taken(std::string_view type) { return tickets_of_type(the_event().head().types_taken, type); }
+  std::int64_t taken(std::string_view type) { return tickets_of_type(the_event().head().routing, type); }
 
   static wanted_part typed(wanted_part part, std::vector<std::string> types) {
     part.types = std::move(types);

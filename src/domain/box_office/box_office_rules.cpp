@@ -1,7 +1,8 @@
 #include "domain/box_office/box_office_rules.hpp"
 
 #include "base/core/planted.hpp"
-#include "domain/event/event.hpp"
+#include "domain/event/owner_directory.hpp"
+#include "domain/event/sale_guard.hpp"
 #include "domain/money.hpp"
 #include "domain/session/reservation.hpp"
 
@@ -9,10 +10,10 @@
 
 namespace sluice::domain {
 
-std::optional<refusal> why_id_is_unusable(const event_head& head, const booking_terms& terms, bool is_granted) {
-  if ((is_granted || head.restored.contains(terms.reservation)) && !is_planted(planted::box_office_books_twice))
+std::optional<refusal> why_id_is_unusable(const owner_directory& owners, const booking_terms& terms, bool is_granted) {
+  if ((is_granted || owners.restored().contains(terms.reservation)) && !is_planted(planted::box_office_books_twice))
     return refusal{errc::idempotency_key_reused, "the key was used for another booking of this event", {}};
-  if (head.restored.size() >= box_office_bookings_max)
+  if (owners.restored().size() >= box_office_bookings_max)
     return refusal{errc::action_not_allowed,
                    "the event has " + std::to_string(box_office_bookings_max) +
                        " bookings that were made without a queue entry, and can have no more",
@@ -20,17 +21,17 @@ std::optional<refusal> why_id_is_unusable(const event_head& head, const booking_
   return std::nullopt;
 }
 
-std::optional<refusal> why_not_book(const event_head& head, const booking_terms& terms,
+std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard& guard, const booking_terms& terms,
                                     const std::vector<priced_part>& parts) {
   refusal blocked{errc::seat_not_available, {}, {}};
   for (const auto& part : parts) {
-    if (!terms.is_after_restore && std::ranges::binary_search(head.found.stopped, part.block))
+    if (!terms.is_after_restore && guard.is_stopped(part.block))
       return refusal{errc::sale_stopped,
                      "these seats are off sale until `sluicectl reconcile` agrees; to enter a booking that a restore "
                      "has lost, set afterRestore",
                      {}};
     for (const auto& held : part.seats) {
-      const auto& seat = head.placed->blocks[part.block.value - 1].seats[held.seat];
+      const auto& seat = placed.blocks[part.block.value - 1].seats[held.seat];
       bool is_only_off_sale = seat.off_sale && !seat.retired && !seat.withheld;
       if (seat.on_sale() || (is_only_off_sale && terms.takes_off_sale))
         continue;
@@ -41,7 +42,7 @@ std::optional<refusal> why_not_book(const event_head& head, const booking_terms&
   }
   if (!blocked.seats.empty())
     return blocked;
-  const auto& currency = head.placed->definition.currency;
+  const auto& currency = placed.definition.currency;
   if (auto total = price_of(parts); terms.amount && *terms.amount != total)
     return refusal{errc::amount_mismatch,
                    "the total is " + amount_text(total, currency) + " " + currency + "; nothing was booked",

@@ -9,17 +9,18 @@
 
 namespace sluice::domain {
 
-struct event_head;
+class owner_directory;
+class sale_guard;
 struct placed_event;
 
 /// Bookings that the event lists with their owners. It leaves as much room for payments that are found after a restore.
 constexpr std::size_t box_office_bookings_max = 100'000;
 
 /// Why no booking can be made under this id. `is_granted`: another session was granted a hold for it in this entry.
-std::optional<refusal> why_id_is_unusable(const event_head& head, const booking_terms& terms, bool is_granted);
+std::optional<refusal> why_id_is_unusable(const owner_directory& owners, const booking_terms& terms, bool is_granted);
 
 /// Why these parts cannot be booked. The definition must have them.
-std::optional<refusal> why_not_book(const event_head& head, const booking_terms& terms,
+std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard& guard, const booking_terms& terms,
                                     const std::vector<priced_part>& parts);
 
 /// The parts without seats that are kept off sale, which neither the seat finder nor a waiting list counts.

@@ -37,7 +37,7 @@ private:
   std::vector<std::uint64_t> words_;
 };
 
-/// Has rows instead of names, so an erasure need not change it. Owners without a queue entry are in `event_head::restored`.
+/// Has rows instead of names, so an erasure need not change it. Owners without a queue entry are in `owner_directory`.
 struct owner_index {
   /// A walk may test so many rows in one step.
   static constexpr std::uint32_t rows_per_step = 1'000'000;

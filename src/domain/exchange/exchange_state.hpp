@@ -1,4 +1,4 @@
-// What sessions and the event keep about exchanges and cancelled areas.
+// What sessions keep about exchanges and cancelled areas.
 #pragma once
 
 #include "domain/exchange/exchange_messages.hpp"
@@ -36,19 +36,6 @@ struct pending_cancellation {
   static void fields(auto& m, auto& f) { f(2, m.areas); }
 
   friend bool operator==(const pending_cancellation&, const pending_cancellation&) = default;
-};
-
-/// How far the event has told its sessions of cancelled areas: first those in the queue table, then the owners of restored
-/// reservations.
-struct area_cancellation_walk {
-  std::vector<cancelled_area> areas;
-  ticket_number done = {};                            // the last row that was handled
-  std::optional<reservation_id> after = std::nullopt; // the last restored reservation that was handled
-  log_time due{};                                     // of the next step
-
-  static void fields(auto& m, auto& f) { f(1, m.areas)(2, m.done)(3, m.after)(4, m.due); }
-
-  friend bool operator==(const area_cancellation_walk&, const area_cancellation_walk&) = default;
 };
 
 } // namespace sluice::domain

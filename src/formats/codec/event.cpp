@@ -25,12 +25,12 @@ constexpr std::uint32_t visits_piece(std::uint32_t chunk) {
 }
 
 std::string head_of(const domain::event& machine) {
-  return wire::write(written_head<const domain::event_head&, const domain::waiting_room::counters&>{
+  return wire::write(written_head<domain::event_head_view, const domain::waiting_room::counters&>{
       machine.head(), machine.room().count()});
 }
 
 record_piece plan_of(const domain::event& machine) {
-  const auto& placed = machine.head().placed;
+  const auto& placed = machine.head().placement.placed;
   if (!placed)
     return {plan_piece, {}};
   return {plan_piece, [placed] { return wire::write(*placed); }};
@@ -73,9 +73,9 @@ record_pieces save_changed(domain::event& machine) {
   record_pieces pieces{piece_of(head_piece, head_of(machine))};
   if (machine.take_placed_changed())
     pieces.push_back(plan_of(machine));
-  for (auto& [number, chunk] : machine.room().book().take_changed())
+  for (auto& [number, chunk] : machine.room_to_save().book().take_changed())
     pieces.push_back(tickets_of(number, std::move(chunk)));
-  for (auto chunk : machine.room().take_changed_visits())
+  for (auto chunk : machine.room_to_save().take_changed_visits())
     pieces.push_back(visits_of(machine.room(), chunk));
   return pieces;
 }
@@ -96,14 +96,14 @@ domain::event load(const entity_ref& ref, const loaded_pieces& pieces, const dom
   SLUICE_ASSERT(pieces.front().first == head_piece, "an event's checkpoint lacks its head");
   auto [head, count] =
       read_piece<written_head<domain::event_head, domain::waiting_room::counters>>(pieces.front().second);
-  domain::ticket_book book{head.index_seed};
+  domain::ticket_book book{head.placement.index_seed};
   written_visits inside;
   std::uint32_t chunks = 0;
   for (const auto& [number, bytes] : pieces) {
     if (number == head_piece)
       continue;
     if (number == plan_piece) {
-      head.placed =
+      head.placement.placed =
           with_categories(std::make_shared<const domain::placed_event>(read_piece<domain::placed_event>(bytes)));
     } else if (number == tickets_piece(chunks)) {
       book.restore(std::make_shared<domain::ticket_chunk>(read_piece<domain::ticket_chunk>(bytes)));
@@ -117,15 +117,15 @@ domain::event load(const entity_ref& ref, const loaded_pieces& pieces, const dom
       inside.lanes.merge(more.lanes);
     }
   }
-  auto settings = head.placed ? head.placed->definition.admission : domain::admission_settings{};
+  auto settings = head.placement.placed ? head.placement.placed->definition.admission : domain::admission_settings{};
   domain::absences absent{std::move(inside.absent)};
   domain::lanes lanes{std::move(inside.lanes), [&](ticket_number t) { return absent.is_away(t); }};
   domain::waiting_room room{std::move(book),   std::move(inside.visits),
                             std::move(absent), domain::parties{std::move(inside.parties)},
                             std::move(lanes),  count,
                             settings};
-  if (head.placed)
-    room.set_lane_weights(domain::lane_weights(head.placed->definition));
+  if (head.placement.placed)
+    room.set_lane_weights(domain::lane_weights(head.placement.placed->definition));
   return domain::event{ref.event, std::move(head), std::move(room)};
 }
 

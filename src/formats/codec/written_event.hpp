@@ -8,7 +8,7 @@
 
 namespace sluice::codec {
 
-/// As EventHead has it: the event's own state and its waiting room's counters.
+/// As EventHead has it: the state of the event's components, and its waiting room's counters.
 template <class Head, class Counters>
 struct written_head {
   Head head;
@@ -16,25 +16,31 @@ struct written_head {
 
   static void fields(auto& m, auto& f) {
     auto& h = m.head;
-    f.fixed(2, h.index_seed)(3, h.opened_by_hand)(4, h.closed_by_hand)(5, h.paused)(6, h.window_told_open)(7, h.text);
-    f(8, h.stock)(9, h.sold).zigzag(10, h.revenue)(11, h.last_sale)(12, h.count_sequence)(13, h.count_received);
-    f(14, h.count_changed).zigzag(15, h.charges_open).unless(domain::request_memory{}, 16, h.requests)(17, h.draining);
-    f(18, h.terms_told.currency)(19, h.terms_told.limit_per_user);
+    auto& schedule = h.schedule;
+    auto& sales = h.sales;
+    auto& payments = h.payments;
+    auto& terms = h.blocks.terms;
+    f.fixed(2, h.placement.index_seed)(3, schedule.opened_by_hand)(4, schedule.closed_by_hand)(5, schedule.paused);
+    f(6, h.blocks.is_open)(7, schedule.text)(8, h.stock)(9, sales.sold).zigzag(10, sales.revenue)(11, sales.last_sale);
+    f(12, h.ranking.sequence)(13, h.ranking.acknowledged)(14, h.ranking.is_changed).zigzag(15, payments.charges_open);
+    f.unless(domain::request_memory{}, 16, h.requests)(17, schedule.draining);
+    f(18, terms.currency)(19, terms.limit_per_user);
     domain::waiting_room::counters::fields(m.count, f);
-    f(33, h.purchases)(34, h.purchased);
-    domain::raffle_state::fields(h.raffle, f, 35);
-    f(41, h.order_statement)(42, m.count.turns)(43, m.count.cap);
+    f(33, sales.purchases)(34, sales.purchased);
+    domain::raffle_state::fields(h.raffle.progress, f, 35);
+    f(41, h.queue.order_statement)(42, m.count.turns)(43, m.count.cap);
     f(44, m.count.suspended.waiting)(45, m.count.suspended.visits)(46, m.count.restarted);
-    f.zigzag(60, h.charges_resting)(61, h.payments_stuck)(62, h.opened)(63, h.sold_out);
-    f.unless(domain::mismatches{}, 64, h.found).unless(domain::warmth{}, 65, h.warm);
-    f(66, h.terms_told.payment)(67, h.terms_told.cancelled)(68, h.checkouts_open)(69, h.checkouts_total);
-    f(70, h.refunds_failed)(71, h.money_owed)(72, h.cancellation)(73, h.restored);
-    f(74, h.counts_seekers)(75, h.raffle_was_closed)(76, h.announcement);
-    f(100, h.terms_told.routed)(101, h.types_taken);
-    f.unless(domain::waiting_lists{}, 120, h.lists)(121, h.seats_counted_in)(122, h.area_cancellation);
-    f(140, h.tracks_seats)(141, h.free_seats);
-    f(160, h.checked_in);
-    f(225, h.retention).unless(domain::owner_index{}, 240, h.owners);
+    f.zigzag(60, payments.charges_resting)(61, payments.payments_stuck)(62, sales.opened)(63, sales.sold_out);
+    f.unless(domain::mismatches{}, 64, h.guard.found).unless(domain::warmth{}, 65, h.guard.warm);
+    f(66, terms.payment)(67, terms.cancelled)(68, payments.checkouts_open)(69, payments.checkouts_total);
+    f(70, payments.refunds_failed)(71, payments.money_owed)(72, h.cancellation)(73, h.owners.restored);
+    f(74, h.queue.counts_seekers)(75, h.raffle.was_closed)(76, h.announcement);
+    f(100, terms.routed)(101, h.routing);
+    f.unless(domain::waiting_lists{}, 120, h.waitlists.lists)(121, h.waitlists.seats_counted_in);
+    f(122, h.cancelled_areas);
+    f(140, h.seats.is_tracking)(141, h.seats.free);
+    f(160, sales.checked_in);
+    f(225, h.retention).unless(domain::owner_index{}, 240, h.owners.index);
   }
 };
 

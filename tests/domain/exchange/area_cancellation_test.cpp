@@ -49,7 +49,7 @@ TEST_CASE_METHOD(art_sale, "area cancellation: takes only that area out of holds
   CHECK(refused(session_of("dan"), release_hold{visits.at("dan").id, gone.hold}) == errc::hold_lapsed);
   CHECK(state(waits) == waiting_state::closed);
   CHECK(the_area(art).counts() == stock_counts{});
-  CHECK(head().revenue == 5'000);
+  CHECK(head().sales.revenue == 5'000);
   CHECK(all<event_changed>().back().what == "area_cancellation_finished");
   CHECK(is_refused("dan", {one(art)}).why == errc::event_closed);
   enter("ann");
@@ -67,7 +67,7 @@ TEST_CASE_METHOD(art_sale, "area cancellation: a payment under way ends first", 
     settle("ann", charge_step::authorise, charge_outcome::done);
     settle("ann", charge_step::capture, charge_outcome::done);
     CHECK(booked("ann", id) == parts{seats(1, {0})});
-    CHECK(head().revenue == 5'000);
+    CHECK(head().sales.revenue == 5'000);
   }
   SECTION("it fails, and the hold returns without the area") {
     settle("ann", charge_step::authorise, charge_outcome::refused);
@@ -103,13 +103,13 @@ TEST_CASE_METHOD(art_sale, "area cancellation: goes on in steps, and misses nobo
     buys(("u" + std::to_string(i)).c_str(), {one(art)});
   cancels();
   settles();
-  CHECK(charges.size() == event::refunds_in_flight_max);
+  CHECK(charges.size() == refunds_in_flight_max);
   enter("u149");
   for (int i = 0; i < 100; ++i)
     settle("u" + std::to_string(i), charge_step::refund, charge_outcome::done);
   settles();
-  CHECK(head().sold == 0);
-  CHECK_FALSE(head().area_cancellation);
+  CHECK(head().sales.sold == 0);
+  CHECK_FALSE(head().cancelled_areas);
 }
 
 } // namespace area_cancellation_test

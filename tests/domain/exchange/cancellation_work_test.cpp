@@ -30,7 +30,7 @@ struct crowded_sale : listed_sale {
   int steps_to_empty(std::uint32_t area) {
     int steps = 0;
     for (; steps < 100 && the_area(area).counts().held + the_area(area).counts().confirmed > 0; ++steps) {
-      pass(event::cancellation_step);
+      pass(cancellation_step);
       pulse_all();
     }
     return steps;
@@ -45,19 +45,19 @@ TEST_CASE("cancellation: only the people who held or booked are woken", "[domain
   SECTION("of the event") {
     g.get<done>(g.queue, cancel_event{"storm"});
     CHECK(g.steps_to_empty(crowded_sale::art) == 2);
-    CHECK(g.head().sold == 0);
+    CHECK(g.head().sales.sold == 0);
     CHECK(g.head().cancellation->progress.visited_all);
   }
   SECTION("of an area") {
     g.get<done>(g.queue, cancel_area{"art", "storm"});
     CHECK(g.steps_to_empty(crowded_sale::art) == 1);
-    CHECK(g.head().sold == 1);
+    CHECK(g.head().sales.sold == 1);
   }
 }
 
 TEST_CASE("cancellation: a booking from below feature level 6 is found too", "[domain][cancel_event]") {
   crowded_sale g{5};
-  REQUIRE_FALSE(g.head().owners.is_complete);
+  REQUIRE_FALSE(g.head().owners.index.is_complete);
   if (GENERATE(true, false))
     g.get<done>(g.queue, cancel_event{"storm"});
   else

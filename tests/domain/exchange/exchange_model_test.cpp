@@ -185,7 +185,7 @@ private:
   }
 
   void compare() {
-    REQUIRE_FALSE(g_.head().lists.due(true));
+    REQUIRE_FALSE(g_.head().waitlists.lists.due(true));
     for (std::uint32_t i = 0; i < m_.entries.size(); ++i)
       REQUIRE(word_of(g_.state({i + 1})) == word_of(m_.entries[i].state));
     std::uint32_t sold = 0;
@@ -194,7 +194,7 @@ private:
       for (const auto& student : m_.booked)
         sold += student[course];
     }
-    REQUIRE(g_.head().sold == sold);
+    REQUIRE(g_.head().sales.sold == sold);
   }
 
   rng random_;

@@ -23,9 +23,9 @@ struct booked_sale : listed_sale {
   }
 
   errc why_not(parts give, parts take, refund_source source = refund_source::buyer) {
-    auto before = std::tuple{booking("ann", id), head().stock, head().revenue};
+    auto before = std::tuple{booking("ann", id), head().stock, head().sales.revenue};
     auto why = refused(ann, swap(id, std::move(give), std::move(take), source));
-    CHECK(std::tuple{booking("ann", id), head().stock, head().revenue} == before);
+    CHECK(std::tuple{booking("ann", id), head().stock, head().sales.revenue} == before);
     return why;
   }
 
@@ -42,8 +42,8 @@ TEST_CASE_METHOD(booked_sale, "exchange: a booking gets other seats, and the dif
   CHECK(after.amount == 15'000);
   CHECK(after.refunds.at(0).amount == 5'000);
   CHECK(charges.at(0).amount == 5'000);
-  CHECK(head().sold == 4);
-  CHECK(head().revenue == 10'000);
+  CHECK(head().sales.sold == 4);
+  CHECK(head().sales.revenue == 10'000);
   CHECK(block(1).counts() == stock_counts{8, 0, 2, 0});
 
   // The old and the new seats of one block return one by one, each once.
@@ -52,7 +52,7 @@ TEST_CASE_METHOD(booked_sale, "exchange: a booking gets other seats, and the dif
   CHECK(refused(ann, giving_back(id, {seats(1, {5})})) == errc::item_not_owned);
   get<reservation_reply>(ann, cancel_reservation{id});
   CHECK(refunded_amount(booking("ann", id).refunds) == 15'000);
-  CHECK(head().sold == 0);
+  CHECK(head().sales.sold == 0);
   for (const auto& [number, counts] : head().stock)
     CHECK(counts.available == counts.capacity());
 }
@@ -153,7 +153,7 @@ TEST_CASE_METHOD(booked_sale, "exchange: commands of one entry do not give an it
     CHECK(std::get<refusal>(*answers[0]).why == errc::not_exchangeable);
   }
   CHECK(block(1).counts().held == 0);
-  CHECK(block(1).counts().confirmed == head().sold);
+  CHECK(block(1).counts().confirmed == head().sales.sold);
 }
 
 TEST_CASE("exchange: a hold keeps its id and deadline at any price", "[domain][exchange]") {
@@ -169,7 +169,7 @@ TEST_CASE("exchange: a hold keeps its id and deadline at any price", "[domain][e
     CHECK(std::tuple{after.hold, after.expires, after.amount} == std::tuple{h.hold, h.expires, 5'000});
     CHECK(g.booked("ann", g.book("ann", after)) ==
           parts{group::seats(1, {0}), group::seats(2, {1}), group::places(g.art, 2)});
-    CHECK(g.head().sold == 4);
+    CHECK(g.head().sales.sold == 4);
   }
   SECTION("it expires whole") {
     g.get<hold_reply>(ann, command);
@@ -181,7 +181,7 @@ TEST_CASE("exchange: a hold keeps its id and deadline at any price", "[domain][e
     pay_hold payment{
         {"pay", {1, 2}}, command.admission, h.hold, g.fresh_id<reservation_id>(), payment_method::free, {}};
     CHECK(std::holds_alternative<refusal>(*g.run_together(ann, {command, payment})[0]));
-    CHECK(g.head().sold == 5);
+    CHECK(g.head().sales.sold == 5);
   }
   for (const auto& [number, counts] : g.head().stock)
     CHECK(counts.held == 0);
@@ -236,7 +236,7 @@ TEST_CASE("exchange: with external checkout the shop exchanges, also after a res
   found.awaits_orders = true;
   g.get<done>(g.queue, note_mismatches{found});
   g.get<reservation_reply>(ann, by(refund_source::shop, 1));
-  CHECK(g.head().revenue == 0);
+  CHECK(g.head().sales.revenue == 0);
 }
 
 } // namespace exchange_test

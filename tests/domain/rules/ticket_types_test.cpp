@@ -127,7 +127,7 @@ TEST_CASE("ticket types: an item is refunded at its own price", "[domain][rules]
   auto rest = g.refund("ann", id, {group::places(3, 1)}); // the cheapest
   CHECK(rest.refunds.back().amount == 1'500);
   CHECK(price_of(rest.parts) == 10'000);
-  CHECK(g.the_event().head().types_taken == type_counts{{"adult", 2}});
+  CHECK(g.the_event().head().routing == type_counts{{"adult", 2}});
   CHECK(g.refused(theatre::session_of("ann"), refund_reservation{id, "no child left", {theatre::children(1)}}) ==
         errc::bad_value);
 }
@@ -159,7 +159,7 @@ TEST_CASE("ticket types: a restored payment keeps its types, and counts against 
   g.apply();
   auto id = g.fresh_id<reservation_id>();
   auto owner = theatre::session_of(restored_owner(id));
-  g.get<done>(g.queue, note_mismatches{stop_for_restore(*g.the_event().head().placed, true, false)});
+  g.get<done>(g.queue, note_mismatches{stop_for_restore(*g.the_event().head().placement.placed, true, false)});
   restore_payment lost{
       id, {}, {theatre::typed(group::seats(1, {3, 2}), {"child", "adult"}), group::places(theatre::art, 1)}, 6'500};
   auto restored = g.get<reservation_reply>(owner, lost);
@@ -168,7 +168,7 @@ TEST_CASE("ticket types: a restored payment keeps its types, and counts against 
   CHECK(g.taken("child") == 1);
   CHECK(g.is_refused("ann", {group::places(theatre::art, 1)}).why == errc::limit_per_user);
   g.refund("ann", id, {});
-  CHECK(g.the_event().head().types_taken.empty());
+  CHECK(g.the_event().head().routing.empty());
 }
 
 TEST_CASE("items: an exchange asks the blocks only for what it does not give", "[domain][rules]") {

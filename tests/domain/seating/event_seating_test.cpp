@@ -48,7 +48,7 @@ struct theatre : test::group {
     ids held;
     for (const auto& part : std::get<hold_reply>(*r).parts)
       for (const auto& seat : part.seats)
-        held.push_back(the_event().head().placed->blocks[part.block.value - 1].seats[seat.seat].id);
+        held.push_back(the_event().head().placement.placed->blocks[part.block.value - 1].seats[seat.seat].id);
     return held;
   }
 
@@ -104,7 +104,7 @@ void reload(const entity_ref& ref, Machine& machine) {
 TEST_CASE("best: an event tracks single seats only from the first request on", "[domain][seating]") {
   theatre g{{"oo", "oo"}};
   CHECK(g.result(g.pick(0)) == ids{"A1-1"});
-  CHECK_FALSE(g.the_event().head().tracks_seats);
+  CHECK_FALSE(g.the_event().head().seats.is_tracking);
   CHECK_FALSE(g.block(1).state().tracked);
   CHECK(g.result(g.best(2)) == ids{"A2-1", "A2-2"});
   CHECK(g.block(1).state().tracked);
@@ -137,10 +137,10 @@ TEST_CASE("best: seats of a refused hold can be chosen in the next entry", "[dom
 TEST_CASE("best: the free seats survive a checkpoint", "[domain][seating]") {
   theatre g{{"oo", "oo", "oo"}};
   CHECK(g.result(g.best(2)) == ids{"A1-1", "A1-2"});
-  auto before = g.the_event().head().free_seats;
+  auto before = g.the_event().head().seats.free;
   reload(the_event, g.the_event());
   reload(entity_ref::of_seat_block(g.number, {1}), g.block(1));
-  CHECK((g.the_event().head().free_seats == before));
+  CHECK((g.the_event().head().seats.free == before));
   CHECK(g.result(g.best(2)) == ids{"A2-1", "A2-2"});
   CHECK(g.result(g.best(2)) == ids{"A3-1", "A3-2"});
 }
@@ -223,7 +223,7 @@ TEST_CASE("off sale: a forced file may renumber a held seat", "[domain][seating]
   CHECK(g.result(g.pick(0)) == ids{"A1-1"});
   g.seat(0).number = "0";
   g.get<event_reply>(the_event, define_event{g.file, 42, "root", {}, true});
-  REQUIRE(g.the_event().head().placed->blocks[0].seats[0].kept);
+  REQUIRE(g.the_event().head().placement.placed->blocks[0].seats[0].kept);
   CHECK(g.result(g.best(2)) == ids{"A2-1", "A2-2"});
   CHECK(g.change(false, {}, "house"));
   CHECK(g.last_change() == "-A1-2");

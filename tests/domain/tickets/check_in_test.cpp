@@ -43,7 +43,7 @@ TEST_CASE_METHOD(door, "check-in: of two scans in one entry, one admits and the 
   CHECK(second.ticket.used == check_in{"a", "north", now.wall});
   CHECK(std::get<scan_reply>(*replies[2]).repeated);
   CHECK(all<ticket_scanned>().size() == 1);
-  CHECK(head().checked_in == 1);
+  CHECK(head().sales.checked_in == 1);
 }
 
 TEST_CASE_METHOD(door, "check-in: a ticket that the booking never had, or a bad scan id, is refused", "[tickets]") {
@@ -109,9 +109,9 @@ TEST_CASE_METHOD(door, "check-in: it moves to the new ticket when an operator ex
   CHECK(scan(1, "b") == errc::ticket_exchanged);
   CHECK(scan(5, "b") == errc::already_checked_in);
   CHECK(undo(1, "a") == errc::not_checked_in);
-  CHECK(head().checked_in == 1);
+  CHECK(head().sales.checked_in == 1);
   CHECK(undo(5, "a") == errc::ok);
-  CHECK(head().checked_in == 0);
+  CHECK(head().sales.checked_in == 0);
 }
 
 TEST_CASE("check-in: random scans, repeats, undoing and refunds agree with a naive door", "[tickets]") {
@@ -145,7 +145,7 @@ TEST_CASE("check-in: random scans, repeats, undoing and refunds agree with a nai
           undone.emplace(seat, id);
         }
       }
-      REQUIRE(d.head().checked_in == inside.size());
+      REQUIRE(d.head().sales.checked_in == inside.size());
     }
     CHECK(d.all<ticket_scanned>().size() == inside.size() + 2 * undone.size());
   }

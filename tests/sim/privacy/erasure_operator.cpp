@@ -23,9 +23,9 @@ std::set<std::string> names_in(const domain::event& machine) {
     names.emplace(room.book().user_of(t));
   for (const auto& [ticket, party] : room.together().all())
     names.insert(party.others.begin(), party.others.end());
-  for (const auto& [id, entry] : machine.head().restored)
+  for (const auto& [id, entry] : machine.head().owners.restored)
     names.insert(entry.user);
-  for (const auto& listed : machine.head().lists.ask({.limit = domain::ask_waiting_list::limit_max}).entries)
+  for (const auto& listed : machine.head().waitlists.lists.ask({.limit = domain::ask_waiting_list::limit_max}).entries)
     names.insert(listed.entry.user);
   return names;
 }

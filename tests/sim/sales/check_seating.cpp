@@ -120,9 +120,9 @@ void seating_checker::end_entry(const entry_stamp& at, event_number event, const
   h.always_off = h.off_sale;
 }
 
-void seating_checker::compare(event_number event, const domain::event_head& head) {
+void seating_checker::compare(event_number event, const domain::event_head_view& head) {
   const auto& h = halls_[event];
-  for (const auto& block : head.placed->blocks)
+  for (const auto& block : head.placement.placed->blocks)
     for (seat_index s = 0; s < block.seats.size(); ++s) {
       const auto& seat = block.seats[s];
       auto complain = [&](const char* what) {
@@ -130,9 +130,9 @@ void seating_checker::compare(event_number event, const domain::event_head& head
       };
       if (!seat.retired && seat.off_sale != h.off_sale.contains(seat.id))
         return complain(seat.off_sale ? " is off sale, and should not be" : " is on sale, and should not be");
-      auto bitmap = head.free_seats.find(block.number);
+      auto bitmap = head.seats.free.find(block.number);
       bool is_free = seat.on_sale() && !stock_.is_taken(event, block.number, s);
-      if (head.tracks_seats && (bitmap == head.free_seats.end() || bitmap->second.has(s) != is_free))
+      if (head.seats.is_tracking && (bitmap == head.seats.free.end() || bitmap->second.has(s) != is_free))
         return complain(is_free ? " is free, but not in the event's bitmap"
                                 : " is not free, but in the event's bitmap");
     }

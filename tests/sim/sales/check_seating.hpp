@@ -17,7 +17,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::off_sale_changed& f);
   void end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired);
   /// The event's own state as of the last entry.
-  void compare(event_number event, const domain::event_head& head);
+  void compare(event_number event, const domain::event_head_view& head);
 
   void answered(const entry_stamp& at, const entity_ref& to, const domain::request_hold& m, const domain::refusal& r);
 

@@ -253,9 +253,9 @@ void waiting_list_checker::compare(const entry_stamp& at, const domain::board_up
     fail_at(run_, "waiting_lists", at, board.event, "the board counts other entries than the feed");
 }
 
-void waiting_list_checker::compare(event_number event, const domain::event_head& head) {
+void waiting_list_checker::compare(event_number event, const domain::event_head_view& head) {
   if (auto known = events_.find(event); known != events_.end() && !run_.stormy)
-    known->second.reserved = head.lists.reserved();
+    known->second.reserved = head.waitlists.lists.reserved();
 }
 
 void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::ask_waiting_list&,

@@ -17,7 +17,7 @@ public:
   void end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired);
   void compare(const entry_stamp& at, const domain::board_update& board);
   /// The event's own state as of the last entry.
-  void compare(event_number event, const domain::event_head& head);
+  void compare(event_number event, const domain::event_head_view& head);
 
   void answered(const entry_stamp& at, const entity_ref& to, const domain::ask_waiting_list& m,
                 const domain::waiting_list_reply& r);

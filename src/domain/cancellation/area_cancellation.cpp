@@ -1,0 +1,111 @@
+#include "domain/cancellation/area_cancellation.hpp"
+
+#include "domain/definition/lookups.hpp"
+#include "domain/exchange/exchange_rules.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+namespace {
+
+void record_area(event_context& ctx, const char* what, const cancelled_area& area) {
+  ctx.record_change(what, area.by, ctx.placed().blocks[area.block.value - 1].id);
+}
+
+} // namespace
+
+bool area_cancellation::accept(event_context& ctx, const cancel_area& c, bool is_definition_pending) {
+  auto refuse = [&](errc why, std::string detail) {
+    ctx.refuse(why, std::move(detail));
+    return false;
+  };
+  if (c.reason.empty() || c.reason.size() > reason_max)
+    return refuse(errc::bad_value, "reason must be 1 to " + std::to_string(reason_max) + " bytes");
+  const auto* area = find_by_id(ctx.definition().areas, c.area);
+  if (area == nullptr)
+    return refuse(errc::block_unknown, "the event has no such area");
+  if (is_definition_pending)
+    return refuse(errc::action_not_allowed, "an event file is being applied; try again");
+  ctx.respond(done{});
+  return !area->cancelled;
+}
+
+std::string area_cancellation::why_not_reopen(const placed_event& placed, const define_event& c) const {
+  if (walk_)
+    for (const auto& area : walk_->areas) {
+      const auto& id = placed.blocks[area.block.value - 1].id;
+      if (const auto* wished = find_by_id(c.definition.areas, id); wished == nullptr || !wished->cancelled)
+        return "area '" + id + "' is cancelled and its buyers are being refunded; give it `cancelled: true`";
+    }
+  return c.force ? std::string{} : reopened_area(placed.definition, c.definition);
+}
+
+void area_cancellation::start(event_context& ctx, const placed_event& before, const std::string& reason,
+                              const std::string& by) {
+  auto known = cancelled_areas(before);
+  for (auto block : cancelled_areas(ctx.placed())) {
+    if (std::binary_search(known.begin(), known.end(), block))
+      continue;
+    // The walk begins anew, and in a later entry, when the holds of this one are settled.
+    auto areas = walk_ ? std::move(walk_->areas) : std::vector<cancelled_area>{};
+    areas.push_back({block, reason, clipped(by, reason_max)});
+    record_area(ctx, "area_cancelled", areas.back());
+    walk_ = area_cancellation_walk{std::move(areas), {}, std::nullopt, ctx.now().log + milliseconds{1}};
+  }
+}
+
+std::optional<log_time> area_cancellation::next_deadline(const payment_totals& payments) const {
+  if (!walk_ || refund_capacity(payments) <= 0)
+    return std::nullopt;
+  return walk_->due;
+}
+
+void area_cancellation::advance(event_context& ctx, const refund_sources& from) {
+  auto due = next_deadline(from.payments);
+  if (!due || ctx.now().log < *due)
+    return;
+  walk_->due = ctx.now().log + cancellation_step;
+  bool has_owners = std::any_of(walk_->areas.begin(), walk_->areas.end(), [&](const cancelled_area& area) {
+    const auto* counts = from.stock.find(area.block);
+    return counts != nullptr && counts->held + counts->confirmed > 0;
+  });
+  if (has_owners && !walk_owners(ctx, from))
+    return;
+  for (const auto& area : walk_->areas)
+    record_area(ctx, "area_cancellation_finished", area);
+  walk_.reset();
+}
+
+void area_cancellation::refund_late_owner(event_context& ctx, const std::string& user) const {
+  if (walk_)
+    ctx.send_to_session(user, areas_cancelled{walk_->areas});
+}
+
+bool area_cancellation::walk_owners(event_context& ctx, const refund_sources& from) {
+  const auto& index = from.owners.index();
+  auto rows = index.is_complete ? owner_index::rows_per_step : unindexed_rows_per_step;
+  auto& walk = *walk_;
+  const auto& book = from.room.book();
+  auto budget = from.sales.revenue() > 0 ? refund_capacity(from.payments) : unpaid_sessions_per_step;
+  auto notify = [&](std::string user) {
+    ctx.send_to_session(std::move(user), areas_cancelled{walk.areas});
+    --budget;
+  };
+  for (; rows > 0 && budget > 0 && walk.done < book.last(); --rows) {
+    ++walk.done.value;
+    // Without the index, a person's last row stands for all.
+    if (index.is_complete ? index.holders.contains(walk.done) : book.find(book.user_of(walk.done)) == walk.done)
+      notify(std::string{book.user_of(walk.done)});
+  }
+  const auto& restored = from.owners.restored();
+  auto next = from.owners.restored_after(walk.after);
+  for (; rows > 0 && budget > 0 && next != restored.end(); --rows, ++next) {
+    walk.after = next->first;
+    if (next->first == next->second.reservation) // otherwise the entry of its hold
+      notify(next->second.owner());
+  }
+  return walk.done == book.last() && next == restored.end();
+}
+
+} // namespace sluice::domain

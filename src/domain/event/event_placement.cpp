@@ -1,0 +1,89 @@
+#include "domain/event/event_placement.hpp"
+
+#include "domain/feature_level.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+bool event_placement::define(event_context& ctx, const define_event& c, const inventory& stock,
+                             const taken_stock* taken) {
+  const auto* before = current().get();
+  auto next = place(ctx.number(), before, stock.state(), c.definition, taken, c.force);
+  if (!next) {
+    ctx.refuse(next.why().code, next.why().detail);
+    return false;
+  }
+  if (before && before->definition == c.definition && next->blocks == before->blocks) {
+    ctx.respond(event_reply{ctx.number(), before->revision, false});
+    return false;
+  }
+  if (!before)
+    state_.index_seed = c.index_seed;
+  bool is_proven_from_now_on = taken && before && before->definition.identity == identity_mode::trusted &&
+                               c.definition.identity != identity_mode::trusted;
+  if (is_proven_from_now_on)
+    next->names_from = std::chrono::floor<std::chrono::seconds>(ctx.now().wall) + std::chrono::seconds{1};
+  replace(std::move(*next));
+  return true;
+}
+
+bool event_placement::keep_taken(event_number number, const inventory& stock, const taken_stock& taken) {
+  auto next = place(number, current().get(), stock.state(), current()->definition, &taken, true);
+  if (!next || next->blocks == current()->blocks)
+    return false;
+  replace(std::move(*next));
+  return true;
+}
+
+std::string event_placement::change_admission(const event_context& ctx, const admission_settings& settings) {
+  auto next = *current();
+  auto before = std::exchange(next.definition.admission, settings);
+  std::string changes;
+  for (const auto& row : admission_table) {
+    auto from = row.text_in(before);
+    auto to = row.text_in(settings);
+    if (from == to)
+      continue;
+    auto& names = next.set_live;
+    if (ctx.is_active(live_settings_level) && std::find(names.begin(), names.end(), row.name) == names.end())
+      names.emplace_back(row.name);
+    if (ctx.is_active(schedule_level))
+      changes.append(changes.empty() ? "" : ", ").append(row.name).append(" ").append(from).append(" -> ").append(to);
+  }
+  ++next.revision;
+  replace(std::move(next));
+  return changes;
+}
+
+void event_placement::mark_cancelled(std::string_view area) {
+  auto next = *current();
+  std::ranges::find(next.definition.areas, area, &area_definition::id)->cancelled = true;
+  ++next.revision;
+  replace(std::move(next));
+}
+
+std::size_t event_placement::mark_off_sale(const std::vector<seat_ref>& seats, bool off_sale) {
+  auto next = *current();
+  std::size_t count = 0;
+  for (auto seat : seats)
+    if (std::exchange(next.blocks[seat.block.value - 1].seats[seat.seat].off_sale, off_sale) != off_sale)
+      ++count;
+  if (count > 0) {
+    ++next.revision;
+    replace(std::move(next));
+  }
+  return count;
+}
+
+void event_placement::clear() {
+  state_ = {};
+  is_changed_ = true;
+}
+
+void event_placement::replace(placed_event next) {
+  state_.placed = std::make_shared<const placed_event>(std::move(next));
+  is_changed_ = true;
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,127 @@
+// An event's queue: joins, turns, visits and absences, and what follows from them for sessions, gates and the feed.
+#pragma once
+
+#include "domain/event/event_context.hpp"
+#include "domain/queue/queue_conditions.hpp"
+#include "domain/queue/stock_admission.hpp"
+#include "domain/queue/waiting_room.hpp"
+#include "domain/waitlist/event_waitlists.hpp"
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace sluice::domain {
+
+/// `waiting_room` keeps the order and the deadlines. This class checks the commands, and turns the outcomes into effects.
+/// Methods that can end a visit take the waiting lists, which skip people while their party is inside.
+class event_queue {
+public:
+  /// The waiting room is checkpointed in pieces of its own.
+  struct stored {
+    std::string order_statement; // the node's last signed statement of the queue's order
+    bool counts_seekers = false;
+  };
+
+  event_queue() = default;
+
+  event_queue(stored state, waiting_room room)
+      : room_{std::move(room)}, by_stock_{state.counts_seekers}, order_statement_{std::move(state.order_statement)} {}
+
+  stored state() const { return {order_statement_, by_stock_.counts_seekers()}; }
+
+  const waiting_room& room() const { return room_; }
+
+  const ticket_book& book() const { return room_.book(); }
+
+  /// For the checkpoint, which takes the room's changed chunks.
+  waiting_room& room_to_save() { return room_; }
+
+  bool has_stated_order() const { return !order_statement_.empty(); }
+
+  /// Empties the queue, when the event is created or removed.
+  void reset(std::uint64_t index_seed);
+  /// Applies the definition's admission settings and lanes.
+  void configure(event_context& ctx);
+
+  // Commands of users
+
+  void on(event_context& ctx, const queue_conditions& sale, const join& c);
+  void on(event_context& ctx, const queue_conditions& sale, const claim_turn& c);
+  void on(event_context& ctx, const queue_conditions& sale, const come_back& c);
+  void on(event_context& ctx, const queue_conditions& sale, const leave& c, event_waitlists& waitlists);
+  void on(event_context& ctx, const queue_conditions& sale, const complete_visit& c, event_waitlists& waitlists);
+  reply ask(const entry_time& now, const queue_conditions& sale, const ask_ticket& q) const;
+
+  // Commands of nodes
+
+  void on(event_context& ctx, const queue_conditions& sale, const renew_visits& c);
+  void on(event_context& ctx, const mark_away& c);
+  void on(event_context& ctx, const steer& c);
+  void on(event_context& ctx, const cap_admission& c);
+  void on(event_context& ctx, const state_order& c);
+
+  // Reports of sessions
+
+  void on(event_context& ctx, const queue_conditions& sale, const visit_done& t, event_waitlists& waitlists);
+  void on(const event_context& ctx, const holding_changed& t);
+  void on(const event_context& ctx, const served_changed& t);
+  void on(const event_context& ctx, const person_served& t);
+
+  // Time
+
+  void expire(event_context& ctx, event_waitlists& waitlists);
+  /// Suspends the timeouts of those who cannot enter now, and restarts them once they can.
+  void suspend_timeouts(event_context& ctx, const queue_conditions& sale);
+  /// Admits as many people as the rate, the cap and the stock allow. Call once, at the end of a superstep.
+  void admit(event_context& ctx, const queue_conditions& sale);
+  std::optional<log_time> next_deadline(const entry_time& now, const queue_conditions& sale) const;
+
+  // For other components
+
+  void note_stock_changed(const event_context& ctx) { by_stock_.note_stock_changed(ctx.entry()); }
+
+  /// Gives everybody who waits a new queue number. Returns the former ones, in the new order.
+  std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now) {
+    return room_.draw(seed, entrants, now);
+  }
+
+  /// Ends the user's entry unless its visit has begun.
+  void withdraw(event_context& ctx, const std::string& user, event_waitlists& waitlists);
+
+  void rename(const alias_table& aliases) { room_.rename(aliases); }
+
+  // The serving board
+
+  void describe(board_update& board, const entry_time& now, const queue_conditions& sale) const;
+  /// Adds the entries that changed since the last update.
+  void take_changes(board_update& board);
+  /// Adds all entries instead, and makes it a full update.
+  void take_snapshot(board_update& board);
+
+private:
+  /// `t` if it is the user's, or the number that they got for it in the raffle; empty: it is somebody else's.
+  std::optional<ticket_number> entry_of(const std::string& user, ticket_number t, const queue_conditions& sale) const;
+  ticket_reply reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const;
+  bool has_vacancy(const entry_time& now, const queue_conditions& sale) const;
+
+  void mark_present(event_context& ctx, ticket_number t);
+  /// Frees the user from a party whose visit began below `queue_rules_level` and has ended.
+  void dissolve_former_party(event_context& ctx, const std::string& user);
+  /// Records the notice that it is the user's turn.
+  void call_user(event_context& ctx, const queue_conditions& sale, ticket_number t) const;
+  /// Begins the visit in its session, or gives that its new deadline.
+  void open_session(event_context& ctx, const queue_conditions& sale, ticket_number t, const visit& v,
+                    std::vector<std::string> members = {}) const;
+  void restart_visits(event_context& ctx, const queue_conditions& sale);
+  void report_end(event_context& ctx, const ended_ticket& ended, event_waitlists& waitlists);
+
+  waiting_room room_;
+  stock_admission by_stock_;
+  std::string order_statement_;
+  std::vector<ticket_number> entered_; // what gates have yet to hear: visits that began,
+  std::vector<ticket_number> exited_;  // and ended
+};
+
+} // namespace sluice::domain

@@ -1,0 +1,268 @@
+#include "domain/rules/hold_routing.hpp"
+
+#include "domain/box_office/box_office_rules.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/exchange/exchange_rules.hpp"
+#include "domain/schedule/sale_schedule.hpp"
+#include "domain/waitlist/offer_rules.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+
+namespace sluice::domain {
+
+namespace {
+
+std::vector<seat_ref> seats_among(const std::vector<wanted_part>& parts) {
+  std::vector<seat_ref> seats;
+  for (const auto& part : parts)
+    for (auto seat : part.seats)
+      seats.push_back({part.block, seat});
+  return seats;
+}
+
+/// Spares the other blocks of a hold that is bound to fail: they would keep stock from the entry's later holds.
+std::optional<refusal> why_area_is_full(const hold_routing::sources& from, const std::vector<priced_part>& parts) {
+  if (parts.size() < 2 || !from.guard.stopped().empty())
+    return std::nullopt;
+  for (const auto& part : parts)
+    if (const auto* counts = from.stock.find(part.block);
+        part.area && counts != nullptr && counts->available < part.quantity)
+      return refusal{
+          errc::seat_not_available, {}, {}, broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
+  return std::nullopt;
+}
+
+/// A booked item that moves within its category and ticket type keeps the price that was paid.
+std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<line_item> given) {
+  std::ranges::stable_sort(given, std::greater{}, &line_item::price);
+  std::vector<line_item> priced;
+  for (auto& item : taken) {
+    for (auto& old : given) {
+      if (old.category != item.category || old.type != item.type || old.quantity == 0 || item.quantity == 0)
+        continue;
+      auto& moved = priced.emplace_back(item);
+      moved.quantity = std::min(old.quantity, item.quantity);
+      moved.price = old.price;
+      old.quantity -= moved.quantity;
+      item.quantity -= moved.quantity;
+    }
+    if (item.quantity > 0)
+      priced.push_back(std::move(item));
+  }
+  return priced;
+}
+
+const char* why_not_found(errc why) {
+  if (why == errc::sale_stopped)
+    return sale_stopped_text;
+  return why == errc::no_adjacent_seats
+             ? "no row has so many seats side by side; ask for fewer, or set allowSplit"
+             : "not enough seats are available; ask for fewer, or for another category or price";
+}
+
+/// Such a refusal says nothing about the buyer.
+bool is_about_stock(errc why) {
+  return refuses_everybody(why) || why == errc::not_enough_seats || why == errc::no_adjacent_seats ||
+         why == errc::seat_unknown;
+}
+
+/// Whether the exchange or booking goes ahead in a closed sale and in stopped blocks.
+bool is_box_office(const hold_routing::sources& from, const hold_spec& wish) {
+  bool is_shop_after_restore = wish.terms.is_booking && !wish.terms.is_by_buyer && from.guard.awaits_orders();
+  return (wish.terms.is_by_operator || is_shop_after_restore) && !from.is_cancelled;
+}
+
+std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase phase, const hold_spec& wish,
+                                        const std::vector<priced_part>& taken) {
+  if (wish.terms.has_no_visit)
+    if (auto why = why_needs_visit(ctx.definition(), phase))
+      return why;
+  return why_not_at_price(wish, taken, ctx.definition().cancel_deadline(), ctx.now().wall);
+}
+
+/// The last checks of a hold, since one that passes claims public stock. `taken` is all that it wants, with prices.
+std::optional<refusal> clear_for_grant(const event_context& ctx, const hold_routing::sources& from, const route_hold& t,
+                                       const std::vector<priced_part>& taken) {
+  if (auto why = why_not_exchange(ctx, from.phase, t.wish, taken))
+    return why;
+  // The leader's session has counted the member's items when the visit began, and would not hear of more.
+  if (auto party = t.wish.growth() > 0 ? from.room.together().ticket_of(t.user) : ticket_number{};
+      party && t.wish.purpose != hold_purpose::hold && from.room.book().state_of(party) == ticket_state::active)
+    return refusal{errc::in_a_party, "somebody is buying for this user's party; try again after that visit", {}};
+  if (!from.waitlists.restricts(t))
+    return std::nullopt;
+  if (is_box_office(from, t.wish) && (from.phase == event_phase::closed || !from.guard.stopped().empty()))
+    return std::nullopt; // no offers are made, so the stock would stay reserved
+  return from.waitlists.claim_public_stock(ctx, t, taken);
+}
+
+} // namespace
+
+bool hold_routing::needs_seats(const event_context& ctx, const route_hold& t) {
+  router_.prepare(ctx.placement(), ctx.entry());
+  auto names_seats = [](const wanted_part& part) { return !part.area; };
+  return t.wish.best ||
+         (router_.has_waiting_lists() && std::any_of(t.wish.parts.begin(), t.wish.parts.end(), names_seats));
+}
+
+void hold_routing::postpone(event_context& ctx, const route_hold& t) {
+  router_.prepare(ctx.placement(), ctx.entry());
+  auto again = t;
+  again.waits_since = t.waits_since.value_or(router_.granted_count());
+  ctx.send_to_self(std::move(again));
+}
+
+void hold_routing::route(event_context& ctx, const sources& from, const route_hold& t) {
+  router_.prepare(ctx.placement(), ctx.entry());
+  hold_routed routed{t.wish.hold};
+  std::vector<priced_part> net;
+  const auto& booking = t.wish.booking;
+  auto why =
+      booking ? why_id_is_unusable(from.owners, *booking, router_.has_granted(booking->reservation)) : std::nullopt;
+  if (!why)
+    why = price(ctx, from, t, routed.parts);
+  if (!why && booking)
+    why = why_not_book(ctx.placed(), from.guard, *booking, routed.parts);
+  if (!why) {
+    net = net_parts(routed.parts, t.wish.gives);
+    why = why_area_is_full(from, net);
+  }
+  if (!why && needs_seats(ctx, t))
+    why = booking ? why_taken(ctx, from, without_off_sale(ctx.placed(), net)) : why_taken(ctx, from, net);
+  if (!why)
+    why = booking ? clear_for_grant(ctx, from, t, without_off_sale(ctx.placed(), routed.parts))
+                  : clear_for_grant(ctx, from, t, routed.parts);
+  if (why) {
+    routed.parts.clear();
+    routed.refused = std::make_shared<const refusal>(std::move(*why));
+  } else {
+    routed.currency = ctx.definition().currency;
+    routed.asked = net.size();
+    grant(ctx, from, t, routed.parts, wanted_of(net));
+  }
+  ctx.send_to_session(t.user, std::move(routed));
+}
+
+std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, const sources& from,
+                                                  const waiting_entry& entry, const list_id& pool,
+                                                  const buyer_standing& buyer) {
+  auto request = request_for_turn(entry.wish, pool.area, buyer);
+  if (const auto* code = std::get_if<errc>(&request))
+    return *code == errc::ok ? std::nullopt : std::optional{refusal{*code, {}, {}}};
+  router_.prepare(ctx.placement(), ctx.entry());
+  std::vector<priced_part> priced;
+  auto why = price(ctx, from, std::get<route_hold>(request), priced);
+  if (why && is_about_stock(why->why))
+    return std::nullopt;
+  return why ? why : clear_for_grant(ctx, from, std::get<route_hold>(request), priced);
+}
+
+std::vector<priced_part> hold_routing::price_restored(const event_context& ctx, const std::vector<wanted_part>& parts) {
+  if (!names_types(parts))
+    return {};
+  router_.prepare(ctx.placement(), ctx.entry());
+  return router_.price_sold(parts);
+}
+
+std::optional<refusal> hold_routing::price(const event_context& ctx, const sources& from, const route_hold& t,
+                                           std::vector<priced_part>& priced) const {
+  if (!is_box_office(from, t.wish) && (!from.blocks.is_open() || from.phase == event_phase::closed))
+    return refusal{errc::event_closed, t.wish.booking ? "the event is cancelled" : "", {}};
+  auto items = router_.items_in(t.wish.parts);
+  if (!items)
+    return refusal{errc::seat_unknown, "the event does not have all of these seats and areas", {}};
+  if (auto why = router_.check_limit(t, from.blocks.terms()))
+    return why;
+  // An operator can ignore the limit, but memory and the total price must stay bounded. Bridges accept far fewer.
+  if (constexpr std::uint64_t items_max = 1'000'000; t.wish.count() > items_max)
+    return refusal{errc::too_many_seats, "at most " + std::to_string(items_max) + " seats and places at once", {}};
+  auto buyer = router_.position_of(t);
+  if (t.wish.best)
+    if (auto why = add_best_seats(ctx, from, t, buyer, *items))
+      return why;
+  if (auto why = router_.decide(buyer, types_taken_, *items))
+    return why;
+  if (t.wish.terms.is_complimentary)
+    for (auto& item : *items)
+      item.price = 0;
+  priced =
+      parts_of(t.wish.terms.is_booking ? at_paid_prices(std::move(*items), std::move(buyer.gives)) : std::move(*items));
+  return std::nullopt;
+}
+
+std::optional<refusal> hold_routing::add_best_seats(const event_context& ctx, const sources& from, const route_hold& t,
+                                                    const buyer_position& buyer, std::vector<line_item>& items) const {
+  const auto& best = *t.wish.best;
+  auto allowed = router_.categories_for(best, buyer, types_taken_, items);
+  if (auto* why = std::get_if<refusal>(&allowed))
+    return std::move(*why);
+  seat_request request{best.quantity, best.wheelchair, best.allow_split,
+                       std::get<std::vector<bool>>(std::move(allowed)), seats_among(t.wish.parts)};
+  auto unreserved = request;
+  for (std::uint32_t category = 0; category < request.categories.size(); ++category)
+    if (request.categories[category] && from.waitlists.reserves_category(category, t))
+      unreserved.categories[category] = false;
+  auto choice = from.seats.find(ctx, from.guard, unreserved);
+  if (choice.why != errc::ok && unreserved.categories != request.categories)
+    choice = from.seats.find(ctx, from.guard, request); // `clear_for_grant` then says why the buyer cannot have them
+  if (choice.why != errc::ok)
+    return refusal{choice.why, why_not_found(choice.why), {}};
+  for (std::size_t i = 0; i < choice.seats.size(); ++i) {
+    auto [block, seat] = choice.seats[i];
+    auto category = ctx.placed().blocks[block.value - 1].seats[seat].category;
+    items.push_back({block, false, seat, 1, category, best.types.empty() ? std::string{} : best.types[i]});
+  }
+  return std::nullopt;
+}
+
+/// A block reports a returned seat one superstep late. Until then, the seat must not slip past a waiting list.
+std::optional<refusal> hold_routing::why_taken(const event_context& ctx, const sources& from,
+                                               const std::vector<priced_part>& parts) const {
+  if (!router_.has_waiting_lists())
+    return std::nullopt;
+  refusal taken{errc::seat_not_available, {}, {}};
+  for (const auto& part : parts)
+    for (const auto& seat : part.seats)
+      if (!from.guard.is_stopped(part.block) && !from.seats.is_free(ctx, from.guard, {part.block, seat.seat}))
+        taken.seats.emplace_back(part.block, seat.seat);
+  return taken.seats.empty() ? std::nullopt : std::optional{std::move(taken)};
+}
+
+void hold_routing::grant(event_context& ctx, const sources& from, const route_hold& t,
+                         const std::vector<priced_part>& priced, const std::vector<wanted_part>& net) {
+  const auto& wish = t.wish;
+  bool pins = wish.booking.has_value();
+  bool by_box_office = is_box_office(from, wish);
+  for (const auto& part : net)
+    if (part.area)
+      ctx.send(entity_ref::of_area(ctx.number(), part.block),
+               hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins});
+    else
+      ctx.send(entity_ref::of_seat_block(ctx.number(), part.block),
+               hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true, by_box_office, pins,
+                          pins && wish.booking->takes_off_sale});
+  from.seats.claim(ctx, from.guard, seats_among(net));
+  router_.note_granted(t, items_of(priced));
+  types_changed taken;
+  add_tickets(taken.by, priced);
+  count_types(ctx, taken, from.waitlists);
+}
+
+void hold_routing::count_types(event_context& ctx, const types_changed& t, event_waitlists& waitlists) {
+  add_tickets(types_taken_, t.by);
+  for (const auto& change : t.by)
+    if (const auto* type = find_by_id(ctx.definition().ticket_types, change.type); type != nullptr && type->quota) {
+      ctx.mark_board_changed();
+      if (change.count < 0)
+        waitlists.reconsider_skipped(errc::ticket_type_sold_out);
+    }
+}
+
+void hold_routing::record_rules(event_context& ctx, const placed_event* before) {
+  if (auto rules = rules_of(ctx.placed()); rules != (before != nullptr ? rules_of(*before) : rule_set{}))
+    ctx.record(rules_defined{std::move(rules)});
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,348 @@
+#include "domain/waitlist/event_waitlists.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/exchange/exchange_rules.hpp"
+#include "domain/feature_level.hpp"
+#include "domain/schedule/sale_schedule.hpp"
+#include "domain/waitlist/offer_rules.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::uint32_t listed_quantity_max = 100;
+
+/// The stock that the definition's lists wait for, without its counts.
+std::vector<stock_pool> pools_of(const placed_event& placed) {
+  const auto& d = placed.definition;
+  std::set<std::uint32_t> listed_categories;
+  for (std::uint32_t number = 0; number < placed.categories.size(); ++number)
+    if (const auto* category = find_by_id(d.categories, placed.categories[number]);
+        category != nullptr && category->waiting_list)
+      listed_categories.insert(number);
+  std::map<std::string_view, const area_definition*> areas;
+  for (const auto& area : d.areas)
+    if (!area.cancelled)
+      areas.emplace(area.id, &area);
+  std::vector<stock_pool> pools;
+  std::set<std::uint32_t> with_seats;
+  for (const auto& block : placed.blocks) {
+    for (const auto& seat : block.seats)
+      if (!seat.retired && listed_categories.contains(seat.category))
+        with_seats.insert(seat.category);
+    auto area = block.area ? areas.find(block.id) : areas.end();
+    if (area == areas.end())
+      continue;
+    stock_pool pool{{block.number}, {}};
+    if (area->second->waiting_list)
+      pool.lists.push_back(pool.id);
+    if (listed_categories.contains(block.category))
+      pool.lists.push_back({{}, block.category});
+    if (!pool.lists.empty())
+      pools.push_back(std::move(pool));
+  }
+  for (auto category : with_seats)
+    pools.push_back({{{}, category}, {list_id{{}, category}}});
+  return pools;
+}
+
+std::optional<list_id> list_named(const placed_event& placed, const waiting_wish& wish) {
+  if (const auto* area = area_named(placed, wish.area))
+    return list_id{area->number};
+  auto category = std::find(placed.categories.begin(), placed.categories.end(), wish.category);
+  if (category == placed.categories.end())
+    return std::nullopt;
+  return list_id{{}, static_cast<std::uint32_t>(category - placed.categories.begin())};
+}
+
+bool is_valid_wish(const waiting_wish& wish) {
+  return wish.area.empty() != wish.category.empty() && wish.quantity > 0 && wish.quantity <= listed_quantity_max &&
+         wish.reservation.has_value() != wish.give.empty() &&
+         std::all_of(wish.give.begin(), wish.give.end(),
+                     [](const auto& p) { return p.count() <= listed_quantity_max; });
+}
+
+waiting_entry_moved moved_record(const waiting_entry& e) {
+  waiting_entry_moved moved{e.number, e.user, e.state, e.wish, e.skipped_for};
+  if (e.expires != wall_time{})
+    moved.hold = e.offer();
+  return moved;
+}
+
+/// Whether the buyer has booked as much of the area as one person may have. Such an entry could be served only after they have
+/// given a place back, and would hand it to them again.
+bool has_booked_limit(const event_definition& d, const waiting_entry& e, const buyer_standing& buyer) {
+  std::uint64_t booked = 0;
+  for (const auto& owned : buyer.items)
+    for (const auto& part : owned.parts)
+      booked += owned.exchangeable && part.block == e.list.area ? part.quantity : 0;
+  const auto* area = booked > 0 ? find_by_id(d.areas, e.wish.area) : nullptr;
+  return area != nullptr && area->limit_per_user != 0 && booked >= area->limit_per_user;
+}
+
+refusal reserved_for_list() {
+  return {errc::reserved_for_waiting_list, "returned seats and places go to the waiting list first", {}};
+}
+
+void record_entry(event_context& ctx, waiting_entry_moved moved) {
+  ctx.record(std::move(moved));
+  ctx.mark_board_changed();
+}
+
+bool makes_offers(event_phase phase) {
+  return is_admitting(phase) || phase == event_phase::sold_out;
+}
+
+} // namespace
+
+// ---- stock ----------------------------------------------------------------------------------------------------------
+
+void event_waitlists::define(event_context& ctx, const stock_sources& from, bool is_cancelled) {
+  if (lists().pools().empty() && !has_waiting_lists(ctx.definition()))
+    return;
+  auto pools = is_cancelled ? std::vector<stock_pool>{} : pools_of(ctx.placed());
+  for (auto& pool : pools)
+    pool.available = available_in(ctx, from, pool.id);
+  state_.lists.define(std::move(pools));
+  ctx.mark_board_changed();
+}
+
+std::uint32_t event_waitlists::available_in(const event_context& ctx, const stock_sources& from, const list_id& pool) {
+  if (!pool.area) {
+    state_.seats_counted_in = ctx.entry();
+    return from.seats.free_in(ctx, from.guard, pool.category);
+  }
+  const auto* counts = from.stock.find(pool.area);
+  return counts != nullptr && !from.guard.is_stopped(pool.area) ? counts->available : 0;
+}
+
+void event_waitlists::count_stock(const event_context& ctx, const stock_sources& from, block_number changed) {
+  if (lists().pools().empty())
+    return;
+  if (changed && ctx.placed().blocks[changed.value - 1].area)
+    return state_.lists.set_available({changed}, available_in(ctx, from, {changed}));
+  for (const auto& pool : lists().pools()) { // those of seats come first
+    if (changed && pool.id.area)
+      break;
+    state_.lists.set_available(pool.id, available_in(ctx, from, pool.id));
+  }
+}
+
+void event_waitlists::recount_claimed_seats(const event_context& ctx, const stock_sources& from) {
+  if (state_.seats_counted_in == 0 || state_.seats_counted_in == ctx.entry())
+    return;
+  count_stock(ctx, from);
+  state_.seats_counted_in = 0; // no hold of this entry has claimed a seat yet
+}
+
+stock_counts event_waitlists::public_stock(stock_counts total) const {
+  if (!lists().was_used())
+    return total;
+  auto take = [](std::uint32_t& from, std::uint64_t amount) {
+    auto taken = static_cast<std::uint32_t>(std::min<std::uint64_t>(from, amount));
+    from -= taken;
+    return amount - taken;
+  };
+  auto attempted = take(total.available, lists().reserved());
+  take(total.held, attempted + lists().offered_quantity());
+  return total;
+}
+
+bool event_waitlists::reserves_category(std::uint32_t category, const route_hold& t) const {
+  const auto* pool = lists().pool({{}, category});
+  return pool != nullptr && pool->next && t.wish.purpose != hold_purpose::offer &&
+         !is_planted(planted::public_jumps_list);
+}
+
+bool event_waitlists::restricts(const route_hold& t) const {
+  return lists().was_used() && t.wish.purpose != hold_purpose::offer && !is_planted(planted::public_jumps_list);
+}
+
+std::optional<refusal> event_waitlists::claim_public_stock(const event_context& ctx, const route_hold& t,
+                                                           const std::vector<priced_part>& taken) {
+  if (std::exchange(claimed_in_, ctx.entry()) != ctx.entry())
+    claimed_.clear();
+  auto wanted = net_parts(taken, t.wish.gives);
+  for (const auto& part : wanted) {
+    for (const auto& seat : part.seats)
+      if (reserves_category(seat.category, t))
+        return reserved_for_list();
+    const auto* pool = part.area ? lists().pool({part.block}) : nullptr;
+    if (pool == nullptr || !lists().is_awaited(*pool))
+      continue;
+    if (pool->next)
+      return reserved_for_list();
+    // The area may have more than the event has heard of: a hold that expires in this very entry, for example.
+    if (claimed_[part.block] + std::uint64_t{part.quantity} > pool->available)
+      return refusal{errc::seat_not_available, {}, {}};
+  }
+  for (const auto& part : wanted)
+    if (part.area)
+      claimed_[part.block] += part.quantity;
+  return std::nullopt;
+}
+
+// ---- entries --------------------------------------------------------------------------------------------------------
+
+void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book) {
+  const auto& c = t.command;
+  if (!is_valid_wish(c.wish))
+    return ctx.refuse(errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100");
+  auto list = list_named(ctx.placed(), c.wish);
+  for (auto number : lists().entries_of(t.user)) {
+    const auto& known = *lists().find(number);
+    if (known.hold != c.hold && (known.list != list || !is_live(known.state)))
+      continue;
+    if (known.wish != c.wish)
+      return ctx.refuse(errc::already_listed, "you are on this list with other choices; leave it, and join again");
+    return ctx.respond(waiting_list_reply{{lists().listed(number)}, known.hold == c.hold});
+  }
+  if (auto why = why_not_enrol(ctx.definition(), t, list, phase, book))
+    return ctx.respond(std::move(*why));
+  const auto& made = state_.lists.add({{}, t.user, *list, c.wish, c.hold, ctx.now().wall});
+  record_entry(ctx, moved_record(made));
+  ctx.respond(waiting_list_reply{{lists().listed(made.number)}, true});
+  if (ctx.is_active(screening_level))
+    ctx.send_to_session(t.user, watch_buyer{});
+}
+
+std::optional<refusal> event_waitlists::why_not_enrol(const event_definition& d, const list_user& t,
+                                                      const std::optional<list_id>& list, event_phase phase,
+                                                      const ticket_book& book) const {
+  const auto& wish = t.command.wish;
+  auto entry = book.find(t.user);
+  if (!entry)
+    return refusal{errc::ticket_unknown, "join the queue first", {}};
+  bool has_visit = book.state_of(entry) == ticket_state::active;
+  if (auto why = why_needs_visit(d, phase); why && (why->why != errc::not_admitted || !has_visit))
+    return why;
+  if (!list || !lists().exists(*list))
+    return refusal{errc::no_waiting_list, "the event has no waiting list for this area or category", {}};
+  if (!wish.ticket_type.empty() && find_by_id(d.ticket_types, wish.ticket_type) == nullptr)
+    return refusal{errc::ticket_type_unknown, "the event has no such ticket type", {}};
+  if (wish.quantity > d.limit_per_user)
+    return refusal{errc::limit_per_user, "at most " + std::to_string(d.limit_per_user) + " per user", {}};
+  if (const auto* area = find_by_id(d.areas, wish.area);
+      area != nullptr && area->limit_per_user != 0 && wish.quantity > area->limit_per_user)
+    return refusal{
+        errc::limit_per_user, "at most " + std::to_string(area->limit_per_user) + " of this area per user", {}};
+  if (t.cannot_give)
+    return refusal{t.cannot_give->code, t.cannot_give->detail, {}};
+  if (lists().is_on_sale(*list, wish.quantity))
+    return refusal{errc::still_available, "enough is available; hold it instead", {}};
+  if (!lists().has_room_for(t.user))
+    return refusal{errc::waiting_list_full,
+                   "a person can be on " + std::to_string(waiting_lists::entries_per_user) +
+                       " lists, and an event can have " + std::to_string(waiting_lists::entries_max) + " entries",
+                   {}};
+  return std::nullopt;
+}
+
+void event_waitlists::remove(event_context& ctx, const leave_waiting_list& c) {
+  const auto* entry = lists().find(c.entry);
+  bool is_by_operator = c.user.empty();
+  if (entry == nullptr || (!is_by_operator && entry->user != c.user))
+    return ctx.refuse(errc::not_found, "there is no such entry on a waiting list");
+  if (lists().is_attempted(c.entry))
+    return ctx.refuse(errc::action_not_allowed, "the entry's turn has come at this very moment; read it again");
+  auto by = clipped(c.by, reason_max);
+  if (entry->state == waiting_state::offered) {
+    offer_ended ending{c.entry, is_by_operator ? waiting_state::removed : waiting_state::declined, std::move(by)};
+    return ctx.send_to_session(entry->user, withdraw_offer{entry->offer(), std::move(ending)});
+  }
+  if (entry->state == waiting_state::waiting)
+    end_entry(ctx, c.entry, is_by_operator ? waiting_state::removed : waiting_state::left, std::move(by));
+  ctx.respond(done{});
+}
+
+void event_waitlists::withdraw(event_context& ctx, const std::string& user) {
+  if (!lists().was_used())
+    return;
+  for (auto number : std::vector{lists().entries_of(user)})
+    if (lists().find(number)->state == waiting_state::waiting && !lists().is_attempted(number))
+      end_entry(ctx, number, waiting_state::removed);
+}
+
+void event_waitlists::end_entry(event_context& ctx, entry_number number, waiting_state state, std::string by) {
+  auto moved = moved_record(state_.lists.end(number, state));
+  moved.by = std::move(by);
+  record_entry(ctx, std::move(moved));
+}
+
+waiting_list_reply event_waitlists::entries(const ask_waiting_list& q, event_phase phase) const {
+  auto found = lists().ask(q);
+  if (phase == event_phase::closed) // they keep their positions in case the sale opens again
+    for (auto& listed : found.entries)
+      if (std::exchange(listed.position, 0) != 0)
+        listed.entry.state = waiting_state::closed;
+  return found;
+}
+
+void event_waitlists::describe(board_update& board) const {
+  if (!lists().was_used())
+    return;
+  board.list_waiting = lists().waiting();
+  board.list_offered = lists().offered();
+}
+
+// ---- offers ---------------------------------------------------------------------------------------------------------
+
+std::optional<log_time> event_waitlists::next_deadline(log_time now, event_phase phase) const {
+  if (!lists().was_used())
+    return std::nullopt;
+  if (state_.seats_counted_in != 0 && lists().waiting() > 0)
+    return now;
+  auto due = lists().due(makes_offers(phase));
+  return due ? std::optional{std::max(*due, now)} : std::nullopt;
+}
+
+void event_waitlists::advance(event_context& ctx, event_phase phase, const waiting_lists::screen& screen) {
+  if (!lists().was_used() || lists().has_attempts())
+    return;
+  auto now = ctx.now().log;
+  if (auto due = lists().due(makes_offers(phase)); !due || now < *due)
+    return;
+  for (auto number : state_.lists.close_orphans(now))
+    record_entry(ctx, moved_record(*lists().find(number)));
+  if (!makes_offers(phase))
+    return;
+  const auto& d = ctx.definition();
+  auto taken = state_.lists.step(now, screen);
+  for (auto number : taken.skipped)
+    record_entry(ctx, moved_record(*lists().find(number)));
+  for (const auto& [number, pool] : taken.attempts) {
+    const auto& entry = *lists().find(number);
+    ctx.send_to_session(entry.user, try_offer{number, entry.offer(), entry.wish, pool.area,
+                                              now + std::chrono::seconds{d.offer_seconds},
+                                              std::chrono::seconds{d.payment_window_seconds}});
+  }
+}
+
+void event_waitlists::settle_offer(event_context& ctx, const offer_settled& t) {
+  auto moved = moved_record(state_.lists.settle(t));
+  moved.parts = t.parts;
+  moved.expires = t.expires;
+  record_entry(ctx, std::move(moved));
+}
+
+void event_waitlists::end_offer(event_context& ctx, const offer_ended& t) {
+  if (!t.has_waited) // otherwise its stock would count as held by the public, and a sold-out event would admit people
+    return ctx.send_to_self(offer_ended{t.entry, t.state, t.by, true});
+  const auto& list = lists().find(t.entry)->list;
+  bool is_closed = t.state == waiting_state::expired && !lists().exists(list);
+  end_entry(ctx, t.entry, is_closed ? waiting_state::closed : t.state, t.by);
+}
+
+void event_waitlists::set_standing(event_context& ctx, const buyer_standing& t, const waiting_lists::screen& screen) {
+  for (auto number : lists().entries_of(t.user))
+    if (const auto& e = *lists().find(number);
+        e.state == waiting_state::waiting && !lists().is_attempted(number) && has_booked_limit(ctx.definition(), e, t))
+      end_entry(ctx, number, waiting_state::left);
+  state_.lists.set_standing(t, screen);
+}
+
+} // namespace sluice::domain
