@@ -104,7 +104,7 @@ TEST_CASE("codec: blocks, areas and sessions come back as they were", "[codec]")
   auto session_pieces = all_of(g.of("alice"));
   auto session = codec::load(alice, session_pieces, static_cast<const domain::session*>(nullptr));
   CHECK(session.state() == g.of("alice").state());
-  CHECK(session.state().released.size() == 1);
+  CHECK(session.state().holds.released().size() == 1);
 
   for (std::uint32_t n : {1u, 2u}) {
     auto ref = entity_ref::of_seat_block(group::number, {n});

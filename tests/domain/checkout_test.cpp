@@ -1,4 +1,6 @@
 // Payments on the provider's page.
+#include "domain/payment/checkout_handler.hpp"
+#include "domain/payment/provider_calls.hpp"
 #include "support/paid_sale.hpp"
 
 namespace checkout_test {
@@ -21,7 +23,7 @@ TEST_CASE("scenario 1: a slow authentication outlasts the hold and the visit", "
   CHECK(g.charges.empty());
   g.wait(20s);
   g.report(charge_step::check, payment_state::open); // at half time
-  REQUIRE_FALSE(g.of("alice").state().admission);
+  REQUIRE_FALSE(g.of("alice").state().visit);
   CHECK(g.block(1).counts().held == 4);
   g.hint();
   g.report(charge_step::check, payment_state::authorised);
@@ -131,7 +133,7 @@ TEST_CASE("scenario 6: a buyer who goes back gets the hold when the page is clos
     CHECK(g.look(group::reservation_named(3)).pay_before == pay_before);
   }
   SECTION("if the provider does not close it, the seats are released instead") {
-    g.wait(session::closing_wait);
+    g.wait(checkout_handler::closing_wait);
     CHECK_FALSE(g.has_hold());
     CHECK(g.block(1).counts().available == 10);
     g.report(charge_step::cancel, payment_state::none);
@@ -149,7 +151,7 @@ TEST_CASE("scenario 6: the seats of a buyer who walks away are free at the deadl
   if (GENERATE(true, false))
     g.report(charge_step::check, payment_state::open);
   else
-    g.wait(session::closing_wait);
+    g.wait(checkout_handler::closing_wait);
   CHECK(g.look().reason == "PAYMENT_TIMED_OUT");
   CHECK(g.block(1).counts().available == 10);
   g.report(charge_step::cancel, payment_state::expired);
@@ -161,7 +163,7 @@ TEST_CASE("scenario 7: an authorisation after the seats were freed is never capt
   g.redirect();
   g.wait(paid_sale::window);
   auto last = g.open_charge(charge_step::check);
-  g.wait(session::closing_wait);
+  g.wait(checkout_handler::closing_wait);
   g.run(g.alice, charge_settled{g.first, last.step, last.attempt, charge_outcome::done, {}, payment_state::authorised});
   g.hint();
   g.hint(payment_approval{"pi_1", paid_sale::price});
@@ -244,7 +246,7 @@ TEST_CASE("checkout: waiting for the link costs neither the seats nor the hold's
     CHECK(g.look().pay_before == g.now.wall + paid_sale::window);
   }
   SECTION("it does not come in time, and a page that is created later is closed") {
-    g.wait(session::link_wait - 50s);
+    g.wait(checkout_handler::link_wait - 50s);
     CHECK(g.look().reason == "PAYMENT_UNAVAILABLE");
     CHECK(std::get<hold_reply>(g.of("alice").ask(g.now, ask_hold{group::hold_named(1)})).expires_in_ms == 10'000);
     g.check_quiet();
@@ -260,7 +262,7 @@ TEST_CASE("checkout: waiting for the link costs neither the seats nor the hold's
 TEST_CASE("checkout: a refused key keeps the hold and counts no decline", "[domain][checkout]") {
   paid_sale g;
   bool is_card = GENERATE(true, false);
-  for (std::uint8_t n = 1; n <= session::declines_max + 1; ++n) {
+  for (std::uint8_t n = 1; n <= declines_max + 1; ++n) {
     auto pay = g.by_redirect(n);
     if (is_card)
       pay.method = payment_method::card;
@@ -289,7 +291,7 @@ TEST_CASE("checkout: a stored error gets new keys, and then the payment is given
   paid_sale g;
   g.redirect();
   g.hint(payment_approval{"pi_1", paid_sale::price});
-  for (std::uint32_t generation = 0; generation <= session::generations_max; ++generation) {
+  for (std::uint32_t generation = 0; generation <= key_generations_max; ++generation) {
     CHECK(g.open_charge(charge_step::capture).details->generation == generation);
     g.fault(charge_step::capture, charge_outcome::unknown, call_fault::stored_error, payment_state::authorised);
   }

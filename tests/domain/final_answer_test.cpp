@@ -162,7 +162,7 @@ TEST_CASE_METHOD(contested_sale, "final answers: an invalid request does not use
 }
 
 TEST_CASE_METHOD(contested_sale, "final answers: refusals lock nobody out", "[domain][idempotency]") {
-  for (std::size_t i = 0; i <= std::max(session::keys_max, refusal_memory::size_max); ++i)
+  for (std::size_t i = 0; i <= std::max(key_store::size_max, refusal_memory::size_max); ++i)
     REQUIRE(is_refused("ann", {one(lab)}).why == errc::seat_not_available);
   CHECK(of("ann").state().refusals.find("key-2") == nullptr);
   holds("ann", {one(art)});

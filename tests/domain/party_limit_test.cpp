@@ -94,7 +94,7 @@ TEST_CASE("limit: members keep their shares after the visit, until the seats ret
   g.get<reservation_reply>(session_of("ann"), cancel_reservation{booking, true});
   for (const char* user : {"ann", "bob", "cho"}) {
     CHECK(allowance(g, user) == 2);
-    CHECK(g.of(user).state().shares.empty());
+    CHECK(g.of(user).state().limit.shares().empty());
   }
 }
 

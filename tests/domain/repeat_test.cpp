@@ -264,7 +264,7 @@ TEST_CASE("repeat: a way through the line", "[domain][repeat]") {
   auto visit = thrice_as<visit_reply>(g, the_event, claim);
   claim.id = admission_id{{2}}; // asked anew by the client: to the byte the same token
   CHECK(g.get<visit_reply>(the_event, claim) == visit);
-  CHECK(g.of("alice").state().admission->id == visit.id);
+  CHECK(g.of("alice").state().visit->id == visit.id);
 
   auto early = thrice_as<ticket_reply>(g, the_event, claim_turn{"bob", second.ticket, admission_id{{3}}});
   CHECK(early.state == ticket_state::waiting);
@@ -321,8 +321,8 @@ TEST_CASE("repeat: a hold is made, kept and given back once", "[domain][repeat]"
       REQUIRE(std::holds_alternative<hold_reply>(*g.hold("alice", id, n, {group::seats(1, {2})})));
       g.get<done>(alice, release_hold{id, group::hold_named(n)});
     }
-    CHECK(g.of("alice").state().released.size() == session::released_max);
-    g.get<done>(alice, release_hold{id, group::hold_named(60 - session::holds_max)});
+    CHECK(g.of("alice").state().holds.released().size() == session_holds::released_max);
+    g.get<done>(alice, release_hold{id, group::hold_named(60 - session_holds::size_max)});
     CHECK(g.refused(alice, back) == errc::hold_unknown);
   }
 }

@@ -146,7 +146,7 @@ TEST_CASE("erasure: a booking outlives its buyer's name", "[domain][erasure]") {
     auto records = g.facts.size();
     CHECK(erases(g, "alice"));
     CHECK(g.facts.size() == records);
-    CHECK(g.of("alice").state().admission);
+    CHECK(g.of("alice").state().visit);
     CHECK(g.of(alias("alice")).state().reservations.size() == 1);
   }
 }
@@ -215,7 +215,7 @@ TEST_CASE("erasure: it comes last in its entry", "[domain][erasure]") {
     auto ticket = g.get<ticket_reply>(the_event, join{"alice"}).ticket;
     g.run_together(the_event, {claim_turn{"alice", ticket, admission_id{{9}}}, erasing({"alice"})});
     CHECK(g.of("alice").state() == session_state{});
-    CHECK(g.of(alias("alice")).state().admission);
+    CHECK(g.of(alias("alice")).state().visit);
   }
   SECTION("two copies erase once") {
     auto answers = g.run_together(the_event, {erasing({"alice"}), erasing({"alice"})});
@@ -253,7 +253,7 @@ TEST_CASE("erasure: parties keep their limits, and an erased id starts from noth
     g.get<erasure_reply>(the_event, erasing({"alice", "bob"}));
     CHECK(saved(g, everybody).find("alice") == std::string::npos);
     CHECK(saved(g, everybody).find("bob") == std::string::npos);
-    CHECK(g.of(alias("bob")).state().shares.charged() == 2);
+    CHECK(g.of(alias("bob")).state().limit.shares().charged() == 2);
   }
 }
 
@@ -264,7 +264,7 @@ TEST_CASE("erasure: a leader does not keep the name of a member whose share was 
   REQUIRE(g.books("alice", 6) == errc::ok);
   g.get<reservation_reply>(session_of("alice"),
                            refund_reservation{group::reservation_named(1), "key", {group::places(1, 5)}});
-  REQUIRE(g.of("bob").state().shares.empty());
+  REQUIRE(g.of("bob").state().limit.shares().empty());
   REQUIRE(erases(g, "bob"));
   CHECK(saved(g, {"alice", "carol"}).find("bob") == std::string::npos);
 }

@@ -1,7 +1,7 @@
 #include "domain/privacy/free_text.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/session/session.hpp"
+#include "domain/session/session_state.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -65,12 +65,12 @@ bool drop_free_text(fact& record) {
 }
 
 void drop_free_text(session_state& state) {
-  for (auto& [id, r] : state.reservations) {
+  state.reservations.redact_each([](reservation& r) {
     for (auto& refund : r.refunds)
       erase_text(refund.reason);
     if (r.box_office)
       erase_text(r.box_office->reason);
-  }
+  });
 }
 
 void drop_free_text(consumer& c) {

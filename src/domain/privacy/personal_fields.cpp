@@ -2,7 +2,7 @@
 
 #include "base/core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
-#include "domain/session/session.hpp"
+#include "domain/session/session_state.hpp"
 
 #include <algorithm>
 
@@ -37,18 +37,6 @@ bool anonymise_audit_entry(cluster_changed& entry, const alias_lookup& alias_of)
   entry.subject = std::string{user_client} + *alias;
   entry.detail.clear(); // free text about the person
   return true;
-}
-
-template <class State, class Visitor>
-void each_partner(State& state, const Visitor& visit) {
-  for (auto& [id, hold] : state.shares.holds)
-    for (auto& share : hold.shares)
-      visit(share.user);
-  for (auto& share : state.shares.by_leader)
-    visit(share.user);
-  if (state.admission)
-    for (auto& member : state.admission->members)
-      visit(member.user);
 }
 
 bool is_word_character(char c) {
@@ -120,7 +108,8 @@ bool names_user(const cluster_changed& entry) {
 obstacles_reply obstacles_in(const session_state& state) {
   obstacles_reply open;
   open.offer = !state.offers.empty();
-  open.hold = std::ranges::any_of(state.holds, [&](const auto& hold) { return !state.offers.contains(hold.first); });
+  open.hold = std::any_of(state.holds.begin(), state.holds.end(),
+                          [&](const auto& hold) { return !state.offers.contains(hold.first); });
   for (const auto& [id, r] : state.reservations) {
     auto is_open = [](const refund_record& refund) {
       return refund.state == refund_state::pending || refund.is_owed();
@@ -136,28 +125,33 @@ obstacles_reply obstacles_in(const session_state& state) {
 
 std::set<std::string> partners_in(const session_state& state) {
   std::set<std::string> partners;
-  each_partner(state, [&](const std::string& user) { partners.insert(user); });
+  auto add = [&](const std::vector<user_seats>& users) {
+    for (const auto& one : users)
+      partners.insert(one.user);
+  };
+  for (const auto& [id, hold] : state.limit.shares().holds)
+    add(hold.shares);
+  add(state.limit.shares().by_leader);
+  if (state.visit)
+    add(state.visit->members);
   return partners;
 }
 
 void replace_partners(session_state& state, const alias_table& aliases) {
-  each_partner(state, [&](std::string& user) { replace_by_alias(user, aliases); });
+  state.limit.rename_partners(aliases);
+  state.visit.rename_members(aliases);
 }
 
 void anonymise(session_state& state) {
-  state.keys.clear();
+  state.keys = {};
   state.refusals = {};
-  state.lapsed.clear();
-  state.released.clear();
-  state.offer_contact = {};
-  state.passed_over_with.reset();
+  state.holds.forget_ended();
+  state.contact = {};
   state.standing = {};
   if (state.reservations.empty())
-    state.groups.clear(); // otherwise they decide which exchanges are allowed
-  for (auto& [hold, log] : state.exchanges)
-    for (auto& made : log.made)
-      made.key.clear(); // its hash still recognises a shop's repeat
-  for (auto& [id, r] : state.reservations) {
+    state.groups = {}; // otherwise they decide which exchanges are allowed
+  state.exchanges.erase_keys();
+  state.reservations.redact_each([](reservation& r) {
     if (!is_planted(planted::erasure_keeps_address))
       r.contact = {};
     r.booking_digest = 0;
@@ -171,7 +165,7 @@ void anonymise(session_state& state) {
     for (auto& refund : r.refunds)
       if (refund.source == refund_source::buyer)
         refund.key.clear(); // the keys of shops and operators stay, so that a repeat refunds nothing
-  }
+  });
 }
 
 // ---- consumers ------------------------------------------------------------------------------------------------------

@@ -1,259 +1,306 @@
-// The visit itself, idempotency, and reads. Holds are in session_hold.cpp, the saga in session_payment.cpp and the files beside it.
+// Wires a session's components together, routes each message to one of them, and coordinates what involves several.
 #include "domain/session/session.hpp"
 
-#include "base/core/assert.hpp"
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
+#include "domain/exchange/item_exchanger.hpp"
 #include "domain/idempotency/request_keys.hpp"
+#include "domain/payment/assignment_handler.hpp"
+#include "domain/payment/charge_handler.hpp"
+#include "domain/payment/payment_handler.hpp"
+#include "domain/payment/provider_change.hpp"
+#include "domain/payment/refund_handler.hpp"
+#include "domain/payment/refund_ledger.hpp"
+#include "domain/payment/shop_handler.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "domain/privacy/session_transfer.hpp"
+#include "domain/session/hold_handler.hpp"
+#include "domain/session/stock_demand.hpp"
+#include "domain/tickets/ticket_handler.hpp"
 
 #include <algorithm>
-#include <utility>
+#include <concepts>
 
 namespace sluice::domain {
 
 namespace {
 
-refusal another_request() {
-  return {errc::idempotency_key_reused, "the key was used with another request", {}};
+template <class Message, class... Types>
+concept one_of = (std::same_as<Message, Types> || ...);
+
+buyer_view view_of(const session_state& state, const session_requests& requests) {
+  return {state.visit, state.holds, state.offers, state.reservations, requests.holds, requests.pins};
 }
+
+reservations_reply list_purchases(const buyer_view& buyer, const group_membership& groups, const entry_time& now) {
+  reservations_reply all;
+  all.groups = groups.names();
+  for (const auto& [id, r] : buyer.reservations)
+    all.reservations.push_back(describe_reservation(id, r));
+  std::stable_sort(all.reservations.begin(), all.reservations.end(),
+                   [](const auto& a, const auto& b) { return a.created > b.created; });
+  for (const auto& [id, h] : buyer.holds)
+    all.holds.push_back(buyer.describe(id, h, now));
+  return all;
+}
+
+/// Lives for one call of the session. No component knows it.
+class session_dispatcher {
+public:
+  session_dispatcher(const session_context& ctx, session_state& state, session_requests& requests)
+      : ctx_{ctx}, state_{state}, requests_{requests}, buyer_{view_of(state, requests)} {}
+
+  session_dispatcher(const session_dispatcher&) = delete;
+  session_dispatcher& operator=(const session_dispatcher&) = delete;
+
+  void begin() {
+    holds().lapse_due();
+    state_.refusals.forget_expired(ctx_.now.log);
+    charges().advance();
+  }
+
+  template <class Message>
+  void dispatch(const Message& m) {
+    if constexpr (requires { key_of(m); })
+      on_keyed(m);
+    else
+      on(m);
+  }
+
+  void finish() {
+    state_.cancelled_areas.advance(for_areas());
+    offer_handler::report_ended(for_offers());
+    state_.standing.report(for_standing());
+    state_.exchanges.prune(buyer_);
+    state_.limit.report(ctx_, buyer_);
+    if (!state_.quotas.empty())
+      state_.quotas.report(ctx_, buyer_);
+    if (requests_.empty())
+      report_demand(ctx_, buyer_, state_.limit, state_.visit);
+  }
+
+private:
+  // ---- wiring: what each feature may change ----
+
+  hold_handler holds() { return {ctx_, buyer_, state_.holds, state_.keys, placer_}; }
+
+  checkout_handler checkout() { return {ctx_, buyer_, state_.reservations, saga_}; }
+
+  payment_handler payments() {
+    return {ctx_, buyer_, state_.holds, state_.reservations, state_.keys, requests_.pins, saga_, checkout()};
+  }
+
+  charge_handler charges() { return {ctx_, state_.reservations, saga_, checkout()}; }
+
+  shop_handler shop() { return {ctx_, buyer_, state_.reservations, requests_.pins, saga_, checkout()}; }
+
+  refund_handler refunds() { return {ctx_, state_.reservations}; }
+
+  ticket_handler tickets() { return {ctx_, state_.reservations}; }
+
+  assignment_handler assignments() { return {ctx_, state_.reservations, state_.keys, state_.quotas}; }
+
+  restore_handler::dependencies for_restores() { return {ctx_, buyer_, state_.reservations, state_.quotas, saga_}; }
+
+  exchange_handler::dependencies for_exchanges() { return {ctx_, buyer_, state_.exchanges, placer_, exchanger_}; }
+
+  area_removals::dependencies for_areas() { return {ctx_, buyer_, state_.holds, state_.reservations, exchanger_}; }
+
+  offer_handler::dependencies for_offers() { return {ctx_, buyer_, state_.holds, state_.offers, placer_, exchanger_}; }
+
+  standing_reporter::dependencies for_standing() { return {ctx_, buyer_, state_.groups, state_.limit, exchanger_}; }
+
+  box_office_handler::dependencies for_box_office() { return {ctx_, buyer_, state_.reservations, placer_}; }
+
+  // ---- routing ----
+
+  // clang-format off
+  void on(const pulse&) {} // `begin` does what is due
+  void on(const open_visit& t) { state_.visit.open(t, ctx_.now.level); }
+  void on(const member_counted& t) { state_.visit.on(t); }
+  void on(const groups_granted& t) { state_.groups.on(t); }
+  void on(const share_changed& t) { state_.limit.on(t); }
+  void on(const one_of<count_member, share_excess, check_served> auto& t) { state_.limit.on(ctx_, buyer_, t); }
+  void on(const one_of<request_hold, extend_hold, release_hold, part_lapsed> auto& m) { holds().on(m); }
+  void on(const pay_hold& c) { payments().on(c); }
+  void on(const one_of<charge_settled, retry_charge> auto& c) { charges().on(c); }
+  void on(const one_of<payment_hint, abandon_payment> auto& c) { checkout().on(c); }
+  void on(const one_of<begin_external_checkout, book_external, release_external> auto& c) { shop().on(c); }
+  void on(const one_of<cancel_reservation, refund_reservation, resolve_refund> auto& c) { refunds().on(c); }
+  void on(const one_of<cancel_deadline_is, return_deadline_is> auto& t) { refunds().on(t); }
+  void on(const restore_payment& c) { restore_handler::on(for_restores(), c); }
+  void on(const restore_checked& t) { requests_.restores.on(for_restores(), t); }
+  void on(const one_of<assign_reservation, adopt_reservation, report_reservation> auto& m) { assignments().on(m); }
+  void on(const exchange_items& c) { requests_.exchanges.on(for_exchanges(), c); }
+  void on(const areas_cancelled& t) { state_.cancelled_areas.on(for_areas(), t); }
+  void on(const one_of<join_waiting_list, withdraw_offer> auto& m) { offer_handler::on(for_offers(), m); }
+  void on(const watch_buyer&) { state_.standing.report_again(); }
+  void on(const book_at_box_office& c) { requests_.box_office.on(for_box_office(), c); }
+  void on(const one_of<check_in_ticket, undo_check_in, send_tickets> auto& c) { tickets().on(c); }
+  void on(const set_offer_contact& c) { state_.contact.on(ctx_, c); }
+  void on(const prepare_erasure&) { wake_partners(ctx_, state_); }
+  void on(const release_session&) { release_state(ctx_, state_, !requests_.empty()); }
+  void on(const adopt_session& t) { adopt_state(ctx_, state_, *t.state); }
+  void on(const rename_partners& t) { replace_partners(state_, *t.aliases); }
+
+  // clang-format on
+
+  void on(const note_provider_change& c) {
+    if (auto r = state_.reservations.open_or_refuse(ctx_, c.reservation))
+      apply_provider_change(r, c);
+  }
+
+  // ---- coordination ----
+
+  void on(const close_visit& t) {
+    if (state_.visit.close(t.ticket))
+      holds().drop_after_visit();
+  }
+
+  void on(const one_of<part_held, part_refused> auto& t) {
+    if (requests_.restores.is_running())
+      requests_.restores.on(for_restores(), t);
+    else if (auto replies = requests_.holds.on(t))
+      settle_hold(std::move(*replies));
+  }
+
+  void on(const hold_routed& t) {
+    state_.quotas.add(t.parts);
+    if (auto replies = requests_.holds.on(t))
+      settle_hold(std::move(*replies));
+  }
+
+  /// Returns a hold that has all its replies to the feature that placed it.
+  void settle_hold(pending_hold&& replies) {
+    auto settled = placer_.settle(std::move(replies));
+    if (!settled)
+      return;
+    switch (settled->spec.purpose) {
+    case hold_purpose::hold:
+      return remember(holds().settle(std::move(*settled)));
+    case hold_purpose::exchange:
+      return remember(requests_.exchanges.settle(for_exchanges(), std::move(*settled)));
+    case hold_purpose::offer:
+      return report_refused(requests_.offers.settle(for_offers(), std::move(*settled)));
+    case hold_purpose::booking:
+      return remember(requests_.box_office.settle(for_box_office(), std::move(*settled)));
+    }
+  }
+
+  void on(const part_pinned& t) {
+    if (auto replies = requests_.pins.on(t))
+      remember(payments().settle(std::move(*replies)));
+  }
+
+  void on(const deferred_payment& t) {
+    if (t.steps > 0)
+      return ctx_.tell_session(ctx_.user, deferred_payment{t.wish, t.steps - 1});
+    // It does not wait again, so that no number of commands makes the entry longer.
+    std::visit(overloaded{[this](const pay_hold& c) { payments().execute(c); },
+                          [this](const auto& c) { this->shop().execute(c); }},
+               t.wish);
+  }
+
+  void on(const try_offer& t) {
+    if (ctx_.now.level >= screening_level && !requests_.holds.empty())
+      state_.standing.report_again(); // that hold counts against the offer, but may fail
+    report_refused(requests_.offers.on(for_offers(), t));
+  }
+
+  void report_refused(std::optional<offer_settled> offer) {
+    if (!offer)
+      return;
+    state_.standing.on_offer_refused(for_standing());
+    ctx_.tell_event(std::move(*offer));
+  }
+
+  void on(const event_cancelled& t) {
+    holds().drop_after_cancellation();
+    state_.reservations.open_each(ctx_, [&](reservation_handle r) {
+      if (r->state == reservation_state::confirmed && t.refunds)
+        cancel_booking(r, refund_by(refund_source::event, t.reason, t.by));
+      charges().on_event_cancelled(r);
+    });
+  }
+
+  void on(const event_rescheduled& t) {
+    user_rescheduled record{ctx_.user, t.change, t.ticket};
+    for (const auto& [id, r] : state_.reservations)
+      if (r.state == reservation_state::confirmed && !record.reservation)
+        record.reservation = id;
+    if (t.of_booking ? record.reservation == t.of_booking : record.ticket || record.reservation)
+      ctx_.record(std::move(record));
+  }
+
+  // ---- idempotency ----
+
+  /// Executes a command that has an idempotency key, unless that key was refused.
+  template <class Command>
+  void on_keyed(const Command& c) {
+    if (auto key = state_.refusals.empty() ? std::nullopt : key_of(c))
+      if (const auto* known = state_.refusals.find(key->key))
+        return ctx_.respond(known->once == *key ? known->why : key_reused_refusal());
+    // An empty session can grant only a booking at the box office. It must not store the name of a user who was erased.
+    bool is_new_user = state_.empty() && !std::is_same_v<Command, book_at_box_office>;
+    auto before = ctx_.out.size();
+    on(c);
+    const auto* last = ctx_.out.size() > before && !is_new_user ? std::get_if<answer>(&ctx_.out.back()) : nullptr;
+    if (const auto* why = last != nullptr ? std::get_if<refusal>(&last->body) : nullptr)
+      remember(refusal_under(ctx_, key_of(c), *why));
+  }
+
+  void remember(keyed_refusal refused) {
+    if (!refused)
+      return;
+    bool was_empty = state_.empty();
+    state_.refusals.remember(std::move(*refused));
+    if (was_empty)
+      state_.refusals.expire_on_time();
+  }
+
+  const session_context ctx_;
+  session_state& state_;
+  session_requests& requests_;
+  const buyer_view buyer_;
+  // The steps that several features share.
+  const hold_placer placer_{ctx_, buyer_, state_.groups, state_.visit, state_.limit, requests_.holds};
+  const payment_saga saga_{ctx_, buyer_, state_.visit, state_.holds};
+  const item_exchanger exchanger_{ctx_, buyer_, state_.holds, state_.reservations, state_.exchanges};
+};
 
 } // namespace
 
-std::uint32_t session_hold::count() const {
-  return count_of(parts);
-}
-
 void session::begin(const moment& at, effects& out) {
-  // The blocks lapse their parts at this very log time, before any message: the same rule decides here, so that no
-  // command finds a hold in the session that its blocks no longer have.
-  if (!is_planted(planted::extends_lapsed))
-    lapse_due(at, out);
-  state_.refusals.forget_expired(at.now.log);
-  for (auto& [id, r] : state_.reservations) {
-    auto& pay = r.pay;
-    if (pay.checkout)
-      advance_checkout(at, id, r, out);
-    if (!pay.step)
-      continue;
-    if (*pay.step == charge_step::authorise && pay.give_up <= at.now.log) {
-      // The provider had its time. Nothing is captured without our asking: give the seats back now, settle with the
-      // provider in the background.
-      close_charge(id, r, out);
-      fail(at, id, r, "PAYMENT_TIMED_OUT", out);
-      give_up(at, id, r, out);
-    } else if (pay.retry_at && *pay.retry_at <= at.now.log) {
-      auto step = *pay.step;
-      ask_provider(at, id, r, step, out);
-    }
-  }
-}
-
-void session::finish(const moment& at, effects& out) {
-  drop_cancelled_areas(at, out);
-  report_offers(at, out);
-  forget_exchanges();
-  tell_shares(out);
-  if (!state_.types_counted.empty())
-    tell_types(out);
-  tell_demand(at, out);
-}
-
-template <class Command>
-void session::on_keyed(const moment& at, const Command& c, effects& out) {
-  if (auto key = state_.refusals.empty() ? std::nullopt : key_of(c))
-    if (const auto* known = state_.refusals.find(key->key)) {
-      out.emplace_back(answer{known->once == *key ? known->why : another_request()});
-      return;
-    }
-  // An empty session can grant only a booking at the box office. It must not store the name of a user who was erased.
-  bool is_new_user = state_.empty() && !std::is_same_v<Command, book_at_box_office>;
-  auto before = out.size();
-  on(at, c, out);
-  const auto* said = out.size() > before && !is_new_user ? std::get_if<answer>(&out.back()) : nullptr;
-  if (const auto* why = said != nullptr ? std::get_if<refusal>(&said->body) : nullptr)
-    remember_refusal(at, key_of(c), *why);
-}
-
-void session::remember_refusal(const moment& at, std::optional<idempotency> key, const refusal& why) {
-  if (!key || at.now.level < final_answers_level || is_planted(planted::forgets_refusal))
-    return;
-  bool was_empty = state_.empty();
-  state_.refusals.remember({std::move(*key), at.now.log, why});
-  if (was_empty)
-    state_.refusals.expire_on_time();
-}
-
-void session::refuse_for_good(const moment& at, std::optional<idempotency> key, refusal why, effects& out) {
-  remember_refusal(at, std::move(key), why);
-  out.emplace_back(answer{std::move(why)});
+  session_dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_}.begin();
 }
 
 void session::apply(const moment& at, const session_message& m, effects& out) {
-  std::visit(
-      [&](const auto& body) {
-        if constexpr (requires { key_of(body); })
-          on_keyed(at, body, out);
-        else
-          on(at, body, out);
-      },
-      m);
+  session_dispatcher dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_};
+  std::visit([&](const auto& body) { dispatcher.dispatch(body); }, m);
 }
 
-reply session::ask(const entry_time& now, const session_query& query) const {
+void session::finish(const moment& at, effects& out) {
+  session_dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_}.finish();
+}
+
+reply session::ask(const entry_time& now, const session_query& question) const {
+  auto buyer = view_of(state_, requests_);
+  const auto& reservations = state_.reservations;
   return std::visit(overloaded{
-                        [&](const ask_hold& q) -> reply {
-                          auto found = state_.holds.find(q.hold);
-                          if (found == state_.holds.end())
-                            return unknown_hold(q.hold);
-                          return describe(q.hold, found->second, now);
-                        },
-                        [&](const ask_reservation& q) -> reply {
-                          auto found = state_.reservations.find(q.reservation);
-                          if (found == state_.reservations.end())
-                            return refusal{errc::reservation_unknown, {}, {}};
-                          return describe(q.reservation, found->second);
-                        },
-                        [&](const ask_reservations&) -> reply {
-                          reservations_reply all;
-                          all.groups = state_.groups;
-                          for (const auto& [id, r] : state_.reservations)
-                            all.reservations.push_back(describe(id, r));
-                          std::stable_sort(all.reservations.begin(), all.reservations.end(),
-                                           [](const auto& a, const auto& b) { return a.created > b.created; });
-                          for (const auto& [id, h] : state_.holds)
-                            all.holds.push_back(describe(id, h, now));
-                          return all;
-                        },
-                        [&](const ask_repeat& q) -> reply { return answer_repeat(q); },
-                        [&](const ask_tickets& q) -> reply { return answer_tickets(q); },
+                        [&](const ask_hold& q) -> reply { return buyer.describe(q.hold, now); },
+                        [&](const ask_reservation& q) -> reply { return reservations.describe(q.reservation); },
+                        [&](const ask_reservations&) -> reply { return list_purchases(buyer, state_.groups, now); },
+                        [&](const ask_repeat& q) -> reply { return state_.keys.ask(q, state_.refusals, reservations); },
+                        [&](const ask_tickets& q) -> reply { return list_tickets(q, reservations); },
                         [&](const ask_obstacles&) -> reply { return obstacles_in(state_); },
-                        [&](const ask_contact& q) -> reply { return answer_contact(q); },
+                        [&](const ask_contact& q) -> reply { return state_.contact.ask(q, reservations); },
                     },
-                    query);
+                    question);
 }
 
 std::optional<log_time> session::next_deadline(const entry_time&) const {
-  auto next = state_.refusals.next_deadline();
-  for (const auto& [id, r] : state_.reservations)
-    if (auto due = r.next_deadline(); due && (!next || *due < *next))
-      next = due;
-  return next;
-}
-
-void session::on(const moment& at, const open_visit& t, effects&) {
-  if (state_.admission && state_.admission->id == t.id) { // it goes on
-    state_.admission->expires = t.expires;
-    if (at.now.level >= queue_rules_level && t.terms.tells_holds)
-      state_.admission->terms.tells_holds = true;
-    return;
-  }
-  state_.admission = open_admission{t.ticket, t.id, t.expires, t.terms, false, false};
-  expect_members(t.members);
-}
-
-void session::on(const moment&, const event_rescheduled& t, effects& out) {
-  user_rescheduled told{user_, t.change, t.ticket};
-  for (const auto& [id, r] : state_.reservations)
-    if (r.state == reservation_state::confirmed && !told.reservation)
-      told.reservation = id;
-  if (t.of_booking ? told.reservation == t.of_booking : told.ticket || told.reservation)
-    out.push_back(fact{std::move(told)});
-}
-
-void session::on(const moment&, const close_visit& t, effects& out) {
-  if (!state_.admission || state_.admission->ticket != t.ticket)
-    return;
-  state_.admission.reset();
-  std::vector<hold_id> unpaid;
-  for (const auto& [id, h] : state_.holds)
-    if (!pinning_.contains(id) && !state_.offers.contains(id)) // a payment that began in this very entry goes on
-      unpaid.push_back(id);
-  for (const auto& id : unpaid)
-    drop_hold(id, out);
-}
-
-bool session::is_admitted(const moment& at, const admission_id& id) const {
-  return state_.admission && state_.admission->id == id && at.now.log < state_.admission->expires;
-}
-
-stock_at session::block_of(const priced_part& part) const {
-  return entity_ref::of_stock(event_, part.block, part.area);
-}
-
-std::optional<reply> session::answered_before(const moment& at, const idempotency& once) {
-  forget_old_keys(at.now.log);
-  if (std::any_of(asking_.begin(), asking_.end(), [&](const auto& a) { return a.second.once.key == once.key; }) ||
-      std::any_of(pinning_.begin(), pinning_.end(),
-                  [&](const auto& p) { return p.second.request.once.key == once.key; }))
-    return refusal{errc::idempotency_key_in_use, "the first request with this key is still running", {}};
-  auto known = state_.keys.find(once.key);
-  if (known == state_.keys.end()) {
-    if (state_.keys.size() >= keys_max)
-      return refusal{errc::rate_limited, "too many idempotency keys within 24 hours", {}};
-    return std::nullopt;
-  }
-  const auto& r = known->second;
-  if (r.once != once && !is_planted(planted::any_request))
-    return another_request();
-  return answer_again(r);
-}
-
-/// A remembered secret that the cluster no longer has is from before it was restored: then the key alone has to do.
-reply session::answer_repeat(const ask_repeat& q) const {
-  if (q.forms.empty())
-    return another_request();
-  auto is_same = [&q](const idempotency& once) {
-    auto form = std::ranges::find(q.forms, once.secret, &idempotency::secret);
-    return form == q.forms.end() || form->request == once.request;
-  };
-  const auto& key = q.forms.front().key;
-  if (const auto* refused = state_.refusals.find(key))
-    return is_same(refused->once) ? refused->why : another_request();
-  auto known = state_.keys.find(key);
-  return known != state_.keys.end() && is_same(known->second.once) ? answer_again(known->second) : another_request();
-}
-
-reply session::answer_again(const remembered& r) const {
-  if (r.hold)
-    return *r.hold; // to the byte what was said first
-  const auto& made = state_.reservations.at(*r.reservation);
-  auto replay = describe(*r.reservation, made);
-  // What was said then: a payment is answered the moment it begins. Only the link and its deadline are the present ones.
-  if (!made.bought.empty())
-    replay.parts = made.bought;
-  replay.ref = {};
-  replay.refunds.clear();
-  replay.dispute = dispute_state::none;
-  replay.state = r.first_state;
-  replay.reason.clear();
-  replay.changed = replay.created;
-  replay.silent_since.reset();
-  return replay;
-}
-
-bool session::is_under_way(const request_hold& c) const {
-  auto asked = asking_.find(c.hold);
-  return asked != asking_.end() && asked->second.once == c.once;
-}
-
-bool session::is_under_way(const pay_hold& c) const {
-  auto asked = pinning_.find(c.hold);
-  return asked != pinning_.end() && asked->second.request.reservation == c.reservation &&
-         asked->second.request.once == c.once;
-}
-
-void session::forget_old_keys(log_time now) {
-  if (now < no_key_ends_before_)
-    return;
-  no_key_ends_before_ = now + key_retention; // those that come later end later
-  std::erase_if(state_.keys, [&](const auto& entry) {
-    auto ends = entry.second.at + key_retention;
-    if (ends <= now)
-      return true;
-    no_key_ends_before_ = std::min(no_key_ends_before_, ends);
-    return false;
-  });
+  auto refusals = state_.refusals.next_deadline();
+  auto payments = state_.reservations.next_deadline();
+  return refusals && (!payments || *refusals < *payments) ? refusals : payments;
 }
 
 } // namespace sluice::domain

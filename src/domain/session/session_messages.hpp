@@ -8,6 +8,7 @@
 #include "domain/box_office/box_office_messages.hpp"
 #include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_messages.hpp"
+#include "domain/feature_level.hpp"
 #include "domain/payment/checkout_messages.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/payment/refund_messages.hpp"
@@ -266,7 +267,7 @@ struct retry_charge {
 
   static void fields(auto& m, auto& f) { f(1, m.reservation); }
 
-  static std::uint32_t level() { return 4; }
+  static std::uint32_t level() { return payment_recovery_level; }
 };
 
 /// Tell of a session to itself: another command of this entry is pinning the same hold, so this one waits for the result.

@@ -74,7 +74,7 @@ TEST_CASE_METHOD(art_sale, "area cancellation: a payment under way ends first", 
     CHECK(of("ann").state().holds.at(h.hold).amount == 5'000);
   }
   CHECK(the_area(art).counts() == stock_counts{});
-  CHECK(of("ann").state().cancelled.empty());
+  CHECK(of("ann").state().cancelled_areas.empty());
 }
 
 TEST_CASE_METHOD(art_sale, "area cancellation: an older file sells the area again only by force",

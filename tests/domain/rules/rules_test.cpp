@@ -186,7 +186,7 @@ TEST_CASE("rules: buyer groups come from access codes and claims, with each join
   CHECK(g.is_refused("ann", {one(maths)}).rule->kind == rule_kind::area);
 
   g.enter(join{"bob", true, {}, {}, {"year4", "gone"}});
-  CHECK(g.of("bob").state().groups == std::vector<std::string>{"year4"});
+  CHECK(g.of("bob").state().groups.names() == std::vector<std::string>{"year4"});
   g.holds("bob", {one(maths)});
   g.leave("bob");
   g.enter("bob");

@@ -4,7 +4,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_correction.hpp"
-#include "domain/session/session.hpp"
+#include "domain/payment/checkout_handler.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -323,8 +323,8 @@ void money_checker::check_failed(const entry_stamp& at, const reservation_id& id
   if (stage && stage != hold_stage::held)
     return fail(at, id, "it failed, but its seats are neither held nor free");
   // The hold does not return if the page could not be closed in time.
-  bool may_be_unclosed = b.has_link && at.log - b.began >= domain::session::closing_wait;
-  if (!stage && failures_[b.hold] < domain::session::declines_max && !may_be_unclosed && stock_.must_keep(at, b.hold))
+  bool may_be_unclosed = b.has_link && at.log - b.began >= domain::checkout_handler::closing_wait;
+  if (!stage && failures_[b.hold] < domain::declines_max && !may_be_unclosed && stock_.must_keep(at, b.hold))
     return fail(at, id, "it failed, and its seats went before the hold's own end");
   run_.counts[deed::kept] += stage ? 1 : 0;
 }

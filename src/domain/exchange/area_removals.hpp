@@ -1,0 +1,41 @@
+// Takes cancelled areas out of a session's holds and bookings. A payment's amount is fixed, so a hold that is being paid for
+// keeps its areas until the payment is decided.
+#pragma once
+
+#include "domain/exchange/exchange_state.hpp"
+
+#include <map>
+
+namespace sluice::domain {
+
+class item_exchanger;
+class reservation_table;
+class session_holds;
+struct buyer_view;
+struct session_context;
+
+class area_removals {
+public:
+  struct dependencies {
+    const session_context& ctx;
+    const buyer_view& buyer;
+    session_holds& holds;
+    reservation_table& reservations;
+    const item_exchanger& exchanger;
+  };
+
+  bool empty() const { return pending_.empty(); }
+
+  void on(const dependencies& d, const areas_cancelled& t);
+  /// Removes the areas that no payment keeps any more.
+  void advance(const dependencies& d);
+
+  static void fields(auto& m, auto& f) { f(121, m.pending_); }
+
+  bool operator==(const area_removals&) const = default;
+
+private:
+  std::map<hold_id, pending_cancellation> pending_;
+};
+
+} // namespace sluice::domain

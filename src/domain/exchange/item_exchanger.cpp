@@ -1,0 +1,141 @@
+#include "domain/exchange/item_exchanger.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/exchange/exchange_rules.hpp"
+#include "domain/payment/refund_ledger.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+std::optional<refusal> why_booking_is_fixed(const reservation& r, refund_source source) {
+  auto refuse = [](std::string detail) { return refusal{errc::not_exchangeable, std::move(detail), {}}; };
+  bool is_external = r.pay.method == payment_method::external;
+  if (source == refund_source::buyer && is_external)
+    return refusal{
+        errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
+  if (source == refund_source::buyer && r.box_office)
+    return refusal{
+        errc::cancellation_closed, "this reservation was made by the organiser; ask the organiser to change it", {}};
+  if (source == refund_source::shop && !is_external)
+    return refuse("the reservation was not booked by the shop; an operator can exchange its items");
+  if (r.state != reservation_state::confirmed)
+    return refuse("only a confirmed reservation can be changed; this one is " + std::string{word_of(r.state)});
+  if (r.is_disputed())
+    return refuse("the payment is disputed, so its items cannot be exchanged");
+  if (r.refunds.size() >= refunds_max)
+    return refuse("the reservation has " + std::to_string(refunds_max) + " refunds; it can only be cancelled");
+  return std::nullopt;
+}
+
+refusal item_not_owned() {
+  return {errc::item_not_owned, "not all of the items to give are in it; they may have been exchanged or returned", {}};
+}
+
+} // namespace
+
+std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items& c,
+                                                           const std::vector<wanted_part>& give) const {
+  const std::vector<priced_part>* parts = nullptr;
+  const reservation* booking = nullptr;
+  if (c.of_hold) {
+    const auto* h = holds_.find(*c.of_hold);
+    if (h == nullptr)
+      return buyer_.unknown_hold(*c.of_hold);
+    if (buyer_.pins.contains(*c.of_hold))
+      return payment_running_refusal();
+    if (buyer_.offers.contains(*c.of_hold))
+      return refusal{errc::not_exchangeable, "an offer from a waiting list can only be accepted or declined", {}};
+    parts = &h->parts;
+  } else {
+    booking = reservations_.find(*c.reservation);
+    if (booking == nullptr)
+      return refusal{errc::reservation_unknown, {}, {}};
+    if (auto why = why_booking_is_fixed(*booking, c.source))
+      return std::move(*why);
+    parts = &booking->parts;
+  }
+  if (history_.of(booking != nullptr ? booking->hold : *c.of_hold).size() >= exchanges_max)
+    return refusal{errc::not_exchangeable, "at most " + std::to_string(exchanges_max) + " exchanges are allowed", {}};
+  auto divided = divide(*parts, give);
+  if (!divided)
+    return item_not_owned();
+  if (booking != nullptr && c.source == refund_source::buyer && booking->tickets.would_void_used(*parts, divided->kept))
+    return refusal{errc::already_checked_in, "a ticket that is checked in cannot be exchanged", {}};
+  return std::move(*divided);
+}
+
+std::optional<refusal> item_exchanger::complete(const exchange_items& c, const hold_spec& spec,
+                                                const std::vector<priced_part>& taken) const {
+  // Other commands of this entry may have paid for the hold, or returned or checked in the items.
+  auto divided = split(c, wanted_of(spec.gives));
+  if (const auto* parts = std::get_if<divided_parts>(&divided);
+      parts != nullptr && price_of(parts->returned) != price_of(spec.gives))
+    divided = item_not_owned();
+  if (auto* why = std::get_if<refusal>(&divided)) {
+    for (const auto& part : net_parts(taken, spec.gives))
+      ctx_.tell_stock(part, release_hold_part{spec.hold, 0});
+    return std::move(*why);
+  }
+  auto& [gave, kept] = std::get<divided_parts>(divided);
+  items_exchanged change{c.reservation, {}, ctx_.user, std::move(gave), taken, joined(kept, taken)};
+  change.source = c.source;
+  change.reason = c.reason;
+  change.by = clipped(c.by, reason_max);
+  change.hold = c.of_hold ? *c.of_hold : reservations_.at(*c.reservation).hold;
+  history_.add(change.hold, c);
+  if (c.of_hold)
+    change_hold(std::move(change), spec.hold);
+  else
+    change_booking(std::move(change), spec.hold);
+  return std::nullopt;
+}
+
+void item_exchanger::change_hold(items_exchanged change, const std::optional<hold_id>& from) const {
+  const auto& h = holds_.at(change.hold);
+  replace_parts({change.hold, 0, h.deadline, ctx_.user, {}, {}, from}, h.parts, change.parts);
+  holds_.set_parts(change.hold, change.parts);
+  change.currency = h.currency;
+  ctx_.record(std::move(change));
+}
+
+void item_exchanger::change_booking(items_exchanged change, const hold_id& from) const {
+  auto r = reservations_.open(ctx_, *change.reservation);
+  replace_parts({r->hold, r->fence, {}, ctx_.user, {}, {}, from}, r->parts, change.parts);
+  if (auto more = std::int64_t{count_of(change.parts)} - r->count(); more != 0)
+    ctx_.tell_event(sale_settled{more, 0, {}, 0});
+  r->tickets.replace(r->parts, change.parts, ticket_status::exchanged);
+  if (r->bought.empty())
+    r->bought = r->parts;
+  r->parts = change.parts;
+  r->changed = ctx_.now.wall;
+  refund_record refund;
+  auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(change.took);
+  refund.amount = std::min(price_of(change.gave) - new_price, r->left());
+  refund.source = change.source;
+  refund.reason = change.reason;
+  refund.by = change.by;
+  change.refund = refund.amount;
+  change.currency = r->currency;
+  ctx_.record(std::move(change));
+  if (refund.amount > 0)
+    make_refund(r, std::move(refund), {});
+  else
+    r.announce();
+}
+
+void item_exchanger::replace_parts(replace_part change, const std::vector<priced_part>& before,
+                                   const std::vector<priced_part>& after) const {
+  for (auto& block : block_changes(before, after)) {
+    if (block.after.empty() && is_planted(planted::exchange_keeps_old))
+      continue;
+    change.before = std::move(block.before);
+    change.after = std::move(block.after);
+    ctx_.tell_stock(block, change);
+  }
+}
+
+} // namespace sluice::domain

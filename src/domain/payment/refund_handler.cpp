@@ -1,0 +1,212 @@
+#include "domain/payment/refund_handler.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/definition/cancel_policy.hpp"
+#include "domain/exchange/exchange_rules.hpp"
+#include "domain/idempotency/request_keys.hpp"
+#include "domain/money.hpp"
+#include "domain/payment/dispute_failures.hpp"
+#include "domain/payment/refund_ledger.hpp"
+#include "domain/session/session_context.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr const char* disputed_text =
+    "the payment is disputed, so a refund could pay the buyer twice; answer the dispute "
+    "at the provider, or return the seats with an amount of 0";
+
+constexpr const char* box_office_text = "this reservation was made by the organiser; ask the organiser to change it";
+
+std::optional<refusal> why_malformed(const refund_reservation& c) {
+  if (c.key.empty())
+    return refusal{errc::idempotency_key_missing, "a refund needs an idempotency key", {}};
+  if (c.key.size() > refund_key_max)
+    return refusal{errc::idempotency_key_invalid, "must be at most " + std::to_string(refund_key_max) + " bytes", {}};
+  if (c.reason.size() > reason_max)
+    return refusal{errc::bad_value, "reason must be at most " + std::to_string(reason_max) + " bytes", {}};
+  if (c.amount && *c.amount < 0)
+    return refusal{errc::bad_value, "amount must not be below 0", {}};
+  if (c.all_seats && !c.parts.empty())
+    return refusal{errc::bad_value, "name either all seats or some of them", {}};
+  bool is_return = c.source == refund_source::buyer && !c.parts.empty() && !c.amount;
+  if (c.source != refund_source::admin && c.source != refund_source::shop && !is_return)
+    return refusal{errc::bad_value, "only an operator or the shop can request a refund", {}};
+  return std::nullopt;
+}
+
+std::optional<refusal> why_buyer_cannot_return(const reservation& r, const refund_reservation& c) {
+  if (r.pay.method == payment_method::external)
+    return refusal{
+        errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
+  if (r.box_office)
+    return refusal{errc::cancellation_closed, box_office_text, {}};
+  if (r.state != reservation_state::confirmed)
+    return refusal{errc::not_cancellable,
+                   "only items of a confirmed reservation can be returned; this one is " +
+                       std::string{word_of(r.state)},
+                   {}};
+  if (r.is_disputed())
+    return refusal{errc::not_cancellable, "the payment is disputed; contact the organiser", {}};
+  auto parts = divide(r.parts, c.parts);
+  if (!parts)
+    return refusal{errc::item_not_owned, "the reservation does not have all of these items any more", {}};
+  if (r.tickets.would_void_used(r.parts, parts->kept))
+    return refusal{errc::already_checked_in, "a ticket that is checked in cannot be returned", {}};
+  return std::nullopt;
+}
+
+struct refund_plan {
+  divided_parts parts;
+  std::int64_t amount = 0;
+};
+
+std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c) {
+  auto refuse = [](errc why, std::string detail) { return refusal{why, std::move(detail), {}}; };
+  if (c.source == refund_source::shop && r.pay.method != payment_method::external)
+    return refuse(errc::not_refundable, "the reservation was not booked by the shop; an operator can refund it");
+  bool is_confirmed = r.state == reservation_state::confirmed;
+  if (!is_confirmed && r.cancelled_by == 0)
+    return refuse(errc::not_refundable,
+                  "the reservation is " + std::string{word_of(r.state)} + ", and has nothing to refund");
+  if (!is_confirmed && !c.parts.empty())
+    return refuse(errc::not_refundable, "the reservation is cancelled and has no seats");
+  auto parts = is_confirmed ? divide(r.parts, c.parts) : std::optional{divided_parts{}};
+  if (!parts)
+    return missing_items_refusal();
+  if (c.all_seats || (c.parts.empty() && !c.amount))
+    std::swap(parts->returned, parts->kept);
+  auto left = is_planted(planted::refunds_too_much) ? r.amount : r.left();
+  auto amount = c.amount.value_or(c.parts.empty() ? left : std::min(price_of(parts->returned), left));
+  if (amount > left)
+    return refuse(errc::refund_too_large,
+                  "only " + amount_text(left, r.currency) + " " + r.currency + " is left to refund");
+  if (amount == 0 && parts->returned.empty())
+    return is_confirmed
+               ? refuse(errc::bad_value, "a refund without seats needs an amount above 0")
+               : refuse(errc::not_refundable, "the reservation is cancelled, and nothing more is to be refunded");
+  if (amount > 0 && r.is_disputed())
+    return refuse(errc::not_refundable, disputed_text);
+  if (r.refunds.size() >= refunds_max && !(is_confirmed && parts->kept.empty()))
+    return refuse(errc::not_refundable, "the reservation has " + std::to_string(refunds_max) +
+                                            " refunds; it can only be cancelled as a whole");
+  return refund_plan{std::move(*parts), amount};
+}
+
+} // namespace
+
+void refund_handler::on(const cancel_reservation& c) {
+  auto r = reservations_.open_or_refuse(ctx_, c.reservation);
+  if (!r)
+    return;
+  if (r->pay.method == payment_method::external && !c.by_operator)
+    return ctx_.refuse(errc::cancellation_closed,
+                       "this reservation was made through a shop; ask the shop to cancel it");
+  if (r->box_office && !c.by_operator)
+    return ctx_.refuse(errc::cancellation_closed, box_office_text);
+  if (r->state == reservation_state::confirmed) {
+    if (r->is_disputed() && !c.by_operator)
+      return ctx_.refuse(errc::not_cancellable, "the payment is disputed; contact the organiser");
+    if (ctx_.now.level >= cancel_deadline_level && !c.by_operator) // answered when the event has replied, in this entry
+      return ctx_.tell_event(ask_cancel_deadline{ctx_.user, c.reservation});
+    cancel_booking(r, refund_by(refund_source::admin));
+  } else if (r->cancelled_by == 0 && !r->is_cancelled_without_record()) { // otherwise the same answer again
+    return ctx_.refuse(errc::not_cancellable,
+                       "only a confirmed reservation can be cancelled; this one is " + std::string{word_of(r->state)});
+  }
+  r.respond();
+}
+
+void refund_handler::on(const cancel_deadline_is& t) {
+  // Another command of this entry may have assigned the reservation to somebody else, or cancelled it.
+  auto r = reservations_.open_or_refuse(ctx_, t.reservation);
+  if (!r)
+    return;
+  if (r->state == reservation_state::confirmed) {
+    if (auto why = why_too_late(t.deadline, ctx_.now.wall); why && !(t.deadline && is_planted(planted::cancels_late)))
+      return ctx_.respond(std::move(*why));
+    if (r->tickets.would_void_used(r->parts, {}))
+      return ctx_.refuse(errc::already_checked_in, "a ticket of this booking was used; contact the organiser");
+    cancel_booking(r, refund_by(refund_source::buyer));
+  }
+  r.respond();
+}
+
+void refund_handler::refund(const refund_reservation& c, const return_deadline_is* deadline) {
+  auto r = reservations_.open_or_refuse(ctx_, c.reservation);
+  if (!r)
+    return;
+  if (auto why = why_malformed(c))
+    return ctx_.respond(std::move(*why));
+  auto digest = digest_of(c);
+  for (const auto& known : r->digests)
+    if (r->refunds.at(known.number - 1).key == c.key)
+      return known.hash == digest
+                 ? r.respond()
+                 : ctx_.refuse(errc::idempotency_key_reused, "the key was used for another refund of this reservation");
+  if (c.source == refund_source::buyer) {
+    if (auto why = why_buyer_cannot_return(*r, c))
+      return ctx_.respond(std::move(*why));
+    if (deadline == nullptr) // answered when the event has replied, in this entry
+      return ctx_.tell_event(ask_return_deadline{ctx_.user, c});
+    if (auto why = why_too_late(deadline->deadline, ctx_.now.wall))
+      return ctx_.respond(std::move(*why));
+  }
+  auto planned = plan_refund(*r, c);
+  if (auto* why = std::get_if<refusal>(&planned))
+    return ctx_.respond(std::move(*why));
+  auto& plan = std::get<refund_plan>(planned);
+  auto record = refund_by(c.source, c.reason, c.by);
+  record.amount = plan.amount;
+  record.key = c.key;
+  if (!is_planted(planted::refunds_twice))
+    r->digests.push_back({static_cast<std::uint32_t>(r->refunds.size()) + 1, digest});
+  make_refund(r, std::move(record), std::move(plan.parts));
+  r.respond();
+}
+
+void refund_handler::on(const resolve_refund& c) {
+  auto r = reservations_.open_or_refuse(ctx_, c.reservation);
+  if (!r)
+    return;
+  if (c.number == 0 || c.number > r->refunds.size())
+    return ctx_.refuse(errc::not_found, "the reservation has no refund with this number");
+  if (c.reason.size() > reason_max)
+    return ctx_.refuse(errc::bad_value, "reason must be at most " + std::to_string(reason_max) + " bytes");
+  auto& owed = r->refunds[c.number - 1];
+  if (owed.state == refund_state::resolved) {
+    if (c.retry != (owed.replaced_by != 0))
+      return ctx_.refuse(errc::action_not_allowed,
+                         c.retry ? "the refund was resolved without a retry"
+                                 : "the refund was replaced by refund " + std::to_string(owed.replaced_by));
+    if (ctx_.now.level >= appeals_level && !c.retry && is_settled_by_dispute(owed.failure)) {
+      // The operator has paid it, so a won appeal must not make it owed again.
+      owed.failure = owed.failure == dispute_lost_failure ? disputed_failure : uncertain_failure;
+      move_refund(r, c.number, refund_state::resolved, &c);
+      advance_refunds(r);
+    }
+  } else if (!owed.is_owed()) {
+    return ctx_.refuse(errc::action_not_allowed, "only a FAILED or UNCERTAIN refund can be resolved; this one is " +
+                                                     std::string{word_of(owed.state)});
+  } else if (c.retry && r->is_disputed()) {
+    return ctx_.refuse(errc::not_refundable, "the payment is disputed, so a retry could pay the buyer twice");
+  } else if (c.retry && r->refunds.size() >= 2 * refunds_max) {
+    return ctx_.refuse(errc::not_refundable, "the reservation has too many refunds; pay the buyer in another way");
+  } else {
+    auto retry = refund_by(owed.source == refund_source::provider ? refund_source::admin : owed.source, c.reason, c.by);
+    retry.amount = owed.amount;
+    if (c.retry)
+      owed.replaced_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+    move_refund(r, c.number, refund_state::resolved, &c);
+    if (c.retry)
+      add_refund(r, std::move(retry), false);
+    advance_refunds(r);
+  }
+  r.respond();
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,200 @@
+#include "domain/payment/refund_ledger.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/payment/dispute_failures.hpp"
+#include "domain/payment/provider_calls.hpp"
+#include "domain/session/session_context.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+constexpr std::chrono::minutes refund_timeout{5}; // until an unanswered refund of a cancellation is STUCK
+
+refund_moved refund_fact(reservation_handle r, std::uint32_t number) {
+  refund_moved moved{r.id(), r.context().user, r->currency, r->refunds.at(number - 1)};
+  moved.refund.key.clear();
+  moved.cancels = r->cancelled_by != 0;
+  moved.is_by_hand = r->box_office.has_value();
+  return moved;
+}
+
+void accept_refund(reservation_handle r, std::uint32_t number, const charge_settled& c) {
+  auto& refund = r->refunds.at(number - 1);
+  refund_report made{{}, number, refund.amount, refund_state::succeeded};
+  if (c.report)
+    for (const auto& named : c.report->refunds)
+      if (named.number == number && named.state <= refund_state::failed)
+        made = named;
+  // After a restore, the provider can have a refund with this number that the cluster has lost. A retry gets a new number.
+  bool is_less_than_rest = made.amount < refund.amount && c.payment == payment_state::refunded;
+  auto has_same_id = [&](const refund_record& other) {
+    return &other != &refund && other.provider_id == made.provider_id;
+  };
+  if (!made.provider_id.empty() && ((made.amount != refund.amount && !is_less_than_rest) ||
+                                    std::any_of(r->refunds.begin(), r->refunds.end(), has_same_id))) {
+    refund.failure = "NUMBER_USED_BEFORE_RESTORE";
+    return move_refund(r, number, refund_state::failed);
+  }
+  refund.provider_id = clipped(made.provider_id, reason_max);
+  refund.failure = clipped(made.failure, reason_max);
+  // The provider had less left: the difference was refunded there before.
+  auto earlier = refund_by(refund_source::provider);
+  earlier.state = refund_state::succeeded;
+  earlier.amount = refund.amount - std::clamp<std::int64_t>(made.amount, 0, refund.amount);
+  refund.amount -= earlier.amount;
+  move_refund(r, number, made.state);
+  if (earlier.amount > 0)
+    add_refund(r, std::move(earlier), false);
+}
+
+} // namespace
+
+refund_record refund_by(refund_source source, std::string_view reason = {}, std::string_view by = {}) {
+  refund_record refund;
+  refund.source = source;
+  refund.reason = clipped(reason, reason_max);
+  refund.by = clipped(by, reason_max);
+  return refund;
+}
+
+void cancel_booking(reservation_handle r, refund_record refund) {
+  const auto& ctx = r.context();
+  if (ctx.now.level >= accounts_level) {
+    refund.amount = r->left();
+    withhold_if_disputed(*r, refund);
+    return make_refund(r, std::move(refund), {r->parts, {}});
+  }
+  r.return_seats(r->parts, {});
+  if (!is_planted(planted::keeps_sold))
+    ctx.tell_event(sale_settled{-std::int64_t{r->count()}, -r->amount});
+  if (r->amount == 0)
+    return r.move_to(reservation_state::cancelled);
+  r->pay.give_up = ctx.now.log + refund_timeout;
+  r.move_to(reservation_state::refund_pending);
+  call_provider(r, charge_step::refund);
+  count_charges(r, 1);
+}
+
+void make_refund(reservation_handle r, refund_record refund, divided_parts parts) {
+  const auto& ctx = r.context();
+  r.return_seats(parts.returned, parts.kept);
+  if (!parts.returned.empty() && parts.kept.empty()) {
+    r->cancelled_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+    r->pay.give_up = ctx.now.log + refund_timeout;
+  } else if (!parts.returned.empty()) {
+    if (r->bought.empty())
+      r->bought = r->parts;
+    r->tickets.replace(r->parts, parts.kept, ticket_status::refunded);
+    r->parts = std::move(parts.kept);
+  }
+  refund.parts = std::move(parts.returned);
+  add_refund(r, std::move(refund), true);
+  advance_refunds(r);
+}
+
+void add_refund(reservation_handle r, refund_record refund, bool is_new) {
+  const auto& ctx = r.context();
+  refund.number = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+  refund.created = ctx.now.wall;
+  if (refund.amount == 0 || is_paid_outside(r->pay.method))
+    refund.state = refund_state::succeeded; // there is nothing to send
+  if (refund.is_owed())
+    ctx.tell_event(charges_changed{.failed = 1, .owed = refund.amount});
+  bool cancels = refund.number == r->cancelled_by;
+  if (is_new && !(cancels && is_planted(planted::keeps_sold)))
+    ctx.tell_event(sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.amount});
+  r->refunds.push_back(std::move(refund));
+  auto added = refund_fact(r, r->refunds.back().number);
+  added.is_new = is_new;
+  ctx.record(std::move(added));
+}
+
+void move_refund(reservation_handle r, std::uint32_t number, refund_state state, const resolve_refund* resolution) {
+  const auto& ctx = r.context();
+  auto& refund = r->refunds.at(number - 1);
+  bool was_owed = refund.is_owed();
+  auto before = std::exchange(refund.state, state);
+  if (refund.is_owed() != was_owed)
+    ctx.tell_event(charges_changed{.failed = was_owed ? -1 : 1, .owed = was_owed ? -refund.amount : refund.amount});
+  auto moved = refund_fact(r, number);
+  moved.before = before;
+  if (resolution != nullptr) {
+    moved.by = clipped(resolution->by, reason_max);
+    moved.note = resolution->reason;
+  }
+  ctx.record(std::move(moved));
+}
+
+void advance_refunds(reservation_handle r) {
+  const auto& ctx = r.context();
+  // The bank has repaid the buyer. A refund that was under way can also fail after that.
+  if (ctx.now.level >= appeals_level && r->dispute == dispute_state::lost)
+    for (auto& refund : r->refunds)
+      if (refund.is_owed()) {
+        refund.failure =
+            refund.state == refund_state::uncertain ? dispute_lost_uncertain_failure : dispute_lost_failure;
+        move_refund(r, refund.number, refund_state::resolved);
+      }
+  if (const auto* next = r->pay.step ? nullptr : r->next_refund()) {
+    auto before = r->refunded_at_provider();
+    r->pay.refunding = refund_call{next->number, before, before + next->amount == r->amount, r->pay.refund_attempts};
+    r->pay.generation = 0;
+    r->pay.give_up = ctx.now.log + refund_timeout;
+    call_provider(r, charge_step::refund);
+    count_charges(r, 1);
+  }
+  if (auto state = r->cancelled_by != 0 ? r->cancelled_state() : r->state; state != r->state) {
+    r->reason = state == reservation_state::refund_failed ? "REFUND_REFUSED" : "";
+    return r.move_to(state);
+  }
+  r->changed = ctx.now.wall;
+  r.announce();
+}
+
+void settle_refund(reservation_handle r, const charge_settled& c) {
+  const auto& ctx = r.context();
+  // The same key would meet the same error, and a new one could pay twice.
+  bool is_uncertain = c.outcome == charge_outcome::unknown && c.fault == call_fault::stored_error;
+  bool is_refused = c.outcome == charge_outcome::refused && ctx.now.level >= accounts_level &&
+                    c.fault != call_fault::key_refused && c.fault != call_fault::busy;
+  if (c.outcome != charge_outcome::done && !is_refused && !is_uncertain) {
+    if (r->state != reservation_state::confirmed)
+      r->reason = c.outcome == charge_outcome::refused ? "REFUND_REFUSED" : std::string{};
+    note_silence(r, !c.payment && c.outcome == charge_outcome::unknown);
+    return retry_later(r);
+  }
+  r->pay.silent_since.reset();
+  close_call(r);
+  auto call = std::exchange(r->pay.refunding, std::nullopt);
+  if (!call && c.outcome == charge_outcome::done) { // it began below feature level 5, and has no record
+    r->reason.clear();
+    r.move_to(reservation_state::refunded);
+    return count_charges(r, -1);
+  }
+  count_charges(r, -1);
+  auto failure = !is_refused ? std::string{uncertain_failure} : c.reason.empty() ? "REFUND_REFUSED" : c.reason;
+  auto failed = is_refused ? refund_state::failed : refund_state::uncertain;
+  r->pay.refunds_sent = call ? call->number : 1;
+  if (!call) { // money that is owed needs a record
+    auto owed = refund_by(refund_source::buyer);
+    owed.amount = r->amount;
+    owed.parts = r->parts;
+    owed.state = failed;
+    owed.failure = std::move(failure);
+    r->cancelled_by = 1;
+    r->pay.refund_attempts = r->pay.attempt;
+    add_refund(r, std::move(owed), false);
+  } else if (c.outcome == charge_outcome::done || is_planted(planted::forgets_failed_refund)) {
+    accept_refund(r, call->number, c);
+  } else {
+    r->refunds.at(call->number - 1).failure = std::move(failure);
+    move_refund(r, call->number, failed);
+  }
+  advance_refunds(r);
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,28 @@
+// The refunds of one reservation. From feature level 5 on, each is a record. Its seats go back on sale and its amount is
+// taken from what is left at once; the provider then gets one refund at a time, in order.
+#pragma once
+
+#include "domain/session/reservation_handle.hpp"
+#include "domain/session/session_messages.hpp"
+
+#include <cstdint>
+#include <string_view>
+
+namespace sluice::domain {
+
+refund_record refund_by(refund_source source, std::string_view reason = {}, std::string_view by = {});
+
+/// Returns the seats of a confirmed reservation and refunds what is left.
+void cancel_booking(reservation_handle r, refund_record refund);
+/// Returns `parts.returned`, and records and sends the refund. It cancels the reservation if no seat is kept.
+void make_refund(reservation_handle r, refund_record refund, divided_parts parts);
+/// Appends a record. `is_new`: its seats and amount leave the sale's totals.
+void add_refund(reservation_handle r, refund_record refund, bool is_new);
+void move_refund(reservation_handle r, std::uint32_t number, refund_state state,
+                 const resolve_refund* resolution = nullptr);
+/// Sends the next refund if none is being sent, and publishes the reservation in the state that its refunds give it.
+void advance_refunds(reservation_handle r);
+/// Applies the provider's answer to the refund that is being sent.
+void settle_refund(reservation_handle r, const charge_settled& c);
+
+} // namespace sluice::domain

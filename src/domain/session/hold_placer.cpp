@@ -1,0 +1,110 @@
+#include "domain/session/hold_placer.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/rules/group_membership.hpp"
+#include "domain/session/buyer_view.hpp"
+#include "domain/session/purchase_limit.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+void hold_placer::place(const request_hold& c) const {
+  // A hold never outlives the visit: its expiry is a promise, and after the visit nobody could pay for it.
+  auto deadline = std::min(ctx_.now.log + visit_->terms.hold_ttl, visit_->expires);
+  pending_hold hold;
+  hold.spec = {c.hold, hold_purpose::hold, c.parts, c.best, {}, deadline};
+  hold.once = c.once;
+  // Blocks know the current limit; the visit's may be from an earlier definition.
+  if (ctx_.now.level >= hold_terms_level)
+    hold.total = limit_.charge_party(ctx_, buyer_, hold.spec);
+  if (visit_->terms.routed || c.level() >= rules_level)
+    return route(std::move(hold));
+  hold.outstanding = c.parts.size();
+  for (const auto& part : c.parts)
+    if (part.area)
+      ctx_.out.emplace_back(tell{entity_ref::of_area(ctx_.event, part.block),
+                                 hold_places{c.hold, ctx_.user, part.quantity, deadline, hold.total}});
+    else
+      ctx_.out.emplace_back(tell{entity_ref::of_seat_block(ctx_.event, part.block),
+                                 hold_seats{c.hold, ctx_.user, part.seats, deadline, hold.total}});
+  pending_.add(std::move(hold));
+}
+
+void hold_placer::place(hold_spec spec) const {
+  auto total = limit_.charge_user(ctx_, buyer_, spec);
+  route({std::move(spec), {}, total});
+}
+
+void hold_placer::route(pending_hold&& hold) const {
+  route_hold t{ctx_.user, hold.spec};
+  for (const auto& [id, h] : buyer_.holds)
+    t.has.insert(t.has.end(), h.parts.begin(), h.parts.end());
+  for (const auto& [id, r] : buyer_.reservations)
+    if (counts_against_limit(r))
+      t.has.insert(t.has.end(), r.parts.begin(), r.parts.end());
+  for (const auto& [id, other] : pending_)
+    if (other.stage == hold_stage::direct)
+      t.asked.insert(t.asked.end(), other.spec.parts.begin(), other.spec.parts.end());
+    else
+      t.pending.push_back(id);
+  t.groups = groups_.names();
+  t.total = hold.total;
+  t.is_shared = !limit_.shares().holds.empty();
+  ctx_.tell_event(std::move(t));
+  hold.stage = hold_stage::at_event;
+  pending_.add(std::move(hold));
+}
+
+std::optional<settled_hold> hold_placer::settle(pending_hold&& replies) const {
+  auto outcome = outcome_of(replies);
+  if (std::holds_alternative<refusal>(outcome))
+    for (const auto& part : replies.held) {
+      ctx_.tell_stock(part, release_hold_part{replies.spec.hold, replies.spec.booking ? ctx_.index : 0});
+      if (is_planted(planted::releases_one_part))
+        break;
+    }
+  if (replies.needs_route && visit_) { // the visit is older than the setting
+    visit_.require_routing();
+    route({std::move(replies.spec), std::move(replies.once), replies.total});
+    return std::nullopt;
+  }
+  return settled_hold{std::move(replies.spec), std::move(replies.once), replies.stage == hold_stage::routed,
+                      std::move(outcome)};
+}
+
+std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) const {
+  bool is_routed = p.stage == hold_stage::routed;
+  if (p.routed.refused)
+    return *p.routed.refused;
+  if (!visit_ && p.spec.purpose == hold_purpose::hold && (p.why == errc::ok || p.needs_route))
+    return refusal{errc::not_admitted, {}, {}}; // the visit ended in this entry
+  if (p.why == errc::limit_per_user)
+    return over_limit_refusal(p.limit);
+  if (p.why != errc::ok) {
+    std::sort(p.taken.begin(), p.taken.end());
+    refusal why{p.why, p.why == errc::sale_stopped ? sale_stopped_text : "", std::move(p.taken)};
+    if (p.why == errc::seat_not_available && p.sold_out && p.spec.parts.size() + (p.spec.best ? 1 : 0) > 1)
+      why.rule = broken_rule{.kind = rule_kind::stock, .item = p.sold_out};
+    return why;
+  }
+  if (is_routed && !p.held.empty() && p.currency != p.routed.currency)
+    return refusal{errc::node_not_ready, "the event has just changed its currency; try again", {}};
+  session_hold h;
+  h.parts = std::move(is_routed ? p.routed.parts : p.held);
+  const auto& currency = is_routed ? p.routed.currency : p.currency;
+  bool is_old = currency.empty() || (is_planted(planted::charges_old_currency) && visit_);
+  h.currency = is_old ? visit_->terms.currency : currency;
+  h.deadline = p.spec.deadline;
+  h.expires = ctx_.now.wall + (h.deadline - ctx_.now.log);
+  h.amount = price_of(h.parts);
+  return h;
+}
+
+void hold_placer::record(const hold_spec& spec, const session_hold& h) const {
+  ctx_.record(
+      items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, groups_.names(), spec.terms.ignores_limits});
+}
+
+} // namespace sluice::domain

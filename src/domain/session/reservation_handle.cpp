@@ -1,0 +1,99 @@
+#include "domain/session/reservation_handle.hpp"
+
+#include "domain/session/session_context.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sluice::domain {
+
+reservation_reply describe_reservation(const reservation_id& id, const reservation& r) {
+  reservation_reply described{id,           r.hold,        r.state,   r.reason,  r.parts,
+                              r.amount,     r.currency,    r.created, r.changed, r.pay.silent_since,
+                              r.pay.method, r.pay.account, r.pay.ref};
+  if (const auto& checkout = r.pay.checkout) {
+    described.continue_url = checkout->terms.continue_url;
+    if (checkout->stage == checkout_stage::waiting) {
+      described.redirect_url = checkout->redirect_url;
+      described.pay_before = checkout->pay_before;
+    }
+  }
+  described.order_id = r.order_id;
+  described.refunds = r.refunds;
+  described.dispute = r.dispute;
+  described.restored = r.restored;
+  described.box_office = r.box_office;
+  return described;
+}
+
+void reservation_handle::move_to(reservation_state state) const {
+  auto& r = *record_;
+  reservation_moved moved{id(), r.hold, ctx_->user, state, r.count(), r.amount, r.reason};
+  if (ctx_->now.level >= payment_recovery_level) {
+    moved.currency = r.currency;
+    moved.parts = r.parts;
+    if (bool is_stuck = state == reservation_state::stuck; is_stuck != (r.state == reservation_state::stuck))
+      ctx_->tell_event(charges_changed{.stuck = is_stuck ? 1 : -1});
+  }
+  if (ctx_->now.level >= accounts_level) {
+    moved.method = r.pay.method;
+    moved.account = r.pay.account;
+    moved.ref = r.pay.ref;
+    moved.order_id = r.order_id;
+    moved.restored = r.restored;
+    moved.box_office = r.box_office;
+    auto last = std::find_if(r.refunds.rbegin(), r.refunds.rend(),
+                             [](const auto& refund) { return refund.source != refund_source::provider; });
+    if (last != r.refunds.rend()) {
+      moved.refund = *last;
+      moved.refund->key.clear();
+      moved.refund->parts.clear();
+    }
+  }
+  if (state == reservation_state::failed)
+    r.contact = {};
+  r.state = state;
+  r.changed = ctx_->now.wall;
+  ctx_->record(std::move(moved));
+  announce();
+}
+
+void reservation_handle::announce() const {
+  ctx_->out.emplace_back(publish{reservation_update{ctx_->event, describe_reservation(id(), *record_), ctx_->user}});
+}
+
+void reservation_handle::respond() const {
+  ctx_->respond(describe_reservation(id(), *record_));
+}
+
+void reservation_handle::record_note(std::string what, std::string detail) const {
+  ctx_->record(payment_noted{id(), ctx_->user, std::move(what), std::move(detail), {}, record_->pay.ref});
+}
+
+void reservation_handle::record_contact() const {
+  if (const auto& contact = record_->contact; !contact.email.empty() || !contact.name.empty())
+    ctx_->record(contact_noted{ctx_->user, id(), contact.email, contact.name});
+}
+
+void reservation_handle::confirm_seats() const {
+  for (const auto& part : record_->parts)
+    ctx_->tell_stock(part, confirm_hold_part{record_->hold, record_->fence});
+}
+
+void reservation_handle::release_seats() const {
+  for (const auto& part : record_->parts)
+    ctx_->tell_stock(part, release_hold_part{record_->hold, record_->fence});
+}
+
+void reservation_handle::return_seats(const std::vector<priced_part>& returned,
+                                      const std::vector<priced_part>& kept) const {
+  for (const auto& part : returned) {
+    bool is_partial = std::any_of(kept.begin(), kept.end(), [&](const auto& k) { return k.block == part.block; });
+    give_back back{record_->hold, record_->fence, {}, part.quantity, is_partial};
+    for (const auto& seat : part.seats)
+      back.seats.push_back(seat.seat);
+    ctx_->tell_stock(part, std::move(back));
+  }
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,62 @@
+// The components of a session that are stored. Each owns its fields of `SessionRecord`.
+#pragma once
+
+#include "domain/exchange/area_removals.hpp"
+#include "domain/exchange/exchange_history.hpp"
+#include "domain/idempotency/key_store.hpp"
+#include "domain/idempotency/refusal_memory.hpp"
+#include "domain/rules/group_membership.hpp"
+#include "domain/rules/quota_usage.hpp"
+#include "domain/session/active_visit.hpp"
+#include "domain/session/purchase_limit.hpp"
+#include "domain/session/reservation_table.hpp"
+#include "domain/session/session_holds.hpp"
+#include "domain/tickets/contact_store.hpp"
+#include "domain/waitlist/offer_table.hpp"
+#include "domain/waitlist/standing_reporter.hpp"
+
+namespace sluice::domain {
+
+struct session_state {
+  active_visit visit;
+  session_holds holds;
+  reservation_table reservations;
+  key_store keys;
+  purchase_limit limit;
+  group_membership groups;
+  quota_usage quotas;
+  exchange_history exchanges;
+  area_removals cancelled_areas;
+  offer_table offers;
+  contact_store contact;
+  refusal_memory refusals;
+  standing_reporter standing;
+
+  bool empty() const {
+    return !visit && holds.empty() && reservations.empty() && keys.empty() && limit.shares().empty() &&
+           groups.names().empty() && contact.empty() && refusals.empty() && !standing.is_active();
+  }
+
+  /// In the order of the field numbers.
+  static void fields(auto& m, auto& f) {
+    active_visit::fields(m.visit, f);
+    session_holds::fields(m.holds, f);
+    reservation_table::fields(m.reservations, f);
+    key_store::fields(m.keys, f);
+    session_holds::ended_fields(m.holds, f);
+    purchase_limit::fields(m.limit, f);
+    group_membership::fields(m.groups, f);
+    quota_usage::fields(m.quotas, f);
+    exchange_history::fields(m.exchanges, f);
+    area_removals::fields(m.cancelled_areas, f);
+    offer_table::fields(m.offers, f);
+    standing_reporter::legacy_fields(m.standing, f);
+    contact_store::fields(m.contact, f);
+    f.unless(refusal_memory{}, 240, m.refusals);
+    standing_reporter::fields(m.standing, f);
+  }
+
+  bool operator==(const session_state&) const = default;
+};
+
+} // namespace sluice::domain

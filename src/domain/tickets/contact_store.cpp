@@ -1,0 +1,40 @@
+#include "domain/tickets/contact_store.hpp"
+
+#include "domain/session/reservation_table.hpp"
+#include "domain/session/session_context.hpp"
+#include "domain/tickets/check_in.hpp"
+
+#include <utility>
+
+namespace sluice::domain {
+
+void contact_store::on(const session_context& ctx, const set_offer_contact& c) {
+  if (auto why = why_not_storable(c.contact))
+    return ctx.respond(std::move(*why));
+  if (c.contact.email != contact_.email) {
+    contact_ = c.contact;
+    ctx.record(contact_noted{ctx.user, std::nullopt, c.contact.email});
+  } else if (!c.contact.muted) {
+    contact_.muted = false;
+  }
+  ctx.respond(done{});
+}
+
+contact_reply contact_store::ask(const ask_contact& q, const reservation_table& reservations) const {
+  if (!q.reservation && !empty())
+    return {contact_};
+  const reservation* latest = nullptr;
+  for (const auto& [id, r] : reservations)
+    if ((!q.reservation || id == *q.reservation) && was_confirmed(r) && !r.contact.email.empty() &&
+        (latest == nullptr || r.created > latest->created))
+      latest = &r;
+  return {latest != nullptr ? latest->contact : buyer_contact{}};
+}
+
+std::optional<refusal> why_not_storable(const buyer_contact& contact) {
+  if (!contact.email.empty() && contact.email.size() <= email_bytes_max)
+    return std::nullopt;
+  return refusal{errc::bad_value, "email must be 1 to " + std::to_string(email_bytes_max) + " characters", {}};
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,25 @@
+// Scans at the door, and requests to send a booking's tickets again.
+#pragma once
+
+#include "domain/session/reservation_table.hpp"
+#include "domain/tickets/ticket_messages.hpp"
+
+namespace sluice::domain {
+
+class ticket_handler {
+public:
+  ticket_handler(const session_context& ctx, reservation_table& reservations)
+      : ctx_{ctx}, reservations_{reservations} {}
+
+  void on(const check_in_ticket& c);
+  void on(const undo_check_in& c);
+  void on(const send_tickets& c);
+
+private:
+  const session_context& ctx_;
+  reservation_table& reservations_;
+};
+
+reply list_tickets(const ask_tickets& q, const reservation_table& reservations);
+
+} // namespace sluice::domain
