@@ -28,9 +28,9 @@ namespace sluice::actors {
 struct job_scheduler::job {
   std::string name;
   step run;
-  worker* pool = nullptr;
+  task_queue* queue = nullptr;
   std::chrono::milliseconds first_delay{};
-  std::mutex in_actor; // held while the actor uses `run` or `pool`
+  std::mutex in_actor; // held while the actor uses `run` or `queue`
   std::atomic<bool> is_stopped{false};
 };
 
@@ -38,7 +38,7 @@ namespace {
 
 using job_actor = caf::typed_actor<caf::reacts_to<job_due>, caf::reacts_to<job_rescheduled>>;
 
-constexpr std::chrono::milliseconds full_pool_retry_delay{100};
+constexpr std::chrono::milliseconds full_queue_retry_delay{100};
 
 job_rescheduled run_step(const job_scheduler::job& job, job_scheduler::time_point now) {
   if (job.is_stopped)
@@ -57,13 +57,13 @@ job_actor::behavior_type host_job(job_actor::pointer self, std::shared_ptr<job_s
   return {
       [self, job, reschedule](const job_due&) {
         std::lock_guard lock{job->in_actor};
-        if (job->is_stopped || job->pool == nullptr)
+        if (job->is_stopped || job->queue == nullptr)
           return reschedule(run_step(*job, self->clock().now()));
-        auto in_pool = [job, host = job_actor{self}, &clock = self->clock()] {
+        auto in_queue = [job, host = job_actor{self}, &clock = self->clock()] {
           caf::anon_send(host, run_step(*job, clock.now()));
         };
-        if (!job->pool->run(std::move(in_pool)))
-          reschedule({full_pool_retry_delay});
+        if (!job->queue->run(std::move(in_queue)))
+          reschedule({full_queue_retry_delay});
       },
       reschedule,
   };
@@ -77,21 +77,21 @@ job_scheduler::~job_scheduler() {
   stop();
 }
 
-void job_scheduler::add(std::string name, step run, worker* pool, std::chrono::milliseconds first_delay) {
+void job_scheduler::add(std::string name, step run, task_queue* queue, std::chrono::milliseconds first_delay) {
   auto& added = *jobs_.emplace_back(std::make_shared<job>());
   added.name = std::move(name);
   added.run = std::move(run);
-  added.pool = pool;
+  added.queue = queue;
   added.first_delay = first_delay;
 }
 
 void job_scheduler::every(std::chrono::milliseconds delay, std::string name, std::function<void(time_point)> run,
-                          worker* pool) {
+                          task_queue* queue) {
   auto repeat = [delay, run = std::move(run)](time_point now) {
     run(now);
     return std::optional{delay};
   };
-  add(std::move(name), std::move(repeat), pool);
+  add(std::move(name), std::move(repeat), queue);
 }
 
 void job_scheduler::start() {

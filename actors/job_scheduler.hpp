@@ -1,7 +1,7 @@
 // Runs background jobs. Each job is hosted by a typed actor with its own timer, so one job cannot delay another's timer.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/thread_pool.hpp"
 
 #include <caf/fwd.hpp>
 
@@ -21,20 +21,20 @@ public:
   /// Returns the delay before the next step; nothing ends the job.
   using step = std::function<std::optional<std::chrono::milliseconds>(time_point now)>;
 
-  /// `system` must outlive the scheduler and every pool given to it.
+  /// `system` must outlive the scheduler and every queue given to it.
   explicit job_scheduler(caf::actor_system& system);
   ~job_scheduler();
   job_scheduler(const job_scheduler&) = delete;
   job_scheduler& operator=(const job_scheduler&) = delete;
 
-  /// Adds a job, before `start`. Its steps run in its actor and must not block, unless they are given a `pool` to run in.
-  void add(std::string name, step run, worker* pool = nullptr, std::chrono::milliseconds first_delay = {});
+  /// Adds a job, before `start`. Its steps run in its actor and must not block, unless they are given a `queue` to run in.
+  void add(std::string name, step run, task_queue* queue = nullptr, std::chrono::milliseconds first_delay = {});
   /// Adds a job with a fixed delay.
   void every(std::chrono::milliseconds delay, std::string name, std::function<void(time_point now)> run,
-             worker* pool = nullptr);
+             task_queue* queue = nullptr);
 
   void start();
-  /// No step begins after this call. It waits for the steps that run in actors; to wait for one in a pool, stop the pool.
+  /// No step begins after this call. It waits for the steps that run in actors; to wait for one on a queue, stop the queue.
   void stop();
 
   struct job;

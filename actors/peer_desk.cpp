@@ -32,8 +32,8 @@ host_time host_now() {
 
 } // namespace
 
-peer_desk::peer_desk(cluster_router& routes, storage::log_store* store, hooks how)
-    : routes_{routes}, store_{store}, how_{std::move(how)} {}
+peer_desk::peer_desk(cluster_router& routes, storage::log_store* store, node_pools& pools, hooks how)
+    : routes_{routes}, store_{store}, pools_{pools}, how_{std::move(how)} {}
 
 peer_desk::~peer_desk() {
   stop();
@@ -50,7 +50,7 @@ void peer_desk::connect(link::links& links) {
   };
   h.given_up = how_.given_up;
   h.now = host_now;
-  transfer_ = std::make_unique<snapshot_transfer>(*store_, std::move(h));
+  transfer_ = std::make_unique<snapshot_transfer>(*store_, pools_.transfers, std::move(h));
 }
 
 void peer_desk::stop() {

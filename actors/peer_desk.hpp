@@ -3,8 +3,8 @@
 
 #include "actors/cluster_router.hpp"
 #include "actors/messages.hpp"
+#include "actors/node_pools.hpp"
 #include "actors/snapshot_transfer.hpp"
-#include "actors/worker.hpp"
 #include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
 
@@ -45,7 +45,7 @@ public:
   };
 
   /// `store` null: this node holds no replicas.
-  peer_desk(cluster_router& routes, storage::log_store* store, hooks how);
+  peer_desk(cluster_router& routes, storage::log_store* store, node_pools& pools, hooks how);
   ~peer_desk() override;
 
   /// Call before any traffic.
@@ -123,11 +123,12 @@ private:
 
   cluster_router& routes_;
   storage::log_store* store_;
+  node_pools& pools_;
   hooks how_;
   link::links* links_ = nullptr;
   std::unique_ptr<snapshot_transfer> transfer_;
-  worker reader_{"log-reader"};
-  worker slot_reader_{"slot-reader", 5};
+  task_queue reader_{pools_.reads};
+  task_queue slot_reader_{pools_.transfers};
 
   mutable std::mutex lock_;
   std::map<node_id, heard> heard_;

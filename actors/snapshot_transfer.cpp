@@ -17,8 +17,8 @@ constexpr std::size_t part_bytes = 256 * 1024;
 
 } // namespace
 
-snapshot_transfer::snapshot_transfer(storage::log_store& store, hooks how)
-    : store_{store}, how_{std::move(how)}, source_{store} {}
+snapshot_transfer::snapshot_transfer(storage::log_store& store, thread_pool& pool, hooks how)
+    : store_{store}, how_{std::move(how)}, source_{store}, giver_{pool}, taker_{pool} {}
 
 void snapshot_transfer::stop() {
   giver_.stop();

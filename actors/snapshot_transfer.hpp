@@ -2,7 +2,7 @@
 // need. The receiver sets the pace: it asks for one part per partition at a time, and again if a part is lost.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/thread_pool.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/snapshot_source.hpp"
 #include "cluster/partition/core.hpp"
@@ -20,7 +20,7 @@ class SnapshotPart;
 
 namespace sluice::actors {
 
-/// Thread-safe. Reads and writes checkpoints on two threads of its own.
+/// Thread-safe. Reads and writes checkpoints on two task queues.
 class snapshot_transfer {
 public:
   static constexpr std::size_t pulls_max = 4; // partitions pulled at a time; the others wait
@@ -33,7 +33,7 @@ public:
     std::function<host_time()> now;
   };
 
-  snapshot_transfer(storage::log_store& store, hooks how);
+  snapshot_transfer(storage::log_store& store, thread_pool& pool, hooks how);
 
   // ---- pulling ----
 
@@ -95,8 +95,8 @@ private:
   std::map<partition_id, std::uint64_t> begun_;
   std::uint64_t next_id_ = 1;
   figures figures_;
-  worker giver_{"snap-give", 5};
-  worker taker_{"snap-take", 5};
+  task_queue giver_;
+  task_queue taker_;
 };
 
 } // namespace sluice::actors

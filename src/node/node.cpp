@@ -53,6 +53,7 @@ struct node::components {
   std::atomic<bool> is_stopped{false};
   metrics::registry metrics;
   views::read_models models;
+  actors::node_pools pools;
 
   // Background jobs have their own actor system: they neither wait for a busy partition nor delay one. It is destroyed
   // last, since open calls hold handles of its actors.
@@ -68,27 +69,27 @@ struct node::components {
   actors::runtime sale_actors{settings.workers ? settings.workers
                                                : std::max(2u, std::thread::hardware_concurrency()) - 1};
   actors::cluster_router routes{who.self, who.incarnation, who.partitions};
-  rpc::questions calls{who.self, routes};
+  rpc::rpc_channel calls{who.self, routes};
   control::cluster& peers = attach_cluster();
   clock_service clocks{{who, settings.bridge, models, peers.lines(), calls, jobs, metrics}};
   replica_host replicas{{settings, who, folder, peers, clocks, routes, jobs, metrics}};
   std::function<std::vector<node_id>()> reachable_others = [this] { return peers.reachable_others(); };
   admission::payment_budget budget{{calls, jobs, metrics, reachable_others}};
   payment_service payments{{settings, who.seal_key, server.edge().limits.connections_max, sale_actors.system(), models,
-                            routes, calls, jobs, metrics, peers.published(), budget.gate()}};
+                            routes, calls, jobs, pools, metrics, peers.published(), budget.gate()}};
 
   std::function<bool(event_number)> leads = [this](event_number event) { return peers.leads(event); };
   std::function<std::shared_ptr<const auth::credentials>()> secrets = [this] { return server.secrets(); };
   std::function<void(const domain::note_deed&)> write_audit = [this](const auto& entry) { peers.note(entry); };
   std::chrono::seconds feed_retention{settings.feed_retention_seconds};
 
-  actors::read_pools pools;
   rpc::command_port commands{routes};
   delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
-  delivery::feed_reader feed{{&models, &calls, &routes, feed_retention, settings.payment.public_url},
-                             job_actors.system()};
+  delivery::feed_reader feed{
+      {&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system(), pools};
   delivery::consumer_watch consumers{
-      {{&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
+      {&pools,
+       {&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
        &calls,
        &routes,
        &metrics}};
@@ -96,12 +97,12 @@ struct node::components {
   indexing::follower indexes{
       {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
   analytics::analytics_service timelines{
-      {models, routes, calls, event_feeds, indexes,
+      {models, pools, calls, event_feeds, indexes,
        [this](const std::string& account) { return peers.payments_away_since(account).has_value(); }}};
-  support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds}};
+  support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds, pools}};
   audit::audit_jobs audits{
       {folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds, payments.accounts(),
-       job_actors.system(), std::chrono::seconds{settings.reconcile_seconds}, feed_retention, leads, secrets,
+       job_actors.system(), pools, std::chrono::seconds{settings.reconcile_seconds}, feed_retention, leads, secrets,
        [this](partition_id partition, const auto& records) { indexes.retract(partition, records); }}};
   admission::admission_job queues{{who.name, models, routes, calls, event_feeds, jobs, leads,
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
@@ -116,21 +117,21 @@ struct node::components {
                                      [this] { server.abuse().book.forget_users(); }}};
 
   staleness_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
-  idle_monitor idle{models, jobs};
-  resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, metrics}};
-  alert_service alerting{
-      {settings, who, peers, [this] { return health.latest_findings(); }, jobs, metrics, server.advertised_address()}};
+  idle_monitor idle{models, jobs, pools};
+  resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, pools, metrics}};
+  alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, pools, metrics,
+                          server.advertised_address()}};
   log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
   health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
                          resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); }, jobs,
                          metrics}};
-  startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, routes}};
+  startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, pools, routes}};
   backup_service backups{
       {backup_folder_of(settings), settings.backup_recipients, who, peers, routes, replicas.statuses(), calls, pools}};
-  backup_scheduler scheduled_backups{{settings, peers, backups, [this] { return health.has_served(); }, jobs, metrics}};
+  backup_scheduler scheduled_backups{
+      {settings, peers, backups, [this] { return health.has_served(); }, jobs, pools, metrics}};
   cluster_admin_service admin{{who, peers, backups, health, metrics}};
-  sale_report_service reports{
-      {models, routes, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
+  sale_report_service reports{{models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
 
@@ -138,6 +139,7 @@ control::cluster& node::components::attach_cluster() {
   control::cluster::parts p;
   p.who = &who;
   p.system = &job_actors.system();
+  p.pools = &pools;
   p.routes = &routes;
   p.models = &models;
   p.http_address = server.advertised_address();
@@ -231,7 +233,7 @@ void node::components::stop() {
   scheduled_backups.stop();
   backups.stop();
   alerting.stop();
-  pools.stop();
+  pools.stop_shared_queues();
   resources.stop();
   idle.stop();
   replicas.take_checkpoints();

@@ -75,7 +75,8 @@ TEST_CASE_METHOD(scheduled_jobs, "jobs: a step chooses the next delay, or ends t
 
 TEST_CASE_METHOD(scheduled_jobs,
                  "jobs: a step that blocks in a pool delays no other job, and is not repeated meanwhile", "[actors]") {
-  actors::worker pool{"test"};
+  actors::thread_pool threads{"test", 1};
+  actors::task_queue pool{threads};
   std::promise<void> release;
   auto wait_for_pool = [&] {
     std::promise<void> reached;

@@ -64,6 +64,7 @@ struct node_under_test {
   std::deque<partition::fetched> fetched;
   std::vector<std::uint64_t> given_up;
   std::atomic<host_time> now{host_time{}};
+  actors::thread_pool pool{"test", 2};
   std::optional<snapshot_transfer> transfer;
 
   node_under_test() {
@@ -79,7 +80,7 @@ struct node_under_test {
     };
     h.given_up = [this](partition_id, std::uint64_t number) { given_up.push_back(number); };
     h.now = [this] { return now.load(); };
-    transfer.emplace(*disk.store, std::move(h));
+    transfer.emplace(*disk.store, pool, std::move(h));
   }
 
   ~node_under_test() { transfer->stop(); }

@@ -1,5 +1,6 @@
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
+#include "services/control/backup_run.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
@@ -32,7 +33,7 @@ TEST_CASE("backup files: an unusable folder fails a backup and the list, and a m
   control::backup_file{folder.path() / "file"}.sync();
   control::backup_request request;
   request.folder = folder.path() / "file" / "backups";
-  CHECK_THROWS_AS(control::make_backup(request), control::backup_storage_error);
+  CHECK_THROWS_AS(control::backup_run{request}, control::backup_storage_error);
   CHECK_THROWS_AS(control::list_backups(request.folder), control::backup_storage_error);
   CHECK_THAT(control::list_backups(folder.path() / "missing"), Contains(R"("backups":[])"));
 }

@@ -4,7 +4,7 @@
 #include "platform/rpc/budget_calls.hpp"
 #include "platform/rpc/customers_calls.hpp"
 #include "platform/rpc/erasure_calls.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/rpc/sale_analytics_calls.hpp"
 #include "services/analytics/sale_profile.hpp"
 #include "services/audit/archive/archive.hpp"

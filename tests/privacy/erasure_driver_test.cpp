@@ -28,6 +28,7 @@ struct small_cluster final : privacy::cluster_access {
   bool retention_has_passed = true;
   bool is_retention_noted = false;
   bool is_rush = false;
+  bool pauses = false;
   int calls_until_failure = -1;
   int ids = 0;
 
@@ -46,6 +47,8 @@ struct small_cluster final : privacy::cluster_access {
   bool exists(event_number event) const override { return event == moved; }
 
   bool is_in_rush() const override { return is_rush; }
+
+  bool needs_pause() const override { return pauses; }
 
   reply tell_catalogue(const catalogue_message& command) override {
     if (std::holds_alternative<begin_purge>(command))
@@ -168,6 +171,53 @@ TEST_CASE("driver: somebody who is blocked in one event is erased from the other
   driver.step(now + 2s);
   CHECK_FALSE(cluster.names("ann"));
   CHECK(cluster.first().round == 2);
+}
+
+TEST_CASE("driver: after a pause it continues with the next batch", "[privacy]") {
+  small_cluster cluster;
+  cluster.pauses = true;
+  cluster.request_ann();
+  auto driver = cluster.new_driver();
+  for (auto batch : {std::pair{0U, moved}, std::pair{1U, moved}, std::pair{1U, deleted}}) {
+    CHECK(cluster.feeds[batch].contains("ann"));
+    CHECK(driver.step({}).empty());
+    CHECK(driver.is_paused());
+    CHECK_FALSE(cluster.feeds[batch].contains("ann"));
+    CHECK(cluster.round() == 0);
+  }
+  CHECK(driver.step({}).empty());
+  CHECK_FALSE(driver.is_paused());
+  CHECK(cluster.first().round == 1);
+}
+
+TEST_CASE("driver: a failure after a pause ends the attempt, and a later one starts again", "[privacy]") {
+  small_cluster cluster;
+  cluster.pauses = true;
+  cluster.request_ann();
+  auto driver = cluster.new_driver();
+  privacy::erasure_driver::time_point now;
+  driver.step(now);
+  cluster.calls_until_failure = 0;
+  CHECK_FALSE(driver.step(now).empty());
+  CHECK_FALSE(driver.is_paused());
+  cluster.pauses = false;
+  CHECK(driver.step(now + 2s).empty());
+  CHECK_FALSE(cluster.names("ann"));
+}
+
+TEST_CASE("purge: sessions are passivated after a second, with five requests", "[privacy]") {
+  privacy::passivation_schedule::time_point now;
+  privacy::passivation_schedule schedule{now};
+  CHECK_FALSE(schedule.take_request(now + 999ms));
+  CHECK(schedule.delay(now) == 1s);
+  now += 1s;
+  for (int request = 0; request < 5; ++request, now += 20ms) {
+    CHECK(schedule.take_request(now));
+    CHECK_FALSE(schedule.take_request(now));
+    CHECK(schedule.delay(now) == 20ms);
+  }
+  CHECK_FALSE(schedule.take_request(now));
+  CHECK_FALSE(schedule.delay(now).has_value());
 }
 
 TEST_CASE("driver: retention", "[privacy]") {

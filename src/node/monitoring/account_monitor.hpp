@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
 #include "node/config/config.hpp"
 #include "platform/views/read_models.hpp"
@@ -26,6 +27,7 @@ public:
     const views::read_models& models;
     const control::published_state& decisions;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     metrics::registry& metrics;
   };
 
@@ -58,7 +60,7 @@ private:
   actors::job_scheduler::time_point find_users_at_{};
   std::map<std::string, payments::account_state> logged_;
 
-  actors::worker files_{"secrets"};
+  actors::task_queue files_{parts_.pools.system};
 };
 
 } // namespace sluice::node

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
 #include "node/config/config.hpp"
 #include "platform/diagnosis/observation.hpp"
@@ -22,6 +23,7 @@ public:
     const control::cluster& peers;
     std::function<diagnosis::findings()> findings;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     metrics::registry& metrics;
     std::string http_address;
   };
@@ -72,9 +74,9 @@ private:
   bool is_heartbeat_in_flight_ = false;
   bool is_testing_ = false;
 
-  // Last, so that their threads end before the state does.
-  std::optional<alerts::alert_sender> sender_; // only with a destination or a heartbeat
-  actors::worker disk_{"alerts"};              // a disk that hangs must not delay an alert
+  // Last, so that their work ends before the state does.
+  std::optional<alerts::alert_sender> sender_;   // only with a destination or a heartbeat
+  actors::task_queue disk_{parts_.pools.system}; // a disk that hangs must not delay an alert
 };
 
 } // namespace sluice::node

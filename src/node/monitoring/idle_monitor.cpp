@@ -19,12 +19,13 @@ void return_unused_pages() {
 
 } // namespace
 
-idle_monitor::idle_monitor(views::read_models& models, actors::job_scheduler& jobs) {
+idle_monitor::idle_monitor(views::read_models& models, actors::job_scheduler& jobs, actors::node_pools& pools)
+    : queue_{pools.scans} {
   auto step = [&models](auto) {
     models.release_idle();
     return_unused_pages();
   };
-  jobs.every(std::chrono::seconds{1}, "idle events", step, &worker_);
+  jobs.every(std::chrono::seconds{1}, "idle events", step, &queue_);
 }
 
 } // namespace sluice::node

@@ -2,18 +2,19 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "platform/views/read_models.hpp"
 
 namespace sluice::node {
 
 class idle_monitor {
 public:
-  idle_monitor(views::read_models& models, actors::job_scheduler& jobs);
+  idle_monitor(views::read_models& models, actors::job_scheduler& jobs, actors::node_pools& pools);
 
-  void stop() { worker_.stop(); }
+  void stop() { queue_.stop(); }
 
 private:
-  actors::worker worker_{"idle-events", 10};
+  actors::task_queue queue_;
 };
 
 } // namespace sluice::node

@@ -3,7 +3,7 @@
 
 #include "actors/job_scheduler.hpp"
 #include "platform/rpc/monitoring.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/control/cluster.hpp"
 
 #include <mutex>
@@ -16,7 +16,7 @@ public:
     std::string configured_level;
     const control::identity& who;
     const control::cluster& peers;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     actors::job_scheduler& jobs;
   };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
 #include "base/net/io_thread.hpp"
 #include "node/config/config.hpp"
@@ -36,6 +37,7 @@ public:
     control::cluster& peers;
     const replica_host& replicas;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     metrics::registry& metrics;
   };
 
@@ -63,8 +65,8 @@ private:
   certificate_watch certificates_;
   mutable std::mutex lock_;
   resource_usage usage_;
-  actors::worker files_{"resources"};
-  actors::worker probes_{"health"}; // a probe may take seconds
+  actors::task_queue files_{parts_.pools.system};
+  actors::task_queue probes_{parts_.pools.system}; // a probe may take seconds
 };
 
 } // namespace sluice::node

@@ -10,7 +10,7 @@ namespace sluice::node {
 startup_job::startup_job(const parts& p)
     : parts_{p}, key_recovery_{{p.settings.data, p.who.name, p.folder.store(), p.models, p.routes}} {
   p.jobs.add(
-      "startup", [this](time_point now) { return step(now); }, &pool_);
+      "startup", [this](time_point now) { return step(now); }, &queue_);
   p.jobs.add("moved events", [this](time_point) -> std::optional<milliseconds> {
     if (parts_.health.has_served())
       return std::nullopt;
@@ -18,7 +18,7 @@ startup_job::startup_job(const parts& p)
     return std::chrono::seconds{1};
   });
   p.jobs.every(
-      milliseconds{250}, "admin key recovery", [this](time_point) { recover_key(); }, &pool_);
+      milliseconds{250}, "admin key recovery", [this](time_point) { recover_key(); }, &queue_);
 }
 
 /// Waits for the bootstrap, which may delete earlier keys. It does not wait for readiness: an operator may need the key to

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/replicas/key_recovery.hpp"
 #include "services/audit/audit_jobs.hpp"
@@ -24,13 +25,14 @@ public:
     health_monitor& health;
     audit::audit_jobs& audits;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     actors::router& routes;
   };
 
   explicit startup_job(const parts& p);
 
   /// Waits for a step that is running.
-  void stop() { pool_.stop(); }
+  void stop() { queue_.stop(); }
 
 private:
   using time_point = actors::job_scheduler::time_point;
@@ -44,8 +46,8 @@ private:
   parts parts_;
   key_recovery key_recovery_;
   std::optional<time_point> began_;
-  std::string installed_keys_;     // encrypted, as in the catalogue
-  actors::worker pool_{"startup"}; // a step may write to the store
+  std::string installed_keys_;                    // encrypted, as in the catalogue
+  actors::task_queue queue_{parts_.pools.system}; // a step may write to the store
 };
 
 } // namespace sluice::node

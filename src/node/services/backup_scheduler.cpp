@@ -17,7 +17,7 @@ backup_scheduler::backup_scheduler(const parts& p)
     return;
   auto delay = std::clamp<milliseconds>(interval / 10, milliseconds{500}, std::chrono::seconds{10});
   p.jobs.every(
-      delay, "scheduled backups", [this](auto) { step(); }, &pool_);
+      delay, "scheduled backups", [this](auto) { step(); }, &queue_);
   p.metrics.add([this](metrics::scrape& out) {
     std::lock_guard lock{lock_};
     out.gauge("sluice_backup_latest_timestamp_seconds", "when this node's latest backup began, as Unix time; 0: never",

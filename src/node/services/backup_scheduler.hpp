@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
 #include "node/config/config.hpp"
 #include "node/services/backup_service.hpp"
@@ -21,12 +22,13 @@ public:
     backup_service& backups;
     std::function<bool()> has_started;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     metrics::registry& metrics;
   };
 
   explicit backup_scheduler(const parts& p);
 
-  void stop() { pool_.stop(); }
+  void stop() { queue_.stop(); }
 
   diagnosis::backup_observation observe() const;
 
@@ -43,7 +45,7 @@ private:
   bool has_looked_ = false;
   std::string failure_;
   std::uint64_t failures_ = 0;
-  actors::worker pool_{"backup-plan", 5};
+  actors::task_queue queue_{parts_.pools.background};
 };
 
 } // namespace sluice::node

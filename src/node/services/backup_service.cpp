@@ -1,5 +1,6 @@
 #include "node/services/backup_service.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
@@ -24,31 +25,53 @@ backup_service::backup_service(parts p) : parts_{std::move(p)} {
 void backup_service::begin(bool is_scheduled, rpc::on_text done) {
   if (is_running_.exchange(true))
     return done(error{errc::node_not_ready, "this node is already making a backup; try again when it is done"});
-  pool_.run([this, is_scheduled, done = std::move(done)] {
-    auto manifest = run(is_scheduled);
-    is_running_ = false;
-    done(std::move(manifest));
+  queue_.run([this, is_scheduled, done = std::move(done)] {
+    done_ = done;
+    step(is_scheduled);
   });
 }
 
-result<std::string> backup_service::run(bool is_scheduled) {
-  auto founding = parts_.peers.stored_founding();
+void backup_service::stop() {
+  queue_.stop();
+  if (run_)
+    finish(error{errc::node_not_ready, "the node is stopping"});
+}
+
+void backup_service::step(bool is_scheduled) {
+  std::optional<control::backup_run::delay> delay;
   try {
-    return control::make_backup({.folder = parts_.folder,
-                                 .cluster = founding.cluster,
-                                 .epoch = founding.epoch,
-                                 .partitions = parts_.who.partitions,
-                                 .version = version::program_version(),
-                                 .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
-                                 .leaders = &parts_.calls,
-                                 .recipients = parts_.recipients,
-                                 .is_scheduled = is_scheduled});
+    if (!run_)
+      run_.emplace(next_request(is_scheduled));
+    delay = run_->step();
   } catch (const control::backup_storage_error& e) {
     spdlog::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
-    return storage_failure(e);
+    return finish(storage_failure(e));
   } catch (const std::exception& e) {
-    return error{errc::node_not_ready, e.what()};
+    return finish(error{errc::node_not_ready, e.what()});
   }
+  if (delay)
+    queue_.run_after(*delay, [this, is_scheduled] { step(is_scheduled); });
+  else
+    finish(run_->manifest());
+}
+
+control::backup_request backup_service::next_request(bool is_scheduled) {
+  auto founding = parts_.peers.stored_founding();
+  return {.folder = parts_.folder,
+          .cluster = founding.cluster,
+          .epoch = founding.epoch,
+          .partitions = parts_.who.partitions,
+          .version = version::program_version(),
+          .reader = ++runs_ * 1024 + parts_.who.self.value, // also differs between nodes
+          .leaders = &parts_.calls,
+          .recipients = parts_.recipients,
+          .is_scheduled = is_scheduled};
+}
+
+void backup_service::finish(result<std::string> outcome) {
+  run_.reset();
+  is_running_ = false;
+  std::exchange(done_, {})(std::move(outcome));
 }
 
 result<std::string> backup_service::read_list() const {
@@ -66,7 +89,7 @@ error backup_service::storage_failure(const std::exception& e) const {
 
 void backup_service::list(rpc::on_text done) {
   constexpr std::size_t waiting_max = 200;
-  if (!parts_.pools.waiting_for_peers.run([this, done] { done(read_list()); }, waiting_max))
+  if (!parts_.pools.reports.run([this, done] { done(read_list()); }, waiting_max))
     done(error{errc::overloaded, "too many reports are waiting on this node; try again"});
 }
 

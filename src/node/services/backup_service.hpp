@@ -1,10 +1,11 @@
 // Makes and lists backups, and serves the checkpoints of the partitions led here to the node that makes one.
 #pragma once
 
+#include "actors/node_pools.hpp"
 #include "actors/partition_status_table.hpp"
-#include "actors/read_pools.hpp"
 #include "platform/rpc/backups.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
+#include "services/control/backup_run.hpp"
 #include "services/control/cluster.hpp"
 
 #include <atomic>
@@ -21,8 +22,8 @@ public:
     control::cluster& peers;
     actors::cluster_router& routes;
     actors::partition_status_table& statuses;
-    rpc::questions& calls;
-    actors::read_pools& pools;
+    rpc::rpc_channel& calls;
+    actors::node_pools& pools;
   };
 
   explicit backup_service(parts p);
@@ -36,22 +37,28 @@ public:
 
   bool is_running() const override { return is_running_; }
 
-  /// Waits for a running backup, which `questions::stop` aborts.
-  void stop() { pool_.stop(); }
+  /// Aborts a running backup. Call it after `rpc_channel::stop`, which ends the call that a step waits for.
+  void stop();
 
 private:
-  using on_checkpoint = rpc::questions::on_answer<rpc::calls::begin_backup>;
+  using on_checkpoint = rpc::rpc_channel::on_answer<rpc::calls::begin_backup>;
 
   void begin(bool is_scheduled, rpc::on_text done);
-  result<std::string> run(bool is_scheduled);
+  void step(bool is_scheduled);
+  control::backup_request next_request(bool is_scheduled);
+  void finish(result<std::string> outcome);
   result<std::string> read_list() const;
   error storage_failure(const std::exception& e) const;
   void take_checkpoint(partition_id partition, const on_checkpoint& done) const;
 
   parts parts_;
   std::atomic<bool> is_running_{false};
-  std::uint64_t runs_ = 0;           // used in `pool_` only
-  actors::worker pool_{"backup", 5}; // a backup waits for other nodes for minutes
+  // On `queue_` only, until it has stopped:
+  std::uint64_t runs_ = 0;
+  std::optional<control::backup_run> run_;
+  rpc::on_text done_;
+
+  actors::task_queue queue_{parts_.pools.background};
 };
 
 } // namespace sluice::node

@@ -4,7 +4,7 @@
 #include "actors/job_scheduler.hpp"
 #include "base/core/metrics.hpp"
 #include "cluster/link/links.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/policy/clock_agreement.hpp"
@@ -25,7 +25,7 @@ public:
     bool is_bridge;
     const views::read_models& models;
     const link::links& links;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };

@@ -1,5 +1,6 @@
 #include "node/services/http_server.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/net/descriptor_limit.hpp"
 #include "node/services/payment_service.hpp"
 #include "services/control/folder_lock.hpp"

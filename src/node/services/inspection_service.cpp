@@ -1,5 +1,6 @@
 #include "node/services/inspection_service.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/json/document.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"

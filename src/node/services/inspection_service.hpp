@@ -4,7 +4,7 @@
 #include "actors/partition_status_table.hpp"
 #include "base/storage/log_store.hpp"
 #include "platform/rpc/inspection.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/abuse/edge_watch.hpp"
 #include "services/control/cluster.hpp"
 
@@ -17,7 +17,7 @@ public:
     control::cluster& peers;
     actors::cluster_router& routes;
     const actors::partition_status_table& statuses;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     abuse::edge_watch& abuse;
   };
 

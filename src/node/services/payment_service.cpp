@@ -18,7 +18,7 @@ payments::gateway::parts gateway_parts(const payment_service::parts& p) {
   return {std::move(accounts), p.settings.payment.public_url, p.cluster_secret, connections_max, p.gate, is_suspended};
 }
 
-actors::card_keeper::ask_node card_calls(rpc::questions& calls) {
+actors::card_keeper::ask_node card_calls(rpc::rpc_channel& calls) {
   return [&calls](node_id to, std::string request, milliseconds timeout, auto done) {
     auto reply = [done = std::move(done)](result<rpc::calls::document> r) {
       done(r ? std::optional{std::move(r->text)} : std::nullopt);
@@ -30,7 +30,7 @@ actors::card_keeper::ask_node card_calls(rpc::questions& calls) {
 } // namespace
 
 payment_service::payment_service(const parts& p)
-    : gateway_{gateway_parts(p)}, monitor_{{p.settings, gateway_, p.models, p.decisions, p.jobs, p.metrics}},
+    : gateway_{gateway_parts(p)}, monitor_{{p.settings, gateway_, p.models, p.decisions, p.jobs, p.pools, p.metrics}},
       front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
   desk_ = p.system.spawn(
       actors::payment_desk, &cards_, [this](partition::proposal outcome) { settlement_.propose(std::move(outcome)); },

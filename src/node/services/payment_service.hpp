@@ -3,11 +3,12 @@
 
 #include "actors/card_keeper.hpp"
 #include "actors/job_scheduler.hpp"
+#include "actors/node_pools.hpp"
 #include "actors/payment_desk.hpp"
 #include "actors/settlement.hpp"
 #include "base/core/metrics.hpp"
 #include "node/monitoring/account_monitor.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/control/published_state.hpp"
 #include "services/payments/gateway.hpp"
 #include "services/payments/provider_books.hpp"
@@ -30,8 +31,9 @@ public:
     caf::actor_system& system;
     const views::read_models& models;
     actors::router& routes;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     actors::job_scheduler& jobs;
+    actors::node_pools& pools;
     metrics::registry& metrics;
     const control::published_state& decisions; // which accounts this node may use, and which it should probe
     payments::call_gate& gate;

@@ -9,8 +9,6 @@ namespace sluice::node {
 
 namespace {
 
-constexpr std::uint32_t report_hops_max = 4;
-
 using on_document = std::function<void(result<rpc::calls::document>)>;
 
 on_document text_to(rpc::on_text done) {
@@ -35,9 +33,9 @@ rpc::on_text explaining(const char* advice, rpc::on_text done) {
 }
 
 /// Whoever asks for a report's page goes on to format it, which must not hold up the thread that receives from peers.
-rpc::on_text on_worker(actors::worker& worker, rpc::on_text done) {
-  return [&worker, done = std::move(done)](result<std::string> r) {
-    if (!worker.run([done, page = std::move(r)] { done(page); }))
+rpc::on_text on_queue(actors::task_queue& queue, rpc::on_text done) {
+  return [&queue, done = std::move(done)](result<std::string> r) {
+    if (!queue.run([done, page = std::move(r)] { done(page); }))
       done(rpc::declined());
   };
 }
@@ -51,21 +49,15 @@ std::string seal_text(const std::optional<facts_seal>& seal) {
 template <class Question>
 void sale_report_service::ask_leader(const Question& q, rpc::on_text done) {
   parts_.calls.ask_leader(
-      parts_.routes.partition_of(q.event), q,
+      parts_.calls.partition_of(q.event), q,
       text_to(explaining("the node that leads this event's partition does not answer; try again", std::move(done))));
 }
 
 template <class Question>
 void sale_report_service::serve() {
   parts_.calls.answer_with<Question>([this](const Question& q, const on_document& done) {
-    // This node may know better than the caller where the event is.
-    auto partition = parts_.routes.partition_of(q.event);
-    auto leader = parts_.routes.leader_of(partition);
-    if (leader && leader != parts_.calls.self() && q.hops < report_hops_max) {
-      auto forwarded = q;
-      ++forwarded.hops;
-      return parts_.calls.ask_leader(partition, forwarded, done);
-    }
+    if (parts_.calls.forward_to_leader(q.event, q, done))
+      return;
     parts_.feeds.read(
         q.event, [this, q](const indexing::event_feed& feed) { return compute(q, feed); }, document_to(done));
   });
@@ -113,11 +105,11 @@ void sale_report_service::run(const rpc::sale_request& request, rpc::on_text don
   if (parts_.leads(request.event))
     return parts_.audits.run(request, done);
   if (request.task == rpc::sale_task::report && request.hops == 0)
-    done = on_worker(parts_.pools.waiting_for_peers, std::move(done));
+    done = on_queue(parts_.pools.reports, std::move(done));
   rpc::calls::sale forwarded{{request}};
-  if (++forwarded.body.record.hops > report_hops_max)
+  if (++forwarded.body.record.hops > rpc::rpc_channel::hops_max)
     return done(rpc::no_leader());
-  parts_.calls.ask_leader(parts_.routes.partition_of(request.event), forwarded, text_to(std::move(done)));
+  parts_.calls.ask_leader(parts_.calls.partition_of(request.event), forwarded, text_to(std::move(done)));
 }
 
 std::shared_ptr<const views::plan_view> sale_report_service::plan_of(event_number event) const {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/metrics.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/rpc/sale_reports.hpp"
 #include "services/admission/order_watch.hpp"
 #include "services/audit/audit_jobs.hpp"
@@ -13,15 +13,14 @@ class sale_report_service final : public rpc::sale_reports {
 public:
   struct parts {
     const views::read_models& models;
-    actors::cluster_router& routes;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     const audit::event_feed_source& feeds;
     audit::audit_jobs& audits;
     admission::order_watch& order;
     std::function<bool(event_number)> leads;
     std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     metrics::registry& metrics;
-    actors::read_pools& pools;
+    actors::node_pools& pools;
   };
 
   explicit sale_report_service(parts p);

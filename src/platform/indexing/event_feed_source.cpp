@@ -1,5 +1,7 @@
 #include "platform/indexing/event_feed_source.hpp"
 
+#include "actors/cluster_router.hpp"
+
 #include <spdlog/spdlog.h>
 
 namespace sluice::audit {
@@ -25,7 +27,7 @@ event_feed_source::event_feed_source(const parts& p) : parts_{p} {
       parts_.log.drain_feed();
       done(indexing::facts_page(parts_.store, q));
     };
-    if (!parts_.pools.serving_peers.run(std::move(serve)))
+    if (!parts_.pools.feed_pages.run(std::move(serve)))
       done(rpc::declined());
   });
 }
@@ -61,7 +63,7 @@ void event_feed_source::read(event_number event, reader read, rpc::on_text done)
     if (!found)
       return done(rpc::declined());
     auto job = [feed = std::move(*found), read, done] { done(read_or_log(read, feed)); };
-    if (!parts_.pools.waiting_for_peers.run(std::move(job), waiting_max))
+    if (!parts_.pools.reports.run(std::move(job), waiting_max))
       done(rpc::declined());
   });
 }

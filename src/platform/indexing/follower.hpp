@@ -12,7 +12,7 @@
 
 namespace sluice::indexing {
 
-/// Thread-safe once all projections are added. The functions that write block, so call them on a worker's thread.
+/// Thread-safe once all projections are added. The functions that write block, so call them from a task queue.
 class follower {
 public:
   struct parts {

@@ -1,5 +1,7 @@
 #include "platform/rpc/command_port.hpp"
 
+#include "platform/rpc/awaited.hpp"
+
 #include <pthread.h>
 
 namespace sluice::rpc {
@@ -18,7 +20,7 @@ command_port::~command_port() {
 }
 
 void command_port::stop() {
-  stopping_ = true;
+  stop_.request_stop();
   context_.stop();
   if (thread_.joinable())
     thread_.join();
@@ -34,7 +36,7 @@ void command_port::tick() {
 }
 
 domain::reply command_port::wait_for(const std::function<void(on_reply)>& begin) {
-  auto reply = awaited<domain::reply>(stopping_, begin);
+  auto reply = awaited<domain::reply>(stop_.get_token(), begin);
   return std::move(reply).value_or(domain::refusal{errc::shutting_down, "the node is stopping", {}});
 }
 

@@ -1,13 +1,13 @@
 // Sends commands and queries of this node's background work to any entity, with a bridge's retries.
 #pragma once
 
-#include "platform/rpc/awaited.hpp"
 #include "platform/rpc/read_barriers.hpp"
 #include "platform/rpc/requester.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include <stop_token>
 #include <thread>
 
 namespace sluice::rpc {
@@ -53,7 +53,7 @@ private:
   std::atomic<std::uint64_t> in_flight_{0};
   requester requester_;
   read_barriers barriers_;
-  std::atomic<bool> stopping_{false};
+  std::stop_source stop_;
   std::thread thread_;
 };
 

@@ -1,7 +1,7 @@
 // Nodes tell each other how much of their limits busy clients have used, and what they did at their edges.
 #pragma once
 
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/abuse/edge_audit.hpp"
 #include "services/abuse/state.hpp"
@@ -15,7 +15,7 @@ namespace sluice::abuse {
 class edge_watch {
 public:
   struct parts {
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     const views::read_models* models = nullptr;
     std::string name;                    // of this node
     std::function<abuse::state*()> edge; // null until this node serves

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
+#include "actors/router.hpp"
 #include "services/admission/cap_controller.hpp"
 #include "services/admission/decisions.hpp"
 #include "services/admission/order_watch.hpp"
@@ -19,7 +20,7 @@ public:
     std::string node_name;
     views::read_models& models;
     actors::router& routes;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     const audit::event_feed_source& feeds;
     actors::job_scheduler& jobs;
     std::function<bool(event_number)> leads;

@@ -5,7 +5,7 @@
 #include "actors/job_scheduler.hpp"
 #include "base/core/metrics.hpp"
 #include "platform/rpc/budget_calls.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/payments/call_scheduler.hpp"
 
 namespace sluice::admission {
@@ -14,7 +14,7 @@ namespace sluice::admission {
 class payment_budget {
 public:
   struct parts {
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
     std::function<std::vector<node_id>()> reachable_others;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "platform/rpc/event_port.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <memory>
@@ -19,7 +19,7 @@ public:
   struct parts {
     views::read_models* models = nullptr;
     rpc::event_port* commands = nullptr;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
   };
 
   /// Answers the call `heard`.

@@ -7,8 +7,6 @@
 
 #include <spdlog/spdlog.h>
 
-#include <memory>
-#include <mutex>
 #include <utility>
 
 namespace sluice::analytics {
@@ -16,7 +14,7 @@ namespace sluice::analytics {
 template <class Question>
 void analytics_service::ask_leader(const Question& q, rpc::on_text done) {
   parts_.calls.ask_leader(
-      parts_.routes.partition_of(q.event()), q, [done = std::move(done)](result<rpc::calls::document> r) {
+      parts_.calls.partition_of(q.event()), q, [done = std::move(done)](result<rpc::calls::document> r) {
         if (r)
           return done(std::move(r->text));
         done(error{errc::node_not_ready,
@@ -27,16 +25,9 @@ void analytics_service::ask_leader(const Question& q, rpc::on_text done) {
 
 template <class Question>
 void analytics_service::serve(const Question& q, job work, const on_document& done) {
-  constexpr std::uint32_t hops_max = 4;
   constexpr std::size_t waiting_max = 200;
-  // This node may know better than the caller where the event is.
-  auto partition = parts_.routes.partition_of(q.event());
-  auto leader = parts_.routes.leader_of(partition);
-  if (leader && leader != parts_.calls.self() && q.body.record.hops < hops_max) {
-    auto forwarded = q;
-    ++forwarded.body.record.hops;
-    return parts_.calls.ask_leader(partition, forwarded, done);
-  }
+  if (parts_.calls.forward_to_leader(q.event(), q, done))
+    return;
   parts_.feeds.find(q.event(), [this, work = std::move(work), done](const std::optional<indexing::event_feed>& feed) {
     if (!feed || !reader_.run([this, feed, work, done] { read(*feed, work, done); }, waiting_max))
       done(rpc::declined());
@@ -125,7 +116,7 @@ void analytics_service::answer_forecast(const rpc::forecast_request& asked, cons
     auto made = forecast_of(event.state, event.timeline, {}, asked, event.now);
     return done(rpc::calls::document{forecast_json(event.definition, event.state, made, event.now)});
   }
-  // This thread must not wait for the profiles: it also serves those that other nodes wait for.
+  // This queue must not wait for the profiles: it also serves those that other nodes wait for.
   ask_earlier_sales(asked.event, event, [this, asked, done](std::vector<sale_profile> earlier) {
     auto work = [asked, earlier = std::move(earlier)](const led_event& again, const on_document& reply) {
       auto made = forecast_of(again.state, again.timeline, earlier, asked, again.now);
@@ -136,34 +127,20 @@ void analytics_service::answer_forecast(const rpc::forecast_request& asked, cons
 }
 
 void analytics_service::ask_earlier_sales(event_number event, const led_event& coming, on_profiles done) {
-  struct answers {
-    std::mutex lock;
-    std::size_t missing = 0;
-    std::vector<sale_profile> profiles;
-    on_profiles done;
-  };
-
-  auto sales = earlier_sales_of(parts_.models, event, coming.now);
-  if (sales.empty())
-    return done({});
   auto lead = coming.state.is_early()
                   ? std::max(coming.state.opens_at.value_or(coming.now) - coming.now, milliseconds{})
                   : milliseconds{};
-  auto all = std::make_shared<answers>();
-  all->missing = sales.size();
-  all->done = std::move(done);
-  for (auto sale : sales) {
-    rpc::calls::sale_profile q{{{sale, 0, std::chrono::floor<seconds>(lead).count()}}};
-    parts_.calls.ask_leader(parts_.routes.partition_of(sale), q, [all](const result<rpc::calls::document>& r) {
-      std::unique_lock lock{all->lock};
+  auto lead_seconds = std::chrono::floor<seconds>(lead).count();
+  std::vector<std::pair<partition_id, rpc::calls::sale_profile>> requests;
+  for (auto sale : earlier_sales_of(parts_.models, event, coming.now))
+    requests.emplace_back(parts_.calls.partition_of(sale), rpc::calls::sale_profile{{{sale, 0, lead_seconds}}});
+  parts_.calls.gather(requests, [done = std::move(done)](const std::vector<result<rpc::calls::document>>& replies) {
+    std::vector<sale_profile> profiles;
+    for (const auto& r : replies)
       if (sale_profile profile; r && wire::read(r->text, profile) && profile.visits_ended() >= visits_needed)
-        all->profiles.push_back(std::move(profile));
-      if (--all->missing > 0)
-        return;
-      lock.unlock();
-      all->done(std::move(all->profiles));
-    });
-  }
+        profiles.push_back(std::move(profile));
+    done(std::move(profiles));
+  });
 }
 
 } // namespace sluice::analytics

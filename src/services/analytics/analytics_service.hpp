@@ -1,7 +1,7 @@
 // Routes requests for timelines and forecasts to the event's leader, and answers those of the events led here.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/node_pools.hpp"
 #include "platform/indexing/event_feed_source.hpp"
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/sale_analytics.hpp"
@@ -13,13 +13,13 @@
 
 namespace sluice::analytics {
 
-/// Thread-safe. Reads run on a thread of its own, so that a long report does not freeze the charts.
+/// Thread-safe. Reads run on a queue of its own, so that a long report does not freeze the charts.
 class analytics_service final : public rpc::sale_analytics {
 public:
   struct parts {
     const views::read_models& models;
-    actors::cluster_router& routes;
-    rpc::questions& calls;
+    actors::node_pools& pools;
+    rpc::rpc_channel& calls;
     const audit::event_feed_source& feeds;
     indexing::follower& follower; // not started yet
     std::function<bool(const std::string& account)> is_provider_away;
@@ -50,7 +50,7 @@ private:
 
   template <class Question>
   void ask_leader(const Question& q, rpc::on_text done);
-  /// Runs `work` on the reader's thread, or forwards the call if another node leads the event.
+  /// Runs `work` on `reader_`, or forwards the call if another node leads the event.
   template <class Question>
   void serve(const Question& q, job work, const on_document& done);
   /// Blocks.
@@ -64,7 +64,7 @@ private:
 
   parts parts_;
   timeline_projection projection_;
-  actors::worker reader_{"analytics"};
+  actors::task_queue reader_{parts_.pools.requests};
 };
 
 } // namespace sluice::analytics

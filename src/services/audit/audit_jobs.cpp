@@ -1,5 +1,6 @@
 #include "services/audit/audit_jobs.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "services/audit/archive/archive_reports.hpp"
 #include "services/audit/archive/sale_history.hpp"
 
@@ -8,11 +9,11 @@ namespace sluice::audit {
 audit_jobs::audit_jobs(const parts& p)
     : parts_{p}, reconciler_{{p.models, p.commands, p.accounts, p.feeds, p.system, p.reconcile_interval, p.leads,
                               p.secrets}},
-      warm_up_{{&p.models, &p.commands, &p.calls, &p.routes, &p.accounts, p.leads}},
-      rehearsal_{{&p.models, &p.commands, &p.calls, &p.routes}}, history_{{&p.store, &p.models, &p.routes,
-                                                                           &p.statuses}},
-      housekeeping_{{&p.store, &p.models, &p.commands, p.routes.assigned().partitions(), p.feed_retention, p.leads,
-                     &p.feeds, p.before_expiry}} {}
+      warm_up_{{&p.pools, &p.models, &p.commands, &p.calls, &p.routes, &p.accounts, p.leads}},
+      rehearsal_{{&p.pools, &p.models, &p.commands, &p.calls, &p.routes}}, history_{{&p.pools, &p.store, &p.models,
+                                                                                     &p.routes, &p.statuses}},
+      housekeeping_{{&p.pools, &p.store, &p.models, &p.commands, p.routes.assigned().partitions(), p.feed_retention,
+                     p.leads, &p.feeds, p.before_expiry}} {}
 
 void audit_jobs::tick() {
   reconciler_.tick();

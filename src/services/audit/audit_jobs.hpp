@@ -1,4 +1,5 @@
-// The background work on sales: reconciliation, warm-up, rehearsals, history and housekeeping. Each has its own thread.
+// The background work on sales: reconciliation, warm-up, rehearsals, history and housekeeping. Each has its own
+// actor or task queue.
 #pragma once
 
 #include "services/audit/archive/history_watch.hpp"
@@ -17,11 +18,12 @@ public:
     const views::read_models& models;
     actors::cluster_router& routes;
     const actors::partition_status_table& statuses;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     rpc::command_port& commands;
     const event_feed_source& feeds;
     payments::account_directory& accounts;
     caf::actor_system& system; // for background jobs
+    actors::node_pools& pools;
     std::chrono::seconds reconcile_interval;
     std::chrono::seconds feed_retention; // 0: records never expire
     std::function<bool(event_number)> leads;

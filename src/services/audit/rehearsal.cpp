@@ -1,10 +1,12 @@
 #include "services/audit/rehearsal.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/slot.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
 #include "domain/definition/placement.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
@@ -149,7 +151,7 @@ private:
 
 void rehearsal::stop() {
   stopping_ = true;
-  worker_.stop();
+  queue_.stop();
 }
 
 void rehearsal::look() {
@@ -157,13 +159,13 @@ void rehearsal::look() {
     if (copy->plan() && copy->with_board([](const views::serving_board& b) {
           return b.known() && b.figures().opened + 2 * rehearsal_lasts_max < wall_now();
         }))
-      worker_.run([this, copy] { remove(copy->number()); }, 1);
+      queue_.run([this, copy] { remove(copy->number()); }, 1);
 }
 
 void rehearsal::answer(const rpc::sale_request& asked, const rpc::on_text& done) {
   if (running_.exchange(true))
     return done(error{errc::action_not_allowed, "a rehearsal is running; wait for its end"});
-  worker_.run([this, asked, done] {
+  queue_.run([this, asked, done] {
     auto report = run(asked);
     running_ = false;
     done(std::move(report));

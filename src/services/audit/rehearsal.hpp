@@ -2,12 +2,19 @@
 // payments that reach no provider.
 #pragma once
 
-#include "actors/worker.hpp"
-#include "platform/rpc/command_port.hpp"
+#include "actors/node_pools.hpp"
 #include "platform/rpc/on_text.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/rpc/sale_request.hpp"
 #include "platform/views/read_models.hpp"
+
+namespace sluice::actors {
+class router;
+} // namespace sluice::actors
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::audit {
 
@@ -15,9 +22,10 @@ namespace sluice::audit {
 class rehearsal {
 public:
   struct parts {
+    actors::node_pools* pools = nullptr;
     const views::read_models* models = nullptr;
     rpc::command_port* commands = nullptr;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     actors::router* routes = nullptr;
   };
 
@@ -37,7 +45,7 @@ private:
   parts parts_;
   std::atomic<bool> stopping_{false};
   std::atomic<bool> running_{false};
-  actors::worker worker_{"rehearsal"};
+  actors::task_queue queue_{parts_.pools->requests};
 };
 
 } // namespace sluice::audit

@@ -1,5 +1,6 @@
 #include "services/audit/warm_up.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/slot.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
@@ -7,6 +8,8 @@
 #include "base/json/document.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
+#include "platform/rpc/awaited.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <spdlog/spdlog.h>
@@ -48,17 +51,16 @@ warm_up::warm_up(parts p) : parts_{std::move(p)} {
 }
 
 void warm_up::stop() {
-  stopping_ = true;
-  worker_.stop();
+  queue_.stop();
 }
 
 void warm_up::look() {
-  worker_.run([this] { run_due(); }, 1);
+  queue_.run([this] { run_due(); }, 1);
 }
 
 void warm_up::answer(const rpc::sale_request& asked, const rpc::on_text& done) {
   constexpr std::size_t waiting_max = 20;
-  if (!worker_.run([this, asked, done] { done(run(asked.event, asked.by)); }, waiting_max))
+  if (!queue_.run([this, asked, done] { done(run(asked.event, asked.by)); }, waiting_max))
     done(error{errc::overloaded, "too many warm-ups are waiting"});
 }
 
@@ -72,7 +74,7 @@ void warm_up::run_due() {
       return std::pair{b.figures().phase, b.figures().warm.at};
     });
     bool is_before = phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue;
-    if (stopping_ || !plan || !is_before || !parts_.leads(event->number()) ||
+    if (queue_.is_stopping() || !plan || !is_before || !parts_.leads(event->number()) ||
         (last != wall_time{} && rests_until_.contains(event->number())))
       continue;
     if (plan->definition().sale_opens_at.value_or(wall_time{}) <= wall_now() + ahead && run(event->number(), {}))
@@ -89,7 +91,7 @@ void warm_up::check_nodes(const views::plan_view& plan, std::vector<finding>& to
   for (const auto& n : catalogue->nodes) {
     if (n.state == domain::node_state::removed)
       continue;
-    auto told = rpc::awaited<result<rpc::calls::warm::answer>>(stopping_, [&](auto done) {
+    auto told = rpc::awaited<result<rpc::calls::warm::answer>>(queue_.stop_token(), [&](auto done) {
       parts_.asked->ask(n.id, rpc::calls::warm{plan.placed().number, plan.placed().revision}, done);
     });
     auto problem = told && *told ? (*told)->problem : "does not answer";
@@ -106,7 +108,7 @@ std::string warm_up::payment_problem(const domain::placed_event& placed) {
     return "the payment account " + name + " redirects buyers, and the leader has no --public-url";
   // A proxy cannot answer for the provider that it has no such payment.
   auto unknown = make_routed_id<reservation_id>(slot_of(placed.number), placed.number, crypto::random_bytes<14>());
-  auto answer = rpc::awaited<domain::provider_answer>(stopping_, [&](auto done) {
+  auto answer = rpc::awaited<domain::provider_answer>(queue_.stop_token(), [&](auto done) {
     parts_.accounts->read(name, unknown, {{}, to_text(unknown)}, done);
   });
   if (answer && answer->fault == domain::call_fault::key_refused)
@@ -136,7 +138,7 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
   for (const auto& f : all)
     if (f.blocks && !f.failure.empty())
       failure.append(failure.empty() ? "" : "; ").append(f.failure);
-  if (!stopping_ && (!by.empty() || board.warm.at == wall_time{} || board.warm.failure != failure)) {
+  if (!queue_.is_stopping() && (!by.empty() || board.warm.at == wall_time{} || board.warm.failure != failure)) {
     auto reply = parts_.commands->send(
         entity_ref::of_event(event), domain::note_warm_up{plan->placed().revision, failure, by, rpc::new_request_id()});
     if (const auto* refused = std::get_if<domain::refusal>(&reply))

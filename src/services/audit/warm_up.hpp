@@ -2,13 +2,16 @@
 // through the event's log, where `warmUp: require` lets it decide about the opening.
 #pragma once
 
-#include "actors/worker.hpp"
-#include "platform/rpc/command_port.hpp"
+#include "actors/node_pools.hpp"
 #include "platform/rpc/on_text.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/rpc/sale_request.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/payments/account_directory.hpp"
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::audit {
 
@@ -16,9 +19,10 @@ namespace sluice::audit {
 class warm_up {
 public:
   struct parts {
+    actors::node_pools* pools = nullptr;
     const views::read_models* models = nullptr;
     rpc::command_port* commands = nullptr;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     payments::account_directory* accounts = nullptr;
     std::function<bool(event_number)> leads;
@@ -47,10 +51,9 @@ private:
   std::string payment_problem(const domain::placed_event& placed);
 
   parts parts_;
-  std::atomic<bool> stopping_{false};
-  std::map<event_number, std::chrono::steady_clock::time_point> rests_until_; // on `worker_` only
-  event_number polled_to_{};                                                  // on `worker_` only
-  actors::worker worker_{"warm-up"};
+  std::map<event_number, std::chrono::steady_clock::time_point> rests_until_; // on `queue_` only
+  event_number polled_to_{};                                                  // on `queue_` only
+  actors::task_queue queue_{parts_.pools->requests};
 };
 
 } // namespace sluice::audit

@@ -4,7 +4,6 @@
 
 #include "base/core/ids.hpp"
 #include "base/storage/log_store.hpp"
-#include "platform/rpc/questions.hpp"
 #include "services/control/policy/backup_schedule.hpp"
 
 #include <filesystem>
@@ -25,22 +24,6 @@ constexpr const char* unlisted_fact = "unlisted-payments";
 // SnapshotPart messages, each preceded by its length (4 bytes, big endian). The manifest lists each file's size,
 // SHA-256, log index and term; it is written last. An encrypted backup has format 2 and files p-<number>.parts.age.
 // Its manifest is not encrypted and describes the encrypted files, so a copy can be checked without the key.
-
-struct backup_request {
-  std::filesystem::path folder; // contains all backups, one subfolder each
-  std::string cluster;
-  std::uint32_t epoch = 0;
-  std::uint32_t partitions = 0;
-  std::string version;
-  std::uint64_t reader = 0; // identifies this run to the leaders, which pin a checkpoint for each reader
-  rpc::questions* leaders = nullptr;
-  std::vector<std::string> recipients = {}; // age's public keys; empty: no encryption
-  bool is_scheduled = false;
-};
-
-/// Makes a backup and returns its manifest; blocks. On failure it leaves no files, and throws backup_storage_error or,
-/// if a retry may succeed, another std::runtime_error.
-std::string make_backup(const backup_request& request);
 
 /// JSON: {"folder":"…","backups":[manifest, …]}, newest last. Throws backup_storage_error.
 std::string list_backups(const std::filesystem::path& folder);

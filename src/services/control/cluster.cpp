@@ -41,7 +41,8 @@ void cluster::attach(parts p) {
                         std::move(done));
   };
   h.addresses = [this](node_id from, const std::string& addresses) { network_.learn_addresses(from, addresses); };
-  desk_ = std::make_unique<actors::peer_desk>(*parts_.routes, parts_.holds_replicas ? &store_ : nullptr, std::move(h));
+  desk_ = std::make_unique<actors::peer_desk>(*parts_.routes, parts_.holds_replicas ? &store_ : nullptr, *parts_.pools,
+                                              std::move(h));
   parts_.asked->connect(*desk_);
   desk_->connect(network_.links());
   parts_.routes->connect(network_.links());

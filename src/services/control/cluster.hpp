@@ -8,7 +8,7 @@
 #include "domain/publications.hpp"
 #include "platform/rpc/catalogue_port.hpp"
 #include "platform/rpc/cluster_admin.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/control/identity.hpp"
@@ -50,11 +50,12 @@ public:
   struct parts {
     const identity* who = nullptr;
     caf::actor_system* system = nullptr;
+    actors::node_pools* pools = nullptr;
     actors::cluster_router* routes = nullptr;
     views::read_models* models = nullptr;
     std::string http_address;
     bool holds_replicas = true;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     std::function<void(partition_id, std::uint64_t)> given_up; // fetching a checkpoint of this number was abandoned
     // The controller calls these two on its own thread, from `start` until `stop`.
     std::function<std::vector<partition::status>()> replicas; // by partition; empty until all have reported

@@ -12,7 +12,7 @@ namespace sluice::control {
 
 namespace {
 
-using rpc::questions;
+using rpc::rpc_channel;
 using prospect = partition::slot_prospect;
 
 // ---- replies, from their form on the wire ----
@@ -57,7 +57,7 @@ std::optional<locate_reply> reply_from(const result<rpc::calls::find::answer>& a
 // ---- a leader's answers ----
 
 void answer_move(actors::cluster_router& routes, const rpc::calls::move& q,
-                 const questions::on_answer<rpc::calls::move>& done) {
+                 const rpc_channel::on_answer<rpc::calls::move>& done) {
   bool is_valid = q.slot.value < slot_count && q.to.value < routes.assigned().partitions();
   if (!is_valid || !routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
@@ -69,7 +69,7 @@ void answer_move(actors::cluster_router& routes, const rpc::calls::move& q,
 }
 
 void answer_find(actors::cluster_router& routes, const rpc::calls::find& q,
-                 const questions::on_answer<rpc::calls::find>& done) {
+                 const rpc_channel::on_answer<rpc::calls::find>& done) {
   if (!q.event || !routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   auto look = [q, done](const partition::core& core) {
@@ -92,7 +92,7 @@ void answer_find(actors::cluster_router& routes, const rpc::calls::find& q,
 /// Lists all slots that have ever moved to or from the partition. If a backup gets the same answer before and after
 /// copying, no slot moved in between.
 void answer_slots(actors::cluster_router& routes, const rpc::calls::slots& q,
-                  const questions::on_answer<rpc::calls::slots>& done) {
+                  const rpc_channel::on_answer<rpc::calls::slots>& done) {
   if (!routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   auto look = [done](const partition::core& core) {
@@ -109,7 +109,7 @@ void answer_slots(actors::cluster_router& routes, const rpc::calls::slots& q,
 
 } // namespace
 
-event_locator::event_locator(actors::cluster_router& routes, rpc::questions& calls) : routes_{routes}, calls_{calls} {
+event_locator::event_locator(actors::cluster_router& routes, rpc::rpc_channel& calls) : routes_{routes}, calls_{calls} {
   calls_.answer_with<rpc::calls::move>([this](const auto& q, const auto& done) { answer_move(routes_, q, done); });
   calls_.answer_with<rpc::calls::find>([this](const auto& q, const auto& done) { answer_find(routes_, q, done); });
   calls_.answer_with<rpc::calls::slots>([this](const auto& q, const auto& done) { answer_slots(routes_, q, done); });

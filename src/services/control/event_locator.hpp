@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/cluster_router.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/control/policy/event_mover.hpp"
 
 #include <functional>
@@ -16,7 +16,7 @@ public:
   using on_moved = std::function<void(const move_result&)>;
 
   /// Registers the handlers with which this node answers for the partitions that it leads.
-  event_locator(actors::cluster_router& routes, rpc::questions& calls);
+  event_locator(actors::cluster_router& routes, rpc::rpc_channel& calls);
   event_locator(const event_locator&) = delete;
   event_locator& operator=(const event_locator&) = delete;
 
@@ -27,7 +27,7 @@ public:
 
 private:
   actors::cluster_router& routes_;
-  rpc::questions& calls_;
+  rpc::rpc_channel& calls_;
 };
 
 } // namespace sluice::control

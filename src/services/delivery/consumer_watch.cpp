@@ -1,9 +1,12 @@
 #include "services/delivery/consumer_watch.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/catalogue/consumers.hpp"
 #include "platform/diagnosis/observation.hpp"
+#include "platform/rpc/awaited.hpp"
+#include "platform/rpc/command_port.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -63,14 +66,14 @@ void write_consumer_metrics(metrics::scrape& out, const std::vector<consumer_fig
 
 consumer_watch::consumer_watch(parts p) : parts_{std::move(p)}, senders_{parts_.sending} {
   using asked = rpc::calls::consumer_warnings;
-  parts_.asked->answer_with<asked>([this](const asked&, const rpc::questions::on_answer<asked>& done) {
+  parts_.asked->answer_with<asked>([this](const asked&, const rpc::rpc_channel::on_answer<asked>& done) {
     done(asked::answer{{figures().empty() ? std::vector<std::string>{} : warnings()}});
   });
   parts_.metrics->add([this](metrics::scrape& out) { write_consumer_metrics(out, figures()); });
 }
 
 void consumer_watch::look() {
-  auto run = [this](bool leads) { worker_.run([this, leads] { leads ? lead() : follow(); }, 1); };
+  auto run = [this](bool leads) { queue_.run([this, leads] { leads ? lead() : follow(); }, 1); };
   auto replica = parts_.routes->local().handle_of(parts_.routes->partition_of(consumers_group));
   if (!replica)
     return run(false);
@@ -81,8 +84,7 @@ void consumer_watch::look() {
 }
 
 void consumer_watch::stop() {
-  stopping_ = true;
-  worker_.stop();
+  queue_.stop();
   senders_.stop();
 }
 
@@ -100,7 +102,7 @@ void consumer_watch::lead() {
 
 void consumer_watch::follow() {
   senders_.keep({});
-  auto told = rpc::awaited<result<rpc::calls::consumer_warnings::answer>>(stopping_, [&](auto done) {
+  auto told = rpc::awaited<result<rpc::calls::consumer_warnings::answer>>(queue_.stop_token(), [&](auto done) {
     parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), rpc::calls::consumer_warnings{}, done);
   });
   std::lock_guard lock{lock_};
@@ -111,8 +113,8 @@ void consumer_watch::follow() {
 void consumer_watch::measure(const std::vector<domain::consumer>& all) {
   std::vector<feed_offset> offsets(all.size());
   std::transform(all.begin(), all.end(), offsets.begin(), [](const auto& c) { return c.offset; });
-  auto lags =
-      rpc::awaited<std::vector<milliseconds>>(stopping_, [&](auto done) { parts_.sending.feed->lags(offsets, done); });
+  auto lags = rpc::awaited<std::vector<milliseconds>>(queue_.stop_token(),
+                                                      [&](auto done) { parts_.sending.feed->lags(offsets, done); });
   std::vector<consumer_figures> measured;
   std::vector<std::string> doubts;
   for (std::size_t i = 0; lags && i < all.size(); ++i) {

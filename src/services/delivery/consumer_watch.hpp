@@ -2,9 +2,9 @@
 // lags; the others ask it for its warnings.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/delivery/webhook_dispatcher.hpp"
 
 #include <mutex>
@@ -27,8 +27,9 @@ struct consumer_figures {
 class consumer_watch {
 public:
   struct parts {
+    actors::node_pools* pools = nullptr;
     webhook_dispatcher::parts sending;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     metrics::registry* metrics = nullptr;
   };
@@ -51,12 +52,11 @@ private:
   void measure(const std::vector<domain::consumer>& all);
 
   parts parts_;
-  std::atomic<bool> stopping_{false};
   webhook_dispatcher senders_;
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   std::vector<std::string> warnings_;
-  actors::worker worker_{"consumers"};
+  actors::task_queue queue_{parts_.pools->requests};
 };
 
 } // namespace sluice::delivery

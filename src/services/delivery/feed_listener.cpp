@@ -1,5 +1,6 @@
 #include "services/delivery/feed_listener.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "actors/exceptions.hpp"
 #include "services/delivery/waiting_readers.hpp"
 
@@ -54,7 +55,7 @@ struct feed_listener::shared_state {
 
 class listener_host final : public listener_actor::base {
 public:
-  listener_host(caf::actor_config& cfg, std::shared_ptr<feed_listener::shared_state> shared, rpc::questions* calls,
+  listener_host(caf::actor_config& cfg, std::shared_ptr<feed_listener::shared_state> shared, rpc::rpc_channel* calls,
                 const actors::cluster_router* routes)
       : listener_actor::base{cfg}, shared_{std::move(shared)}, calls_{calls}, routes_{routes} {}
 
@@ -116,7 +117,7 @@ private:
   }
 
   std::shared_ptr<feed_listener::shared_state> shared_;
-  rpc::questions* calls_;
+  rpc::rpc_channel* calls_;
   const actors::cluster_router* routes_;
   waiting_readers readers_;
   std::map<std::uint64_t, std::function<void()>> resumes_;
@@ -125,7 +126,7 @@ private:
   std::uint64_t last_timer_ = 0;
 };
 
-feed_listener::feed_listener(caf::actor_system& system, rpc::questions& calls, const actors::cluster_router& routes)
+feed_listener::feed_listener(caf::actor_system& system, rpc::rpc_channel& calls, const actors::cluster_router& routes)
     : shared_{std::make_shared<shared_state>()}, handle_{std::make_unique<handle>()} {
   handle_->actor = caf::actor_cast<listener_actor>(system.spawn<listener_host>(shared_, &calls, &routes));
 }

@@ -1,7 +1,7 @@
 // Wakes readers of the feed when a leading node has written records. An actor hosts the decisions of waiting_readers.
 #pragma once
 
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 
 #include <caf/fwd.hpp>
 
@@ -16,7 +16,7 @@ namespace sluice::delivery {
 class feed_listener {
 public:
   /// `system` must outlive the calls that are open through `calls`.
-  feed_listener(caf::actor_system& system, rpc::questions& calls, const actors::cluster_router& routes);
+  feed_listener(caf::actor_system& system, rpc::rpc_channel& calls, const actors::cluster_router& routes);
   ~feed_listener();
 
   /// Take this value before reading, and pass it to `await`: records written in between are then not missed.

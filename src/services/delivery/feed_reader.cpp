@@ -41,25 +41,17 @@ std::vector<feed::page_request> feed_reader::requests_after(const feed_offset& o
 }
 
 void feed_reader::gather(const std::vector<feed::page_request>& wanted, std::function<void(const feed::pages&)> done) {
-  struct gathering {
-    std::mutex lock;
-    feed::pages pages;
-    std::size_t open = 0;
-    std::function<void(const feed::pages&)> done;
-  };
-
-  auto g = std::make_shared<gathering>();
-  g->open = wanted.size();
-  g->done = std::move(done);
+  std::vector<std::pair<partition_id, rpc::calls::feed_page>> requests;
+  requests.reserve(wanted.size());
   for (const auto& one : wanted)
-    parts_.asked->ask_leader(
-        one.partition, rpc::calls::feed_page{{one}}, [this, g, partition = one.partition](auto page) {
-          std::lock_guard lock{g->lock};
-          if (page)
-            g->pages.emplace(partition, std::move(page->record));
-          if (--g->open == 0)
-            reader_.run([g] { g->done(g->pages); }, SIZE_MAX); // bounded by the calls that wait for it
-        });
+    requests.emplace_back(one.partition, rpc::calls::feed_page{{one}});
+  parts_.asked->gather(requests, [this, wanted, done = std::move(done)](auto answers) {
+    feed::pages pages;
+    for (std::size_t i = 0; i < answers.size(); ++i)
+      if (answers[i])
+        pages.emplace(wanted[i].partition, std::move(answers[i]->record));
+    reader_.run([done, pages = std::move(pages)] { done(pages); }, SIZE_MAX); // bounded by the calls that wait for it
+  });
 }
 
 void feed_reader::read(feed_request request, std::function<void(result<feed_batch>)> done) {

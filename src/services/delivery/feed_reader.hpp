@@ -2,8 +2,8 @@
 // the feed waits for a notification. No records are buffered for it, so a slow reader cannot slow a sale down.
 #pragma once
 
-#include "actors/worker.hpp"
-#include "platform/rpc/questions.hpp"
+#include "actors/node_pools.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/delivery/feed_listener.hpp"
 #include "services/delivery/feed_port.hpp"
@@ -17,14 +17,14 @@ class feed_reader final : public feed_port {
 public:
   struct parts {
     const views::read_models* models = nullptr;
-    rpc::questions* asked = nullptr;
+    rpc::rpc_channel* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     std::chrono::seconds retention{}; // 0: facts never expire
     std::string public_url = {};      // for the links in notices
   };
 
-  feed_reader(parts p, caf::actor_system& system)
-      : parts_{std::move(p)}, listener_{system, *parts_.asked, *parts_.routes} {}
+  feed_reader(parts p, caf::actor_system& system, actors::node_pools& pools)
+      : parts_{std::move(p)}, listener_{system, *parts_.asked, *parts_.routes}, reader_{pools.transfers} {}
 
   ~feed_reader() override { stop(); }
 
@@ -49,11 +49,11 @@ private:
 
   using reading_ptr = std::shared_ptr<reading>;
 
-  std::uint32_t partitions() const { return parts_.routes->assigned().partitions(); }
+  std::uint32_t partitions() const { return parts_.asked->partitions(); }
 
   /// One request for each partition, for a single record.
   std::vector<feed::page_request> requests_after(const feed_offset& offset) const;
-  /// Calls `done` on the reader's thread, with the pages of the leaders that answered.
+  /// Calls `done` on `reader_`, with the pages of the leaders that answered.
   void gather(const std::vector<feed::page_request>& wanted, std::function<void(const feed::pages&)> done);
   void begin_round(const reading_ptr& r);
   void end_round(const reading_ptr& r, const feed::pages& pages);
@@ -63,7 +63,7 @@ private:
   parts parts_;
   std::atomic<std::size_t> readings_{0};
   feed_listener listener_;
-  actors::worker reader_{"feed", 5};
+  actors::task_queue reader_;
 };
 
 } // namespace sluice::delivery

@@ -1,5 +1,7 @@
 #include "services/delivery/feed_server.hpp"
 
+#include "actors/cluster_router.hpp"
+
 namespace sluice::delivery {
 
 feed_server::feed_server(const parts& p) : parts_{p} {
@@ -25,7 +27,7 @@ void feed_server::serve_page(const feed::page_request& request, const on_page& d
       feed::fill_page(page, parts_.store, request);
       done(rpc::calls::feed_page::answer{std::move(page)});
     };
-    if (!parts_.pools.serving_peers.run(std::move(fill)))
+    if (!parts_.pools.feed_pages.run(std::move(fill)))
       done(error{errc::overloaded, "too many pages of the feed are waiting to be read"});
   };
   caf::anon_send(replica, actors::look_inside{std::move(look)});

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "actors/job_scheduler.hpp"
-#include "actors/read_pools.hpp"
+#include "actors/node_pools.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/log_writer.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 #include "services/delivery/feed_version.hpp"
 
 namespace sluice::delivery {
@@ -17,8 +17,8 @@ public:
     storage::log_store& store;
     storage::log_writer& log;
     actors::cluster_router& routes;
-    rpc::questions& calls;
-    actors::read_pools& pools;
+    rpc::rpc_channel& calls;
+    actors::node_pools& pools;
     actors::job_scheduler& jobs;
   };
 
@@ -28,7 +28,7 @@ public:
   void records_appended() { version_.advance(); }
 
 private:
-  using on_page = rpc::questions::on_answer<rpc::calls::feed_page>;
+  using on_page = rpc::rpc_channel::on_answer<rpc::calls::feed_page>;
 
   void serve_page(const feed::page_request& request, const on_page& done) const;
 

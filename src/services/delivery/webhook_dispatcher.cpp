@@ -4,6 +4,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/privacy/erasure_progress.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/notice_recipient.hpp"

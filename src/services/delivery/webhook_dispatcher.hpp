@@ -2,7 +2,6 @@
 // the receivers, and never blocks.
 #pragma once
 
-#include "platform/rpc/command_port.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/receiver_address.hpp"
@@ -11,6 +10,10 @@
 
 #include <memory>
 #include <set>
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::delivery {
 

@@ -1,13 +1,17 @@
 // The parts of a node that this module works with.
 #pragma once
 
-#include "actors/read_pools.hpp"
+#include "actors/node_pools.hpp"
 #include "base/storage/log_writer.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/indexing/follower.hpp"
-#include "platform/rpc/command_port.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
+#include "platform/views/read_models.hpp"
 #include "services/audit/archive/history_watch.hpp"
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::privacy {
 
@@ -17,9 +21,9 @@ struct context {
   const views::read_models& models;
   actors::cluster_router& routes;
   actors::partition_status_table& statuses;
-  rpc::questions& calls;
+  rpc::rpc_channel& calls;
   rpc::command_port& commands;
-  actors::read_pools& pools;
+  actors::node_pools& pools;
   indexing::follower& indexes;
   audit::history_watch& history;
   std::function<bool(event_number)> leads;

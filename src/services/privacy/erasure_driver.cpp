@@ -34,41 +34,53 @@ std::string erasure_driver::step(time_point now) {
   constexpr std::chrono::seconds first_wait{2};
   constexpr std::chrono::seconds failed_wait_max{60};
   constexpr std::chrono::seconds blocked_wait_max{3'600}; // each attempt reads all feeds
-  auto catalogue = cluster_.catalogue();
-  const auto& ledger = catalogue->erasures;
-  std::erase_if(retries_, [&](const auto& known) {
-    const auto* e = ledger.find(known.first);
-    return e == nullptr || e->is_applied;
-  });
-  std::string failure;
-  std::vector<std::string> applied;
-  for (const auto& e : ledger.all) {
+  if (!pass_)
+    begin_pass(now);
+  auto& p = *pass_;
+  for (const auto& ledger = p.catalogue->erasures; p.next < ledger.all.size(); ++p.next) {
+    const auto& e = ledger.all[p.next];
     const auto& id = e.request.id;
     if (e.is_applied) {
       if (e.round == 0)
-        applied.push_back(id);
+        p.applied.push_back(id);
       continue;
     }
     auto& next = retries_[id];
-    if ((next.wait.count() > 0 && now < next.at) || (!next.has_failed && overlaps_failed(e, ledger)))
+    if (!attempt_ && ((next.wait.count() > 0 && p.began < next.at) || (!next.has_failed && overlaps_failed(e, ledger))))
       continue;
-    auto is_done = apply(e, ledger.round + 1, next);
-    next.has_failed = !is_done;
-    next.wait = std::clamp(2 * next.wait, first_wait, is_done ? blocked_wait_max : failed_wait_max);
-    next.at = now + next.wait;
-    if (!is_done)
-      failure = "erasure=" + id + " why=" + is_done.why().detail;
-    else if (*is_done)
-      applied.push_back(id);
+    auto outcome = apply(e, ledger.round + 1, next);
+    if (outcome && *outcome == progress::paused)
+      return {};
+    attempt_.reset();
+    next.has_failed = !outcome;
+    next.wait = std::clamp(2 * next.wait, first_wait, outcome ? blocked_wait_max : failed_wait_max);
+    next.at = p.began + next.wait;
+    if (!outcome)
+      p.failure = "erasure=" + id + " why=" + outcome.why().detail;
+    else if (*outcome == progress::complete)
+      p.applied.push_back(id);
   }
-  if (applied.empty() && !owes_purge_) {
+  return end_pass();
+}
+
+void erasure_driver::begin_pass(time_point now) {
+  pass_.emplace(pass{cluster_.catalogue(), now});
+  std::erase_if(retries_, [this](const auto& known) {
+    const auto* e = pass_->catalogue->erasures.find(known.first);
+    return e == nullptr || e->is_applied;
+  });
+}
+
+std::string erasure_driver::end_pass() {
+  auto p = *std::exchange(pass_, std::nullopt);
+  if (p.applied.empty() && !owes_purge_) {
     purge_due_.reset();
-  } else if (!waits_for_rush(now)) {
-    if (auto why = begin_purge(std::move(applied)))
+  } else if (!waits_for_rush(p.began)) {
+    if (auto why = begin_purge(std::move(p.applied)))
       return "why=" + why->detail;
     purge_due_.reset();
   }
-  return failure;
+  return p.failure;
 }
 
 /// A failed erasure may have renamed somebody in an event but not in its former partition. Another would use another alias there.
@@ -84,60 +96,71 @@ bool erasure_driver::waits_for_rush(time_point now) {
   return cluster_.is_in_rush() && now < *purge_due_ + rush_wait_max;
 }
 
-result<bool> erasure_driver::apply(const domain::erasure& e, std::uint32_t round, retry& earlier) {
+result<erasure_driver::progress> erasure_driver::apply(const domain::erasure& e, std::uint32_t round, retry& earlier) {
   const auto& request = e.request;
-  // A later attempt skips somebody who was erased and has come back. It leaves the period due, so that a new erasure follows.
-  bool is_first = e.blocked == 0 && earlier.wait.count() == 0;
-  std::optional<ticket_number> last_entry; // taken first: who joins during the erasure may be missed
-  if (is_first && request.kind == domain::erasure_kind::retention && cluster_.exists(request.events.front())) {
-    auto reply = cluster_.ask_retention(request.events.front());
-    if (auto why = error_in(reply))
-      return *why;
-    last_entry = std::get<domain::retention_reply>(reply).last_entry;
+  if (!attempt_) {
+    attempt_.emplace(attempt{request, earlier, round});
+    // A later attempt skips somebody who was erased and has come back. It leaves the period due, so that a new erasure follows.
+    bool is_first = e.blocked == 0 && earlier.wait.count() == 0;
+    if (is_first && request.kind == domain::erasure_kind::retention && cluster_.exists(request.events.front())) {
+      auto reply = cluster_.ask_retention(request.events.front()); // first: who joins during the erasure may be missed
+      if (auto why = error_in(reply))
+        return *why;
+      attempt_->last_entry = std::get<domain::retention_reply>(reply).last_entry;
+    }
   }
-  attempt a{request, earlier, round};
-  for (partition_id p{0}; p.value < cluster_.partitions() && !a.is_called_off; ++p.value)
-    if (auto why = erase_in(p, a))
+  auto& a = *attempt_;
+  while (!a.is_called_off && (!a.batches.empty() || a.partition.value < cluster_.partitions())) {
+    if (a.batches.empty()) {
+      if (auto why = find_batches(a))
+        return *why;
+      continue;
+    }
+    if (auto why = erase_batch(a.batches.front(), a))
       return *why;
+    a.batches.pop_front();
+    if (cluster_.needs_pause())
+      return progress::paused;
+  }
   std::ranges::sort(a.erased);
   earlier.erased = std::move(a.erased);
   auto blocked = a.is_called_off ? 0 : static_cast<std::uint32_t>(a.blocked.size());
   if (cluster_.catalogue()->feature_level < domain::free_text_level) // these levels search the letters for the user id
     if (auto why = error_in(cluster_.redact_letters(request.user)))
       return *why;
-  if (blocked == 0 && last_entry && !a.is_called_off)
-    if (auto why = error_in(cluster_.note_retention(request.events.front(), *last_entry)))
+  if (blocked == 0 && a.last_entry && !a.is_called_off)
+    if (auto why = error_in(cluster_.note_retention(request.events.front(), *a.last_entry)))
       return *why;
   if (blocked == 0 || blocked != e.blocked)
     if (auto why = error_in(cluster_.tell_catalogue(domain::settle_erasure{request.id, blocked})))
       return *why;
-  return blocked == 0;
+  return blocked == 0 ? progress::complete : progress::blocked;
 }
 
-std::optional<error> erasure_driver::erase_in(partition_id partition, attempt& a) {
-  rpc::calls::mentions::search search{partition, 0, a.request.user, a.request.events};
-  do {
-    auto page = cluster_.find(search);
-    if (!page)
-      return no_answer_from(partition);
-    for (const auto& [event, users] : page->found) {
-      std::vector<domain::renaming> batch;
-      for (const auto& user : users) {
-        batch.push_back({user, domain::alias_for(a.request.salt, event, user)});
-        if (batch.size() < domain::erase_users::users_max && &user != &users.back())
-          continue;
-        if (auto why = erase_batch(partition, event, std::exchange(batch, {}), a); why || a.is_called_off)
-          return why;
-      }
+/// Reads the next page of the search.
+std::optional<error> erasure_driver::find_batches(attempt& a) {
+  auto page = cluster_.find({a.partition, a.after, a.request.user, a.request.events});
+  if (!page)
+    return no_answer_from(a.partition);
+  for (auto& [event, users] : page->found)
+    for (std::size_t i = 0; i < users.size(); ++i) {
+      if (i % domain::erase_users::users_max == 0)
+        a.batches.push_back({a.partition, event});
+      a.batches.back().users.push_back(std::move(users[i]));
     }
-    search.after = page->next;
-  } while (search.after != 0);
+  a.after = page->next;
+  if (a.after == 0)
+    ++a.partition.value;
   return std::nullopt;
 }
 
 /// The event goes first, since it may refuse. The partition then gets the record too, in case the event has left it.
-std::optional<error> erasure_driver::erase_batch(partition_id partition, event_number event,
-                                                 std::vector<domain::renaming> users, attempt& a) {
+std::optional<error> erasure_driver::erase_batch(const batch& b, attempt& a) {
+  auto event = b.event;
+  std::vector<domain::renaming> users;
+  users.reserve(b.users.size());
+  for (const auto& user : b.users)
+    users.push_back({user, domain::alias_for(a.request.salt, event, user)});
   domain::users_erased record{.event = event, .round = a.round};
   if (cluster_.exists(event)) {
     bool is_retention = a.request.kind == domain::erasure_kind::retention;
@@ -159,8 +182,8 @@ std::optional<error> erasure_driver::erase_batch(partition_id partition, event_n
   }
   record.count = static_cast<std::uint32_t>(users.size());
   record.users = std::move(users);
-  if (!cluster_.log_step({partition, event, codec::encode(domain::fact{std::move(record)})}))
-    return no_answer_from(partition);
+  if (!cluster_.log_step({b.partition, event, codec::encode(domain::fact{std::move(record)})}))
+    return no_answer_from(b.partition);
   return std::nullopt;
 }
 

@@ -1,14 +1,15 @@
 #include "services/privacy/erasure_service.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/privacy/retention.hpp"
+#include "platform/rpc/command_port.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <thread>
 
 namespace sluice::privacy {
 
@@ -22,24 +23,40 @@ void erasure_service::tick() {
   for (const auto& replica : node_.statuses.all())
     commands += replica.commands_total;
   is_in_rush_ = rush_.is_rush(commands, std::chrono::steady_clock::now());
-  purging_.run([this] { purges_.step(is_in_rush_); }, 1);
+  purging_.run([this] { purge(); }, 1);
   if (node_.leads(entity_ref::of_catalogue().event))
     driving_.run([this] { drive(); }, 1);
 }
 
 void erasure_service::stop() {
   stopping_ = true;
+  stop_.request_stop();
   tracing_.stop();
   driving_.stop();
   purging_.stop();
   partitions_.stop();
 }
 
+void erasure_service::purge() {
+  if (auto delay = purges_.step(is_in_rush_))
+    purging_.run_after(
+        *delay, [this] { purge(); }, 1);
+}
+
 void erasure_service::drive() {
-  look_at_retention();
-  auto failure = driver_.step(std::chrono::steady_clock::now());
-  if (!failure.empty() && !stopping_ && std::exchange(last_failure_, failure) != failure)
-    spdlog::warn("erasure.delayed {}; it is tried again", failure);
+  using clock = std::chrono::steady_clock;
+  if (!driver_.is_paused())
+    look_at_retention();
+  if (!driver_.is_paused() || clock::now() >= resume_at_) { // a tick does not cut a pause short
+    pause_ = {};
+    auto failure = driver_.step(clock::now());
+    resume_at_ = clock::now() + pause_;
+    if (!failure.empty() && !stopping_ && std::exchange(last_failure_, failure) != failure)
+      spdlog::warn("erasure.delayed {}; it is tried again", failure);
+  }
+  if (driver_.is_paused())
+    driving_.run_after(
+        resume_at_ - clock::now(), [this] { drive(); }, 1);
 }
 
 /// Only the event knows its last sale and whether the period was applied. Asking wakes it, so that is done seldom.
@@ -124,8 +141,8 @@ domain::reply erasure_service::erase(event_number event, const domain::erase_use
     return other->number() != event && node_.routes.partition_of(other->number()) == node_.routes.partition_of(event);
   };
   if (command.users.size() > 1 && !stopping_ && std::ranges::any_of(node_.models.active(), is_neighbour))
-    std::this_thread::sleep_for(
-        std::min<std::chrono::nanoseconds>(9 * (std::chrono::steady_clock::now() - began), std::chrono::seconds{1}));
+    pause_ =
+        std::min<std::chrono::nanoseconds>(9 * (std::chrono::steady_clock::now() - began), std::chrono::seconds{1});
   return reply;
 }
 

@@ -9,7 +9,7 @@
 
 namespace sluice::privacy {
 
-/// Thread-safe. Its threads have a low priority, and do nothing while the catalogue lists no work.
+/// Thread-safe. Its work has a low priority, and there is none while the catalogue lists no work.
 class erasure_service final : public rpc::erasures, private cluster_access {
 public:
   explicit erasure_service(context node);
@@ -30,9 +30,11 @@ private:
 
   std::shared_ptr<const domain::catalogue_update> catalogue() const override { return node_.models.catalogue(); }
 
-  std::uint32_t partitions() const override { return node_.routes.assigned().partitions(); }
+  std::uint32_t partitions() const override { return node_.calls.partitions(); }
 
   bool is_in_rush() const override { return is_in_rush_; }
+
+  bool needs_pause() const override { return pause_.count() > 0; }
 
   bool exists(event_number event) const override;
   domain::reply tell_catalogue(const domain::catalogue_message& command) override;
@@ -43,6 +45,7 @@ private:
   result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) override;
   bool log_step(const rpc::calls::erasure_step::request& step) override;
 
+  void purge();
   void drive();
   void look_at_retention();
   result<std::vector<rpc::customer_trace>> traces_of(const std::string& user);
@@ -51,17 +54,21 @@ private:
   std::atomic<bool> stopping_{false};
   rush_meter rush_; // in `tick` only
   std::atomic<bool> is_in_rush_{false};
-  purge_job purges_{node_, stopping_};
+  std::stop_source stop_;
+  purge_job purges_{node_, stopping_, stop_.get_token()};
   partition_service partitions_{node_, purges_};
   // On `driving_` only:
   erasure_driver driver_;
+  std::chrono::nanoseconds pause_{}; // that the current step's last batch calls for
+  std::chrono::steady_clock::time_point resume_at_{};
   event_number polled_;
   std::map<event_number, retention_look> retention_looks_;
   std::string last_failure_;
 
-  actors::worker driving_{"erasure", 10};
-  actors::worker purging_{"purge", 15};
-  actors::worker tracing_{"erasure-check", 10};
+  // At most one step waits on each of the first two, so ticks and timers do not add up.
+  actors::task_queue driving_{node_.pools.background};
+  actors::task_queue purging_{node_.pools.background};
+  actors::task_queue tracing_{node_.pools.background};
 };
 
 } // namespace sluice::privacy

@@ -1,5 +1,6 @@
 #include "services/privacy/partition_service.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/crypto/crypto.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/privacy/feed_mentions.hpp"
@@ -54,7 +55,7 @@ std::set<event_number> partition_service::events_with_session(partition_id parti
 }
 
 void partition_service::log_step(const rpc::calls::erasure_step::request& request,
-                                 rpc::questions::on_answer<rpc::calls::erasure_step> done) {
+                                 rpc::rpc_channel::on_answer<rpc::calls::erasure_step> done) {
   auto record = codec::decode_fact(request.record);
   bool is_valid = request.record.empty() || (record && std::holds_alternative<domain::users_erased>(*record));
   // An older program would stop at this step.

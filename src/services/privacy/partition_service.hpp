@@ -19,12 +19,12 @@ private:
   rpc::calls::mentions::page find(const rpc::calls::mentions::search& search) const;
   std::set<event_number> events_with_session(partition_id partition, const std::string& user) const;
   void log_step(const rpc::calls::erasure_step::request& request,
-                rpc::questions::on_answer<rpc::calls::erasure_step> done);
+                rpc::rpc_channel::on_answer<rpc::calls::erasure_step> done);
   /// Empty: this node does not lead the partition.
   std::optional<partition::status> led(partition_id partition) const;
 
   const context& node_;
-  actors::worker reader_{"mentions", 15};
+  actors::task_queue reader_{node_.pools.scans};
 };
 
 } // namespace sluice::privacy

@@ -1,16 +1,17 @@
 #include "services/privacy/purge_job.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "platform/auth/order_proof.hpp"
+#include "platform/rpc/awaited.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/erasure_calls.hpp"
 #include "services/privacy/feed_rewriter.hpp"
-#include "services/privacy/purge_timing.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <thread>
 
 namespace sluice::privacy {
 
@@ -24,22 +25,15 @@ std::string partition_text(partition_id partition) {
   return "partition " + std::to_string(partition.value);
 }
 
-/// `inspect` lists an emptied session under its user id until it is passivated. Each request takes up to 10,000 sessions that have
-/// been idle for a second, and a partition has at most 50,000.
-void passivate_sessions(actors::cluster_router& routes) {
-  constexpr int requests = 5;
-  std::this_thread::sleep_for(std::chrono::seconds{1});
-  for (int request = 0; request < requests; ++request) {
-    for (partition_id partition{0}; partition.value < routes.assigned().partitions(); ++partition.value)
-      if (auto replica = routes.local().handle_of(partition))
-        caf::anon_send(replica, actors::shrink_now{});
-    std::this_thread::sleep_for(milliseconds{20});
-  }
+void request_passivation(actors::cluster_router& routes) {
+  for (partition_id partition{0}; partition.value < routes.assigned().partitions(); ++partition.value)
+    if (auto replica = routes.local().handle_of(partition))
+      caf::anon_send(replica, actors::shrink_now{});
 }
 
 } // namespace
 
-void purge_job::step(bool is_rush) {
+std::optional<milliseconds> purge_job::step(bool is_rush) {
   constexpr std::chrono::minutes warn_every{5};
   auto catalogue = node_.models.catalogue();
   const auto& ledger = catalogue->erasures;
@@ -56,15 +50,24 @@ void purge_job::step(bool is_rush) {
       };
       if (std::ranges::any_of(ledger.all, is_stuck) && std::ranges::all_of(catalogue->nodes, is_done))
         node_.commands.send(entity_ref::of_catalogue(), domain::note_purged{node_.calls.self(), reported_});
-      return;
+      return std::nullopt;
     }
     node_.forget_clients();
     auto before = repeated ? std::min(reported_, *repeated - 1) : reported_;
     current_ = purge{.round = ledger.round, .before = before, .began = now, .warned = now};
   }
   auto& p = *current_;
-  if (now < rests_until_ || (is_rush && now < p.began + rush_wait_max))
-    return;
+  if (p.at == stage::passivate) { // continues the attempt
+    if (p.passivation.take_request(now))
+      request_passivation(node_.routes);
+    if (auto delay = p.passivation.delay(now))
+      return delay;
+    p.at = stage::compact;
+  } else if (now < rests_until_ || (is_rush && now < p.began + rush_wait_max)) {
+    return std::nullopt;
+  } else {
+    p.attempt_began = now;
+  }
   if (p.at == stage::rewrite)
     p.round = ledger.round; // one purge serves all rounds so far
   if (auto awaited = advance(p); !awaited.empty()) {
@@ -72,15 +75,18 @@ void purge_job::step(bool is_rush) {
       p.warned = now;
       spdlog::warn("erasure.purge-waits round={} for={}", p.round, awaited);
     }
-    return;
+    return std::nullopt;
   }
-  auto took = clock::now() - now;
+  if (p.at == stage::passivate)
+    return p.passivation.delay(clock::now());
+  auto took = clock::now() - p.attempt_began;
   spdlog::info("erasure.purged round={} records={} ms={}", p.round, p.records,
                std::chrono::duration_cast<milliseconds>(took).count());
   rests_until_ = clock::now() + std::min<clock::duration>(took, rest_max); // erasures can follow each other all day
   reported_ = p.round;
   node_.store.put_fact(clean_snapshots_fact, p.snapshots);
   current_.reset();
+  return std::nullopt;
 }
 
 std::string purge_job::advance(purge& p) {
@@ -102,7 +108,9 @@ std::string purge_job::advance(purge& p) {
       return awaited;
     if (auto awaited = drop_derived_data(p); !awaited.empty())
       return awaited;
-    p.at = stage::compact;
+    p.at = stage::passivate;
+    p.passivation = passivation_schedule{clock::now()};
+    return {};
   }
   if (p.at == stage::compact) {
     if (auto awaited = compact(); !awaited.empty())
@@ -127,7 +135,7 @@ std::string purge_job::rewrite_feeds(purge& p) {
     auto is_ready = [applied = leader->applied](const partition::status& s) {
       return s.applied >= applied && !s.owes_trim && !s.fetching;
     };
-    auto own = rpc::awaited<std::optional<partition::status>>(stopping_, [&](auto done) {
+    auto own = rpc::awaited<std::optional<partition::status>>(stop_, [&](auto done) {
       node_.statuses.await(partition, is_ready, clock::now() + std::chrono::seconds{2}, std::move(done));
     });
     if (!own || !*own)
@@ -175,8 +183,8 @@ std::string purge_job::drop_derived_data(const purge& p) {
     return events.contains(event) || !node_.models.exists(event) || !has_replica(node_.routes.partition_of(event));
   };
   node_.history.forget(is_affected);
-  auto is_dropped = rpc::awaited<bool>(stopping_, [&](auto done) {
-    node_.pools.waiting_for_peers.run([&store = node_.store, is_affected, done] { // the thread that uses archives
+  auto is_dropped = rpc::awaited<bool>(stop_, [&](auto done) {
+    node_.pools.reports.run([&store = node_.store, is_affected, done] { // the queue that uses archives
       for (auto event : events_on(store, storage::shelf_part::archives))
         if (is_affected(event))
           store.erase(shelf_key(storage::shelf_part::archives, event));
@@ -186,7 +194,6 @@ std::string purge_job::drop_derived_data(const purge& p) {
   for (partition_id partition{0}; partition.value < node_.routes.assigned().partitions(); ++partition.value)
     while (!stopping_ && !node_.indexes.catch_up(partition)) { // after a snapshot, this deletes the old index
     }
-  passivate_sessions(node_.routes);
   return is_dropped ? "" : "the thread of the archives";
 }
 

@@ -2,20 +2,23 @@
 #pragma once
 
 #include "services/privacy/context.hpp"
+#include "services/privacy/purge_timing.hpp"
 
 #include <atomic>
 #include <chrono>
 #include <set>
+#include <stop_token>
 
 namespace sluice::privacy {
 
-/// `step` blocks, and is for one thread. After a restart the round begins again, since only the catalogue records its end.
+/// `step` blocks but never sleeps, and is for one task queue. After a restart the round begins again, since only the catalogue records its end.
 class purge_job {
 public:
-  purge_job(const context& node, std::atomic<bool>& stopping) : node_{node}, stopping_{stopping} {}
+  purge_job(const context& node, std::atomic<bool>& stopping, std::stop_token stop)
+      : node_{node}, stopping_{stopping}, stop_{std::move(stop)} {}
 
-  /// Goes as far as it can. Call it once a second.
-  void step(bool is_rush);
+  /// Goes as far as it can. Call it once a second, and also after the delay that it returns.
+  std::optional<milliseconds> step(bool is_rush);
 
   /// The last round for which this node's feeds are rewritten. Thread-safe.
   std::uint32_t rewritten() const { return rewritten_; }
@@ -23,7 +26,7 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  enum class stage : std::uint8_t { rewrite, await_leaders, compact, report };
+  enum class stage : std::uint8_t { rewrite, await_leaders, passivate, compact, report };
 
   struct purge {
     std::uint32_t round = 0;
@@ -34,6 +37,8 @@ private:
     std::size_t records = 0;            // that were rewritten
     clock::time_point warned = {};
     std::string snapshots = {}; // `installed_snapshots` before the feeds were last rewritten
+    clock::time_point attempt_began = {};
+    passivation_schedule passivation{clock::time_point{}};
   };
 
   /// These return what the purge waits for; empty: nothing.
@@ -51,6 +56,7 @@ private:
 
   const context& node_;
   std::atomic<bool>& stopping_;
+  std::stop_token stop_; // ends the waits
   std::atomic<std::uint32_t> rewritten_{0};
   std::optional<purge> current_;
   std::uint32_t reported_ = 0;

@@ -29,6 +29,35 @@ private:
   std::optional<std::chrono::steady_clock::time_point> counted_;
 };
 
+/// When to ask the partitions to passivate idle sessions: `inspect` lists an emptied session under its user id until then.
+/// Each request takes up to 10,000 sessions that have been idle for a second, and a partition has at most 50,000.
+class passivation_schedule {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  explicit passivation_schedule(time_point began) : due_{began + std::chrono::seconds{1}} {}
+
+  /// True: send a request now.
+  bool take_request(time_point now) {
+    if (now < due_ || requests_left_ == 0)
+      return false;
+    --requests_left_;
+    due_ = now + milliseconds{20};
+    return true;
+  }
+
+  /// The time until the next step; nothing: the last request has had its time.
+  std::optional<milliseconds> delay(time_point now) const {
+    if (now >= due_ && requests_left_ == 0)
+      return std::nullopt;
+    return std::max(std::chrono::ceil<milliseconds>(due_ - now), milliseconds{0});
+  }
+
+private:
+  time_point due_;
+  int requests_left_ = 5;
+};
+
 /// The first round whose names a snapshot that has just been installed may have brought back, since its source had not purged.
 /// Empty: none.
 inline std::optional<std::uint32_t> first_round_at_risk(const domain::erasure_ledger& ledger, wall_time now) {

@@ -1,5 +1,6 @@
 #include "services/support/customer_service.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
@@ -17,8 +18,7 @@ namespace sluice::support {
 namespace {
 
 constexpr std::size_t waiting_calls_max = 2'000; // a request makes one for each partition
-constexpr std::uint32_t history_hops_max = 4;
-constexpr std::size_t history_events_max = 100; // an export has all
+constexpr std::size_t history_events_max = 100;  // an export has all
 constexpr std::string_view no_history = "null";
 
 /// By id or as BLOCK-ROW-NUMBER, in any letter case. Event files can have put a seat into several blocks.
@@ -76,44 +76,27 @@ void customer_service::stop() {
 
 // ---- asking ----
 
-namespace {
-
-struct partition_round {
-  std::mutex lock;
-  std::uint32_t open = 0;
-  search_result found;
-  std::function<void(search_result)> done;
-};
-
-} // namespace
-
 template <class Question>
 void customer_service::ask_partitions(rpc::partition_query query, search_result found, on_found done) {
-  auto partitions = parts_.routes.assigned().partitions();
-  auto shared = std::make_shared<partition_round>();
-  shared->open = partitions;
-  shared->found = std::move(found);
-  shared->done = std::move(done);
-  for (query.partition = {0}; query.partition.value < partitions; ++query.partition.value) {
-    auto take = [shared, partition = query.partition](const result<typename Question::answer>& answer) {
-      std::unique_lock lock{shared->lock};
-      auto& all = shared->found;
-      if (answer) {
-        const auto& part = answer->record;
-        all.matches.insert(all.matches.end(), part.matches.begin(), part.matches.end());
-        all.is_truncated = all.is_truncated || part.is_truncated;
-        if (part.is_indexing)
-          all.indexing.insert(partition);
-      } else {
+  std::vector<std::pair<partition_id, Question>> requests;
+  for (query.partition = {0}; query.partition.value < parts_.calls.partitions(); ++query.partition.value)
+    requests.emplace_back(query.partition, Question{{query}});
+  auto merge = [all = std::move(found), done = std::move(done)](const auto& answers) mutable {
+    for (partition_id partition{0}; partition.value < answers.size(); ++partition.value) {
+      const auto& answer = answers[partition.value];
+      if (!answer) {
         all.missing.insert(partition);
+        continue;
       }
-      if (--shared->open > 0)
-        return;
-      lock.unlock();
-      shared->done(std::move(all));
-    };
-    parts_.calls.ask_leader(query.partition, Question{{query}}, std::move(take));
-  }
+      const auto& part = answer->record;
+      all.matches.insert(all.matches.end(), part.matches.begin(), part.matches.end());
+      all.is_truncated = all.is_truncated || part.is_truncated;
+      if (part.is_indexing)
+        all.indexing.insert(partition);
+    }
+    done(std::move(all));
+  };
+  parts_.calls.gather(requests, std::move(merge));
 }
 
 void customer_service::search(const rpc::customer_request& request, rpc::on_text done) {
@@ -218,18 +201,18 @@ result<std::string> customer_service::finish(const history_round& round) const {
 // ---- answering ----
 
 template <class Question>
-void customer_service::serve(actors::worker& thread,
+void customer_service::serve(actors::task_queue& queue,
                              std::function<rpc::partition_matches(const rpc::partition_query&)> compute) {
-  using on_answer = rpc::questions::on_answer<Question>;
-  auto handle = [this, &thread, compute = std::move(compute)](const Question& q, const on_answer& done) {
+  using on_answer = rpc::rpc_channel::on_answer<Question>;
+  auto handle = [this, &queue, compute = std::move(compute)](const Question& q, const on_answer& done) {
     const auto& query = q.body.record;
     auto replica = parts_.routes.local().handle_of(query.partition);
     if (!replica)
       return done(rpc::not_the_leader());
-    auto look = [&thread, compute, query, done](const partition::core& core) {
+    auto look = [&queue, compute, query, done](const partition::core& core) {
       if (!core.leading()) // a follower cannot tell how far it is behind
         return done(rpc::not_the_leader());
-      if (!thread.run([compute, query, done] { done(typename Question::answer{compute(query)}); }, waiting_calls_max))
+      if (!queue.run([compute, query, done] { done(typename Question::answer{compute(query)}); }, waiting_calls_max))
         done(rpc::declined());
     };
     caf::anon_send(replica, actors::look_inside{std::move(look)});
@@ -238,12 +221,8 @@ void customer_service::serve(actors::worker& thread,
 }
 
 void customer_service::serve_history(const rpc::history_query& query, const on_document& done) {
-  // This node may know better than the caller where the event is.
-  auto partition = parts_.routes.partition_of(query.event);
-  auto leader = parts_.routes.leader_of(partition);
-  if (leader && leader != parts_.calls.self() && query.hops < history_hops_max)
-    return parts_.calls.ask_leader(partition, rpc::calls::customer_history{{{query.event, query.hops + 1, query.user}}},
-                                   done);
+  if (parts_.calls.forward_to_leader(query.event, rpc::calls::customer_history{{query}}, done))
+    return;
   parts_.feeds.find(query.event, [this, user = query.user, done](std::optional<indexing::event_feed> feed) {
     if (!feed || !scans_.run([this, feed = *feed, user, done] { done(read_history(feed, user)); }, waiting_calls_max))
       done(rpc::declined());

@@ -1,7 +1,7 @@
 // Asks all partitions about a customer, and answers such calls for the partitions that this node leads.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/node_pools.hpp"
 #include "platform/indexing/event_feed_source.hpp"
 #include "platform/rpc/customers.hpp"
 #include "services/support/customer_view.hpp"
@@ -16,8 +16,9 @@ public:
     indexing::follower& indexes;
     const views::read_models& models;
     actors::cluster_router& routes;
-    rpc::questions& calls;
+    rpc::rpc_channel& calls;
     const audit::event_feed_source& feeds;
+    actors::node_pools& pools;
   };
 
   explicit customer_service(const parts& p);
@@ -32,7 +33,7 @@ public:
 private:
   struct history_round;
   using on_found = std::function<void(search_result)>;
-  using on_document = rpc::questions::on_answer<rpc::calls::customer_history>;
+  using on_document = rpc::rpc_channel::on_answer<rpc::calls::customer_history>;
 
   /// Adds the answers to `found`.
   template <class Question>
@@ -42,16 +43,16 @@ private:
   result<std::string> finish(const history_round& round) const;
 
   template <class Question>
-  void serve(actors::worker& thread, std::function<rpc::partition_matches(const rpc::partition_query&)> compute);
+  void serve(actors::task_queue& queue, std::function<rpc::partition_matches(const rpc::partition_query&)> compute);
   void serve_history(const rpc::history_query& query, const on_document& done);
   result<rpc::calls::document> read_history(const indexing::event_feed& feed, const std::string& user);
 
   parts parts_;
   partition_search local_;
   std::atomic<bool> stopping_{false};
-  // Two threads, so that a search does not wait for an export.
-  actors::worker lookups_{"customer-find"};
-  actors::worker scans_{"customer-scan", 10};
+  // Two queues, so that a search does not wait for an export.
+  actors::task_queue lookups_{parts_.pools.reads};
+  actors::task_queue scans_{parts_.pools.background};
 };
 
 } // namespace sluice::support

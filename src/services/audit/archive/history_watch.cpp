@@ -1,5 +1,6 @@
 #include "services/audit/archive/history_watch.hpp"
 
+#include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "platform/history/replay.hpp"
@@ -32,7 +33,7 @@ history_watch::history_watch(parts p)
 }
 
 void history_watch::look() {
-  worker_.run(
+  queue_.run(
       [this] {
         std::lock_guard lock{lock_};
         record();

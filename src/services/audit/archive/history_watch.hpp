@@ -1,14 +1,17 @@
 // Keeps the history of events that ask for it, on every node that has a replica of them, and shows entities as they were.
 #pragma once
 
-#include "actors/cluster_router.hpp"
+#include "actors/node_pools.hpp"
 #include "actors/partition_status_table.hpp"
-#include "actors/worker.hpp"
 #include "base/core/result.hpp"
 #include "base/storage/rocks_store.hpp"
 #include "cluster/partition/core.hpp"
 #include "platform/history/recorder.hpp"
 #include "platform/views/read_models.hpp"
+
+namespace sluice::actors {
+class cluster_router;
+} // namespace sluice::actors
 
 namespace sluice::audit {
 
@@ -21,6 +24,7 @@ struct past_entities {
 class history_watch {
 public:
   struct parts {
+    actors::node_pools* pools = nullptr;
     storage::rocks_store* store = nullptr;
     const views::read_models* models = nullptr;
     actors::cluster_router* routes = nullptr;
@@ -29,7 +33,7 @@ public:
 
   explicit history_watch(parts p);
 
-  void stop() { worker_.stop(); }
+  void stop() { queue_.stop(); }
 
   /// Once a second.
   void look();
@@ -48,7 +52,7 @@ private:
   std::mutex lock_;
   history::recorder recorder_;
   std::map<event_number, std::uint64_t> logged_; // the newest stretch
-  actors::worker worker_{"history", 5};
+  actors::task_queue queue_{parts_.pools->transfers};
 };
 
 } // namespace sluice::audit

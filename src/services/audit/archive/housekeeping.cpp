@@ -3,6 +3,8 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "platform/feed/expiry.hpp"
+#include "platform/rpc/awaited.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "services/audit/archive/archive.hpp"
 #include "services/delivery/feed_text.hpp"
 
@@ -31,11 +33,11 @@ wall_time needed_from(const std::vector<domain::consumer>& all, partition_id par
 
 void housekeeping::stop() {
   stopping_ = true;
-  worker_.stop();
+  queue_.stop();
 }
 
 void housekeeping::look() {
-  worker_.run(
+  queue_.run(
       [this] {
         archive_closed();
         note_deleted();
@@ -71,8 +73,8 @@ bool housekeeping::update_archive(event_number event) {
     archive updated{*store, feed};
     return std::string{};
   };
-  auto outcome =
-      rpc::awaited<result<std::string>>(stopping_, [&](auto done) { parts_.feeds->read(event, update, done); });
+  auto outcome = rpc::awaited<result<std::string>>(queue_.stop_token(),
+                                                   [&](auto done) { parts_.feeds->read(event, update, done); });
   return outcome && *outcome;
 }
 

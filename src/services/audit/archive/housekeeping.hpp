@@ -1,14 +1,17 @@
 // Looks after sales that are over: archives closed events, and frees the disk of what deleted ones left.
 #pragma once
 
-#include "actors/worker.hpp"
+#include "actors/node_pools.hpp"
 #include "base/storage/rocks_store.hpp"
 #include "platform/indexing/event_feed_source.hpp"
-#include "platform/rpc/command_port.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <map>
 #include <set>
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::audit {
 
@@ -16,6 +19,7 @@ namespace sluice::audit {
 class housekeeping {
 public:
   struct parts {
+    actors::node_pools* pools = nullptr;
     storage::rocks_store* store = nullptr;
     const views::read_models* models = nullptr;
     rpc::command_port* commands = nullptr;
@@ -43,13 +47,13 @@ private:
 
   parts parts_;
   std::atomic<bool> stopping_{false};
-  // On `worker_` only:
+  // On `queue_` only:
   std::map<event_number, std::optional<clock::time_point>> on_sale_; // were seen open; when first seen closed
   std::set<event_number> deleted_;
   std::shared_ptr<const domain::catalogue_update> noted_; // the one that `deleted_` was taken from
   std::map<partition_id, log_index> expired_to_;
   clock::time_point expires_next_{};
-  actors::worker worker_{"housekeeping", 10};
+  actors::task_queue queue_{parts_.pools->background};
 };
 
 } // namespace sluice::audit

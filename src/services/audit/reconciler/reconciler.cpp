@@ -1,6 +1,7 @@
 #include "services/audit/reconciler/reconciler.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "services/audit/deletion_check.hpp"
 #include "services/audit/reconciler/reconciler_reports.hpp"

@@ -2,11 +2,14 @@
 #pragma once
 
 #include "platform/auth/credentials.hpp"
-#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/sale_request.hpp"
 #include "services/audit/reconciler/reconciler_actor.hpp"
 #include "services/audit/reconciler/snapshot_reader.hpp"
 #include "services/payments/account_directory.hpp"
+
+namespace sluice::rpc {
+class command_port;
+} // namespace sluice::rpc
 
 namespace sluice::audit {
 

@@ -1,10 +1,13 @@
-// Questions between nodes keep the form that released versions read.
+// Calls between nodes keep the form that released versions read.
+#include "actors/cluster_router.hpp"
 #include "base/core/text/host_port.hpp"
-#include "platform/rpc/questions.hpp"
+#include "platform/rpc/rpc_channel.hpp"
 
 #include <catch2/catch.hpp>
 
-namespace questions_test {
+#include <thread>
+
+namespace rpc_channel_test {
 
 using namespace sluice;
 using namespace sluice::rpc;
@@ -119,7 +122,7 @@ TEST_CASE("questions: a released node's poll for feed records has no version", "
 
 TEST_CASE("questions: a call fails with a typed error if it cannot be answered", "[node][questions]") {
   actors::cluster_router routes{node_id{1}, 1, 2};
-  questions calls{node_id{1}, routes};
+  rpc_channel calls{node_id{1}, routes};
   calls.answer_with<rpc::calls::warm>([](const rpc::calls::warm& q, const auto& done) {
     done(rpc::calls::warm::answer{"revision " + std::to_string(q.revision)});
   });
@@ -131,6 +134,56 @@ TEST_CASE("questions: a call fails with a typed error if it cannot be answered",
   std::optional<std::string> reply;
   calls.answer("warm", "five three", [&](std::string bytes) { reply = std::move(bytes); });
   CHECK(reply == "");
+}
+
+TEST_CASE("rpc_channel: gather returns one result for each call, in the order of the calls", "[rpc]") {
+  using warm = rpc::calls::warm;
+  actors::cluster_router routes{node_id{1}, 1, 2};
+  routes.leader_is({0}, 1, node_id{1});
+  rpc_channel channel{node_id{1}, routes};
+  std::vector<rpc_channel::on_answer<warm>> open;
+  channel.answer_with<warm>([&](const warm&, const auto& done) { open.push_back(done); });
+  std::optional<std::vector<result<warm::answer>>> results;
+  auto keep = [&](auto all) { results = std::move(all); };
+
+  channel.gather<warm>({{partition_id{0}, warm{}}, {partition_id{1}, warm{}}, {partition_id{0}, warm{}}}, keep);
+  open.at(1)(warm::answer{"last"});
+  CHECK_FALSE(results.has_value());
+  open.at(0)(warm::answer{"first"});
+  CHECK(results.value().at(0)->problem == "first");
+  CHECK(results.value().at(1).why() == rpc::no_leader());
+  CHECK(results.value().at(2)->problem == "last");
+
+  channel.gather<warm>({}, keep);
+  CHECK(results.value().empty());
+}
+
+TEST_CASE("rpc_channel: a call is answered here if no other node leads, or if it has no hops left", "[rpc]") {
+  actors::cluster_router routes{node_id{1}, 1, 1};
+  rpc_channel channel{node_id{1}, routes};
+  auto is_forwarded = [&](std::uint32_t hops) {
+    return channel.forward_to_leader({5}, rpc::calls::fairness{{5}, hops}, [](const auto&) {});
+  };
+  CHECK_FALSE(is_forwarded(0));
+  routes.leader_is({0}, 1, node_id{1});
+  CHECK_FALSE(is_forwarded(0));
+  routes.leader_is({0}, 2, node_id{2});
+  CHECK_FALSE(is_forwarded(rpc_channel::hops_max));
+}
+
+TEST_CASE("awaited: a wait ends with the value, a dropped callback, the deadline or a stop", "[rpc]") {
+  std::stop_source stop;
+  std::function<void(int)> kept;
+  auto keep = [&](auto done) { kept = std::move(done); };
+  std::thread other;
+  CHECK(awaited<int>(stop.get_token(), [&](auto done) { other = std::thread{std::move(done), 7}; }) == 7);
+  other.join();
+  CHECK_FALSE(awaited<int>(stop.get_token(), [](const auto&) {}).has_value());
+  CHECK_FALSE(awaited<int>(stop.get_token(), keep, std::chrono::steady_clock::now()).has_value());
+  kept(1); // after the wait
+  other = std::thread{[&] { stop.request_stop(); }};
+  CHECK_FALSE(awaited<int>(stop.get_token(), keep).has_value());
+  other.join();
 }
 
 TEST_CASE("host_port: a name or an address, and a port", "[core]") {
@@ -145,4 +198,4 @@ TEST_CASE("host_port: a name or an address, and a port", "[core]") {
     CHECK_FALSE(host_port_from(wrong));
 }
 
-} // namespace questions_test
+} // namespace rpc_channel_test

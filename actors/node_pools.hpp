@@ -1,0 +1,45 @@
+// The thread pools of one node. A component that has blocking work owns a task queue on one of them.
+//
+// Why the pools cannot deadlock, on one node or between nodes:
+// 1. Tasks on `reads`, `transfers`, `scans` and `system` never wait for another task or node, so those pools always drain.
+// 2. Tasks on `requests` wait only for those pools, and for actors and event loops, which never wait for a task. The
+//    exception is a rehearsal, which waits for a report. It holds one thread, so the reports always have others.
+// 3. Tasks on `background` wait only for the pools above, and no task waits for one on `background`.
+//
+// Why nothing starves: a queue holds at most one thread, queues take turns, and each pool that has short tasks has more
+// threads than it has queues that can be busy for long. Check both arguments when you add a queue.
+#pragma once
+
+#include "actors/thread_pool.hpp"
+
+namespace sluice::actors {
+
+/// Must outlive every queue on its pools. Construct it on a thread of normal priority.
+struct node_pools {
+  /// Short reads of the store that somebody waits for: log entries, pages of the feed, customer lookups.
+  thread_pool reads{"reads", 2};
+  /// Bulk data in short steps: checkpoints, moving slots, merging the feed. Long: recording histories.
+  thread_pool transfers{"transfers", 3, 5};
+  /// Passes over all feeds or all events, in steps: searches for an erasure, releasing idle events.
+  thread_pool scans{"scans", 1, 10};
+  /// Start-up, disk space, certificates, secrets and the alerts' file. Long: the shop's probe, and a file that hangs.
+  thread_pool system{"system", 3};
+  /// Work that calls other nodes with timeouts of seconds: timelines, warm-ups, consumer lags. Long: reports, rehearsals.
+  thread_pool requests{"requests", 4};
+  /// Operators' scans and erasure checks, and the backup schedule. Long: backups, erasures, purges, housekeeping.
+  thread_pool background{"background", 5, 10};
+
+  // The queues that several components share.
+
+  /// Pages of the feed, for this node and others.
+  task_queue feed_pages{reads};
+  /// Reports, and every other use of the archives. They may wait for another node's `feed_pages`.
+  task_queue reports{requests};
+
+  void stop_shared_queues() {
+    reports.stop();
+    feed_pages.stop();
+  }
+};
+
+} // namespace sluice::actors
