@@ -1,4 +1,9 @@
 # One folder and one CTest label for each module.
+include(SluiceChecks.cmake)
+file(STRINGS "${PROJECT_SOURCE_DIR}/tools/releases" SLUICE_RELEASES REGEX "^[0-9]")
+list(TRANSFORM SLUICE_RELEASES REPLACE " .*" "")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/releases")
+
 add_library(sluice_test_main STATIC support/main.cpp)
 sluice_compile(sluice_test_main test none)
 target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
@@ -6,6 +11,7 @@ target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
 # The only file that knows where the checkout is; all others compile alike in every checkout.
 sluice_library(sluice_source_tree SOURCES support/source_tree.cpp SPEED test HEADERS none)
 target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
+target_include_directories(sluice_source_tree PRIVATE "${PROJECT_SOURCE_DIR}/tests")
 
 # Of an inline function that both have, the linker keeps the first copy: it should be the library's, not the unoptimised one of a
 # test. Only mold accepts libraries before the objects that need them.
@@ -14,11 +20,10 @@ if(MOLD_PROGRAM)
   string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
 endif()
 
-# sluice_test(name MODULE module [SOURCES glob...] [EXCEPT regex] [UNITS count] [TIMEOUT seconds] LINKS library...):
-# one test program, by default of all files in the module's test folder. Each file has a namespace of its own, since they are
-# compiled together. The target MODULE_module builds all test programs of a module.
-function(sluice_test name)
-  cmake_parse_arguments(ARG "" "MODULE;EXCEPT;UNITS;TIMEOUT" "SOURCES;LINKS" UNITS 1 ${ARGN})
+# sluice_test_program(name MODULE module [SOURCES glob...] [EXCEPT regex] [UNITS count] LINKS library...): by default of all files
+# in the module's test folder. Each file has a namespace of its own, since they are compiled together.
+function(sluice_test_program name)
+  cmake_parse_arguments(ARG "" "MODULE;EXCEPT;UNITS" "SOURCES;LINKS" UNITS 1 ${ARGN})
   if(NOT ARG_SOURCES)
     set(ARG_SOURCES ${ARG_MODULE}/*.cpp)
   endif()
@@ -28,24 +33,21 @@ function(sluice_test name)
   sluice_compile(${name} test catch)
   target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}/tests")
   target_link_libraries(${name} PRIVATE sluice_test_main sluice_source_tree ${ARG_LINKS})
-  if(NOT TARGET ${ARG_MODULE}_module)
-    add_custom_target(${ARG_MODULE}_module)
-  endif()
-  add_dependencies(${ARG_MODULE}_module ${name})
-  # tools/check lists the tests of several builds together.
-  set(entry ${name})
-  if(SLUICE_SANITIZE)
-    set(entry ${name}_sanitized)
-  endif()
-  add_test(NAME ${entry} COMMAND ${name})
-  set_tests_properties(${entry} PROPERTIES LABELS ${ARG_MODULE})
-  if(ARG_TIMEOUT)
-    set_tests_properties(${entry} PROPERTIES TIMEOUT ${ARG_TIMEOUT} COST ${ARG_TIMEOUT}) # the longest begin first
-  endif()
 endfunction()
 
-# The modules without I/O. tools/check runs these with the sanitizers, and with --all optimised too.
-if(SLUICE_PURE_ONLY OR SLUICE_ALL_TESTS)
+# sluice_test(name option of sluice_test_program...): a test program, run as one test in the checks `unit_checks`.
+function(sluice_test name)
+  cmake_parse_arguments(ARG "" "MODULE" "" ${ARGN})
+  sluice_test_program(${name} ${ARGN})
+  sluice_check(${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name} LABELS unit ${ARG_MODULE} CHECKS ${unit_checks} SECONDS 10)
+endfunction()
+
+# The modules without I/O. tools/check --full builds their tests only once, with the sanitizers.
+block()
+  set(unit_checks basic optimised)
+  if(SLUICE_SANITIZE)
+    set(unit_checks full)
+  endif()
   sluice_test(core_tests MODULE core LINKS sluice_core)
   sluice_test(domain_tests MODULE domain UNITS 2 LINKS sluice_domain)
   sluice_test(event_tests MODULE domain SOURCES domain/event/*.cpp LINKS sluice_domain)
@@ -61,8 +63,9 @@ if(SLUICE_PURE_ONLY OR SLUICE_ALL_TESTS)
   sluice_test(raft_tests MODULE cluster SOURCES cluster/raft_*.cpp LINKS sluice_raft)
   sluice_test(partition_tests MODULE cluster EXCEPT "raft_.*|links_test" LINKS sluice_entity sluice_proto_tests)
   sluice_test(control_policy_tests MODULE control SOURCES control/policy/*.cpp LINKS sluice_control_policy)
-endif()
+endblock()
 if(NOT SLUICE_PURE_ONLY)
+  set(unit_checks basic full)
   sluice_test(link_tests MODULE cluster SOURCES cluster/links_test.cpp LINKS sluice_link)
   sluice_test(storage_tests MODULE storage LINKS sluice_storage sluice_codec RocksDB::rocksdb-shared)
   sluice_test(actors_tests MODULE actors LINKS sluice_actors RocksDB::rocksdb-shared)

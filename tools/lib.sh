@@ -9,13 +9,9 @@ die() {
   exit 1
 }
 
-# packages_for build|check|all: "name why" per line.
+# packages_for "KIND...": "name why" per line, for building and for these kinds of tools/packages.
 packages_for() {
-  local kinds=build
-  case $1 in
-    check) kinds='build check' ;;
-    all) kinds='build check all' ;;
-  esac
+  local kinds="build $1"
   local when name why
   while read -r when name why; do
     if [[ " $kinds " == *" $when "* ]]; then
@@ -82,6 +78,9 @@ configure() {
   fi
   printf '%s\n' "$wanted" >"$folder/.configured"
 }
+
+# build/, with the tests declared.
+configure_build() { configure build -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON; }
 
 # One job per core, fewer where memory is short: the largest translation units take about 2.5 GB each.
 build_jobs() {

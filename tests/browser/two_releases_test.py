@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """In Chromium: whole purchases during a rolling upgrade, with a node of the last release and one of this behind one address.
-Exits with 77 without Chromium or the last release."""
+SLUICE_RELEASE names another release."""
 import collections
 import itertools
 import re
@@ -11,7 +11,7 @@ from harness import Customer, definition, free_port
 from page_case import OUTPUT, PageSteps, main
 from programs import PROGRAMS
 from release_upgrade_test import ReleasedCluster
-from released import why_no_release
+from released import SELECTED
 
 
 class TwoReleases(ReleasedCluster, PageSteps):
@@ -41,7 +41,7 @@ class TwoReleases(ReleasedCluster, PageSteps):
         self.browser.reload()
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
         if page_from == self.new:
-            balancer.silence_all()  # an old node sends no pings
+            balancer.silence_all()  # a node of version 0.2 sends no pings
         inside.http.post(inside.base + "/queue/complete", {}, inside.token)
         self.browser.find(".view-seats", 60)
         balancer.break_all()
@@ -65,4 +65,4 @@ class TwoReleases(ReleasedCluster, PageSteps):
 
 
 if __name__ == "__main__":
-    main(webdriver.missing() or why_no_release())
+    main(webdriver.missing() or SELECTED.missing)

@@ -1,5 +1,5 @@
 // A cluster begins anew with what single replicas remember, each up to another moment.
-#include "pair_of_partitions.hpp"
+#include "cluster/pair_of_partitions.hpp"
 
 namespace anew_test {
 

@@ -1,5 +1,5 @@
 // A quiet partition frees the memory of idle events, and the disk of removed ones.
-#include "partition_fixture.hpp"
+#include "cluster/partition_fixture.hpp"
 
 namespace idle_entities_test {
 

@@ -1,7 +1,7 @@
 // Two partitions on a table: the notes between them carried by hand, slots read out of a real checkpoint.
 #pragma once
 
-#include "partition_fixture.hpp"
+#include "cluster/partition_fixture.hpp"
 
 #include "actors/slot_source.hpp"
 

@@ -1,5 +1,5 @@
 // The partition core as stories: what one log entry does, what leaves, what survives.
-#include "partition_fixture.hpp"
+#include "cluster/partition_fixture.hpp"
 
 #include <algorithm>
 #include <set>

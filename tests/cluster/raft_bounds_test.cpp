@@ -1,5 +1,5 @@
 // Rule 12 of the core, and its manners: bounded, total, and silent once an invariant is broken.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rules 1, 3 and 4 of the core: what must be on disk before a word about it leaves.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rules 4 and 5 of the core: who may win, and who may not disturb.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

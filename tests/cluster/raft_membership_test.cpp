@@ -1,5 +1,5 @@
 // Rules 7 and 10 of the core: who takes part, and how leadership is handed over.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rule 9 of the core: reads that see everything committed before they began.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rule 11 of the core: what a node may still do after its log was lost.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rules 2 and 6 of the core: what is committed, and how the leader brings the others there.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // A replica whose disk was rolled back to a snapshot: who can tell, and what it may still do.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include "cluster/raft/sighting_table.hpp"
 

@@ -1,5 +1,5 @@
 // One voter alone: the whole system on one machine. It waits for nobody but its disk.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Rule 8 of the core: checkpoints, compaction, and restarts from them.
-#include "raft_fixture.hpp"
+#include "cluster/raft_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Three replicas of one partition: what changes hands with the leadership, and what a replica does that differs or was away.
-#include "three_replicas.hpp"
+#include "cluster/three_replicas.hpp"
 
 namespace replicas_test {
 

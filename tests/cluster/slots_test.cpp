@@ -1,5 +1,5 @@
 // A slot moves between two partitions.
-#include "pair_of_partitions.hpp"
+#include "cluster/pair_of_partitions.hpp"
 
 namespace slots_test {
 

@@ -1,7 +1,7 @@
 // Three replicas of one partition on a table, that hear each other.
 #pragma once
 
-#include "partition_fixture.hpp"
+#include "cluster/partition_fixture.hpp"
 
 #include <array>
 

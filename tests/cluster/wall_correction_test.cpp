@@ -1,5 +1,5 @@
 // A wrong wall time has reached the log, and the clock is corrected.
-#include "pair_of_partitions.hpp"
+#include "cluster/pair_of_partitions.hpp"
 
 namespace wall_correction_test {
 

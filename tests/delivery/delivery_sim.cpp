@@ -1,4 +1,4 @@
-#include "delivery_sim.hpp"
+#include "delivery/delivery_sim.hpp"
 
 #include "domain/catalogue/consumers.hpp"
 #include "services/delivery/feed_text.hpp"

@@ -1,5 +1,5 @@
 // SLUICE_DELIVERY_SEEDS=N runs more seeds.
-#include "delivery_sim.hpp"
+#include "delivery/delivery_sim.hpp"
 
 #include <catch2/catch.hpp>
 

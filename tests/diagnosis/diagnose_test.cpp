@@ -1,6 +1,6 @@
 // Which findings follow from which observations. tests/tools/cluster_text_test.cpp covers the rules that sluicectl also
 // applies to older nodes.
-#include "fixture.hpp"
+#include "diagnosis/fixture.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/finding_json.hpp"
 #include "support/source_tree.hpp"

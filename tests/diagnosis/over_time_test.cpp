@@ -1,5 +1,5 @@
 // Findings over time: what counts as transient, and when a replica has stalled.
-#include "fixture.hpp"
+#include "diagnosis/fixture.hpp"
 #include "platform/diagnosis/debouncer.hpp"
 #include "platform/diagnosis/finding_tracker.hpp"
 #include "platform/diagnosis/progress_watch.hpp"

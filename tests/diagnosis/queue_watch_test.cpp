@@ -1,4 +1,4 @@
-#include "fixture.hpp"
+#include "diagnosis/fixture.hpp"
 #include "platform/diagnosis/queue_watch.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,5 +1,5 @@
 // Sluice's own provider protocol: its requests, and what its answers mean.
-#include "adapter_fixture.hpp"
+#include "payments/adapter_fixture.hpp"
 
 #include <catch2/catch.hpp>
 

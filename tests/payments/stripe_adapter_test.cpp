@@ -1,5 +1,5 @@
 // Stripe's adapter: its requests, what Stripe's answers mean, and webhooks.
-#include "adapter_fixture.hpp"
+#include "payments/adapter_fixture.hpp"
 
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"

@@ -1,5 +1,5 @@
 // Toss Payments' adapter: its requests, what Toss's answers mean, returns and webhooks.
-#include "adapter_fixture.hpp"
+#include "payments/adapter_fixture.hpp"
 
 #include "base/json/document.hpp"
 

@@ -1,5 +1,5 @@
 // Reconciliation of a running sale.
-#include "sale_world.hpp"
+#include "reconciliation/sale_world.hpp"
 #include "services/reconciliation/payment_rules.hpp"
 #include "services/reconciliation/verdict.hpp"
 

@@ -1,6 +1,6 @@
 // Reconciliation after a restore from an older backup.
 #include "domain/payment/restores.hpp"
-#include "sale_world.hpp"
+#include "reconciliation/sale_world.hpp"
 
 #include <random>
 

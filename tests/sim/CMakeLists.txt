@@ -1,17 +1,31 @@
 # Simulations: the production cores, state machines and codecs in virtual time, with seeded faults. See README.md.
-sluice_test(raft_sim_tests MODULE sim TIMEOUT 900 SOURCES raft/*_test.cpp LINKS sluice_raft_sim)
+sluice_test_program(raft_sim_tests SOURCES raft/*_test.cpp LINKS sluice_raft_sim)
 sluice_library(sluice_raft_sim SOURCES raft/*.cpp EXCEPT "raft_sim_(main|test)" SPEED background
   LINKS sluice_raft
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_raft_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 sluice_program(raft-sim SOURCES raft/raft_sim_main.cpp LINKS sluice_raft_sim)
 
-sluice_test(control_sim_tests MODULE sim TIMEOUT 900 SOURCES control/*_test.cpp LINKS sluice_control_sim)
+sluice_test_program(control_sim_tests SOURCES control/*_test.cpp LINKS sluice_control_sim)
 sluice_library(sluice_control_sim SOURCES control/*.cpp EXCEPT control_sim_test SPEED background LINKS sluice_control_policy)
 target_include_directories(sluice_control_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 
-sluice_test(sim_tests MODULE sim TIMEOUT 2400 SOURCES *_test.cpp hosts/*_test.cpp LINKS sluice_sim)
+sluice_test_program(sim_tests SOURCES *_test.cpp hosts/*_test.cpp LINKS sluice_sim)
 sluice_library(sluice_sim EXCEPT raft_sim_main UNITS 4 SPEED background
   LINKS sluice_history sluice_reconciliation sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
+
+# They only compute, so they fill the time in which other tests wait.
+function(simulation name program)
+  cmake_parse_arguments(ARG "" "SECONDS" "OPTIONS;CHECKS" ${ARGN})
+  sluice_check(${name} COMMAND $<TARGET_FILE:${program}> ${ARG_OPTIONS} NEEDS ${program} KIND background TIMEOUT 3600
+    SECONDS ${ARG_SECONDS} CHECKS ${ARG_CHECKS} LABELS unit sim)
+endfunction()
+
+simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]" SECONDS 60 CHECKS basic full)
+simulation(sim_short sluice-sim OPTIONS --seeds 1..100 SECONDS 40 CHECKS basic)
+simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400)
+simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240)
+simulation(raft_sim_tests raft_sim_tests SECONDS 150)
+simulation(control_sim_tests control_sim_tests SECONDS 100)

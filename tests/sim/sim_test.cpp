@@ -35,7 +35,7 @@ run_report play(std::uint64_t seed, std::uint32_t nodes_max = 0) {
 
 } // namespace
 
-TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything holds", "[sim]") {
+TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything holds", "[sim][storms]") {
   tally all;
   std::uint64_t thin = 0;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
@@ -84,7 +84,7 @@ TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything
   CHECK(all.entries > 400 * counted);
 }
 
-TEST_CASE("sim: more storms over one node", "[sim]") {
+TEST_CASE("sim: more storms over one node", "[sim][one-node]") {
   tally all;
   for (std::uint64_t seed = 1'000'001; seed <= 1'000'000 + 3 * seeds / 2; ++seed) {
     auto report = play(seed, 1);

@@ -1,5 +1,5 @@
 // A fetched image takes the place of everything, and what is left of the old is swept away.
-#include "store_fixture.hpp"
+#include "storage/store_fixture.hpp"
 
 #include "base/storage/checkpoint_writer.hpp"
 #include "base/storage/log_writer.hpp"

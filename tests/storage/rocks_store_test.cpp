@@ -1,4 +1,4 @@
-#include "store_fixture.hpp"
+#include "storage/store_fixture.hpp"
 
 #include "base/storage/checkpoint_writer.hpp"
 #include "base/storage/log_writer.hpp"

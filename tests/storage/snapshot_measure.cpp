@@ -1,5 +1,5 @@
 // How fast a checkpoint moves, and what compression gives. Not part of the default run: storage_tests '[measure]' -s
-#include "store_fixture.hpp"
+#include "storage/store_fixture.hpp"
 
 #include "base/core/wire/packed_bytes.hpp"
 #include "base/storage/snapshot_sink.hpp"

@@ -1,5 +1,5 @@
 // A checkpoint goes to another replica in chunks, and arrives as exactly what it was when it was pinned.
-#include "store_fixture.hpp"
+#include "storage/store_fixture.hpp"
 
 #include "base/core/wire/packed_bytes.hpp"
 #include "base/storage/snapshot_sink.hpp"

@@ -1,4 +1,4 @@
-#include "source_tree.hpp"
+#include "support/source_tree.hpp"
 
 namespace sluice::test {
 

@@ -1,6 +1,5 @@
 # Compiler settings shared by every module.
 option(SLUICE_TESTS "Build the tests, the simulators and the load client, too" OFF)
-option(SLUICE_ALL_TESTS "Also the tests that only `tools/check --all` runs" ON)
 option(SLUICE_PURE_ONLY "Build only the modules without I/O (core, domain, codec, raft, partition, simulation)" OFF)
 option(SLUICE_UNITY "Compile a module's files in a few translation units, which is several times faster than one by one" ON)
 set(SLUICE_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")

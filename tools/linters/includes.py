@@ -1,83 +1,118 @@
 #!/usr/bin/env python3
-"""Checks that dependencies between folders point one way. Every target has the whole tree on its include path, so the
-compiler does not."""
+"""Checks the structure of the source: layers, cycles, include paths, namespaces and the size of folders. Every target has the
+whole tree on its include path, so the compiler does not."""
+import collections
+import graphlib
 import pathlib
 import re
 import sys
-from typing import Iterator
+from typing import Iterator, NamedTuple, Optional
 
-# Each module, and the modules it may include. It may also include whatever those may.
-USES: dict[str, str] = {
-    "core": "",
-    "version": "domain",
-    "crypto": "core",
-    "domain": "core",
-    "codec": "domain",
-    "reconciliation": "domain",
-    "storage": "core",
-    "cluster": "storage",
-    "feed": "cluster",
-    "actors": "cluster codec",
-    "history": "actors",
-    "diagnosis": "codec",
-    "net": "codec version",
-    "auth": "crypto codec",
-    "views": "net actors feed",
-    "rpc": "crypto actors feed diagnosis",
-    "payments": "crypto views reconciliation",
-    "abuse": "views rpc",
-    "tickets": "crypto codec",
-    "delivery": "views rpc tickets",
-    "alerts": "delivery",
-    "reports": "codec",
-    "audit": "auth payments delivery history reports",
-    "indexing": "audit",
-    "analytics": "indexing",
-    "support": "indexing",
-    "privacy": "indexing",
-    "admission": "audit",
-    "control": "auth views rpc version",
-    "http": "auth abuse delivery payments reports",
-    "gate": "crypto net",
-    "node": "admission alerts analytics control http gate privacy support",
-}
-# Single headers that a module may include beyond that.
-EXCEPTIONS: set[tuple[str, str]] = {("gate", "base/net/unchecked_passes.hpp")}
+# From the bottom up. A folder that ends in /* holds several modules; any other is one.
+LAYERS = ["src/base/*", "src/domain", "src/formats/*", "cluster", "actors", "src/platform/*", "src/services/*", "src/api/*", "src/node"]
+INCLUDE_PATH = ["src", ".", "tests", "tools"]
+GENERATED = re.compile(r"sluice/\w+\.pb\.h")
+FILES_MAX = 50
+
+# Modules whose namespace is not sluice::MODULE. `cluster` also adds its placement and its formats to those of core.
+NAMESPACES = {"core": r"sluice(::\w+)*", "cluster": r"sluice(::wire)?|sluice::(raft|partition|link)(::\w+)*"}
+# What a module may put into another namespace: forward declarations, and specialisations and their members.
+FOREIGN = re.compile(r"(class|struct|enum( class)?) \w+( : [\w:]+)?;|template <.*>$|(template <.*> )?(class|struct) \w+<|.*\w<.*>::\w+\(")
+
+# Modules that may include only these layers, beside themselves.
+RESTRICTED = {"gate": ("src/base/*",)}
 # Modules that the simulator runs, and what they must not include.
-PURE = {"core", "domain", "codec", "feed", "history", "reconciliation"}
+PURE = {"core", "json", "domain", "codec", "event_file", "feed", "history", "reconciliation"}
 IMPURE = re.compile(r"<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)")
 # Pure folders inside other modules, and all the project headers that they may include.
-PURE_FOLDERS: dict[str, tuple[str, ...]] = {
-    "src/services/control/policy": ("control/policy/", "core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),
+PURE_FOLDERS = {
+    "src/services/control/policy": ("services/control/policy/", "base/core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),
 }
 
-
-def reachable(module: str, path: tuple[str, ...] = ()) -> set[str]:
-    if module in path:
-        sys.exit(f"the table of modules has a cycle: {' -> '.join((*path, module))}")
-    return {module}.union(*(reachable(used, (*path, module)) for used in USES[module].split()))
+Uses = dict[str, dict[str, str]]  # for each module, the modules that it includes and one place where it does
 
 
-def faults_in(file: pathlib.Path) -> Iterator[str]:
-    module = file.parts[1] if file.parts[0] == "src" else file.parts[0]
-    if module not in USES:
-        yield f"{file}: the module {module} is missing from the table in tools/linters/includes.py"
-        return
-    allowed = reachable(module) | {"sluice"}  # sluice/ holds what protoc generates
-    only = PURE_FOLDERS.get(file.parent.as_posix())
-    for number, line in enumerate(file.read_text().splitlines(), 1):
-        header = re.match(r'#include "([^"]+)"', line)
-        if header and header[1].split("/")[0] not in allowed and (module, header[1]) not in EXCEPTIONS:
-            yield f"{file}:{number}: {module} must not depend on {header[1]}; move what both need into a lower module"
-        if header and only and not header[1].startswith(only):
-            yield f"{file}:{number}: {file.parent} is pure and must not depend on {header[1]}; pass the data in"
-        if (module in PURE or only) and line.startswith("#include") and IMPURE.search(line):
-            yield f"{file}:{number}: {module} runs in the simulator and must not use a library that does I/O"
+class Module(NamedTuple):
+    layer: int
+    name: str
+
+
+def module_of(file: pathlib.Path) -> Optional[Module]:
+    for number, layer in enumerate(LAYERS):
+        depth = layer.count("/") + 1
+        if len(file.parts) > depth and pathlib.Path("/", *file.parts[:depth]).match(f"/{layer}"):
+            return Module(number, file.parts[depth - 1])
+    return None
+
+
+def include_faults(root: pathlib.Path, file: pathlib.Path, lines: list[str], uses: Uses) -> Iterator[str]:
+    module, only = module_of(file), PURE_FOLDERS.get(file.parent.as_posix())
+    for number, line in enumerate(lines, 1):
+        place = f"{file}:{number}"
+        if module and (module.name in PURE or only) and line.startswith("#include") and IMPURE.search(line):
+            yield f"{place}: {module.name} runs in the simulator and must not use a library that does I/O"
+        if not (match := re.match(r'#include "([^"]+)"', line)):
+            continue
+        name = match[1]
+        if only and not name.startswith(only):
+            yield f"{place}: {file.parent} is pure and must not depend on {name}; pass the data in"
+        if GENERATED.fullmatch(name):
+            continue
+        header = next((path for folder in INCLUDE_PATH if (root / (path := pathlib.Path(folder, name))).is_file()), None)
+        if not header or ".." in header.parts:
+            yield f"{place}: {name} is not the whole path of a file, from one of {', '.join(INCLUDE_PATH)}"
+        elif module and (used := module_of(header)) != module:
+            if not used or used.layer > module.layer:
+                yield f"{place}: {module.name} must not depend on {name}, of a later layer; move what both need into an earlier one"
+            elif LAYERS[used.layer] not in RESTRICTED.get(module.name, LAYERS):
+                yield f"{place}: {module.name} may include only {', '.join(RESTRICTED[module.name])}, not {name}"
+            else:
+                uses.setdefault(module.name, {}).setdefault(used.name, place)
+
+
+def namespace_faults(file: pathlib.Path, lines: list[str], module: str) -> Iterator[str]:
+    """Relies on the layout of clang-format: namespaces are not indented, and end with a comment."""
+    own = NAMESPACES.get(module, rf"sluice::{module}(::\w+)*")
+    opened: list[str] = []
+    for number, line in enumerate(lines, 1):
+        if match := re.match(r"(?:inline )?namespace ?([\w:]*) \{$", line):
+            opened.append(match[1])
+        elif line.startswith("} // namespace") or (line == "}" and number > 2 and lines[number - 3].startswith("namespace ")):
+            opened = opened[:-1]
+        elif re.match(r"\w", line) and (name := "::".join(filter(None, opened))):
+            if not re.fullmatch(own, name) and not FOREIGN.match(line):
+                yield f"{file}:{number}: the namespace of the module {module} is not {name}"
+                return
+
+
+def cycle_faults(uses: Uses) -> Iterator[str]:
+    try:
+        graphlib.TopologicalSorter(uses).prepare()
+    except graphlib.CycleError as error:
+        cycle = error.args[1][::-1]
+        yield "the modules have a cycle: " + ", ".join(f"{a} includes {b} at {uses[a][b]}" for a, b in zip(cycle, cycle[1:]))
+
+
+def faults_in(root: pathlib.Path) -> Iterator[str]:
+    files = sorted(file.relative_to(root) for top in ("src", "actors", "cluster", "tools", "tests") for file in (root / top).rglob("*")
+                   if file.suffix in (".cpp", ".hpp", ".py"))
+    for folder, count in collections.Counter(file.parent for file in files).items():
+        if count > FILES_MAX:
+            yield f"{folder}: has {count} files of C++ or Python, more than {FILES_MAX}; split it by subject"
+    uses: Uses = {}
+    for file in files:
+        if file.suffix != ".py":
+            lines = (root / file).read_text().splitlines()
+            yield from include_faults(root, file, lines, uses)
+            if module := module_of(file):
+                yield from namespace_faults(file, lines, module.name)
+            elif file.parts[0] == "src":
+                yield f"{file}: is in no module of the layers in tools/linters/includes.py"
+    yield from cycle_faults(uses)
 
 
 def main() -> int:
-    files = sorted(file for top in ("src", "actors", "cluster") for file in pathlib.Path(top).rglob("*.[ch]pp"))
-    faults = [fault for file in files for fault in faults_in(file)]
+    faults = list(faults_in(pathlib.Path()))
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

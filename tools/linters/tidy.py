@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on the C++ that is new or changed since the commit in tools/linters/tidy-base, tests included. Findings count
 in the changed lines only. With --all, every line of the programs' source counts as well, and the static analyzer runs,
-which takes longer than all other checks together.
+which takes longer than all other checks together. A shallow clone is compared with HEAD; without git history, only --all works.
 
 The files of a module are read together, since clang-tidy spends most of its time in the libraries' headers. A group that passed
 is remembered in the user's cache folder until one of its inputs changes."""
@@ -12,6 +12,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 from typing import Optional
@@ -20,7 +21,7 @@ Lines = Optional[list[list[int]]]  # ranges of line numbers; None: the whole fil
 
 WORK = pathlib.Path("build-tidy")
 PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "sluice" / "tidy"
-INCLUDE_PATH = ["src", ".", "tests", "tests/sim", "tools", "tools/sluicectl"]
+INCLUDE_PATH = ["src", ".", "tests", "tools"]
 FLAGS = ["-std=c++20", "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
          "-isystem", str(WORK), *(f"-I{folder}" for folder in INCLUDE_PATH)]
 # Lines that only wire files together, and hold nothing to check.
@@ -51,10 +52,19 @@ def changed_lines(base: str) -> dict[str, Lines]:
     return {**changed, **dict.fromkeys(untracked)}
 
 
+def has_commit(commit: str) -> bool:
+    """False in a source archive, even if it was unpacked inside another repository."""
+    if not pathlib.Path(".git").exists() or not shutil.which("git"):
+        return False
+    return subprocess.run(["git", "cat-file", "-e", f"{commit}^{{commit}}"], stderr=subprocess.DEVNULL, check=False).returncode == 0
+
+
 def group_of(file: str) -> str:
-    """Files that define main() or replace a library's function cannot share a translation unit."""
+    """The file's module. Files that define main() or replace a library's function cannot share a translation unit."""
     alone = re.search(r"main\.cpp$|^tests/e2e/", file)
-    return file if alone else "/".join(pathlib.PurePath(file).parent.parts[:2])
+    folders = pathlib.PurePath(file).parent.parts
+    depth = 3 if folders[0] == "src" and folders[1] not in ("domain", "node") else 2  # src/LAYER/MODULE, or TOP/MODULE
+    return file if alone else "/".join(folders[:depth])
 
 
 @functools.cache
@@ -106,11 +116,17 @@ def passes(group: str, files: dict[str, Lines], deep: bool) -> bool:
 def main() -> int:
     deep = "--all" in sys.argv[1:]
     base = pathlib.Path("tools/linters/tidy-base").read_text().split()[-1]
-    if subprocess.run(["git", "cat-file", "-e", base], stderr=subprocess.DEVNULL, check=False).returncode == 0:
+    files: dict[str, Lines] = {}
+    if has_commit(base):
         files = changed_lines(base)
+    elif has_commit("HEAD"):
+        print(f"SKIPPED: {'committed tests and tools' if deep else 'committed changes'}, since the git history does not reach back to {base[:8]}")
+        files = changed_lines("HEAD")
+    elif deep:
+        print("SKIPPED: tests and tools, since this copy has no git history")
     else:
-        print(f"this copy has no git history back to {base}, so all of the programs' source is checked")
-        files, deep = {}, True
+        print("SKIPPED: this copy has no git history that shows what changed; tools/lint cpp-all checks all source")
+        return 77
     if deep:
         files.update({str(file): None for top in ("src", "actors", "cluster") for file in pathlib.Path(top).rglob("*.[ch]pp")})
     groups: dict[str, dict[str, Lines]] = {}

@@ -12,7 +12,7 @@ from cluster import PARTITIONS, ClusterCase
 from harness import Case, Customer, definition, main, wait_for
 from programs import PROGRAMS, REPOSITORY
 from readers import MailSink, Member, ask, facts, letters
-from released import RELEASED, why_no_release
+from released import LEVEL_4
 
 PATHS = json.loads((REPOSITORY / "src/api/web/buyer/openapi.json").read_text())["paths"]
 
@@ -280,10 +280,10 @@ class OnOneNode(Case):
         node.kill()
         self.assertEqual({place.split(":")[0] for place in places(node, *users.values())}, {users["future"]})
 
-    @unittest.skipIf(why_no_release(), why_no_release())
-    def test_what_the_last_release_stored(self):
+    @unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
+    def test_what_version_0_2_stored(self):
         node = self.make_node(name="old", provider=self.provider)
-        new, node.build = node.build, RELEASED
+        new, node.build = node.build, LEVEL_4.programs
         node.start()
         user, others = name(), [name() for _ in range(3)]
         node.put_event(definition("show", partySize=2))

@@ -7,7 +7,7 @@ import unittest
 from backup_test import restored
 from cluster import PARTITIONS, ClusterCase
 from harness import Case, Customer, definition, main, wait_for
-from released import RELEASED, why_no_release
+from released import SELECTED
 
 DECLINED = "4000000000009995"
 
@@ -129,10 +129,10 @@ class OnOneNode(Case):
         self.assertEqual(found(self.node, "order 17"), [("dora", "course")])
         self.assertIn("joined the waiting list for Floor", self.ctl("find", "emil"))
 
-    @unittest.skipIf(why_no_release(), why_no_release())
-    def test_what_the_last_release_stored_is_found(self):
+    @unittest.skipIf(SELECTED.missing, SELECTED.missing)
+    def test_what_a_release_stored_is_found(self):
         node = self.make_node(name="old", provider=self.provider)
-        new, node.build = node.build, RELEASED
+        new, node.build = node.build, SELECTED.programs
         node.start().put_event(definition("show"))
         reservation = Customer(node, "show", "old").enter().buy("A-1-1")["reservationId"]
         node.stop()

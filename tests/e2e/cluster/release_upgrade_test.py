@@ -1,17 +1,17 @@
-"""Rolling upgrades from the real sluiced of the last release. Unlike upgrade_test.py, whose old node is built from today's source,
-these show whether old and new nodes compute the same from one log."""
+"""Rolling upgrades from the real sluiced of the last release, or of the version that SLUICE_RELEASE names. Unlike upgrade_test.py,
+whose old node is built from today's source, these show whether old and new nodes compute the same from one log."""
 
 from cluster import PARTITIONS, ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller
 from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from programs import PROGRAMS
-from released import RELEASED, RELEASED_LEVEL, why_no_release
+from released import LAST, SELECTED
 from shopper import History
 
 SLOW_CARD = "4000000000000150"
 # Node number and the program it gets. Node 1 is rolled back once.
-STEPS = ((1, PROGRAMS), (2, PROGRAMS), (1, RELEASED), (3, PROGRAMS), (1, PROGRAMS))
+STEPS = ((1, PROGRAMS), (2, PROGRAMS), (1, SELECTED.programs), (3, PROGRAMS), (1, PROGRAMS))
 
 
 class ReleasedCluster(ClusterCase):
@@ -21,9 +21,9 @@ class ReleasedCluster(ClusterCase):
     def make_cluster(cls, *arguments, **options):
         made = super().make_cluster(*arguments, start=False, **options)
         for node in made.nodes:
-            node.build = RELEASED
+            node.build = SELECTED.programs
         made.start()
-        assert made.describe()["featureLevel"] == RELEASED_LEVEL, f"{RELEASED} is not the last release"
+        assert made.describe()["featureLevel"] == SELECTED.level, f"{SELECTED.programs} is not version {SELECTED.version}"
         return made
 
     @classmethod
@@ -40,8 +40,9 @@ class ReleasedCluster(ClusterCase):
             levels = {n.get("featureLevel", 0) for n in cls.cluster.describe()["nodes"]}
             return len(levels) == 1 and levels.pop()
         level = wait_for(common_level, 30, "all nodes report the same feature level", 0.2)
-        assert level > RELEASED_LEVEL, level
-        cls.cluster.act("activate-feature", level=level)
+        assert level >= LAST.level, level
+        if level > SELECTED.level:
+            cls.cluster.act("activate-feature", level=level)
         wait_for(lambda: all(n.describe()["featureLevel"] == level for n in cls.cluster.nodes), 30, f"level {level} is active", 0.2)
 
     def assert_no_replica_diverged(self):
@@ -83,7 +84,7 @@ class UnderLoad(HistoryChecks, ReleasedCluster):
 
 
 class CarriedOver(ReleasedCluster):
-    """What the last release began continues under the new version, with the tokens and idempotency keys of before."""
+    """What the release began continues under the new version, with the tokens and idempotency keys of before."""
 
     def test_queue_holds_bookings_and_payments(self):
         cluster = self.cluster
@@ -130,4 +131,4 @@ class CarriedOver(ReleasedCluster):
 
 
 if __name__ == "__main__":
-    main(why_no_release())
+    main(SELECTED.missing)

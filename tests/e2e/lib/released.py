@@ -1,13 +1,18 @@
-"""The last released sluiced, which tools/released builds from git history."""
+"""The released versions of sluiced, which tools/released builds from git history."""
 import os
-import pathlib
 
 from programs import REPOSITORY
 
-RELEASED = pathlib.Path(os.environ.get("SLUICE_RELEASED_BIN") or REPOSITORY / "build-released" / "bin")
-RELEASED_LEVEL = 4
+
+class Release:
+    def __init__(self, version, commit, level):
+        self.version, self.commit, self.level = version, commit, int(level)
+        self.programs = REPOSITORY / "build-released" / version
+        self.missing = "" if (self.programs / "sluiced").exists() else f"version {version} is not built; run tools/released"
 
 
-def why_no_release():
-    """Empty if the program is there."""
-    return "" if (RELEASED / "sluiced").exists() else f"{RELEASED}/sluiced is missing; run tools/released"
+ROWS = [line.split() for line in (REPOSITORY / "tools/releases").read_text().splitlines() if not line.startswith("#")]
+RELEASES = {row[0]: Release(*row) for row in ROWS}
+LAST = RELEASES[ROWS[-1][0]]
+SELECTED = RELEASES[os.environ.get("SLUICE_RELEASE") or LAST.version]
+LEVEL_4 = RELEASES["0.2"]  # for tests that need a feature level to activate

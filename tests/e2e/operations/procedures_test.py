@@ -15,7 +15,7 @@ from harness import Case, Client, Customer, main, wait_for
 from hosts import Network, isolate
 from installation import BUYERS, EVENT, PRICE, PROXY, SITE, Installation, put_package
 from manual import README_DEBIAN, Manual, Operator
-from released import RELEASED, RELEASED_LEVEL, why_no_release
+from released import LEVEL_4
 
 UPGRADE_SECTIONS = {"Upgrade each node", "Activate the feature level"}
 packages = types.SimpleNamespace(current=None, released=None)
@@ -25,8 +25,8 @@ def setUpModule():
     folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-package-"))
     unittest.addModuleCleanup(shutil.rmtree, folder)
     packages.current = make_package(folder)
-    if not why_no_release():
-        packages.released = repack(packages.current, RELEASED / "sluiced", "0.1.0", folder)
+    if not LEVEL_4.missing:
+        packages.released = repack(packages.current, LEVEL_4.programs / "sluiced", "0.1.0", folder)
 
 
 class Story(Case):
@@ -174,7 +174,7 @@ class Cluster(ClusterStory):
         self.assertEqual(self.site.operator.unfinished(), UPGRADE_SECTIONS)
 
 
-@unittest.skipIf(why_no_release(), why_no_release())
+@unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
 class ClusterUpgrade(ClusterStory):
     @classmethod
     def setUpClass(cls):
@@ -188,7 +188,7 @@ class ClusterUpgrade(ClusterStory):
     def test_1_set_up_the_last_release(self):
         self.site.set_up()
         self.assert_sells("n1", "n2", "n3")
-        self.assertEqual(self.levels(), (RELEASED_LEVEL, [RELEASED_LEVEL] * 3))
+        self.assertEqual(self.levels(), (LEVEL_4.level, [LEVEL_4.level] * 3))
 
     def test_2_upgrade_with_a_rollback(self):
         site = self.site
@@ -196,13 +196,13 @@ class ClusterUpgrade(ClusterStory):
         with site.shop.busy():
             site.upgrade(site.nodes["n2"], packages.current)
             site.upgrade(site.nodes["n2"], packages.released)
-            self.assertEqual(self.levels(), (RELEASED_LEVEL, [RELEASED_LEVEL] * 3))
+            self.assertEqual(self.levels(), (LEVEL_4.level, [LEVEL_4.level] * 3))
             for host in site.nodes.values():
                 site.upgrade(host, packages.current)
             site.follow("Activate the feature level")
         self.assert_sells("n1", "n2", "n3")
         active, supported = self.levels()
-        self.assertGreater(active, RELEASED_LEVEL)
+        self.assertGreater(active, LEVEL_4.level)
         self.assertEqual(supported, [active] * 3)
         self.assertFalse(site.operator.unfinished() & UPGRADE_SECTIONS)
 
@@ -285,7 +285,7 @@ class Single(SingleStory):
         self.assertEqual(self.operator.unfinished(), {"UPGRADE"})
 
 
-@unittest.skipIf(why_no_release(), why_no_release())
+@unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
 class SingleUpgrade(SingleStory):
     @classmethod
     def setUpClass(cls):
@@ -297,7 +297,7 @@ class SingleUpgrade(SingleStory):
         self.buy("A-1-1")
         put_package(self.host, packages.current)
         self.follow("UPGRADE")
-        self.assertGreater(int(self.operator.printed["LEVEL"]), RELEASED_LEVEL)
+        self.assertGreater(int(self.operator.printed["LEVEL"]), LEVEL_4.level)
         self.buy("A-1-2")
         self.assertRegex(self.host.shell("sluicectl --json verify concert").stdout, r'"confirmed":2\b')
 

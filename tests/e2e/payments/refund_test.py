@@ -11,7 +11,7 @@ from harness import Case, Customer, definition, main, wait_for
 from hosted_provider import HostedProvider
 from programs import PROGRAMS
 from readers import facts, letters, metrics
-from released import RELEASED, why_no_release
+from released import LEVEL_4
 
 
 class RefundCase(Case):
@@ -200,10 +200,10 @@ class CancelledEvent(RefundCase):
         Customer(self.node, "next").enter().buy("A-1-1")
 
 
-@unittest.skipIf(why_no_release(), why_no_release())
+@unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
 class OlderReservations(RefundCase):
-    def test_bookings_of_the_last_release_are_refunded_once_level_5_is_active(self):
-        self.node.build = RELEASED
+    def test_bookings_of_version_0_2_are_refunded_once_level_5_is_active(self):
+        self.node.build = LEVEL_4.programs
         self.node.start()
         self.node.put_event(definition("old"))
         first = Customer(self.node, "old", "ann").enter().buy("A-1-1", "A-1-2")["reservationId"]

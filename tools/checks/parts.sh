@@ -1,0 +1,146 @@
+# What each check installs, builds and runs. check_NAME selects the tests with the label check-NAME, unless it sets `selection`.
+# shellcheck shell=bash disable=SC2034,SC2154 # runner.sh and tools/check share variables with this file
+
+list_parts() {
+  cat <<'END'
+full        the same as --full
+optimised   the unit tests of the modules without I/O, without sanitizers
+long        the longest end-to-end tests: the nemesis, the alert drill, nginx, Prometheus
+seeds       long simulations and generated requests, with new seeds
+engines     a purchase in WebKit and in Firefox
+releases    upgrades from earlier releases, which are built from git history
+procedures  the manual's procedures on test hosts; needs root
+planted     the simulators must find each planted bug
+sanitizers  the modules without I/O, with every check of the sanitizers
+threads     ThreadSanitizer
+fuzz        libFuzzer, two minutes for each parser
+clang       a build with clang, file by file, and its unit tests
+tidy        clang-tidy of all source, with the static analyzer
+END
+}
+
+part_names() { list_parts | cut -d' ' -f1; }
+
+# main_build [KIND...]: the tests of build/, with these kinds of tools/packages.
+main_build() {
+  need_packages "tests $*"
+  configure_build
+  [[ " $* " != *" check "* ]] || need_npm_packages
+  tests_of build
+}
+
+# Debug (-Og): compiling with sanitizers takes half as long as with -O2, which the tests do not win back.
+# sanitized_build FOLDER CHECKS_LEFT_OUT
+sanitized_build() {
+  configure "$1" -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON -DSLUICE_SANITIZE=address,undefined -DSLUICE_SANITIZE_EXCEPT="$2"
+  tests_of "$1"
+}
+
+lint() {
+  local label=lint niceness=19
+  also lint 90 1200 "$PWD/tools/lint" layout includes links scripts python pages
+  also clang_tidy 120 4800 "$PWD/tools/lint" cpp
+}
+
+# A release that this copy cannot build makes its tests skip.
+build_releases() {
+  need_packages releases
+  tools/released "$@" || (($? == 77))
+}
+
+check_quick() {
+  selection=(-L '^unit$' -L "^$module\$")
+  main_build
+}
+
+check_basic() {
+  main_build check
+  lint
+}
+
+check_full() {
+  main_build check
+  # The checks of every pointer access double the time of code generation and mostly repeat AddressSanitizer's.
+  sanitized_build build-asan null,alignment,pointer-overflow,vptr,object-size
+  lint
+}
+
+check_optimised() { main_build; }
+
+check_long() { main_build check namespaces long; }
+
+check_seeds() {
+  local seed=$((RANDOM * 32768 + RANDOM + 1000000)) bin=$PWD/build/bin
+  need_packages tests
+  configure_build
+  build build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests control_policy_tests
+  also new_requests 60 600 env SLUICE_SEED="$seed" SLUICE_BIN="$bin" "$PWD/tests/e2e/run" property_test
+  also long_simulation 300 600 "$bin/sluice-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
+  also long_control_simulation 300 900 env SLUICE_CONTROL_SEEDS="$seed..$((seed + 9999))" "$bin/control_sim_tests" "[seeds]"
+  also long_address_simulation 300 900 "$bin/control_policy_tests" "[addresses-long]"
+  also long_raft_simulation 300 600 "$bin/raft-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
+}
+
+check_engines() { main_build engines; }
+
+check_releases() {
+  build_releases
+  main_build check
+}
+
+check_procedures() {
+  build_releases 0.2
+  main_build check namespaces procedures
+}
+
+check_planted() {
+  local bin=$PWD/build-planted/bin
+  need_packages tests
+  configure build-planted -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON -DSLUICE_PLANTED_BUGS=ON
+  build build-planted sluice-sim raft-sim sim_tests
+  also planted_faults 900 1800 "$bin/sluice-sim" --bugs
+  also planted_corpus 60 600 "$bin/sim_tests" "sim: what once failed holds,sim: a failure shrinks to a smaller one"
+  also planted_raft_faults 300 1800 "$bin/raft-sim" --seeds 1..5000 --bugs
+}
+
+check_sanitizers() {
+  selection=(-L '^check-full$')
+  need_packages tests
+  sanitized_build build-ubsan ''
+}
+
+# ThreadSanitizer cannot see the synchronisation inside Debian's CAF and RocksDB, so tests that run those are left out.
+check_threads() {
+  local programs=(link_tests net_tests payments_tests http_tests) program
+  need_packages tests
+  configure build-tsan -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DSLUICE_SANITIZE=thread
+  build build-tsan "${programs[@]}"
+  for program in "${programs[@]}"; do
+    also "${program}_threads" 60 900 "$PWD/build-tsan/bin/$program"
+  done
+}
+
+check_fuzz() {
+  local targets target
+  need_packages "tests clang fuzz"
+  configure build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DCMAKE_CXX_COMPILER=clang++ -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
+  build build-fuzz sluice-fuzz
+  targets=$(build-fuzz/bin/sluice-fuzz --targets)
+  for target in $targets; do
+    also "fuzz_$target" 120 600 "$PWD/build-fuzz/bin/sluice-fuzz" "$target" "$PWD/build-fuzz/corpus/$target" \
+      -max_total_time=120 -timeout=60 "-artifact_prefix=$output/fuzz-$target-"
+  done
+}
+
+check_clang() {
+  selection=(-L '^unit$' -LE '^sim$')
+  need_packages "tests clang"
+  configure build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF -DCMAKE_CXX_COMPILER=clang++
+  build build-clang
+  tests_of build-clang
+}
+
+check_tidy() {
+  need_packages "tests tidy"
+  also clang_tidy_all 3600 14400 "$PWD/tools/lint" cpp-all
+}

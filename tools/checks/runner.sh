@@ -1,0 +1,59 @@
+# Runs one check of parts.sh: collects its tests from several builds in one list, builds what they need, and runs them.
+# shellcheck shell=bash
+
+# How many tests overlap. tests/SluiceChecks.cmake says how many slots each kind of test takes.
+slots=${SLUICE_TEST_SLOTS:-$((4 * $(nproc)))}
+output=$PWD/build/test-output
+ctest_options=() # the user's
+
+# build FOLDER [TARGET...]
+build() {
+  local folder=$1 from=$SECONDS
+  step "Building in $folder/"
+  (compile "$@") || compile_failed "$folder"
+  say "built in $((SECONDS - from)) s"
+}
+
+# tests_of FOLDER: adds the selected tests of a configured build, and builds what they need.
+tests_of() {
+  local targets
+  printf 'subdirs([==[%s]==])\n' "$PWD/$1" >>"$list"
+  targets=$(ctest --test-dir "$1" --show-only "${selection[@]}" "${ctest_options[@]}" | sed -nE 's/^ *Test +#[0-9]+: /needs_/p')
+  # shellcheck disable=SC2086 # one word for each target
+  [[ -z $targets ]] || build "$1" $targets
+}
+
+# also NAME SECONDS TIMEOUT COMMAND...: adds a test that no build declares. It may keep one core busy.
+also() {
+  local name=$1 seconds=$2 timeout=$3
+  shift 3
+  {
+    printf 'add_test(%s' "$name"
+    printf ' [==[%s]==]' "$PWD/tests/measure" nice -n "${niceness:-0}" "$@"
+    printf ')\nset_tests_properties(%s PROPERTIES LABELS "check-%s;%s" COST %s TIMEOUT %s' "$name" "$check" "${label:-}" "$seconds" "$timeout"
+    printf ' SKIP_RETURN_CODE 77 RESOURCE_GROUPS background:1)\n'
+  } >>"$list"
+}
+
+# Other people's clients and type definitions, which Debian does not have.
+need_npm_packages() {
+  cmp -s tests/e2e/outside/package.json build/outside/installed.json && return 0
+  install -D -m 644 tests/e2e/outside/package.json build/outside/package.json
+  npm install --prefix build/outside --ignore-scripts --no-audit --no-fund --no-package-lock --loglevel=error ||
+    die "npm could not install tests/e2e/outside/package.json"
+  cp build/outside/package.json build/outside/installed.json
+}
+
+# run_check NAME: calls check_NAME, which may change `selection`, and runs the tests that it added.
+run_check() {
+  local check=$1 folder=build/check/$1 began=$SECONDS
+  local list=$folder/CTestTestfile.cmake selection=(-L "^check-$1\$")
+  mkdir -p "$folder" "$output"
+  rm -f "$output/$check"{.xml,-skipped.txt}
+  : >"$list"
+  "check_$check"
+
+  step "Testing"
+  say "building took $((SECONDS - began)) s; results go to build/test-output/"
+  UBSAN_OPTIONS=print_stacktrace=1 python3 -B tools/checks/run_tests.py "$folder" "$output/$check" "$slots" "${selection[@]}" "${ctest_options[@]}"
+}
