@@ -3,6 +3,5 @@ sluice_library(sluice_entity SOURCES entity_shell.cpp log_guard.cpp slot_source.
 
 if(NOT SLUICE_PURE_ONLY)
   sluice_library(sluice_actors HEADERS asio
-    LINKS sluice_entity sluice_storage sluice_link CAF::core
-    PRIVATE_LINKS spdlog::spdlog)
+    LINKS sluice_entity sluice_storage sluice_link sluice_logging CAF::core)
 endif()

@@ -2,10 +2,9 @@
 
 #include "actors/card_names.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/logging/logging.hpp"
 #include "formats/codec/message.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <charconv>
@@ -218,9 +217,10 @@ void card_keeper::charge(provider_request request, std::function<void(std::optio
 /// The node that had the number is gone, perhaps after it called the provider. So ask the provider first. If it knows
 /// of no payment, void it, lest an earlier call takes effect later, and ask the customer for the card again.
 void card_keeper::give_up(const provider_request& request, std::function<void(provider_answer)> done) {
-  spdlog::warn("payment.card-gone reservation={} keeper={}: the node that had the card number has stopped or cannot be "
-               "reached; the provider is asked whether it was charged",
-               to_text(request.reservation), keeper_of(request.card).value);
+  logging::warn(
+      "payment.card-gone reservation={} keeper={}: the node that had the card number has stopped or cannot be "
+      "reached; the provider is asked whether it was charged",
+      to_text(request.reservation), keeper_of(request.card).value);
   auto look = request;
   look.inquire = true;
   look.deadline = settle_patience;

@@ -2,11 +2,10 @@
 
 #include "actors/exceptions.hpp"
 #include "base/core/at_work.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <utility>
@@ -109,7 +108,7 @@ partition_host::behavior_type partition_host::make_behavior() {
         auto before = core_.applied();
         feed(partition::vacate{m.what});
         if (core_.applied() < before)
-          spdlog::info(
+          logging::info(
               "partition.vacated partition={} term={} index={}: it moved to other nodes, so this node's copy was "
               "deleted",
               partition_.value, core_.status().consensus.term, before);
@@ -147,7 +146,7 @@ void partition_host::carry_out() {
     fail_stop(*out_.fatal, __FILE__, __LINE__);
   }
   if (out_.halted)
-    spdlog::critical("partition.halted {}", *out_.halted);
+    logging::critical("partition.halted {}", *out_.halted);
   if (out_.reset)
     end_all();
   write_log();
@@ -156,7 +155,7 @@ void partition_host::carry_out() {
   for (const auto& home : out_.homes)
     services_.routes->learn(home);
   for (const auto& o : out_.opened)
-    spdlog::info("slot.moved slot={} from={} to={}", o.slot.value, o.from.value, partition_.value);
+    logging::info("slot.moved slot={} from={} to={}", o.slot.value, o.from.value, partition_.value);
   for (auto& f : out_.feed)
     services_.log->append_feed(partition_, f.index, std::move(f.record));
   if (!out_.feed.empty() && services_.feed_appended)

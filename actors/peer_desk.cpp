@@ -6,12 +6,11 @@
 #include "actors/request_scope.hpp"
 #include "actors/slot_source.hpp"
 #include "base/core/wire/packed_bytes.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/link/frame.hpp"
 #include "cluster/wire.hpp"
 #include "formats/codec/publication.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -91,8 +90,8 @@ void peer_desk::load(partition_id partition, const raft::load& what) {
 }
 
 void peer_desk::fetch(partition_id partition, const partition::fetch_out& what) {
-  spdlog::info("snapshot.fetch partition={} index={} term={} from={}", partition.value, what.ref.index, what.ref.term,
-               what.from.value);
+  logging::info("snapshot.fetch partition={} index={} term={} from={}", partition.value, what.ref.index, what.ref.term,
+                what.from.value);
   transfer_->fetch(partition, what);
 }
 

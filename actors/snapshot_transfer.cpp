@@ -1,9 +1,8 @@
 #include "actors/snapshot_transfer.hpp"
 
+#include "base/logging/logging.hpp"
 #include "base/storage/snapshot_sink.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -151,8 +150,8 @@ void snapshot_transfer::end(partition_id partition, const char* why) {
   bool ok = *why == '\0';
   ++(ok ? figures_.pulled : figures_.failed);
   if (!ok)
-    spdlog::warn("snapshot.failed partition={} index={} term={} from={} why={}", partition.value, p.what.ref.index,
-                 p.what.ref.term, p.what.from.value, why);
+    logging::warn("snapshot.failed partition={} index={} term={} from={} why={}", partition.value, p.what.ref.index,
+                  p.what.ref.term, p.what.from.value, why);
   tell_done(partition, p);
   if (!ok)
     how_.given_up(partition, p.what.checkpoint);

@@ -28,11 +28,11 @@ proto_library(sluice_proto SCHEMAS fact log_entry peer session)
 # Only shown as JSON, by `sluicectl inspect`. Records are written and read by base/core/wire/wire_format.hpp.
 proto_library(sluice_proto_records SCHEMAS area catalogue consumers event event_definition message privacy ranking reply seat_block)
 target_link_libraries(sluice_proto_records PUBLIC sluice_proto)
-target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_cold})
+target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_background})
 
 # Only compared with the records by tests.
 if(SLUICE_TESTS)
   proto_library(sluice_proto_tests SCHEMAS local_store node_calls publication raft)
   target_link_libraries(sluice_proto_tests PUBLIC sluice_proto_records)
-  target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_cold})
+  target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_background})
 endif()

@@ -93,29 +93,28 @@ build_jobs() {
   printf '%s\n' "$jobs"
 }
 
-# Copies ninja's output to the file LOG, and says every 15 seconds how far it is.
+# Copies ninja's output to the file LOG, and says every 15 seconds how far it is and how long the rest will take at this rate.
 show_progress() {
-  local line shown=$SECONDS
+  local line began=$SECONDS shown=$SECONDS finished steps
   tee "$1" | while IFS= read -r line; do
-    if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] && ((SECONDS - shown >= 15)); then
-      say "  ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]} steps done"
+    if [[ $line =~ ^\[([1-9][0-9]*)/([0-9]+)\] ]] && ((SECONDS - shown >= 15)); then
+      finished=${BASH_REMATCH[1]} steps=${BASH_REMATCH[2]}
+      say "  $finished of $steps steps done, about $(((SECONDS - began) * (steps - finished) / finished / 60 + 1)) min left"
       shown=$SECONDS
     fi
   done
 }
 
-# compile FOLDER [TARGET...]: builds, with progress also where the output is not a terminal. Call it in a subshell: ninja replaces
-# the shell, so that a signal reaches it.
+# compile FOLDER [TARGET...]: builds and shows the progress. Call it in a subshell: ninja replaces the shell, so that a signal reaches it.
 compile() {
   local folder=$1
   shift
-  [[ -t 1 ]] || exec > >(show_progress "$folder/build.log") 2>&1
+  exec > >(show_progress "$folder/build.log") 2>&1
   exec ninja -C "$folder" -j "$(build_jobs)" "$@"
 }
 
 # compile_failed FOLDER: shows the errors of `compile`, and exits.
 compile_failed() {
-  [[ ! -t 1 ]] || die "the build in $1/ failed"
   grep -E 'FAILED|error' -A 5 "$1/build.log" | head -n 80 >&2 || true
   die "the build failed; its whole output is in $1/build.log"
 }

@@ -2,8 +2,6 @@
 
 #include "sluice/peer.pb.h"
 
-#include <spdlog/spdlog.h>
-
 namespace sluice::link {
 
 namespace {

@@ -1,12 +1,11 @@
 #include "cluster/link/links.hpp"
 
 #include "base/core/text/host_port.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/link/exchange.hpp"
 #include "cluster/link/incoming.hpp"
 #include "cluster/link/outgoing.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <stdexcept>
@@ -29,7 +28,7 @@ std::string printable(std::string text) {
 
 void log_ended_refusals(const std::vector<refused_node>& ended, const char* how) {
   for (const auto& r : ended)
-    spdlog::info("peer.refusal-ended node={} name={}: {}", r.node, r.name, how);
+    logging::info("peer.refusal-ended node={} name={}: {}", r.node, r.name, how);
 }
 
 } // namespace
@@ -360,9 +359,9 @@ void links::log_refusal(std::uint32_t node, const std::string& name, const std::
     has_begun = refusals_.refuse(attempt, std::chrono::steady_clock::now());
   }
   if (has_begun)
-    spdlog::warn("peer.refused node={} name={} why={}; if it belongs to this cluster, compare its settings with: "
-                 "sluicectl cluster status",
-                 node, attempt.name, attempt.why);
+    logging::warn("peer.refused node={} name={} why={}; if it belongs to this cluster, compare its settings with: "
+                  "sluicectl cluster status",
+                  node, attempt.name, attempt.why);
   if (was_empty)
     expire_refusals();
 }

@@ -1,10 +1,9 @@
 #include "cluster/link/outgoing.hpp"
 
 #include "base/core/text/host_port.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/link/exchange.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -152,7 +151,7 @@ void links::outgoing::opened(std::uint64_t incarnation) {
     open_ = true;
   }
   ++owner_.open_lines_;
-  spdlog::info("peer.opened node={} name={} address={}", to_.node.value, to_.name, to_.address);
+  logging::info("peer.opened node={} name={} address={}", to_.node.value, to_.name, to_.address);
   listen_for_pongs();
   ping();
   owner_.hears_.opened(to_.node);
@@ -280,10 +279,11 @@ void links::outgoing::log_failure(const std::string& why, cause kind, bool was_o
     return;
   if (logged_.size() >= logged_reasons_max || !logged_.insert(kind == cause::network ? std::string{} : why).second)
     return;
-  spdlog::log(was_open ? spdlog::level::warn : spdlog::level::info, "peer.lost node={} name={} why={}; {}",
-              to_.node.value, to_.name, why,
-              kind == cause::network ? "trying again; check that it is running and can be reached"
-                                     : "trying again; compare the addresses, certificates and clusters of both nodes");
+  logging::write(was_open ? logging::level::warn : logging::level::info, "peer.lost node={} name={} why={}; {}",
+                 to_.node.value, to_.name, why,
+                 kind == cause::network
+                     ? "trying again; check that it is running and can be reached"
+                     : "trying again; compare the addresses, certificates and clusters of both nodes");
 }
 
 } // namespace sluice::link

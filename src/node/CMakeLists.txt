@@ -1,4 +1,4 @@
-sluice_library(sluice_config SOURCES config/config*.cpp SPEED cold HEADERS none LINKS sluice_abuse sluice_delivery sluice_gate)
+sluice_library(sluice_config SOURCES config/config*.cpp SPEED background HEADERS none LINKS sluice_abuse sluice_delivery sluice_gate)
 sluice_library(sluice_node SPEED background HEADERS asio
   LINKS sluice_config sluice_admission sluice_alerts sluice_analytics sluice_control sluice_http sluice_privacy sluice_support
   PRIVATE_LINKS prometheus-cpp::core ${SLUICE_ALLOCATOR})
@@ -7,7 +7,7 @@ sluice_library(sluice_node SPEED background HEADERS asio
 add_library(sluiced_main OBJECT main.cpp)
 sluice_compile(sluiced_main background asio)
 target_link_libraries(sluiced_main PUBLIC sluice_node)
-# Of an inline function's copies, the linker keeps the first. Asio's event loop and std::string must not come from cold code.
+# Of an inline function's copies, the linker keeps the first. Asio's event loop and std::string must come from hot code.
 set(hot_objects net http rpc views auth actors partition domain)
 list(TRANSFORM hot_objects REPLACE ".+" "$<TARGET_OBJECTS:sluice_\\0>")
 sluice_program(sluiced SOURCES ${hot_objects} LINKS sluiced_main)

@@ -2,6 +2,7 @@
 #include "api/gate/gate.hpp"
 #include "base/core/assert.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/logging/logging.hpp"
 #include "node/config/config.hpp"
 #include "node/monitoring/certificate_watch.hpp"
 #include "node/monitoring/log_lines.hpp"
@@ -9,8 +10,6 @@
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/private_files.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <csignal>
 #include <cstdlib>
@@ -34,7 +33,7 @@ void drain(sluice::gate::gate& gate, std::chrono::seconds timeout, const sigset_
     if (is_stop_signal(sigtimedwait(&signals, nullptr, &interval)))
       break;
   if (auto left = gate.open_connections(); left > 0)
-    spdlog::warn("gate.drain-cut connections={}: their requests had not finished; see --drain-timeout", left);
+    logging::warn("gate.drain-cut connections={}: their requests had not finished; see --drain-timeout", left);
 }
 
 int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signals) {
@@ -59,12 +58,12 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
       certificates.look(sluice::wall_now(), received == SIGHUP);
       gate.look_at_rules(received == SIGHUP);
     }
-    spdlog::info("gate.stopping connections={}", gate.open_connections());
+    logging::info("gate.stopping connections={}", gate.open_connections());
     drain(gate, settings.drain_timeout, signals);
-    spdlog::info("gate.stopped signal={}", received);
+    logging::info("gate.stopped signal={}", received);
     return 0;
   } catch (const std::runtime_error& e) {
-    spdlog::error("gate.can-not-start {}", e.what());
+    logging::error("gate.can-not-start {}", e.what());
     return 1;
   }
 }
@@ -94,16 +93,16 @@ int main(int argc, char** argv) {
   try {
     node = std::make_unique<sluice::node::node>(settings);
   } catch (const sluice::control::finished& e) {
-    spdlog::info("node.finished {}", e.what());
+    logging::info("node.finished {}", e.what());
     return 0;
   } catch (const sluice::control::start_failure& e) {
-    spdlog::error("node.can-not-start {}", e.what());
+    logging::error("node.can-not-start {}", e.what());
     return 1;
   }
   int received = 0;
   while (sigwait(&signals, &received) == 0 && received == SIGHUP)
     node->reload_certificates();
-  spdlog::info("node.stopping signal={}", received);
+  logging::info("node.stopping signal={}", received);
   // If a clean stop takes longer than 15 s, exit anyway: everything acknowledged is on disk.
   std::thread{[] {
     std::this_thread::sleep_for(std::chrono::seconds{15});

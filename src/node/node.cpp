@@ -1,6 +1,7 @@
 #include "node/node.hpp"
 
 #include "actors/runtime.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "node/config/config.hpp"
 #include "node/monitoring/health_monitor.hpp"
@@ -28,8 +29,6 @@
 #include "services/delivery/feed_server.hpp"
 #include "services/privacy/erasure_service.hpp"
 #include "services/support/customer_service.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <atomic>
@@ -245,7 +244,7 @@ void node::components::stop() {
   sale_actors.stop();
   cluster_storage.reset();
   folder.close();
-  spdlog::info("node.stopped data={}", settings.data.string());
+  logging::info("node.stopped data={}", settings.data.string());
 }
 
 node::node(const config& settings) : components_{std::make_unique<components>(settings)} {

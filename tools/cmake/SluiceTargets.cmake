@@ -1,9 +1,8 @@
 # How libraries, programs and their translation units are declared. docs/development/contributing.md explains the choices.
 
-# Three quarters of the compile time go into optimisation, so only code that serves buyers' requests gets all of it.
+# Only code that serves buyers' requests is fully optimised. Each further level would need its own precompiled headers.
 set(SLUICE_OPTIMISE_hot "")
 set(SLUICE_OPTIMISE_background -O1)
-set(SLUICE_OPTIMISE_cold -Og)
 set(SLUICE_OPTIMISE_test -O0 -U_FORTIFY_SOURCE)
 if(CMAKE_BUILD_TYPE STREQUAL "Debug")
   set(SLUICE_OPTIMISE_background "")
@@ -12,7 +11,7 @@ endif()
 set(SLUICE_HEADERS_std <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <map>
     <memory> <mutex> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <utility> <variant> <vector>)
 set(SLUICE_HEADERS_asio ${SLUICE_HEADERS_std} <boost/asio.hpp> <boost/asio/ssl.hpp> <boost/beast/http.hpp> <caf/all.hpp>
-    <google/protobuf/generated_message_reflection.h> <google/protobuf/message.h> <spdlog/spdlog.h>)
+    <google/protobuf/generated_message_reflection.h> <google/protobuf/message.h>)
 set(SLUICE_HEADERS_catch ${SLUICE_HEADERS_std} <catch2/catch.hpp>)
 
 # sluice_modules([PURE module...] [OTHERS module...]): the modules of a layer. A PURE module has a library without I/O.
@@ -83,7 +82,7 @@ function(sluice_compile target speed headers)
   target_precompile_headers(${target} REUSE_FROM ${holder})
 endfunction()
 
-# sluice_library(name [SOURCES glob...] [EXCEPT regex] [UNITS count] [SPEED hot|background|cold] [HEADERS std|asio|none]
+# sluice_library(name [SOURCES glob...] [EXCEPT regex] [UNITS count] [SPEED hot|background] [HEADERS std|asio|none]
 #                [LINKS library...] [PRIVATE_LINKS library...])
 # The files of a library are compiled together, so the names in their anonymous namespaces must differ.
 function(sluice_library name)
@@ -96,10 +95,10 @@ function(sluice_library name)
   target_link_libraries(${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
 endfunction()
 
-# sluice_program(name SOURCES file... LINKS library...): an executable in build/bin. Its own sources are cold code.
+# sluice_program(name SOURCES file... LINKS library...): an executable in build/bin. Its own sources are background code.
 function(sluice_program name)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINKS" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
-  sluice_compile(${name} cold none)
+  sluice_compile(${name} background none)
   target_link_libraries(${name} PRIVATE ${ARG_LINKS})
 endfunction()

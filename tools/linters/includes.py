@@ -23,7 +23,7 @@ FOREIGN = re.compile(r"(class|struct|enum( class)?) \w+( : [\w:]+)?;|template <.
 RESTRICTED = {"gate": ("src/base/*",)}
 # Modules that the simulator runs, and what they must not include.
 PURE = {"core", "json", "domain", "codec", "event_file", "feed", "history", "reconciliation"}
-IMPURE = re.compile(r"<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)")
+IMPURE = re.compile(r'<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)|"base/logging/')
 # Pure folders inside other modules, and all the project headers that they may include.
 PURE_FOLDERS = {
     "src/services/control/policy": ("services/control/policy/", "base/core/", "domain/", "cluster/raft/", "cluster/placement.hpp"),

@@ -58,12 +58,12 @@ std::string read_secret(const std::filesystem::path& file) {
 }
 
 /// The default base of the pages' links.
-std::string url_of(const http::asio::ip::tcp::endpoint& at) {
+std::string url_of(const boost::asio::ip::tcp::endpoint& at) {
   return "http://" +
          host_port{at.address().is_unspecified() ? "localhost" : at.address().to_string(), at.port()}.text();
 }
 
-http::asio::ip::tcp::endpoint endpoint_from(const std::string& text) {
+boost::asio::ip::tcp::endpoint endpoint_from(const std::string& text) {
   boost::system::error_code failed = boost::asio::error::invalid_argument;
   auto at = host_port_from(text);
   auto address = at ? boost::asio::ip::make_address(at->host, failed) : boost::asio::ip::address{};
@@ -79,7 +79,7 @@ std::size_t connections_max() {
   return files.rlim_cur > 2 * reserve ? files.rlim_cur - reserve : files.rlim_cur / 2;
 }
 
-int serve(const http::asio::ip::tcp::endpoint& at, const std::filesystem::path& data,
+int serve(const boost::asio::ip::tcp::endpoint& at, const std::filesystem::path& data,
           sandbox::service_options options) {
   sigset_t signals;
   sigemptyset(&signals);

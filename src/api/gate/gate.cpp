@@ -1,6 +1,7 @@
 #include "api/gate/gate.hpp"
 
 #include "api/gate/proxy/session.hpp"
+#include "base/logging/logging.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -11,7 +12,6 @@
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <latch>
@@ -39,7 +39,7 @@ std::size_t most_connections(std::size_t wished) {
   setrlimit(RLIMIT_NOFILE, &files);
   auto possible = std::max<std::size_t>((files.rlim_cur - std::min<rlim_t>(files.rlim_cur, 2 * spare_max)) / 3, 10);
   if (wished > possible)
-    spdlog::warn("gate.few-descriptors connections={}: raise the file descriptor limit to allow more", possible);
+    logging::warn("gate.few-descriptors connections={}: raise the file descriptor limit to allow more", possible);
   return std::min(wished, possible);
 }
 
@@ -169,8 +169,8 @@ gate::gate(settings s) {
       auto keep_running = asio::make_work_guard(context);
       context.run();
     }};
-  spdlog::info("gate.ready listen={}:{} site={} lines={} nodes={}", where.address().to_string(), where.port(),
-               how.site.text(), how.rules.rules.size(), how.nodes.size());
+  logging::info("gate.ready listen={}:{} site={} lines={} nodes={}", where.address().to_string(), where.port(),
+                how.site.text(), how.rules.rules.size(), how.nodes.size());
 }
 
 gate::~gate() {
@@ -215,12 +215,12 @@ void gate::look_at_rules(bool is_requested) {
   std::string why;
   auto loaded = load_rules(m.shared.how, why);
   if (!loaded) {
-    spdlog::error("gate.rules-kept file={} why=\"{}\": the previous rules stay in force", file, why);
+    logging::error("gate.rules-kept file={} why=\"{}\": the previous rules stay in force", file, why);
     return;
   }
   m.shared.replace_rules(std::move(*loaded));
   m.check_events();
-  spdlog::info("gate.rules-read file={} lines={}", file, m.shared.rules()->rules.size());
+  logging::info("gate.rules-read file={} lines={}", file, m.shared.rules()->rules.size());
 }
 
 void gate::begin_drain() {

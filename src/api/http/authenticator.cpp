@@ -1,10 +1,9 @@
 #include "api/http/authenticator.hpp"
 
 #include "api/http/request_parsing.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/lookups.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -109,9 +108,9 @@ bool authenticator::record_refusal(const net::request& r, abuse::key_refusal why
   auto from = net::real_client(r.peer, r.forwarded_for, services_.shared.limits.trusted_proxies);
   auto verdict = services_.abuse.refused_keys.record(why, from, services_.clock.steady().time_since_epoch());
   if (verdict.is_logged)
-    spdlog::warn("key.refused reason={} address={}{} unlogged={}",
-                 abuse::key_refusal_words[static_cast<std::size_t>(why)], from.text(),
-                 key_name.empty() ? "" : " key=" + key_name, verdict.unlogged);
+    logging::warn("key.refused reason={} address={}{} unlogged={}",
+                  abuse::key_refusal_words[static_cast<std::size_t>(why)], from.text(),
+                  key_name.empty() ? "" : " key=" + key_name, verdict.unlogged);
   return verdict.is_limited;
 }
 

@@ -1,6 +1,6 @@
 #include "api/http/request_recorder.hpp"
 
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 #include <algorithm>
 
@@ -32,7 +32,7 @@ bool request_recorder::is_logged(const call& c) {
   const auto& r = *c.matched;
   bool is_change = !c.key_name.empty() && r.method != net::method::get && r.role != domain::key_role::caller &&
                    r.pattern.starts_with("/admin/");
-  return is_change || spdlog::should_log(spdlog::level::debug);
+  return is_change || logging::is_enabled(logging::level::debug);
 }
 
 void request_recorder::record(const call& c, unsigned status, steady_time now) {
@@ -41,9 +41,9 @@ void request_recorder::record(const call& c, unsigned status, steady_time now) {
   latencies_[2 * row + (asks_to_wait(c.req) ? 1 : 0)].observe(took);
   // The route's pattern instead of the path, which may name a person or carry a token.
   if (c.is_logged)
-    spdlog::info("http.request request-id={} method={} route={} status={} took-us={}{}{}", c.request_id,
-                 method_name(*c.matched), c.matched->pattern, status, took.count(),
-                 c.plan ? " event-id=" + c.plan->definition().id : "", c.key_name.empty() ? "" : " key=" + c.key_name);
+    logging::info("http.request request-id={} method={} route={} status={} took-us={}{}{}", c.request_id,
+                  method_name(*c.matched), c.matched->pattern, status, took.count(),
+                  c.plan ? " event-id=" + c.plan->definition().id : "", c.key_name.empty() ? "" : " key=" + c.key_name);
 }
 
 void request_recorder::write_metrics(std::span<const request_recorder* const> all, metrics::scrape& out) {

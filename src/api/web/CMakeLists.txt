@@ -4,7 +4,7 @@ find_package(ZLIB REQUIRED)
 find_library(BROTLI_ENCODER_LIBRARY brotlienc REQUIRED)
 
 add_executable(embed-pages "${PROJECT_SOURCE_DIR}/tools/embed-pages/main.cpp")
-sluice_compile(embed-pages cold none)
+sluice_compile(embed-pages background none)
 target_link_libraries(embed-pages PRIVATE OpenSSL::Crypto ZLIB::ZLIB "${BROTLI_ENCODER_LIBRARY}")
 set_target_properties(embed-pages PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
 
@@ -16,5 +16,5 @@ add_custom_command(
   COMMAND embed-pages served embedded_pages.cpp
   DEPENDS ${pages} embed-pages "${PROJECT_SOURCE_DIR}/docs/reference/runbook.md" "${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake")
 add_library(sluice_web STATIC embedded_pages.cpp)
-sluice_compile(sluice_web cold none)
+sluice_compile(sluice_web background none)
 target_link_libraries(sluice_web PUBLIC ZLIB::ZLIB)

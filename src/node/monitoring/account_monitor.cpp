@@ -2,10 +2,9 @@
 
 #include "base/core/account_setting.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/diagnosis/wording.hpp"
 #include "services/payments/account_check.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -89,10 +88,10 @@ void account_monitor::reload_secrets(bool is_requested) {
     auto label = payments::label_of_account(source.settings.name);
     if (auto fresh = reread_secrets(source)) {
       if (client.set_secrets(std::move(fresh->secret), std::move(fresh->webhook_secrets)) || is_requested)
-        spdlog::info("payments.secrets-reloaded account={} key={}", label, client.state().key_fingerprint);
+        logging::info("payments.secrets-reloaded account={} key={}", label, client.state().key_fingerprint);
     } else {
       if (is_requested || fresh.why().detail != client.state().secret_error)
-        spdlog::error("payments.secrets-kept account={} why={}", label, fresh.why().detail);
+        logging::error("payments.secrets-kept account={} why={}", label, fresh.why().detail);
       client.set_secret_error(fresh.why().detail);
     }
   }
@@ -103,18 +102,19 @@ void account_monitor::log_changes(const payments::account_settings& account, pay
   auto label = payments::label_of_account(account.name);
   const auto& provider = account.name.empty() ? parts_.settings.payment_provider : account.url;
   if (state.unreachable_since && !before.unreachable_since)
-    spdlog::warn(
+    logging::warn(
         "payments.provider-away provider={} since={} account={}: payments wait or fail, and holds still expire; "
         "check the provider and the network ({})",
         provider, json::to_text(*state.unreachable_since), label, state.failure);
   if (!state.unreachable_since && before.unreachable_since)
-    spdlog::info("payments.provider-back provider={} away-since={} account={}", provider,
-                 json::to_text(*before.unreachable_since), label);
+    logging::info("payments.provider-back provider={} away-since={} account={}", provider,
+                  json::to_text(*before.unreachable_since), label);
   if (state.key_refused_since && !before.key_refused_since)
-    spdlog::error("payments.key-refused account={}: nobody can pay until its key is valid and has its permissions ({})",
-                  label, state.refusal);
+    logging::error(
+        "payments.key-refused account={}: nobody can pay until its key is valid and has its permissions ({})", label,
+        state.refusal);
   if (!state.key_refused_since && before.key_refused_since)
-    spdlog::info("payments.key-accepted account={}", label);
+    logging::info("payments.key-accepted account={}", label);
   before = std::move(state);
 }
 

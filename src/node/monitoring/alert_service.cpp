@@ -3,9 +3,8 @@
 #include "base/core/text/letters.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "services/control/cluster_observer.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <array>
@@ -105,8 +104,8 @@ void alert_service::step(actors::job_scheduler::time_point now) {
   lock.unlock();
 
   for (const auto& a : out.changed)
-    spdlog::log(a.is_firing ? spdlog::level::warn : spdlog::level::info, "alert.{} code={} node={} subject=\"{}\"",
-                a.is_firing ? "firing" : "resolved", a.finding.code, a.finding.node, a.finding.subject);
+    logging::write(a.is_firing ? logging::level::warn : logging::level::info, "alert.{} code={} node={} subject=\"{}\"",
+                   a.is_firing ? "firing" : "resolved", a.finding.code, a.finding.node, a.finding.subject);
   for (const auto& n : out.notifications)
     sender_->send(settings_.destinations[n.destination], n.alerts, origin(),
                   [this, index = n.destination](const std::string& error) {
@@ -155,14 +154,14 @@ void alert_service::save(std::string text) {
     if (out)
       std::filesystem::rename(draft, file, failed);
     if (!out || failed)
-      spdlog::warn("alert.not-saved file={}: alerts that end during a restart will not be reported as resolved",
-                   file.string());
+      logging::warn("alert.not-saved file={}: alerts that end during a restart will not be reported as resolved",
+                    file.string());
   });
 }
 
 void alert_service::note(outcomes& o, const std::string& name, const std::string& error) {
   if (!error.empty() && error != o.error)
-    spdlog::warn("alert.not-delivered destination={}: {}", name, error);
+    logging::warn("alert.not-delivered destination={}: {}", name, error);
   ++(error.empty() ? o.delivered : o.failed);
   if (error.empty())
     o.last_delivered = wall_now();

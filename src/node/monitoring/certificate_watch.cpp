@@ -2,9 +2,8 @@
 
 #include "base/crypto/certificates.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/diagnosis/diagnose.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -80,11 +79,11 @@ std::vector<certificate_watch::file_version> certificate_watch::versions_of(cons
 void certificate_watch::reload(watched& w, bool is_requested) {
   auto error = w.files.reload();
   if (error.empty()) {
-    spdlog::info("{} file={}", w.files.reloaded_event, w.files.certificates.front());
+    logging::info("{} file={}", w.files.reloaded_event, w.files.certificates.front());
     w.in_use = read_expiries(w.files);
     w.is_expiry_logged = false;
   } else if (is_requested || error != w.error) {
-    spdlog::error("{} why={}", w.files.kept_event, error);
+    logging::error("{} why={}", w.files.kept_event, error);
   }
   w.error = std::move(error);
 }
@@ -94,8 +93,8 @@ void certificate_watch::log_expiry(watched& w, wall_time now) {
     return;
   for (const auto& c : w.in_use)
     if (c.expires && *c.expires - now < diagnosis::certificate_notice) {
-      spdlog::warn("node.certificate-ends file={} expires={}: renew the certificate; it is reloaded without a restart",
-                   c.file, json::to_text(*c.expires));
+      logging::warn("node.certificate-ends file={} expires={}: renew the certificate; it is reloaded without a restart",
+                    c.file, json::to_text(*c.expires));
       w.is_expiry_logged = true;
     }
 }

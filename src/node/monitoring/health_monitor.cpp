@@ -2,6 +2,7 @@
 
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "node/config/shared_settings.hpp"
@@ -10,8 +11,6 @@
 #include "platform/version/version.hpp"
 #include "services/control/policy/connectivity.hpp"
 #include "services/control/policy/fitness.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -80,11 +79,11 @@ std::string finding_keys(const diagnosis::finding& f) {
 
 void log_findings(const diagnosis::finding_tracker::changes& changes) {
   for (const auto& f : changes.ended)
-    spdlog::info("finding.ended {}", finding_keys(f));
+    logging::info("finding.ended {}", finding_keys(f));
   for (const auto& f : changes.started)
-    spdlog::log(f.severity == diagnosis::severity::notice ? spdlog::level::info : spdlog::level::warn,
-                "finding.started {} severity={}: {}", finding_keys(f), diagnosis::name_of(f.severity),
-                diagnosis::operator_text(f));
+    logging::write(f.severity == diagnosis::severity::notice ? logging::level::info : logging::level::warn,
+                   "finding.started {} severity={}: {}", finding_keys(f), diagnosis::name_of(f.severity),
+                   diagnosis::operator_text(f));
 }
 
 } // namespace

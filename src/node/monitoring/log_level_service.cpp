@@ -1,6 +1,7 @@
 #include "node/monitoring/log_level_service.hpp"
 
 #include "base/json/document.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/rpc/monitoring_calls.hpp"
 #include "services/control/cluster_observer.hpp"
 
@@ -102,7 +103,7 @@ std::string log_level_service::apply(const proto::LogLevel& change) {
 /// The change is logged at either level, so that a gap in the log has its explanation.
 void log_level_service::switch_to(const std::string& level, const std::string& by) {
   spdlog::set_level(spdlog::level::info);
-  spdlog::info("log.level-changed from={} to={}{}", level_, level, by.empty() ? "" : " key=" + by);
+  logging::info("log.level-changed from={} to={}{}", level_, level, by.empty() ? "" : " key=" + by);
   spdlog::set_level(spdlog::level::from_str(level));
   level_ = level;
 }

@@ -1,11 +1,10 @@
 #include "node/monitoring/resource_monitor.hpp"
 
 #include "base/core/time/wall_clock.hpp"
+#include "base/logging/logging.hpp"
 #include "base/net/ca_bundle.hpp"
 #include "base/net/health_call.hpp"
 #include "node/monitoring/memory_pressure.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <fstream>
@@ -105,11 +104,11 @@ void resource_monitor::measure_process(cpu_share::moment now) {
   }
   parts_.peers.note_full_nodes(parts_.edge.crowded_partitions);
   if (parts_.edge.crowded.exchange(pressure.crowded) != pressure.crowded)
-    spdlog::warn("node.memory used-mib={} limit-mib={} {}", used >> 20, limit_mib,
-                 pressure.crowded
-                     ? "joins=refused: nobody can join this node's queues; raise --memory-limit-mib, or add "
-                       "a node (see: sluicectl cluster advise)"
-                     : "joins=taken");
+    logging::warn("node.memory used-mib={} limit-mib={} {}", used >> 20, limit_mib,
+                  pressure.crowded
+                      ? "joins=refused: nobody can join this node's queues; raise --memory-limit-mib, or add "
+                        "a node (see: sluicectl cluster advise)"
+                      : "joins=taken");
   if (pressure.sleep)
     parts_.replicas.shrink();
 }
@@ -125,14 +124,14 @@ void resource_monitor::measure_disk() {
   }
   parts_.edge.disk_full = state.full;
   if (state.full != before.full)
-    spdlog::warn("node.disk free-mib={} {}", room.free >> 20,
-                 state.full
-                     ? "joins=refused: nobody can join the queues that this node leads, and it stops when nothing can "
-                       "be written; free some space"
-                     : "joins=taken");
+    logging::warn("node.disk free-mib={} {}", room.free >> 20,
+                  state.full
+                      ? "joins=refused: nobody can join the queues that this node leads, and it stops when nothing can "
+                        "be written; free some space"
+                      : "joins=taken");
   else if (state.low && !before.low)
-    spdlog::warn("node.disk free-mib={}: the disk is filling up, and the node stops when it is full; free some space",
-                 room.free >> 20);
+    logging::warn("node.disk free-mib={}: the disk is filling up, and the node stops when it is full; free some space",
+                  room.free >> 20);
 }
 
 void resource_monitor::add_shop_probe() {
@@ -145,8 +144,8 @@ void resource_monitor::add_shop_probe() {
     bool is_healthy = net::is_well(address, timeout);
     if (std::lock_guard lock{lock_}; std::exchange(usage_.is_shop_healthy, is_healthy) == is_healthy)
       return interval;
-    spdlog::warn("node.sale-health address={} {}", parts_.settings.sale_health,
-                 is_healthy ? "well=true" : "well=false: queues with `adaptive` slow down until it answers 2xx again");
+    logging::warn("node.sale-health address={} {}", parts_.settings.sale_health,
+                  is_healthy ? "well=true" : "well=false: queues with `adaptive` slow down until it answers 2xx again");
     return interval;
   };
   parts_.jobs.add("shop health", std::move(probe), &probes_, interval); // the shop may start after the node

@@ -1,11 +1,10 @@
 #include "node/replicas/data_folder.hpp"
 
+#include "base/logging/logging.hpp"
 #include "node/replicas/replica_recovery.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
 #include "services/control/restore_decision.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <fstream>
 #include <string_view>
@@ -47,8 +46,8 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
 
 void data_folder::check_access() const {
   if (auto open = control::close_to_others(settings_.data, backup_folder_of(settings_)); open > 0)
-    spdlog::info("node.closed-to-others data={} paths={}: other users could read them until now",
-                 settings_.data.string(), open);
+    logging::info("node.closed-to-others data={} paths={}: other users could read them until now",
+                  settings_.data.string(), open);
   if (auto wrong = control::not_for_us(settings_.data); !wrong.empty())
     throw control::start_failure{
         "cannot use " + wrong +
@@ -86,8 +85,8 @@ void data_folder::restore() {
   if (decision.what == action::refuse)
     throw control::start_failure{decision.message};
   if (decision.what == action::ignore)
-    spdlog::warn("node.restore-ignored from={}: {}",
-                 settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
+    logging::warn("node.restore-ignored from={}: {}",
+                  settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
   if (decision.what != action::restore)
     return;
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
@@ -97,7 +96,7 @@ void data_folder::restore() {
   } catch (const std::runtime_error& e) {
     throw control::start_failure{"cannot restore: " + std::string{e.what()}};
   }
-  spdlog::warn(
+  logging::warn(
       "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
       "What was paid for after the backup is asked of the payment provider (sluicectl reconcile); free bookings made since are lost",
       settings_.restore, settings_.data.string());

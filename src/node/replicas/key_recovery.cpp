@@ -1,9 +1,8 @@
 #include "node/replicas/key_recovery.hpp"
 
 #include "base/core/result.hpp"
+#include "base/logging/logging.hpp"
 #include "services/control/key_request.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <fstream>
@@ -69,8 +68,8 @@ std::string key_recovery::read_request() {
   }
   auto hash = hash_in_request(file_, info);
   if (!hash && !has_reported_file_)
-    spdlog::warn("key.request-ignored path={}: {}; remove it, and run `sluicectl key recover` again", file_.string(),
-                 hash.why().detail);
+    logging::warn("key.request-ignored path={}: {}; remove it, and run `sluicectl key recover` again", file_.string(),
+                  hash.why().detail);
   has_reported_file_ = !hash;
   return hash ? *hash : std::string{};
 }
@@ -96,13 +95,13 @@ void key_recovery::settle(const std::optional<domain::reply>& reply) {
   bool is_listed = std::any_of(catalogue->keys.begin(), catalogue->keys.end(),
                                [this](const auto& key) { return key.hash == proposed_; });
   if (const auto* refused = std::get_if<domain::refusal>(&*reply); refused != nullptr && !is_listed) {
-    spdlog::error("key.request-refused name={}: {}", control::recovered_key_name(proposed_), refused->detail);
+    logging::error("key.request-refused name={}: {}", control::recovered_key_name(proposed_), refused->detail);
     skipped_ = proposed_;
     return;
   }
   parts_.store.put_fact(recovered_key_fact(proposed_), "1");
-  spdlog::warn("key.recovered name={}: the owner of the data folder has added an admin key",
-               control::recovered_key_name(proposed_));
+  logging::warn("key.recovered name={}: the owner of the data folder has added an admin key",
+                control::recovered_key_name(proposed_));
 }
 
 void key_recovery::remove_request(const std::string& hash) {
@@ -110,8 +109,8 @@ void key_recovery::remove_request(const std::string& hash) {
   std::filesystem::remove(file_, failed);
   if (!failed)
     return;
-  spdlog::warn("key.request-ignored path={}: it has been used, but cannot be removed: {}", file_.string(),
-               failed.message());
+  logging::warn("key.request-ignored path={}: it has been used, but cannot be removed: {}", file_.string(),
+                failed.message());
   skipped_ = hash;
 }
 

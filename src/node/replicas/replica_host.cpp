@@ -1,11 +1,10 @@
 #include "node/replicas/replica_host.hpp"
 
 #include "base/core/time/wall_clock.hpp"
+#include "base/logging/logging.hpp"
 #include "formats/codec/message.hpp"
 #include "node/replicas/replica_recovery.hpp"
 #include "services/control/incarnation.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <condition_variable>
@@ -96,7 +95,7 @@ replica_host::replica_host(const parts& p)
 /// Runs on the log writer's thread. The partition's actor exists, since it began the write.
 void replica_host::on_durable(const std::vector<storage::durable>& writes) {
   if (!writes.empty() && writes.front().took >= slow_sync)
-    spdlog::warn(
+    logging::warn(
         "storage.slow-sync took-ms={} data={}: the disk is slow, and every answer waits for it; check whether it is "
         "shared or failing",
         writes.front().took / std::chrono::milliseconds{1}, parts_.settings.data.string());
@@ -136,8 +135,8 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
   };
   shared.has_compared_clock = [this](node_id peer) { return parts_.clocks.has_compared_with(peer); };
   shared.role_changed = [](partition_id partition, const raft::role_changed& role) {
-    spdlog::debug("partition.role partition={} role={} term={} leader={}", partition.value, static_cast<int>(role.role),
-                  role.term, role.leader.value);
+    logging::debug("partition.role partition={} role={} term={} leader={}", partition.value,
+                   static_cast<int>(role.role), role.term, role.leader.value);
   };
   partitions_.resize(who.partitions);
   if (store.has_lost_records())
@@ -190,7 +189,7 @@ void replica_host::note_rollback() {
     highest_incarnation_ = highest;
   }
   if (witness && !was_rolled_back_.exchange(true))
-    spdlog::warn(
+    logging::warn(
         "node.rolled-back data={} witness={}: the data folder is older than what this node has told the others, "
         "as after restoring a disk snapshot. Its replicas catch up, and do not vote until then. If no snapshot "
         "was restored, check whether the disk loses synced writes",

@@ -1,10 +1,9 @@
 #include "node/replicas/replica_recovery.hpp"
 
 #include "actors/partition.hpp"
+#include "base/logging/logging.hpp"
 #include "base/storage/rejoin.hpp"
 #include "services/control/folder_lock.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <set>
 #include <utility>
@@ -20,7 +19,7 @@ void discard_diverged(storage::rocks_store& store, partition_id partition) {
   store.write({storage::forget_everything(partition, found)});
   clear_derived_data(store);
   store.put_fact(actors::untrue_fact(partition), "");
-  spdlog::warn(
+  logging::warn(
       "partition.forgotten partition={} term={} index={}: its data differed from the other voters' and was deleted; it "
       "is copied from them again",
       partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index);
@@ -60,7 +59,7 @@ void discard_damaged_replicas(storage::rocks_store& store, const control::identi
         std::to_string(lost.size()) +
         " partitions; restore a backup into a new folder (`sluicectl backup restore`). This one stays as it is"};
   if (!shared.empty()) {
-    spdlog::warn(
+    logging::warn(
         "storage.damaged data={} partitions={}: records of its log are damaged; everything is copied from the other nodes "
         "again, and what there was is kept in {} until you delete it. Check the disk",
         data.string(), shared.size(), store.keep_copy().string());
@@ -91,10 +90,11 @@ partition::start recover_replica(storage::rocks_store& store, const control::ide
     throw control::start_failure{
         "storage: " + *found.damage + " in " + data.string() +
         "; no other node has a copy: restore a backup into a new folder (`sluicectl backup restore`)"};
-  spdlog::warn("partition.damaged partition={} term={} index={} why={}: it is copied from the other nodes again; check "
-               "the disk",
-               partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index,
-               *found.damage);
+  logging::warn(
+      "partition.damaged partition={} term={} index={} why={}: it is copied from the other nodes again; check "
+      "the disk",
+      partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index,
+      *found.damage);
   storage::cut_damage(store, partition, found);
   return start;
 }

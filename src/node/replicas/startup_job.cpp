@@ -2,8 +2,7 @@
 
 #include "base/core/assert.hpp"
 #include "base/crypto/crypto.hpp"
-
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 namespace sluice::node {
 
@@ -47,9 +46,9 @@ milliseconds startup_job::step(time_point now) {
   if (!parts_.health.has_served() && parts_.health.not_ready().empty()) {
     parts_.health.mark_serving();
     auto listen = parts_.server.endpoint();
-    spdlog::info("node.ready name={} listen={}:{} peers={} partitions={} data={} took-ms={}", parts_.who.name,
-                 listen.address().to_string(), listen.port(), parts_.peers.peer_address(), parts_.who.partitions,
-                 parts_.settings.data.string(), (now - *began_) / milliseconds{1});
+    logging::info("node.ready name={} listen={}:{} peers={} partitions={} data={} took-ms={}", parts_.who.name,
+                  listen.address().to_string(), listen.port(), parts_.peers.peer_address(), parts_.who.partitions,
+                  parts_.settings.data.string(), (now - *began_) / milliseconds{1});
   }
   bool is_starting = !parts_.health.has_served() && now - *began_ < std::chrono::seconds{10};
   return milliseconds{is_starting ? 5 : 100};
@@ -71,8 +70,8 @@ void startup_job::install_keys() {
                              std::make_shared<const auth::key_ring>(std::move(*ring)),
                              {who.seal_key}});
   if (!who.founded && installed_keys_.empty())
-    spdlog::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,
-                 (parts_.settings.data / "admin.key").string());
+    logging::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,
+                  (parts_.settings.data / "admin.key").string());
   installed_keys_ = catalogue->wrapped_keys;
 }
 

@@ -2,11 +2,10 @@
 
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
+#include "base/logging/logging.hpp"
 #include "node/replicas/data_folder.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
-
-#include <spdlog/spdlog.h>
 
 namespace sluice::node {
 
@@ -33,7 +32,7 @@ std::vector<control::stored_backup> backup_scheduler::read_folder() {
   try {
     all = control::stored_backups(folder_, founding.cluster, founding.epoch);
   } catch (const control::backup_storage_error& e) {
-    spdlog::debug("backup.unreadable folder={}: {}", folder_.string(), e.what());
+    logging::debug("backup.unreadable folder={}: {}", folder_.string(), e.what());
   }
   std::lock_guard lock{lock_};
   latest_ = control::latest_backup(all, wall_now());
@@ -55,7 +54,7 @@ void backup_scheduler::step() {
 
 void backup_scheduler::finish(const result<std::string>& manifest) {
   if (!manifest) {
-    spdlog::warn("backup.postponed: {}", manifest.why().detail);
+    logging::warn("backup.postponed: {}", manifest.why().detail);
     std::lock_guard lock{lock_};
     schedule_.note_failure(wall_now());
     failure_ = manifest.why().detail;

@@ -1,11 +1,10 @@
 #include "node/services/backup_service.hpp"
 
 #include "actors/cluster_router.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
-
-#include <spdlog/spdlog.h>
 
 namespace sluice::node {
 
@@ -44,7 +43,7 @@ void backup_service::step(bool is_scheduled) {
       run_.emplace(next_request(is_scheduled));
     delay = run_->step();
   } catch (const control::backup_storage_error& e) {
-    spdlog::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
+    logging::error("backup.failed folder={}: {}", parts_.folder.string(), e.what());
     return finish(storage_failure(e));
   } catch (const std::exception& e) {
     return finish(error{errc::node_not_ready, e.what()});

@@ -1,9 +1,8 @@
 #include "node/services/clock_service.hpp"
 
 #include "base/core/time/wall_clock.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/rpc/clock_calls.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -40,22 +39,22 @@ control::clock_report clock_report_from(const rpc::calls::clock_time::answer& a)
 void log_clock_changes(const control::clock_status& before, const control::clock_status& now) {
   auto is_set = [](milliseconds difference) { return difference.count() != 0; };
   if (is_set(now.held_jump) && !is_set(before.held_jump))
-    spdlog::warn(
+    logging::warn(
         "clock.held ahead-ms={}: this machine's clock differs from the time that the node uses; the node keeps "
         "its time until the change is confirmed",
         now.held_jump.count());
   if (is_set(now.error) && !is_set(before.error))
-    spdlog::warn("clock.wrong ahead-ms={}: this machine's clock disagrees with the other members; the node uses their "
-                 "time, gives up leadership and is not ready. Synchronise the clock with NTP",
-                 now.error.count());
+    logging::warn("clock.wrong ahead-ms={}: this machine's clock disagrees with the other members; the node uses their "
+                  "time, gives up leadership and is not ready. Synchronise the clock with NTP",
+                  now.error.count());
   if ((is_set(before.error) || is_set(before.held_jump)) && !is_set(now.error) && !is_set(now.held_jump))
-    spdlog::info("clock.right: this machine's clock agrees with the time that the node uses");
+    logging::info("clock.right: this machine's clock agrees with the time that the node uses");
   if (now.disputed_with && !before.disputed_with)
-    spdlog::warn("clock.disputed node={} ahead-ms={}: this machine's clock differs from that node's, and no majority "
-                 "shows which is right. Synchronise both with NTP",
-                 now.disputed_with.value, now.dispute.count());
+    logging::warn("clock.disputed node={} ahead-ms={}: this machine's clock differs from that node's, and no majority "
+                  "shows which is right. Synchronise both with NTP",
+                  now.disputed_with.value, now.dispute.count());
   if (before.disputed_with && !now.disputed_with)
-    spdlog::info("clock.dispute-ended node={}", before.disputed_with.value);
+    logging::info("clock.dispute-ended node={}", before.disputed_with.value);
 }
 
 } // namespace
@@ -148,8 +147,8 @@ void clock_service::publish() {
   }
   is_confirmed_ = agreement_.status().is_confirmed;
   if (std::chrono::abs(change) > control::clock_agreement::tolerance)
-    spdlog::warn("clock.stepped by-ms={}: the time that this node uses has changed",
-                 std::chrono::round<milliseconds>(change).count());
+    logging::warn("clock.stepped by-ms={}: the time that this node uses has changed",
+                  std::chrono::round<milliseconds>(change).count());
   log_clock_changes(std::exchange(published_status_, agreement_.status()), agreement_.status());
 }
 

@@ -1,11 +1,10 @@
 #include "node/services/http_server.hpp"
 
 #include "actors/cluster_router.hpp"
+#include "base/logging/logging.hpp"
 #include "base/net/descriptor_limit.hpp"
 #include "node/services/payment_service.hpp"
 #include "services/control/folder_lock.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <thread>
@@ -47,9 +46,10 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
       throw control::start_failure{e.what()};
     }
   } else if (!at.address().is_loopback()) {
-    spdlog::warn("node.exposed listen={} tls=off: clients connect unencrypted; give --tls-cert and --tls-key, or put a "
-                 "TLS proxy in front",
-                 settings.listen);
+    logging::warn(
+        "node.exposed listen={} tls=off: clients connect unencrypted; give --tls-cert and --tls-key, or put a "
+        "TLS proxy in front",
+        settings.listen);
   }
   edge_.insecure_admin = settings.insecure_admin;
   edge_.limits = settings.limits;
@@ -92,7 +92,7 @@ void http_server::attach(actors::router& routes, views::read_models& models, htt
   services_ = std::make_unique<http::bridge_services>(edge_, routes, models, *pushes_, std::move(services));
   key_sets_ = std::make_unique<key_set_client>(outbound_of(settings_), services_->user_keys);
   if (auto challenges = settings_.challenges; !challenges.name.empty()) {
-    challenges.warn = [](const std::string& what) { spdlog::warn("{}", what); };
+    challenges.warn = [](const std::string& what) { logging::warn("{}", what); };
     services_->abuse.provider = std::make_shared<abuse::challenge_provider>(std::move(challenges));
   }
   for (auto& thread : threads_) {

@@ -1,6 +1,6 @@
 #include "node/services/key_set_client.hpp"
 
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 namespace sluice::node {
 
@@ -26,7 +26,7 @@ key_set_client::key_set_client(delivery::outbound_settings outbound, auth::ident
     : outbound_{std::move(outbound)}, keys_{keys}, client_{key_downloads_max} {
   keys_.connect({.download = [this](const std::string& url, const auto& done) { download(url, done); },
                  .now = [] { return std::chrono::steady_clock::now(); },
-                 .warn = [](const std::string& what) { spdlog::warn("{}", what); }});
+                 .warn = [](const std::string& what) { logging::warn("{}", what); }});
 }
 
 key_set_client::~key_set_client() {

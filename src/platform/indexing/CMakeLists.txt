@@ -1,1 +1,1 @@
-sluice_library(sluice_indexing HEADERS asio LINKS sluice_rpc spdlog::spdlog)
+sluice_library(sluice_indexing HEADERS asio LINKS sluice_rpc sluice_logging)

@@ -1,8 +1,7 @@
 #include "platform/indexing/event_feed_source.hpp"
 
 #include "actors/cluster_router.hpp"
-
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 namespace sluice::audit {
 
@@ -12,9 +11,9 @@ result<std::string> read_or_log(const event_feed_source::reader& read, const ind
   try {
     return read(feed);
   } catch (const std::exception& e) {
-    spdlog::warn("feed.incomplete partition={} event={} why={}; try again once `sluicectl cluster status` says all "
-                 "is well",
-                 feed.partition.value, feed.event.value, e.what());
+    logging::warn("feed.incomplete partition={} event={} why={}; try again once `sluicectl cluster status` says all "
+                  "is well",
+                  feed.partition.value, feed.event.value, e.what());
     return rpc::declined();
   }
 }

@@ -2,8 +2,7 @@
 
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
-
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 namespace sluice::admission {
 
@@ -39,7 +38,7 @@ void admission_job::audit_unchecked(views::event_view& event) const {
   if (!plan)
     return;
   if (event.passed_unchecked().has_begun())
-    spdlog::warn(
+    logging::warn(
         "gate.open-unchecked event={}: the event's partition has no leader. The gate admits all requests (fail-open), as the event file specifies",
         plan->definition().id);
   if (parts_.is_leaderless(event.number()))

@@ -1,1 +1,1 @@
-sluice_library(sluice_alerts SPEED cold HEADERS asio LINKS sluice_delivery)
+sluice_library(sluice_alerts SPEED background HEADERS asio LINKS sluice_delivery)

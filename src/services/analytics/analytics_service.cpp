@@ -1,11 +1,10 @@
 #include "services/analytics/analytics_service.hpp"
 
 #include "base/core/wire/wire_format.hpp"
+#include "base/logging/logging.hpp"
 #include "services/analytics/analytics_json.hpp"
 #include "services/analytics/earlier_sales.hpp"
 #include "services/analytics/timeline_writer.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -84,8 +83,8 @@ void analytics_service::read(const indexing::event_feed& feed, const job& work, 
       timeline.emplace(stored, feed.event);
     }
   } catch (const std::exception& e) {
-    spdlog::warn("timeline.incomplete partition={} event={} why={}; try again once every partition has a leader",
-                 feed.partition.value, feed.event.value, e.what());
+    logging::warn("timeline.incomplete partition={} event={} why={}; try again once every partition has a leader",
+                  feed.partition.value, feed.event.value, e.what());
   }
   if (!timeline)
     return done(rpc::declined());

@@ -1,1 +1,1 @@
-sluice_library(sluice_audit UNITS 2 SPEED background HEADERS asio LINKS sluice_auth sluice_payments sluice_delivery sluice_history sluice_indexing sluice_reports)
+sluice_library(sluice_audit SPEED background HEADERS asio LINKS sluice_auth sluice_payments sluice_delivery sluice_history sluice_indexing sluice_reports)

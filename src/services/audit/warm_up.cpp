@@ -6,13 +6,12 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -144,7 +143,7 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
     if (const auto* refused = std::get_if<domain::refusal>(&reply))
       return error{refused->why, refused->detail};
     if (!failure.empty())
-      spdlog::warn("sale.cold event={}: {}", d.id, failure);
+      logging::warn("sale.cold event={}: {}", d.id, failure);
   }
   std::string text;
   json::json_writer w{text};

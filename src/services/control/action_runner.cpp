@@ -3,13 +3,12 @@
 #include "base/core/assert.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/catalogue/lost_event.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/local_partitions.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <chrono>
 #include <optional>
@@ -118,9 +117,9 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
     if (no != nullptr && (no->why == errc::disk_retired || no->why == errc::version_too_old))
       fail_stop("the cluster refuses this node: " + no->detail, __FILE__, __LINE__, "starting it again does not help");
     if (no != nullptr)
-      spdlog::warn("cluster.not-announced node={} why={}; it keeps trying: compare its name and addresses with: "
-                   "sluicectl cluster status",
-                   self.value, no->detail);
+      logging::warn("cluster.not-announced node={} why={}; it keeps trying: compare its name and addresses with: "
+                    "sluicectl cluster status",
+                    self.value, no->detail);
     reply_to.send(announcement_replied{reply && no == nullptr});
   };
   parts_.catalogue.propose(command, proposal_timeout, std::move(on_reply));
@@ -160,9 +159,9 @@ void action_runner::run(const store_removal&) {
   parts_.network.mark_removed();
   if (parts_.store.get_fact(removed_fact) != "1")
     parts_.store.put_fact(removed_fact, "1");
-  spdlog::warn("cluster.removed node={} name={}: it no longer serves requests; stop it. To bring it back, let it join "
-               "with an empty data folder",
-               parts_.who.self.value, parts_.who.name);
+  logging::warn("cluster.removed node={} name={}: it no longer serves requests; stop it. To bring it back, let it join "
+                "with an empty data folder",
+                parts_.who.self.value, parts_.who.name);
 }
 
 void action_runner::run(const send_status&) {
@@ -178,7 +177,7 @@ void action_runner::run(const change_replicas& a) {
 void action_runner::run(const store_departure& a) {
   parts_.store.put_fact(left_fact(a.partition), a.has_left ? "1" : "");
   if (a.has_left)
-    spdlog::info(
+    logging::info(
         "partition.left partition={} term={} index={}: other nodes hold it now, and this node's copy is outdated",
         a.partition.value, a.at.term, a.at.applied);
 }
@@ -188,31 +187,31 @@ void action_runner::run(const delete_replica& a) {
 }
 
 void action_runner::run(const transfer_leadership& a) {
-  spdlog::info("partition.hand-over partition={} term={} index={} to={}{}", a.partition.value, a.at.term, a.at.applied,
-               a.to.value, a.reason.empty() ? "" : ": this node " + std::string{a.reason});
+  logging::info("partition.hand-over partition={} term={} index={} to={}{}", a.partition.value, a.at.term, a.at.applied,
+                a.to.value, a.reason.empty() ? "" : ": this node " + std::string{a.reason});
   tell_partition(parts_.routes, a.partition, actors::hand_over{a.to});
 }
 
 void action_runner::run(const report_leaderless& a) {
   parts_.published.set_leaderless(a.partition, true);
-  spdlog::warn("partition.leaderless partition={} term={} index={}: its events stand still until a majority of its "
-               "voters is running; see: sluicectl cluster status",
-               a.partition.value, a.at.term, a.at.applied);
+  logging::warn("partition.leaderless partition={} term={} index={}: its events stand still until a majority of its "
+                "voters is running; see: sluicectl cluster status",
+                a.partition.value, a.at.term, a.at.applied);
 }
 
 void action_runner::run(const report_led_again& a) {
   parts_.published.set_leaderless(a.partition, false);
-  spdlog::info("partition.led-again partition={} term={} index={} leader={}", a.partition.value, a.at.term,
-               a.at.applied, a.leader.value);
+  logging::info("partition.led-again partition={} term={} index={} leader={}", a.partition.value, a.at.term,
+                a.at.applied, a.leader.value);
 }
 
 void action_runner::run(const report_takeover& a) {
   std::string partitions;
   for (auto p : a.partitions)
     partitions += (partitions.empty() ? "" : ",") + std::to_string(p.value);
-  spdlog::info("partition.taken-over partitions={} leader={} before={}{}", partitions,
-               parts_.observer.name_of(a.leader), parts_.observer.name_of(a.previous),
-               a.is_previous_connected ? "" : ": that node cannot be reached");
+  logging::info("partition.taken-over partitions={} leader={} before={}{}", partitions,
+                parts_.observer.name_of(a.leader), parts_.observer.name_of(a.previous),
+                a.is_previous_connected ? "" : ": that node cannot be reached");
 }
 
 // ---- settings and the payment provider ------------------------------------------------------------------------------
@@ -238,9 +237,10 @@ void action_runner::run(const locate_event& a, const controller_ref& reply_to) {
 }
 
 void action_runner::run(const remove_lost_event& a, const controller_ref& reply_to) {
-  spdlog::warn("event.lost event={} number={} partition={}: its data did not survive the recovery or restore, so it is "
-               "removed from the list; apply its definition again",
-               a.event.slug, a.event.number.value, a.partition.value);
+  logging::warn(
+      "event.lost event={} number={} partition={}: its data did not survive the recovery or restore, so it is "
+      "removed from the list; apply its definition again",
+      a.event.slug, a.event.number.value, a.partition.value);
   domain::event_summary gone;
   gone.event = a.event.number;
   gone.slug = a.event.slug;

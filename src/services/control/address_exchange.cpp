@@ -1,9 +1,8 @@
 #include "services/control/address_exchange.hpp"
 
+#include "base/logging/logging.hpp"
 #include "services/control/signed_addresses.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -74,7 +73,7 @@ void address_exchange::update_links() {
     peers.push_back({p.node, p.name, p.address, p.disk});
     for (const auto& before : dialled_)
       if (before.node == p.node && before.address != p.address)
-        spdlog::info("peer.moved node={} name={} from={} to={}", p.node.value, p.name, before.address, p.address);
+        logging::info("peer.moved node={} name={} from={} to={}", p.node.value, p.name, before.address, p.address);
   }
   dialled_ = std::move(wanted);
   links_.set_peers(std::move(peers));
@@ -103,7 +102,7 @@ void address_exchange::introduce(clock::time_point now) {
   introduce_at_ = now + introduction_interval;
   auto addresses = book_.introductions(join_, links_.inbound());
   if ((addresses.empty() || addresses.front() != join_) && std::exchange(is_join_failing_, false))
-    spdlog::info("peer.join-address-ended join={}: this node no longer needs it", join_);
+    logging::info("peer.join-address-ended join={}: this node no longer needs it", join_);
   if (addresses.empty())
     return;
   const auto& address = addresses[introductions_++ % addresses.size()];
@@ -114,11 +113,11 @@ void address_exchange::introduce(clock::time_point now) {
     if (!is_join || std::exchange(is_join_failing_, !error.empty()) == !error.empty())
       return;
     if (error.empty())
-      spdlog::info("peer.join-address-ended join={}: it answers", join_);
+      logging::info("peer.join-address-ended join={}: it answers", join_);
     else
-      spdlog::info("peer.join-address-failed join={} why={}; trying again while a peer is missing. If the other nodes "
-                   "have moved, set --join to the new peer address of one of them",
-                   join_, error);
+      logging::info("peer.join-address-failed join={} why={}; trying again while a peer is missing. If the other nodes "
+                    "have moved, set --join to the new peer address of one of them",
+                    join_, error);
   });
 }
 

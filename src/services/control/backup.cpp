@@ -2,9 +2,8 @@
 
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "services/control/backup_files.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <chrono>
@@ -89,9 +88,9 @@ void delete_backups(const fs::path& folder, const std::vector<std::string>& ids)
     if (!failed)
       fs::remove_all(doomed, failed);
     if (failed)
-      spdlog::warn("backup.not-deleted id={} folder={}: {}", id, folder.string(), failed.message());
+      logging::warn("backup.not-deleted id={} folder={}: {}", id, folder.string(), failed.message());
     else
-      spdlog::info("backup.deleted id={} folder={}", id, folder.string());
+      logging::info("backup.deleted id={} folder={}", id, folder.string());
   }
   auto long_ago = fs::file_time_type::clock::now() - std::chrono::days{1};
   for (fs::directory_iterator at{folder, failed}, end; !failed && at != end; at.increment(failed)) {

@@ -5,9 +5,8 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/partition/slots.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <fstream>
@@ -189,8 +188,8 @@ backup_run::delay backup_run::retry_copy(const char* why) {
   if (++tries_ > tries_max)
     throw std::runtime_error{"partition " + std::to_string(file.partition) +
                              " could not be read: it has no leader, or its data changes too fast; try again"};
-  spdlog::info("backup.again id={} partition={} term={} index={} try={} why={}", id_, file.partition, file.term,
-               file.index, tries_, why);
+  logging::info("backup.again id={} partition={} term={} index={} try={} why={}", id_, file.partition, file.term,
+                file.index, tries_, why);
   stage_ = stage::begin_copy;
   return delay{500};
 }
@@ -206,7 +205,7 @@ void backup_run::commit() {
   if (failed)
     throw backup_storage_error{"rename", partial_, failed};
   sync_backup_folder(request_.folder);
-  spdlog::info("backup.made id={} folder={}", id_, request_.folder.string());
+  logging::info("backup.made id={} folder={}", id_, request_.folder.string());
   stage_ = stage::complete;
 }
 

@@ -1,13 +1,12 @@
 // Operators' requests. Those that take a moment are answered when the work is done or has timed out.
 #include "services/control/cluster.hpp"
 
+#include "base/logging/logging.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/controller.hpp"
 #include "services/control/event_locator.hpp"
 #include "services/control/local_partitions.hpp"
 #include "services/control/policy/fitness.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <atomic>
 #include <memory>
@@ -71,7 +70,7 @@ void cluster::note(const domain::note_deed& deed) {
     return;
   catalogue_->propose(deed, std::chrono::minutes{10}, [deed](const std::optional<domain::reply>& reply) {
     if (!reply)
-      spdlog::warn("audit.not-written what=\"{}\" subject={} detail=\"{}\"", deed.what, deed.subject, deed.detail);
+      logging::warn("audit.not-written what=\"{}\" subject={} detail=\"{}\"", deed.what, deed.subject, deed.detail);
   });
 }
 

@@ -2,14 +2,13 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/incarnation.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <cerrno>
 #include <cstring>
@@ -102,7 +101,7 @@ void read_admin_key(const std::filesystem::path& data, identity& id) {
   // Only the first founding needs the key. Later the file is there for sluicectl, and may belong to the operator.
   bool is_needed = id.founder && !id.founded;
   if (!is_needed && ::faccessat(AT_FDCWD, file.c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES) {
-    spdlog::info("node.admin-key-unreadable path={}: this node does not need it", file.string());
+    logging::info("node.admin-key-unreadable path={}: this node does not need it", file.string());
   } else if (auto text = read_secret(file)) {
     id.admin_key = std::move(*text);
   } else if (is_needed) {
@@ -167,7 +166,7 @@ void join(storage::log_store& store, const cluster_options& settings, identity& 
   remember_peers(store, peers_from(joined.nodes()));
   remember_cluster(store, joined.cluster(), joined.epoch());
   store.put_fact("node", std::to_string(joined.node()));
-  spdlog::info("cluster.joined id={} node={} name={}", joined.cluster(), joined.node(), id.name);
+  logging::info("cluster.joined id={} node={} name={}", joined.cluster(), joined.node(), id.name);
 }
 
 } // namespace
@@ -214,7 +213,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
     store.put_fact("node", "1");
   }
   if (was_here && !settings.join.empty() && store.get_fact("founder") && fact(store, "peers").empty())
-    spdlog::warn(
+    logging::warn(
         "node.join-ignored join={}: this folder belongs to the cluster {} already, which it founded; to join another one, "
         "use an empty folder",
         settings.join, fact(store, "cluster"));

@@ -1,12 +1,11 @@
 #include "services/control/join_requests.hpp"
 
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "services/control/policy/peer_address.hpp"
 #include "sluice/peer.pb.h"
-
-#include <spdlog/spdlog.h>
 
 #include <chrono>
 #include <optional>
@@ -74,7 +73,7 @@ void handle_join_request(const join_context& context, const link::join_request& 
     return done({}, "this cluster is not founded yet; try again");
   if (auto why = why_not_admit(command->peer_address, context.who.name, context.network.address()); !why.empty())
     return done({}, why);
-  spdlog::info("cluster.asked-to-join name={} peer-address={}", command->name, command->peer_address);
+  logging::info("cluster.asked-to-join name={} peer-address={}", command->name, command->peer_address);
   if (!request.answers_probe || command->disk == 0) // the catalogue refuses disk 0
     return propose_join(context, *command, std::move(done));
   auto on_probed = [context, command = *command, done = std::move(done)](const std::string& error) {

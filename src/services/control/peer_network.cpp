@@ -1,10 +1,9 @@
 #include "services/control/peer_network.hpp"
 
 #include "base/core/assert.hpp"
+#include "base/logging/logging.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/policy/peer_address.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <stdexcept>
 #include <utility>
@@ -38,9 +37,9 @@ peer_network::peer_network(const cluster_options& settings, storage::log_store& 
       throw start_failure{
           "nodes on different machines need TLS: give --cluster-ca, --cluster-cert and --cluster-key "
           "(`sluicectl cluster certs` makes them), or allow unencrypted connections with --insecure-peers"};
-    spdlog::warn("peer.insecure listen={}: anyone who reaches this port can read and change everything; protect it "
-                 "with --cluster-ca, --cluster-cert and --cluster-key",
-                 settings_.peer_listen);
+    logging::warn("peer.insecure listen={}: anyone who reaches this port can read and change everything; protect it "
+                  "with --cluster-ca, --cluster-cert and --cluster-key",
+                  settings_.peer_listen);
   }
   try {
     bind();
@@ -68,7 +67,7 @@ void peer_network::check_address(bool is_new) const {
   if (decision.what == address_decision::action::refuse)
     throw start_failure{decision.message};
   if (decision.what == address_decision::action::warn)
-    spdlog::warn("peer.undialable address={}: {}", address_, decision.message);
+    logging::warn("peer.undialable address={}: {}", address_, decision.message);
 }
 
 void peer_network::bind() {

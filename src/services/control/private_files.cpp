@@ -1,6 +1,6 @@
 #include "services/control/private_files.hpp"
 
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 #include <cerrno>
 #include <cstring>
@@ -26,8 +26,8 @@ std::size_t close_one(const fs::path& path) {
     return 0;
   if (::chmod(path.c_str(), info.st_mode & 07777 & ~others) == 0)
     return 1;
-  spdlog::warn("node.readable-by-others path={} why={}: change its owner to the user this node runs as", path.string(),
-               std::strerror(errno));
+  logging::warn("node.readable-by-others path={} why={}: change its owner to the user this node runs as", path.string(),
+                std::strerror(errno));
   return 0;
 }
 

@@ -1,12 +1,11 @@
 #include "actors/partition.hpp"
+#include "base/logging/logging.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
 #include "services/control/twin.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <map>
@@ -32,8 +31,8 @@ void take_alone(storage::log_store& store, partition_id partition, node_id self)
   batch.append.push_back({last + 1, term, static_cast<std::uint8_t>(raft::entry_kind::members),
                           std::make_shared<const std::string>(partition::encode(alone))});
   store.write({batch});
-  spdlog::warn("recover.partition partition={} term={} index={} applied-from={}", partition.value, term, last + 1,
-               found.checkpoint ? found.checkpoint->index : 0);
+  logging::warn("recover.partition partition={} term={} index={} applied-from={}", partition.value, term, last + 1,
+                found.checkpoint ? found.checkpoint->index : 0);
 }
 
 /// For a partition that has no replica left: lets this node vote, so that the partition starts empty.
@@ -79,7 +78,7 @@ void believe(storage::log_store& store, partition_id partition) {
   if (store.get_fact(actors::untrue_fact(partition)) != "1")
     return;
   store.put_fact(actors::untrue_fact(partition), "");
-  spdlog::warn(
+  logging::warn(
       "recover.untrue partition={}: its data differed from most other copies, but is the only one left; check each of "
       "its events with: sluicectl verify",
       partition.value);
@@ -131,9 +130,9 @@ void recover_unsafe(storage::log_store& store, const std::string& cluster) {
   if (!behind.empty())
     gone += "BEHIND, because the recovered node was still copying them: partitions " + behind + ". ";
   store.put_fact("recovered", gone.empty() ? "the recovered node had a copy of every partition" : gone);
-  spdlog::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={}", cluster, self.value,
-               epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
-               behind.empty() ? "none" : behind);
+  logging::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={}", cluster, self.value,
+                epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
+                behind.empty() ? "none" : behind);
   throw finished{"recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) +
                  ". Start it as usual, and add others as new nodes with empty folders. " +
                  (gone.empty() ? "It had a copy of every partition."

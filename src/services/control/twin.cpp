@@ -1,8 +1,7 @@
 #include "services/control/twin.hpp"
 
+#include "base/logging/logging.hpp"
 #include "services/control/folder_lock.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <cerrno>
 #include <cstddef>
@@ -63,9 +62,9 @@ void home_folder::settle() {
         "Start the original, or stop it and copy it again. If the original is lost for good, see `sluicectl cluster "
         "recover --help`"};
   if (is_copy_)
-    spdlog::warn("node.copied data={}: this folder was copied or restored; if its node kept running after that, its "
-                 "later sales are missing here",
-                 data_.string());
+    logging::warn("node.copied data={}: this folder was copied or restored; if its node kept running after that, its "
+                  "later sales are missing here",
+                  data_.string());
   store_.put_fact("folder", here_);
 }
 

@@ -1,1 +1,1 @@
-sluice_library(sluice_delivery SPEED background HEADERS asio LINKS sluice_views sluice_rpc sluice_tickets sluice_version spdlog::spdlog PRIVATE_LINKS CURL::libcurl)
+sluice_library(sluice_delivery SPEED background HEADERS asio LINKS sluice_views sluice_rpc sluice_tickets sluice_version sluice_logging PRIVATE_LINKS CURL::libcurl)

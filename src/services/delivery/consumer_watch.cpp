@@ -3,12 +3,11 @@
 #include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/catalogue/consumers.hpp"
 #include "platform/diagnosis/observation.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -131,7 +130,7 @@ void consumer_watch::measure(const std::vector<domain::consumer>& all) {
   std::lock_guard lock{lock_};
   for (const auto& doubt : doubts)
     if (std::find(warnings_.begin(), warnings_.end(), doubt) == warnings_.end())
-      spdlog::warn("feed.consumer {}", doubt);
+      logging::warn("feed.consumer {}", doubt);
   figures_ = std::move(measured);
   warnings_ = std::move(doubts);
 }

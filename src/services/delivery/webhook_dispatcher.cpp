@@ -3,6 +3,7 @@
 #include "actors/exceptions.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
@@ -12,7 +13,6 @@
 #include "services/delivery/webhook_sender.hpp"
 
 #include <caf/all.hpp>
-#include <spdlog/spdlog.h>
 
 #include <condition_variable>
 #include <mutex>
@@ -188,7 +188,7 @@ private:
     call_entity(sender, actions);
     call_feed(sender, actions);
     for (const auto& skipped : actions.skipped)
-      spdlog::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
+      logging::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
   }
 
   void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const feed_line& line) {

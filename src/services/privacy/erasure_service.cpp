@@ -4,10 +4,9 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/privacy/retention.hpp"
 #include "platform/rpc/command_port.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -52,7 +51,7 @@ void erasure_service::drive() {
     auto failure = driver_.step(clock::now());
     resume_at_ = clock::now() + pause_;
     if (!failure.empty() && !stopping_ && std::exchange(last_failure_, failure) != failure)
-      spdlog::warn("erasure.delayed {}; it is tried again", failure);
+      logging::warn("erasure.delayed {}; it is tried again", failure);
   }
   if (driver_.is_paused())
     driving_.run_after(

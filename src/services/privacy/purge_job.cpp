@@ -2,14 +2,13 @@
 
 #include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/erasure_calls.hpp"
 #include "services/privacy/feed_rewriter.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -73,15 +72,15 @@ std::optional<milliseconds> purge_job::step(bool is_rush) {
   if (auto awaited = advance(p); !awaited.empty()) {
     if (!stopping_ && now >= p.warned + warn_every) {
       p.warned = now;
-      spdlog::warn("erasure.purge-waits round={} for={}", p.round, awaited);
+      logging::warn("erasure.purge-waits round={} for={}", p.round, awaited);
     }
     return std::nullopt;
   }
   if (p.at == stage::passivate)
     return p.passivation.delay(clock::now());
   auto took = clock::now() - p.attempt_began;
-  spdlog::info("erasure.purged round={} records={} ms={}", p.round, p.records,
-               std::chrono::duration_cast<milliseconds>(took).count());
+  logging::info("erasure.purged round={} records={} ms={}", p.round, p.records,
+                std::chrono::duration_cast<milliseconds>(took).count());
   rests_until_ = clock::now() + std::min<clock::duration>(took, rest_max); // erasures can follow each other all day
   reported_ = p.round;
   node_.store.put_fact(clean_snapshots_fact, p.snapshots);

@@ -6,10 +6,9 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "services/support/search_terms.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -259,8 +258,8 @@ result<rpc::calls::document> customer_service::read_history(const indexing::even
     if (history.is_known())
       read({}, [&](log_index index, wall_time at, const domain::fact& f) { history.take(index, at, f); });
   } catch (const std::exception& e) {
-    spdlog::warn("history.incomplete event={} why={}; try again once `sluicectl cluster status` says all is well",
-                 feed.event.value, e.what());
+    logging::warn("history.incomplete event={} why={}; try again once `sluicectl cluster status` says all is well",
+                  feed.event.value, e.what());
     return rpc::declined();
   }
   if (stopping_)

@@ -6,10 +6,10 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <charconv>
@@ -314,7 +314,7 @@ void doorkeeper::log_unchecked(const std::string& event) {
   std::string clients;
   for (const auto& client : passed->clients)
     (clients += clients.empty() ? "" : ",") += client;
-  spdlog::warn(
+  logging::warn(
       "gate.passed-unasked event={} requests={} clients={} since={}: admitted without a check, because no node responded",
       event, passed->requests, clients, json::to_text(passed->since));
 }
@@ -322,19 +322,19 @@ void doorkeeper::log_unchecked(const std::string& event) {
 void doorkeeper::learn_from(const line_rule& rule, node_reply reply, const std::optional<said>& response) {
   bool is_unreachable = reply == node_reply::unreachable;
   if (memory_.changes("", is_unreachable ? "away" : ""))
-    is_unreachable ? spdlog::warn("gate.nodes-away: no node of --nodes responds, so admissions cannot be checked")
-                   : spdlog::info("gate.nodes-back");
+    is_unreachable ? logging::warn("gate.nodes-away: no node of --nodes responds, so admissions cannot be checked")
+                   : logging::info("gate.nodes-back");
   if (is_unreachable)
     return;
   log_unchecked(rule.event);
   if (auto status = response->result_int(); status == 204 || status == 401 || status == 403) {
     bool is_open = (*response)["X-Gate-When-Down"] == "open";
     if (memory_.note_event(rule.event, is_open))
-      spdlog::info("gate.when-down event={} gate={}", rule.event, is_open ? "open" : "closed");
+      logging::info("gate.when-down event={} gate={}", rule.event, is_open ? "open" : "closed");
   }
   auto why = reply == node_reply::no_event ? text_in(*response, "detail") : std::string{};
   if (memory_.changes(rule.event, why) && !why.empty())
-    spdlog::warn("gate.no-line event={} path={} why=\"{}\": all requests are rejected", rule.event, rule.path, why);
+    logging::warn("gate.no-line event={} path={} why=\"{}\": all requests are rejected", rule.event, rule.path, why);
 }
 
 } // namespace sluice::gate

@@ -2,10 +2,10 @@
 
 #include "api/gate/proxy/message_io.hpp"
 #include "base/json/document.hpp"
+#include "base/logging/logging.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
-#include <spdlog/spdlog.h>
 
 #include <utility>
 
@@ -103,9 +103,9 @@ asio::awaitable<std::optional<node_client::answer>> node_client::ask(question q,
       if (confirms_event(q, *a)) {
         selector_.on_event_lookup(denied, node, clock::now());
         for (auto stray : denied)
-          spdlog::warn("gate.node-stray node={}: it does not know an event that {} knows; if it belongs to another "
-                       "cluster or to none, remove it from --nodes",
-                       address(stray).at.text(), address(node).at.text());
+          logging::warn("gate.node-stray node={}: it does not know an event that {} knows; if it belongs to another "
+                        "cluster or to none, remove it from --nodes",
+                        address(stray).at.text(), address(node).at.text());
       }
       co_return a;
     }
@@ -163,7 +163,7 @@ asio::awaitable<void> node_client::probe(std::size_t node) {
   if (!is_silent(node))
     co_return;
   if (!was_silent)
-    spdlog::warn("gate.node-silent node={}: it is skipped until it responds again", address(node).at.text());
+    logging::warn("gate.node-silent node={}: it is skipped until it responds again", address(node).at.text());
   silence(node).fire();
 }
 

@@ -3,8 +3,7 @@
 #include "api/gate/answers.hpp"
 #include "api/gate/proxy/exchange.hpp"
 #include "api/gate/proxy/head_rules.hpp"
-
-#include <spdlog/spdlog.h>
+#include "base/logging/logging.hpp"
 
 #include <utility>
 
@@ -48,8 +47,8 @@ private:
       return is_connected_ ? b.on_unanswered(clock::now(), request_.client, target) : b.on_connect_failed(clock::now());
     });
     if (is_outage)
-      spdlog::warn("gate.site-away site={} why=\"{}\": visitors see a waiting page until the site responds",
-                   request_.site->at.text(), why.message());
+      logging::warn("gate.site-away site={} why=\"{}\": visitors see a waiting page until the site responds",
+                    request_.site->at.text(), why.message());
   }
 
   asio::awaitable<bool> to_node() {
@@ -117,7 +116,7 @@ private:
       if (response.result_int() == 404 && thread_.shared.how.nodes.size() > 1)
         thread_.recheck_events();
     } else if (with_breaker([](breaker& b) { return b.on_answered(); })) {
-      spdlog::info("gate.site-back site={}", request_.site->at.text());
+      logging::info("gate.site-back site={}", request_.site->at.text());
     }
   }
 

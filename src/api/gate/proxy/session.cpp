@@ -6,9 +6,8 @@
 #include "api/gate/proxy/forwarder.hpp"
 #include "api/gate/proxy/head_rules.hpp"
 #include "base/core/gate_cookies.hpp"
+#include "base/logging/logging.hpp"
 #include "base/net/client_address.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -217,7 +216,7 @@ asio::awaitable<void> run_session(gate_thread& thread, std::unique_ptr<stream> c
   } catch (const boost::system::system_error&) {
     // The client went, or the site did in the middle of its answer: the connection ends with it.
   } catch (const std::exception& e) {
-    spdlog::warn("gate.request-failed why=\"{}\"", e.what());
+    logging::warn("gate.request-failed why=\"{}\"", e.what());
   }
 }
 

@@ -1,10 +1,9 @@
 // Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
 #include "api/http/feed_calls.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "services/reports/report_text.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <map>
@@ -125,7 +124,7 @@ bool may_have_area(bridge& b, event_number number, const std::string& area) {
 void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, net::response r) {
   if (what.empty())
     return b.answer(c, std::move(r));
-  spdlog::info("report.read subject={} report=\"{}\" by={}", subject, what, c->key_name);
+  logging::info("report.read subject={} report=\"{}\" by={}", subject, what, c->key_name);
   note(b, c, "report read", subject, what,
        [&b, c, kept = std::make_shared<net::response>(std::move(r))] { b.answer(c, std::move(*kept)); });
 }

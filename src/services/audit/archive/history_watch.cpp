@@ -3,9 +3,8 @@
 #include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/history/replay.hpp"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -88,7 +87,7 @@ void history_watch::log_beginnings() {
       continue;
     auto event = parts_.models->find(number);
     if (auto plan = event ? event->summary() : nullptr)
-      spdlog::info("history.began event={} partition={} index={}", plan->definition().id, s.partition.value, s.first);
+      logging::info("history.began event={} partition={} index={}", plan->definition().id, s.partition.value, s.first);
   }
 }
 

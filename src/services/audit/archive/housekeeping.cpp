@@ -2,13 +2,12 @@
 
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/feed/expiry.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "services/audit/archive/archive.hpp"
 #include "services/delivery/feed_text.hpp"
-
-#include <spdlog/spdlog.h>
 
 namespace sluice::audit {
 
@@ -61,7 +60,7 @@ void housekeeping::archive_closed() {
       auto closed_at = *(seen->second = seen->second.value_or(clock::now()));
       bool is_archived = parts_.leads(number) && update_archive(number);
       if (is_archived)
-        spdlog::info("event.archived event={}", plan->definition().id);
+        logging::info("event.archived event={}", plan->definition().id);
       if (is_archived || clock::now() - closed_at > leader_wait)
         on_sale_.erase(seen);
     }
@@ -120,7 +119,7 @@ void housekeeping::expire_facts() {
       records += found.cleared;
     }
   if (records > 0)
-    spdlog::info("feed.expired records={}: records of deleted events, older than --feed-retention", records);
+    logging::info("feed.expired records={}: records of deleted events, older than --feed-retention", records);
 }
 
 } // namespace sluice::audit

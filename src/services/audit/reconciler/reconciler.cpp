@@ -1,12 +1,11 @@
 #include "services/audit/reconciler/reconciler.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "services/audit/deletion_check.hpp"
 #include "services/audit/reconciler/reconciler_reports.hpp"
-
-#include <spdlog/spdlog.h>
 
 namespace sluice::audit {
 
@@ -144,7 +143,7 @@ void reconciler::perform(const reconciliation::output& out, const on_result& rep
           [&](const request_answered& answered) { finish(answered); },
           [&](const restore_secured&) { is_restore_secured_ = true; },
           [](const log_line& line) {
-            spdlog::log(line.is_error ? spdlog::level::err : spdlog::level::warn, "{}", line.text);
+            logging::write(line.is_error ? logging::level::error : logging::level::warn, "{}", line.text);
           },
       },
       out);
