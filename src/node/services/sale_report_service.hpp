@@ -14,7 +14,7 @@ public:
   struct parts {
     const views::read_models& models;
     rpc::rpc_channel& calls;
-    const audit::event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     audit::audit_jobs& audits;
     admission::order_watch& order;
     std::function<bool(event_number)> leads;

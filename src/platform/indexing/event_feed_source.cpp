@@ -3,11 +3,11 @@
 #include "actors/cluster_router.hpp"
 #include "base/logging/logging.hpp"
 
-namespace sluice::audit {
+namespace sluice::indexing {
 
 namespace {
 
-result<std::string> read_or_log(const event_feed_source::reader& read, const indexing::event_feed& feed) {
+result<std::string> read_or_log(const event_feed_source::reader& read, const event_feed& feed) {
   try {
     return read(feed);
   } catch (const std::exception& e) {
@@ -31,7 +31,7 @@ event_feed_source::event_feed_source(const parts& p) : parts_{p} {
   });
 }
 
-void event_feed_source::find(event_number event, std::function<void(std::optional<indexing::event_feed>)> done) const {
+void event_feed_source::find(event_number event, std::function<void(std::optional<event_feed>)> done) const {
   auto partition = parts_.routes.partition_of(event);
   auto replica = parts_.routes.local().handle_of(partition);
   if (!replica)
@@ -41,7 +41,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
       return done(std::nullopt); // a retry goes to the right node
     // A replay copies history up to the published index, which must include every entry applied before the request.
     parts_.statuses.publish(partition, core.status());
-    indexing::event_feed feed;
+    event_feed feed;
     feed.store = &parts_.store;
     feed.event = event;
     feed.partition = partition;
@@ -58,7 +58,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
 
 void event_feed_source::read(event_number event, reader read, rpc::on_text done) const {
   constexpr std::size_t waiting_max = 200; // each may take seconds
-  find(event, [this, read = std::move(read), done = std::move(done)](std::optional<indexing::event_feed> found) {
+  find(event, [this, read = std::move(read), done = std::move(done)](std::optional<event_feed> found) {
     if (!found)
       return done(rpc::declined());
     auto job = [feed = std::move(*found), read, done] { done(read_or_log(read, feed)); };
@@ -67,4 +67,4 @@ void event_feed_source::read(event_number event, reader read, rpc::on_text done)
   });
 }
 
-} // namespace sluice::audit
+} // namespace sluice::indexing

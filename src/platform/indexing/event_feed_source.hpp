@@ -8,7 +8,7 @@
 #include "platform/rpc/on_text.hpp"
 #include "platform/rpc/rpc_channel.hpp"
 
-namespace sluice::audit {
+namespace sluice::indexing {
 
 /// Answers the call `facts`. Thread-safe.
 class event_feed_source {
@@ -22,13 +22,13 @@ public:
     actors::node_pools& pools;
   };
 
-  using reader = std::function<result<std::string>(const indexing::event_feed&)>;
+  using reader = std::function<result<std::string>(const event_feed&)>;
 
   explicit event_feed_source(const parts& p);
 
   /// Passes on nothing unless this node leads the event: only its leader knows for certain where it has been. `done`
   /// must not block.
-  void find(event_number event, std::function<void(std::optional<indexing::event_feed>)> done) const;
+  void find(event_number event, std::function<void(std::optional<event_feed>)> done) const;
   /// Runs `read`, which may block, and passes its result to `done`. Reads run one at a time.
   void read(event_number event, reader read, rpc::on_text done) const;
 
@@ -36,4 +36,4 @@ private:
   parts parts_;
 };
 
-} // namespace sluice::audit
+} // namespace sluice::indexing

@@ -21,7 +21,7 @@ public:
     views::read_models& models;
     actors::router& routes;
     rpc::rpc_channel& calls;
-    const audit::event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     actors::job_scheduler& jobs;
     std::function<bool(event_number)> leads;
     std::function<bool(event_number)> is_leaderless;

@@ -26,7 +26,7 @@ public:
     views::read_models* models = nullptr;
     rpc::event_port* commands = nullptr;
     std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
-    const audit::event_feed_source* feeds = nullptr;
+    const indexing::event_feed_source* feeds = nullptr;
   };
 
   explicit order_watch(parts p) : parts_{std::move(p)} {}

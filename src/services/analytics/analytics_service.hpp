@@ -20,7 +20,7 @@ public:
     const views::read_models& models;
     actors::node_pools& pools;
     rpc::rpc_channel& calls;
-    const audit::event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     indexing::follower& follower; // not started yet
     std::function<bool(const std::string& account)> is_provider_away;
   };

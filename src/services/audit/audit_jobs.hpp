@@ -20,7 +20,7 @@ public:
     const actors::partition_status_table& statuses;
     rpc::rpc_channel& calls;
     rpc::command_port& commands;
-    const event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     payments::account_directory& accounts;
     caf::actor_system& system; // for background jobs
     actors::node_pools& pools;

@@ -17,7 +17,7 @@ public:
     const views::read_models& models;
     actors::cluster_router& routes;
     rpc::rpc_channel& calls;
-    const audit::event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     actors::node_pools& pools;
   };
 

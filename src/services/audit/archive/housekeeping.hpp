@@ -26,7 +26,7 @@ public:
     std::uint32_t partitions = 0;
     std::chrono::seconds retention{}; // 0: facts never expire
     std::function<bool(event_number)> leads;
-    const event_feed_source* feeds = nullptr;
+    const indexing::event_feed_source* feeds = nullptr;
     std::function<void(partition_id, const std::vector<log_index>&)> before_expiry;
   };
 

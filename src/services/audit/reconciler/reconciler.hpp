@@ -20,7 +20,7 @@ public:
     const views::read_models& models;
     rpc::command_port& commands;
     payments::account_directory& accounts;
-    const event_feed_source& feeds;
+    const indexing::event_feed_source& feeds;
     caf::actor_system& system;
     std::chrono::seconds every;
     std::function<bool(event_number)> leads;

@@ -14,7 +14,8 @@ class snapshot_reader {
 public:
   using on_snapshot = std::function<void(result<std::shared_ptr<const reconciliation::sale_snapshot>>)>;
 
-  snapshot_reader(const views::read_models& models, const event_feed_source& feeds) : models_{models}, feeds_{feeds} {}
+  snapshot_reader(const views::read_models& models, const indexing::event_feed_source& feeds)
+      : models_{models}, feeds_{feeds} {}
 
   /// Fails unless this node leads the event.
   void take(event_number event, on_snapshot done);
@@ -25,7 +26,7 @@ private:
             reconciliation::sale_snapshot& to);
 
   const views::read_models& models_;
-  const event_feed_source& feeds_;
+  const indexing::event_feed_source& feeds_;
   std::mutex lock_;
   std::map<event_number, log_index> first_records_; // what an event's partition has before them is not read again
 };
