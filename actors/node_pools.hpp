@@ -4,10 +4,12 @@
 // 1. Tasks on `reads`, `transfers`, `scans` and `system` never wait for another task or node, so those pools always drain.
 // 2. Tasks on `requests` wait only for those pools, and for actors and event loops, which never wait for a task. The
 //    exception is a rehearsal, which waits for a report. It holds one thread, so the reports always have others.
-// 3. Tasks on `background` wait only for the pools above, and no task waits for one on `background`.
+// 3. Tasks on `background` wait only for the pools above. The exception is a purge, which waits up to a minute for the
+//    readers of old files, such as a backup. It holds one thread too, and no other task waits for one on `background`.
 //
-// Why nothing starves: a queue holds at most one thread, queues take turns, and each pool that has short tasks has more
-// threads than it has queues that can be busy for long. Check both arguments when you add a queue.
+// Why nothing starves: a queue holds at most one thread, queues take turns, and no pool has more queues that can be busy
+// for long than it has threads. Those whose short tasks somebody waits for have one thread more. Check both arguments when
+// you add a queue.
 #pragma once
 
 #include "actors/thread_pool.hpp"
@@ -18,16 +20,17 @@ namespace sluice::actors {
 struct node_pools {
   /// Short reads of the store that somebody waits for: log entries, pages of the feed, customer lookups.
   thread_pool reads{"reads", 2};
-  /// Bulk data in short steps: checkpoints, moving slots, merging the feed. Long: recording histories.
+  /// Bulk data in short steps: sending checkpoints, moving slots, merging the feed. Long: receiving checkpoints, histories.
   thread_pool transfers{"transfers", 3, 5};
-  /// Passes over all feeds or all events, in steps: searches for an erasure, releasing idle events.
+  /// Releasing idle events, which may be late. Long: searches for an erasure.
   thread_pool scans{"scans", 1, 10};
   /// Start-up, disk space, certificates, secrets and the alerts' file. Long: the shop's probe, and a file that hangs.
   thread_pool system{"system", 3};
-  /// Work that calls other nodes with timeouts of seconds: timelines, warm-ups, consumer lags. Long: reports, rehearsals.
-  thread_pool requests{"requests", 4};
-  /// Operators' scans and erasure checks, and the backup schedule. Long: backups, erasures, purges, housekeeping.
-  thread_pool background{"background", 5, 10};
+  /// Work that calls other nodes. Long while a node does not answer: reports, rehearsals, timelines, warm-ups, consumer lags.
+  thread_pool requests{"requests", 5};
+  /// The backup schedule, which has nothing to do during a backup. Long: backups, erasures, erasure checks, purges,
+  /// housekeeping, customer scans.
+  thread_pool background{"background", 6, 10};
 
   // The queues that several components share.
 

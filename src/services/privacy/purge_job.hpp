@@ -11,7 +11,7 @@
 
 namespace sluice::privacy {
 
-/// `step` blocks but never sleeps, and is for one task queue. After a restart the round begins again, since only the catalogue records its end.
+/// `step` blocks, and is for one task queue. After a restart the round begins again, since only the catalogue records its end.
 class purge_job {
 public:
   purge_job(const context& node, std::atomic<bool>& stopping, std::stop_token stop)
