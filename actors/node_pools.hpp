@@ -18,8 +18,8 @@ namespace sluice::actors {
 
 /// Must outlive every queue on its pools. Construct it on a thread of normal priority.
 struct node_pools {
-  /// Short reads of the store that somebody waits for: log entries, pages of the feed, customer lookups.
-  thread_pool reads{"reads", 2};
+  /// Short reads of the store that somebody waits for: log entries, pages of the feed, customer lookups. Long: indexing.
+  thread_pool reads{"reads", 3};
   /// Bulk data in short steps: sending checkpoints, moving slots, merging the feed. Long: receiving checkpoints, histories.
   thread_pool transfers{"transfers", 3, 5};
   /// Releasing idle events, which may be late. Long: searches for an erasure.

@@ -206,7 +206,7 @@ void node::components::start() {
   });
   replicas.start(sale_actors.system(), payments, [this] { feed_pages.records_appended(); });
   if (!settings.bridge)
-    indexes.start();
+    indexes.start(pools.reads);
   peers.start();
   server.start(routes);
   resources.watch_certificates();

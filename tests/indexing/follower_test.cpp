@@ -123,6 +123,7 @@ TEST_CASE("follower: projections are rebuilt when they cannot be continued", "[i
 }
 
 TEST_CASE("follower: a reader learns that a backlog remains, and the thread indexes it", "[indexing]") {
+  actors::thread_pool pool{"test", 1};
   indexed_feed feed;
   for (int i = 0; i < 3; ++i)
     feed.join(std::string(600'000, 'a'));
@@ -132,7 +133,7 @@ TEST_CASE("follower: a reader learns that a backlog remains, and the thread inde
     if (++batches == 3)
       finished.set_value();
   };
-  feed.indexes.start();
+  feed.indexes.start(pool);
   finished.get_future().get();
   feed.indexes.stop();
   CHECK(feed.indexes.section_of(feed.joins, partition).get("users")->size() == 1'800'000);

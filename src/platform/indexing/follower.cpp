@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <set>
 
-#include <pthread.h>
-
 namespace sluice::indexing {
 
 namespace {
@@ -45,45 +43,40 @@ void follower::add(projection& p) {
   projections_.push_back(&p);
 }
 
-void follower::start() {
-  thread_ = std::thread{[this] { run(); }};
+void follower::start(actors::thread_pool& pool) {
+  queue_.emplace(pool);
+  schedule_pass(pass_interval);
 }
 
 void follower::stop() {
-  {
-    std::lock_guard lock{wake_lock_};
-    stopping_ = true;
-  }
-  wake_.notify_one();
-  if (thread_.joinable())
-    thread_.join();
+  stopping_ = true;
+  if (queue_)
+    queue_->stop();
 }
 
-void follower::run() {
-  pthread_setname_np(pthread_self(), "indexing");
-  std::vector<std::optional<log_index>> indexed; // `applied` when the partition's feed was last read to its end
-  for (bool is_behind = false; !stopping_;) {
-    if (!std::exchange(is_behind, false)) {
-      std::unique_lock lock{wake_lock_};
-      wake_.wait_for(lock, pass_interval, [this] { return stopping_.load(); });
-    }
-    if (has_backlog_.exchange(false))
-      indexed.clear();
-    auto applied = parts_.applied();
-    indexed.resize(applied.size());
-    if (std::ranges::equal(indexed, applied))
+void follower::schedule_pass(milliseconds delay) {
+  queue_->run_after(delay, [this] { schedule_pass(pass() ? milliseconds{0} : pass_interval); });
+}
+
+bool follower::pass() {
+  if (has_backlog_.exchange(false))
+    indexed_.clear();
+  auto applied = parts_.applied();
+  indexed_.resize(applied.size());
+  if (std::ranges::equal(indexed_, applied))
+    return false;
+  parts_.drain();
+  bool is_behind = false;
+  for (partition_id p{0}; p.value < applied.size() && !stopping_; ++p.value) {
+    if (indexed_[p.value] == applied[p.value])
       continue;
-    parts_.drain();
-    for (partition_id p{0}; p.value < applied.size() && !stopping_; ++p.value) {
-      if (indexed[p.value] == applied[p.value])
-        continue;
-      auto turn = take_turn();
-      if (step(p))
-        indexed[p.value] = applied[p.value];
-      else
-        is_behind = true;
-    }
+    auto turn = take_turn();
+    if (step(p))
+      indexed_[p.value] = applied[p.value];
+    else
+      is_behind = true;
   }
+  return is_behind;
 }
 
 std::unique_lock<std::mutex> follower::take_turn() {

@@ -1,13 +1,13 @@
 // Follows the feeds of this node's replicas and keeps the projections up to date.
 #pragma once
 
+#include "actors/thread_pool.hpp"
 #include "base/storage/log_store.hpp"
 #include "platform/indexing/projection.hpp"
 
 #include <atomic>
-#include <condition_variable>
 #include <mutex>
-#include <thread>
+#include <optional>
 #include <vector>
 
 namespace sluice::indexing {
@@ -35,8 +35,8 @@ public:
 
   /// Call before any other function. The projection must live until `stop`.
   void add(projection& p);
-  /// Starts the thread that follows the feeds.
-  void start();
+  /// Begins to follow the feeds. `pool` must outlive the follower.
+  void start(actors::thread_pool& pool);
   void stop();
 
   /// Indexes what the partition's feed has, for about `budget` at most. False: there is more, as during a rebuild.
@@ -64,7 +64,9 @@ private:
     wall_time at{};      // of that record, since a restored cluster reuses indexes
   };
 
-  void run();
+  void schedule_pass(milliseconds delay);
+  /// Indexes one batch of each partition that has changed. True: a partition has more.
+  bool pass();
   std::unique_lock<std::mutex> take_turn();
 
   // The caller of these has the turn.
@@ -81,11 +83,11 @@ private:
   std::vector<projection*> projections_;
   std::mutex next_in_turn_; // keeps a long rebuild from starving the others
   std::mutex turn_;
-  std::mutex wake_lock_;
-  std::condition_variable wake_;
   std::atomic<bool> stopping_{false};
   std::atomic<bool> has_backlog_{false}; // of a partition whose last applied entry may not change
-  std::thread thread_;
+  // On `queue_` only: `applied` when each partition's feed was last read to its end.
+  std::vector<std::optional<log_index>> indexed_;
+  std::optional<actors::task_queue> queue_;
 };
 
 } // namespace sluice::indexing
