@@ -20,6 +20,7 @@
 #include "node/services/payment_service.hpp"
 #include "node/services/sale_report_service.hpp"
 #include "platform/diagnosis/diagnose.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/version/version.hpp"
 #include "services/admission/admission_job.hpp"
 #include "services/analytics/analytics_service.hpp"
