@@ -53,7 +53,7 @@ void accept_refund(reservation_handle r, std::uint32_t number, const charge_sett
 
 } // namespace
 
-refund_record refund_by(refund_source source, std::string_view reason = {}, std::string_view by = {}) {
+refund_record refund_by(refund_source source, std::string_view reason, std::string_view by) {
   refund_record refund;
   refund.source = source;
   refund.reason = clipped(reason, reason_max);
