@@ -126,7 +126,7 @@ void line_checker::on(const entry_stamp&, event_number event, const domain::sale
 
 /// What was done by hand counts no more.
 void line_checker::back_to_schedule(const entry_stamp& at, line& l) {
-  if (at.level >= schedule_level)
+  if (at.level >= domain::schedule_level)
     l.flags = {};
 }
 
