@@ -99,14 +99,14 @@ public:
       return "more was refunded than was paid";
     if (succeeded != paid_out())
       return "the records differ from the provider's";
-    if (owed != head().money_owed)
+    if (owed != head().payments.money_owed)
       return "the event has another amount owed";
     if (kept != (r.state == reservation_state::confirmed))
       return "the state does not follow the seats";
-    if (head().revenue != paid - refunded_amount(r.refunds))
+    if (head().sales.revenue != paid - refunded_amount(r.refunds))
       return "the revenue is wrong";
     if (block(1).counts().confirmed != 4 - free_seats_.size() || the_area(3).counts().confirmed != 5 - free_places_ ||
-        head().sold != 9 - free_seats_.size() - free_places_)
+        head().sales.sold != 9 - free_seats_.size() - free_places_)
       return "the stock is wrong";
     return std::nullopt;
   }
@@ -115,9 +115,9 @@ public:
   std::optional<std::string> finish() {
     while (awaits(charge_step::refund))
       answer_refund();
-    if (head().charges_open != 0 || head().payments_stuck != 0 || of("alice").next_deadline(now))
+    if (head().payments.charges_open != 0 || head().payments.payments_stuck != 0 || of("alice").next_deadline(now))
       return "something is still open";
-    if (refunded_amount(look().refunds) != paid_out() + head().money_owed)
+    if (refunded_amount(look().refunds) != paid_out() + head().payments.money_owed)
       return "a refund was neither paid nor listed as owed";
     return what_is_wrong();
   }

@@ -192,7 +192,7 @@ TEST_CASE_METHOD(screened_sale, "screening: a skipped buyer's other holds reserv
   settles();
   enter("cho");
   holds("cho", {one(floor)});
-  CHECK_FALSE(head().lists.due(true));
+  CHECK_FALSE(head().waitlists.lists.due(true));
   CHECK(all<waiting_entry_moved>().size() == 2); // it joined, and was skipped
 }
 
@@ -240,7 +240,7 @@ TEST_CASE("screening: entries from below its level are attempted once", "[domain
 TEST_CASE_METHOD(screened_sale, "screening: the event keeps a standing only while its user waits",
                  "[domain][waitlist]") {
   auto mentions = [this] {
-    auto bytes = wire::write(head().lists);
+    auto bytes = wire::write(head().waitlists.lists);
     return std::pair{bytes.find("cho"), bytes.rfind("cho")};
   };
   auto cho = lists("cho", {"lab"});

@@ -87,7 +87,7 @@ TEST_CASE_METHOD(at_each_level, "waiting list: an offer goes on when it expires 
   for (auto n : e)
     states.push_back(state(n));
   CHECK(states == std::vector{left, expired, declined, removed, accepted, waiting});
-  CHECK(head().sold == 1);
+  CHECK(head().sales.sold == 1);
 }
 
 TEST_CASE_METHOD(at_each_level, "waiting list: an offer outlasts the visit and a declined card", "[domain][waitlist]") {
@@ -124,7 +124,7 @@ TEST_CASE_METHOD(at_each_level, "waiting list: who cannot use the stock keeps th
   settles();
   CHECK(entry(pair).position == 1);
   CHECK(entry(cho).entry.skipped_for == errc::time_clash);
-  CHECK_FALSE(head().lists.due(true));
+  CHECK_FALSE(head().waitlists.lists.due(true));
   SECTION("the rest is public") {
     enter("dan");
     CHECK(refused(session_of("dan"), listing({"lab"})) == errc::still_available);
