@@ -33,7 +33,7 @@ void drain(sluice::gate::gate& gate, std::chrono::seconds timeout, const sigset_
     if (is_stop_signal(sigtimedwait(&signals, nullptr, &interval)))
       break;
   if (auto left = gate.open_connections(); left > 0)
-    logging::warn("gate.drain-cut connections={}: their requests had not finished; see --drain-timeout", left);
+    sluice::logging::warn("gate.drain-cut connections={}: their requests had not finished; see --drain-timeout", left);
 }
 
 int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signals) {
@@ -58,12 +58,12 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
       certificates.look(sluice::wall_now(), received == SIGHUP);
       gate.look_at_rules(received == SIGHUP);
     }
-    logging::info("gate.stopping connections={}", gate.open_connections());
+    sluice::logging::info("gate.stopping connections={}", gate.open_connections());
     drain(gate, settings.drain_timeout, signals);
-    logging::info("gate.stopped signal={}", received);
+    sluice::logging::info("gate.stopped signal={}", received);
     return 0;
   } catch (const std::runtime_error& e) {
-    logging::error("gate.can-not-start {}", e.what());
+    sluice::logging::error("gate.can-not-start {}", e.what());
     return 1;
   }
 }
@@ -93,16 +93,16 @@ int main(int argc, char** argv) {
   try {
     node = std::make_unique<sluice::node::node>(settings);
   } catch (const sluice::control::finished& e) {
-    logging::info("node.finished {}", e.what());
+    sluice::logging::info("node.finished {}", e.what());
     return 0;
   } catch (const sluice::control::start_failure& e) {
-    logging::error("node.can-not-start {}", e.what());
+    sluice::logging::error("node.can-not-start {}", e.what());
     return 1;
   }
   int received = 0;
   while (sigwait(&signals, &received) == 0 && received == SIGHUP)
     node->reload_certificates();
-  logging::info("node.stopping signal={}", received);
+  sluice::logging::info("node.stopping signal={}", received);
   // If a clean stop takes longer than 15 s, exit anyway: everything acknowledged is on disk.
   std::thread{[] {
     std::this_thread::sleep_for(std::chrono::seconds{15});
