@@ -125,7 +125,7 @@ std::vector<std::string> provider_answer_samples() {
       "200{'payments':[{'reference':'$R','state':'CAPTURED','amount':5,'metadata':'sale=show; area=a'}],'next':1}",
       "429Fri, 15 Jan 2027 08:00:30 GMT"};
   for (auto& sample : samples)
-    sample = fixture::json(sample);
+    sample = fixture::json_text(sample);
   return samples;
 }
 

@@ -67,7 +67,7 @@ inline std::string header(const payments::http_call& call, const std::string& na
 }
 
 /// JSON with single quotes, in which `$R` stands for the reservation.
-inline std::string json(std::string text) {
+inline std::string json_text(std::string text) {
   std::replace(text.begin(), text.end(), '\'', '"');
   for (auto at = text.find("$R"); at != std::string::npos; at = text.find("$R", at))
     text.replace(at, 2, reference());
@@ -76,7 +76,7 @@ inline std::string json(std::string text) {
 
 inline payments::http_reply reply(unsigned status, const std::string& body,
                                   std::map<std::string, std::string> headers = {}) {
-  return {status, std::move(headers), json(body)};
+  return {status, std::move(headers), json_text(body)};
 }
 
 inline payments::query_reader query_of(std::map<std::string, std::string, std::less<>> parameters) {

@@ -93,7 +93,7 @@ TEST_CASE("sluice adapter: a released adapter is never asked for a partial refun
   CHECK_FALSE(read_as("{'state':'CAPTURED','refunds':[]}").whole_refunds_only);
   auto call = call_for(as_partial(act(charge_step::refund), 1, 2'000));
   CHECK(call.target == "/v1/partial-refunds");
-  CHECK(call.body == json("{'reference':'$R','number':1,'amount':2000,'currency':'EUR'}"));
+  CHECK(call.body == json_text("{'reference':'$R','number':1,'amount':2000,'currency':'EUR'}"));
   CHECK(header(call, "Idempotency-Key") == reference() + "-partial-refund-1");
 }
 

@@ -79,7 +79,7 @@ std::string signature(const std::string& secret, const std::string& body, std::i
 }
 
 result<std::optional<reservation_id>> delivered(const std::string& text) {
-  auto body = json(text);
+  auto body = json_text(text);
   return dialect()->read_webhook({body, "t=1800000000,v1=" + signature("whsec_new", body), now});
 }
 
@@ -359,7 +359,7 @@ TEST_CASE("stripe adapter: the change feed names each payment once", "[payments]
 }
 
 TEST_CASE("scenario 11: a webhook needs one right and recent signature", "[payments][adapter]") {
-  auto body = json(event("checkout.session.completed", session("complete")));
+  auto body = json_text(event("checkout.session.completed", session("complete")));
   auto problem = [&](const std::string& signed_as) {
     auto read = dialect()->read_webhook({body, signed_as, now});
     CHECK((read ? *read == reservation() : read.why().code == errc::signature_invalid));

@@ -53,18 +53,19 @@ TEST_CASE("toss adapter: its requests", "[payments][adapter]") {
   CHECK(call.method + " " + call.target == "POST /v1/payments");
   CHECK(header(call, "Authorization") == "Basic dGVzdF9za18xOg==");
   CHECK(header(call, "Idempotency-Key") == reference() + "-open");
-  CHECK(call.body == json("{'method':'CARD','amount':5000,'currency':'KRW','orderId':'$R','orderName':'Concert & more',"
-                          "'successUrl':'https://tickets.example/api/v1/payments/shop/return/$R?result=success',"
-                          "'failUrl':'https://tickets.example/api/v1/payments/shop/return/$R?result=cancel',"
-                          "'metadata':{'sluice_1':'sale=concert.9f86d081884c7d65; seats=A-1-1,A-1-2'}}"));
+  CHECK(call.body ==
+        json_text("{'method':'CARD','amount':5000,'currency':'KRW','orderId':'$R','orderName':'Concert & more',"
+                  "'successUrl':'https://tickets.example/api/v1/payments/shop/return/$R?result=success',"
+                  "'failUrl':'https://tickets.example/api/v1/payments/shop/return/$R?result=cancel',"
+                  "'metadata':{'sluice_1':'sale=concert.9f86d081884c7d65; seats=A-1-1,A-1-2'}}"));
   call = call_for(step_of(charge_step::capture));
   CHECK(call.target == "/v1/payments/confirm");
-  CHECK(call.body == json("{'paymentKey':'key1','orderId':'$R','amount':5000}"));
+  CHECK(call.body == json_text("{'paymentKey':'key1','orderId':'$R','amount':5000}"));
   call = call_for(as_partial(step_of(charge_step::refund), 2, 1'000));
   CHECK(call.target == "/v1/payments/key1/cancel");
-  CHECK(call.body == json("{'cancelReason':'예매 환불 (Sluice #2)','cancelAmount':1000}"));
+  CHECK(call.body == json_text("{'cancelReason':'예매 환불 (Sluice #2)','cancelAmount':1000}"));
   CHECK(header(call, "Idempotency-Key") == reference() + "-refund-2");
-  CHECK(call_for(step_of(charge_step::refund)).body == json("{'cancelReason':'예매 실패 (Sluice)'}"));
+  CHECK(call_for(step_of(charge_step::refund)).body == json_text("{'cancelReason':'예매 실패 (Sluice)'}"));
   CHECK(call_for(as_read(step_of(charge_step::check))).target == "/v1/payments/key1");
   CHECK(call_for(as_read(act(charge_step::check))).target == "/v1/payments/orders/" + reference());
   call = dialect()->request(domain::list_query{{}, "", now - 9h, now + 1ms, "tx1"});
@@ -217,7 +218,7 @@ TEST_CASE("toss adapter: a return carries the approval", "[payments][adapter]") 
 }
 
 TEST_CASE("scenario 12: a webhook from Toss only names a payment to read", "[payments][adapter]") {
-  auto delivered = [](const std::string& text) { return dialect()->read_webhook({json(text), "", now}); };
+  auto delivered = [](const std::string& text) { return dialect()->read_webhook({json_text(text), "", now}); };
   CHECK(*delivered("{'eventType':'PAYMENT_STATUS_CHANGED','data':" + payment("DONE") + "}") == reservation());
   CHECK_FALSE(*delivered("{'eventType':'PAYMENT_STATUS_CHANGED','data':{'orderId':'cart-7'}}"));
   CHECK_FALSE(*delivered("{'eventType':'payout.changed','data':" + payment("DONE") + "}"));

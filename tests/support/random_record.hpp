@@ -1,6 +1,7 @@
 // Random content for any record of base/core/wire/wire_format.hpp, taken from its list of fields.
 #pragma once
 
+#include "base/core/large_variant.hpp"
 #include "base/core/wire/wire_types.hpp"
 
 #include <algorithm>
@@ -72,6 +73,11 @@ public:
   void fill(std::variant<T...>& value) {
     auto chosen = below(sizeof...(T));
     ((chosen-- == 0 ? fill(value.template emplace<T>()) : void()), ...);
+  }
+
+  template <class Variant>
+  void fill(large_variant<Variant>& value) {
+    fill(static_cast<Variant&>(value));
   }
 
   template <class T>

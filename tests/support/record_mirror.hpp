@@ -1,6 +1,7 @@
 // Copies a record of base/core/wire/wire_format.hpp into a libprotobuf message by reflection, without any bytes in between.
 #pragma once
 
+#include "base/core/large_variant.hpp"
 #include "base/core/wire/wire_types.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -45,6 +46,11 @@ public:
   template <class... T>
   void content(const std::variant<T...>& value) {
     ((std::holds_alternative<T>(value) ? void((*this)(T::wire_number, std::get<T>(value))) : void()), ...);
+  }
+
+  template <class Variant>
+  void content(const large_variant<Variant>& value) {
+    content(static_cast<const Variant&>(value));
   }
 
   // What a list of fields calls:

@@ -60,7 +60,7 @@ public:
     file_.replay([&](const entry& e) { books_.apply(e); });
     edge_.limits.connections_max = 100;
     thread_ = std::make_unique<net::io_thread>(
-        edge_, http::asio::ip::tcp::endpoint{boost::asio::ip::make_address("127.0.0.1"), 0});
+        edge_, boost::asio::ip::tcp::endpoint{boost::asio::ip::make_address("127.0.0.1"), 0});
     service_ = std::make_unique<service>(*thread_, books_, file_, options);
     thread_->set_handler(*service_);
     at_ = thread_->endpoint();
@@ -123,7 +123,7 @@ private:
   net::edge edge_;
   std::unique_ptr<net::io_thread> thread_;
   std::unique_ptr<service> service_;
-  http::asio::ip::tcp::endpoint at_;
+  boost::asio::ip::tcp::endpoint at_;
 };
 
 } // namespace

@@ -1,5 +1,5 @@
 // folder-search FOLDER TEXT...: prints a line "TEXT: PLACE" for each place of the data folder that holds one of the texts.
-#include "support/folder_search.hpp"
+#include "tests/support/folder_search.hpp"
 
 #include <iostream>
 #include <span>
