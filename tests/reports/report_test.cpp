@@ -1,5 +1,6 @@
 // Reports from the records of real state machines, through an archive on a real store.
 #include "base/core/text/text_id.hpp"
+#include "base/core/wire/wire_format.hpp"
 #include "base/json/times.hpp"
 #include "base/storage/rocks_store.hpp"
 #include "formats/codec/fact.hpp"

@@ -2,13 +2,13 @@
 // does not.
 #pragma once
 
+#include "base/core/assert.hpp"
 #include "domain/messages.hpp"
-#include "formats/codec/message.hpp"
 
 #include <boost/mp11.hpp>
 
-#include <any>
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -27,47 +27,43 @@ constexpr std::size_t message_type_count = boost::mp11::mp_size<message_types>::
 template <class Body>
 concept message_body = boost::mp11::mp_contains<message_types, Body>::value;
 
-/// Not a std::variant: one of ninety alternatives adds a minute to the compile time of every file that copies it.
+/// Immutable, and neither a std::variant nor a std::any: with those, every file that reads a message would compile the
+/// copy constructors of ninety types.
 class any_message {
 public:
   any_message() : any_message{domain::pulse{}} {}
 
   template <message_body Body>
-  any_message(Body body) : index_{boost::mp11::mp_find<message_types, Body>::value}, body_{std::move(body)} {}
+  any_message(Body body) : index_{index_of<Body>}, body_{std::make_shared<const Body>(std::move(body))} {}
 
   /// The position of its type in `message_types`.
   std::size_t index() const { return index_; }
 
   template <message_body Body>
-  Body* get_if() {
-    return std::any_cast<Body>(&body_);
-  }
-
-  template <message_body Body>
   const Body* get_if() const {
-    return std::any_cast<Body>(&body_);
+    return index_ == index_of<Body> ? static_cast<const Body*>(body_.get()) : nullptr;
   }
 
   template <message_body Body>
   const Body& get() const {
-    return std::any_cast<const Body&>(body_);
+    SLUICE_ASSERT(index_ == index_of<Body>, "the message is of another type");
+    return *static_cast<const Body*>(body_.get());
   }
 
   template <class Visitor>
   auto visit(const Visitor& visitor) const {
-    return boost::mp11::mp_with_index<message_type_count>(
-        index_, [&](auto index) { return visitor(this->get<boost::mp11::mp_at<message_types, decltype(index)>>()); });
+    return boost::mp11::mp_with_index<message_type_count>(index_, [&](auto index) {
+      return visitor(*static_cast<const boost::mp11::mp_at<message_types, decltype(index)>*>(body_.get()));
+    });
   }
 
 private:
-  std::size_t index_;
-  std::any body_;
-};
+  template <class Body>
+  static constexpr std::size_t index_of = boost::mp11::mp_find<message_types, Body>::value;
 
-template <class Message>
-bool is_alternative_of(const any_message& m) {
-  return m.visit([]<class Body>(const Body&) { return domain::is_one_of<Body, Message>; });
-}
+  std::size_t index_;
+  std::shared_ptr<const void> body_;
+};
 
 /// As one of `Message`'s alternatives; empty if it is none of them.
 template <class Message>
@@ -93,44 +89,14 @@ any_message widened(const std::variant<Messages...>& m) {
       m);
 }
 
-inline bool is_query(const any_message& m) {
-  return is_alternative_of<domain::event_query>(m) || is_alternative_of<domain::session_query>(m) ||
-         is_alternative_of<domain::consumers_query>(m);
-}
+bool is_query(const any_message& m);
 
 /// Whether entities of this kind can be told it.
-inline bool is_told(entity_kind kind, const any_message& m) {
-  switch (kind) {
-  case entity_kind::event:
-    return is_alternative_of<domain::event_message>(m);
-  case entity_kind::seat_block:
-    return is_alternative_of<domain::seat_block_message>(m);
-  case entity_kind::area:
-    return is_alternative_of<domain::area_message>(m);
-  case entity_kind::session:
-    return is_alternative_of<domain::session_message>(m);
-  case entity_kind::catalogue:
-    return is_alternative_of<domain::catalogue_message>(m);
-  case entity_kind::ranking:
-    return is_alternative_of<domain::ranking_message>(m);
-  case entity_kind::consumers:
-    return is_alternative_of<domain::consumers_message>(m);
-  }
-  return false;
-}
+bool is_told(entity_kind kind, const any_message& m);
 
 /// Empty for a tell, which has no bytes.
-inline std::string bytes_of(const any_message& m) {
-  return m.visit([]<class Body>(const Body& body) -> std::string {
-    if constexpr (codec::is_message<Body>)
-      return codec::encode(body);
-    else
-      return {};
-  });
-}
+std::string bytes_of(const any_message& m);
 
-inline bool has_bytes(const any_message& m) {
-  return m.visit([]<class Body>(const Body&) { return codec::is_message<Body>; });
-}
+bool has_bytes(const any_message& m);
 
 } // namespace sluice::test

@@ -1,4 +1,5 @@
 // Waiting lists from feature level 6: a pass ends in a bounded number of steps, whatever the people who are skipped do.
+#include "base/core/wire/wire_format.hpp"
 #include "formats/codec/event.hpp"
 #include "support/listed_sale.hpp"
 

@@ -21,8 +21,11 @@ void network::ask(entity_ref to, test::any_message m, handler done) {
   auto x = std::make_shared<exchange>();
   x->to = std::move(to);
   x->to.user = checkers_.erased.person_behind(x->to.user);
-  if (auto* q = m.get_if<domain::ask_ticket>())
-    q->user = checkers_.erased.name_in_engine(x->to.event, q->user);
+  if (const auto* asked = m.get_if<domain::ask_ticket>()) {
+    auto renamed = *asked;
+    renamed.user = checkers_.erased.name_in_engine(x->to.event, renamed.user);
+    m = std::move(renamed);
+  }
   x->make = [m = std::move(m)] { return m; };
   x->done = std::move(done);
   x->is_query = true;

@@ -482,15 +482,15 @@ void user_client::repeat() {
   auto old = run_.dice.one_of(old_);
   auto to = entity_ref::of_session(old.event, name_);
   bool is_other = run_.dice.coin();
-  auto spoil = [&](domain::idempotency& once) {
+  auto repeated = [&](auto command) {
     if (is_other)
-      once.request[1] ^= 1 + run_.dice.below(1'000);
+      command.once.request[1] ^= 1 + run_.dice.below(1'000);
+    return command;
   };
   if (auto* wish = old.what.get_if<domain::request_hold>()) {
-    spoil(wish->once);
     call(
         to,
-        [this, event = old.event, entry = old.entry, again = *wish]() mutable {
+        [this, event = old.event, entry = old.entry, again = repeated(*wish)]() mutable {
           again.hold = fresh_id<hold_id>(event, entry);
           return again;
         },
@@ -500,10 +500,9 @@ void user_client::repeat() {
               holds_.push_back({h->hold, h->amount});
         });
   } else if (auto* payment = old.what.get_if<domain::pay_hold>()) {
-    spoil(payment->once);
     call(
         to,
-        [this, event = old.event, again = *payment]() mutable {
+        [this, event = old.event, again = repeated(*payment)]() mutable {
           again.reservation = fresh_id<reservation_id>(event, again.hold.queue_entry());
           return again;
         },
