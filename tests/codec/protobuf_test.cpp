@@ -5,6 +5,7 @@
 #include "domain/catalogue/consumers.hpp"
 #include "domain/catalogue/ranking.hpp"
 #include "domain/session/session.hpp"
+#include "formats/codec/message.hpp"
 #include "formats/codec/reply.hpp"
 #include "formats/codec/written_area.hpp"
 #include "formats/codec/written_block_update.hpp"

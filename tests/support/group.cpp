@@ -47,6 +47,7 @@ std::optional<reply> group::run(const entity_ref& to, const any_message& command
 
 std::vector<std::optional<reply>> group::run_together(const entity_ref& to, const std::vector<any_message>& commands) {
   std::vector<std::pair<entity_ref, any_message>> entry;
+  entry.reserve(commands.size());
   for (const auto& command : commands)
     entry.emplace_back(to, command);
   return run_entry(entry);

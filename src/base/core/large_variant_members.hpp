@@ -34,7 +34,8 @@ large_variant<Variant>::large_variant(large_variant&&) noexcept = default;
 
 template <class Variant>
 large_variant<Variant>& large_variant<Variant>::operator=(const large_variant& other) {
-  return *this = large_variant{other};
+  *this = large_variant{other};
+  return *this;
 }
 
 // Constructs anew, since the assignments of all alternatives take as long to compile as the rest of this file.
@@ -42,7 +43,8 @@ template <class Variant>
 large_variant<Variant>& large_variant<Variant>::operator=(large_variant&& other) noexcept {
   large_variant taken{std::move(other)}; // `other` may be this variant, or be owned by it
   std::destroy_at(this);
-  return *std::construct_at(this, std::move(taken));
+  std::construct_at(this, std::move(taken));
+  return *this;
 }
 
 template <class Variant>
