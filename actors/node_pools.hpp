@@ -24,8 +24,8 @@ struct node_pools {
   thread_pool transfers{"transfers", 3, 5};
   /// Releasing idle events, which may be late. Long: searches for an erasure.
   thread_pool scans{"scans", 1, 10};
-  /// Start-up, disk space, certificates, secrets and the alerts' file. Long: the shop's probe, and a file that hangs.
-  thread_pool system{"system", 3};
+  /// Start-up, disk space, certificates, secrets and the alerts' file. Long: the shop's probe, and the other four if the disk hangs.
+  thread_pool system{"system", 5};
   /// Work that calls other nodes. Long while a node does not answer: reports, rehearsals, timelines, warm-ups, consumer lags.
   thread_pool requests{"requests", 5};
   /// The backup schedule, which has nothing to do during a backup. Long: backups, erasures, erasure checks, purges,
