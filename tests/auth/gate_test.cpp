@@ -58,7 +58,6 @@ TEST_CASE("gate: the way back is on the same site, however it was written", "[ht
   CHECK(way_back("to=/a?b=c&d=%20e") == "/a?b=c&d=%20e"); // as nginx puts it there
   CHECK(way_back("to=%2Fa%3Fb%3Dc%26d%3D%2520e") == "/a?b=c&d=%20e");
   CHECK(way_back("x=1&to=/a") == "/a");
-  CHECK(percent_encoded("/a?b=c") == "%2Fa%3Fb%3Dc");
   for (const auto* elsewhere : {"", "to=", "to=a", "to=//evil.example", "to=/\\evil.example", "to=%2F%2Fevil.example",
                                 "to=https://evil.example", "to=%2Fa%0D%0ASet-Cookie:x", "goto=/a", "to=%2"})
     CHECK(way_back(elsewhere).empty());

@@ -1,4 +1,5 @@
 // Stripe's adapter: its requests, what Stripe's answers mean, and webhooks.
+#include "base/core/text/percent_encoding.hpp"
 #include "payments/adapter_fixture.hpp"
 
 #include "base/crypto/crypto.hpp"
@@ -175,7 +176,7 @@ TEST_CASE("scenario 17: the metadata of 200 seats fits Stripe's limits", "[payme
   for (const auto& [key, value] : fields) {
     CHECK(value.size() <= 500);
     auto field = "[" + key + "]=";
-    field += payments::adapters::percent_encoded(value);
+    field += percent_encoded(value);
     CHECK_THAT(body, Catch::Contains("&metadata" + field) && Catch::Contains("&payment_intent_data[metadata]" + field));
     joined += value;
   }

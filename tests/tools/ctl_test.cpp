@@ -357,7 +357,6 @@ TEST_CASE("ctl: addresses of nodes", "[tools][ctl]") {
     CAPTURE(bad);
     CHECK(!address_from(bad));
   }
-  CHECK(url_part("a b/ü~-._9") == "a%20b%2F%C3%BC~-._9");
 }
 
 TEST_CASE("ctl: figures for people", "[tools][ctl]") {

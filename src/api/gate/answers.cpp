@@ -1,6 +1,7 @@
 #include "api/gate/answers.hpp"
 
 #include "api/gate/settings.hpp"
+#include "base/core/text/percent_encoding.hpp"
 #include "base/json/document.hpp"
 #include "base/net/way_back.hpp"
 
@@ -146,7 +147,7 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment) {
   constexpr std::size_t longest = 2'000; // nodes take lines of 8 KiB, and an escaped byte is three
-  auto to = net::percent_encoded(h.target().size() <= longest ? text_of(h.target()) : "/");
+  auto to = fully_percent_encoded(h.target().size() <= longest ? text_of(h.target()) : "/");
   web::response<web::string_body> r{web::status::found, 11};
   auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
   r.set(web::field::location, std::string{line_path} + "?event=" + std::string{event} + "&to=" + to + fragment);

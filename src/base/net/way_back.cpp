@@ -1,5 +1,6 @@
 #include "base/net/way_back.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "base/net/request.hpp"
 
 #include <algorithm>
@@ -9,19 +10,6 @@ namespace sluice::net {
 bool is_own_path(std::string_view address) {
   bool is_text = std::all_of(address.begin(), address.end(), [](char c) { return c > ' ' && c < 0x7F; });
   return is_text && address.starts_with('/') && !address.starts_with("//") && !address.starts_with("/\\");
-}
-
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string safe;
-  for (char c : text) {
-    auto byte = static_cast<unsigned char>(c);
-    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'))
-      safe += c;
-    else
-      ((safe += '%') += digits[byte / 16]) += digits[byte % 16];
-  }
-  return safe;
 }
 
 std::string way_back(std::string_view query) {
@@ -45,9 +33,9 @@ std::string_view own_parameter(std::string_view query, std::string_view name) {
 }
 
 std::string link_query(std::string_view query, std::string_view language) {
-  auto link = language.empty() ? std::string{} : "?lang=" + percent_encoded(language);
+  auto link = language.empty() ? std::string{} : "?lang=" + fully_percent_encoded(language);
   if (auto back = way_back(query); !back.empty())
-    (link += link.empty() ? "?to=" : "&amp;to=") += percent_encoded(back);
+    (link += link.empty() ? "?to=" : "&amp;to=") += fully_percent_encoded(back);
   return link;
 }
 

@@ -9,9 +9,6 @@ namespace sluice::net {
 /// A path on this very host, with its query; not another host's address, which browsers also read from "//" and "/\".
 bool is_own_path(std::string_view address);
 
-/// All of it percent-encoded but letters and digits.
-std::string percent_encoded(std::string_view text);
-
 /// `to` from the query, which it ends: proxies that cannot encode an address put it there as it is. Empty: there is none, or it
 /// leads elsewhere.
 std::string way_back(std::string_view query);

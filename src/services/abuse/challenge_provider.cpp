@@ -1,9 +1,9 @@
 #include "services/abuse/challenge_provider.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/percent_encoding.hpp"
 #include "base/json/document.hpp"
 #include "base/net/http_client.hpp"
-#include "base/net/way_back.hpp"
 
 #include <algorithm>
 
@@ -99,9 +99,9 @@ void challenge_provider::verify(const std::string& answer, const std::string& cl
   request.method = "POST";
   request.url = settings_.verify.text();
   request.headers = {"User-Agent: sluice", "Content-Type: application/x-www-form-urlencoded"};
-  request.body = "secret=" + net::percent_encoded(settings_.secret) + "&response=" + net::percent_encoded(answer);
+  request.body = "secret=" + fully_percent_encoded(settings_.secret) + "&response=" + fully_percent_encoded(answer);
   if (!client_address.empty())
-    request.body += "&remoteip=" + net::percent_encoded(client_address);
+    request.body += "&remoteip=" + fully_percent_encoded(client_address);
   request.timeout = settings_.patience;
   auto on_response = [this, done, hostnames = std::move(hostnames)](const net::http_response& response) {
     bool has_verdict = response.is_success() || response.status == 400; // a wrong secret or answer gets 400

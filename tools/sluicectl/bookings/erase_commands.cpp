@@ -1,5 +1,6 @@
 #include "sluicectl/bookings/erase_commands.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -166,7 +167,7 @@ void erase_people(const settings& s, erase_arguments a) {
     std::this_thread::sleep_for(std::chrono::milliseconds{250});
     if (auto all = api.get_if_available(erasures_path)) // this node may not have heard of it yet
       if (std::ranges::any_of(list_in(all->body, "erasures"), [&](const auto& e) { return text_in(e, "id") == id; }))
-        erasure = api.get_if_available(std::string{erasures_path} + "/" + url_part(id)).value_or(erasure);
+        erasure = api.get_if_available(std::string{erasures_path} + "/" + percent_encoded(id)).value_or(erasure);
   }
   if (s.json)
     return put_line(erasure.text);
@@ -177,7 +178,8 @@ void erase_people(const settings& s, erase_arguments a) {
 
 void list_erasures(const settings& s, const erase_arguments& a) {
   admin_api api{s};
-  auto found = api.get(a.erasure.empty() ? erasures_path : std::string{erasures_path} + "/" + url_part(a.erasure));
+  auto found =
+      api.get(a.erasure.empty() ? erasures_path : std::string{erasures_path} + "/" + percent_encoded(a.erasure));
   if (s.json)
     return put_line(found.text);
   table t{{"ERASURE", "OF", "REQUESTED", "BY", "PROGRESS"}};

@@ -1,4 +1,5 @@
 // payment: lists and checks the payment accounts of one node.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -52,7 +53,7 @@ void list_payment_accounts(const settings& s) {
 
 void check_payment_account(const settings& s, const std::string& name) {
   admin_api api{s};
-  auto checked = api.send(verb::post, "/admin/v1/payment-accounts/" + url_part(name) + "/check", "{}",
+  auto checked = api.send(verb::post, "/admin/v1/payment-accounts/" + percent_encoded(name) + "/check", "{}",
                           "calling the payment provider");
   if (s.json)
     put_line(checked.text);

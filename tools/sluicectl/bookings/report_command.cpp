@@ -1,5 +1,6 @@
 #include "sluicectl/bookings/report_command.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "domain/money.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
@@ -59,7 +60,7 @@ private:
                   a_.report + (is_csv_ ? "?format=csv" : "?format=json");
     auto add = [&target](const char* name, const std::string& value) {
       if (!value.empty())
-        target.append("&").append(name).append("=").append(url_part(value));
+        target.append("&").append(name).append("=").append(percent_encoded(value));
     };
     add("by", a_.by);
     add("area", a_.area);

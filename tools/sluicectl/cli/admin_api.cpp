@@ -94,24 +94,6 @@ found_key find_admin_key(const settings& s, const node_address& node, const fs::
   return {read_key(folder / found.front()), {}};
 }
 
-std::string url_part(std::string_view text) {
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string safe;
-  for (char c : text) {
-    auto byte = static_cast<unsigned char>(c);
-    bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' ||
-                 c == '_' || c == '~';
-    if (plain) {
-      safe += c;
-    } else {
-      safe += '%';
-      safe += digits[byte >> 4];
-      safe += digits[byte & 15];
-    }
-  }
-  return safe;
-}
-
 admin_api::admin_api(const settings& s)
     : settings_{s}, client_{address_or_throw(s.url), s.trust}, key_{find_admin_key(s, client_.address(),
                                                                                    fs::current_path())} {}

@@ -34,9 +34,6 @@ struct found_key {
 /// command line.
 found_key find_admin_key(const settings& s, const node_address& node, const std::filesystem::path& folder);
 
-/// Percent-encodes all but the unreserved characters.
-std::string url_part(std::string_view text);
-
 class admin_api {
 public:
   explicit admin_api(const settings& s);

@@ -1,4 +1,5 @@
 // cluster: adds and removes nodes, sets the number of copies, moves leaders and events, makes certificates for nodes.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -171,7 +172,7 @@ void show_places(const settings& s, std::vector<std::string> events) {
     events = event_ids_in(api.get("/api/v1/events").body);
   table t{{"EVENT", "PARTITION", "LEADER", "MOVING TO"}};
   for (const auto& event : events) {
-    auto place = api.get("/admin/v1/events/" + url_part(event) + "/place");
+    auto place = api.get("/admin/v1/events/" + percent_encoded(event) + "/place");
     if (s.json) {
       put_line(place.text);
       continue;

@@ -1,4 +1,5 @@
 // edge: whom the nodes limited, challenged and blocked, and the block list.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -113,7 +114,7 @@ void block_client(const settings& s, const client_block& b) {
 }
 
 void unblock_client(const settings& s, const std::string& client) {
-  admin_api{s}.send(verb::delete_, std::string{block_list} + "/" + url_part(client));
+  admin_api{s}.send(verb::delete_, std::string{block_list} + "/" + percent_encoded(client));
   if (s.json)
     return put_line("{}");
   put_line(printable(client) + " is no longer blocked");

@@ -1,4 +1,5 @@
 // inspect: active entities, one entity's state, a partition's log.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -79,7 +80,7 @@ void inspect_entity(const settings& s, const entity_question& q) {
   if (q.block != 0)
     target += "&block=" + std::to_string(q.block);
   if (!q.user.empty())
-    target += "&user=" + url_part(q.user);
+    target += "&user=" + percent_encoded(q.user);
   auto entity = api.get(target);
   put_line(s.json ? entity.text : pretty(entity.body));
 }

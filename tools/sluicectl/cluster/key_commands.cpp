@@ -1,4 +1,5 @@
 // key: lists, creates and deletes API keys, and replaces a lost admin key.
+#include "base/core/text/percent_encoding.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "services/control/key_request.hpp"
@@ -131,7 +132,7 @@ void delete_key(const settings& s, const std::string& name, bool yes) {
   confirm_on_terminal(yes,
                       "This deletes the key '" + name +
                           "'. Every person and program that uses it is refused from then on. It cannot be undone.");
-  api.send(verb::delete_, "/admin/v1/keys/" + url_part(name));
+  api.send(verb::delete_, "/admin/v1/keys/" + percent_encoded(name));
   if (!s.json)
     return put_line(name + ": deleted");
   std::string text;

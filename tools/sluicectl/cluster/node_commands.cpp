@@ -1,4 +1,5 @@
 // status, verify, fairness and audit.
+#include "base/core/text/percent_encoding.hpp"
 #include "platform/diagnosis/finding_json.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -190,7 +191,7 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
     put_line("no events, nothing to verify");
   std::vector<std::string> wrong;
   for (const auto& event : events) {
-    auto path = with_seal("/admin/v1/events/" + url_part(event) + "/verify", seal);
+    auto path = with_seal("/admin/v1/events/" + percent_encoded(event) + "/verify", seal);
     auto proof = api.get(path, "verifying " + event, true);
     const auto& p = proof.body;
     bool ok = flag_in(p, "ok");
@@ -246,7 +247,8 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
 
 void show_fairness(const settings& s, const std::string& event) {
   admin_api api{s};
-  auto told = api.get("/admin/v1/events/" + url_part(event) + "/fairness", "replaying the queue of " + event, true);
+  auto told =
+      api.get("/admin/v1/events/" + percent_encoded(event) + "/fairness", "replaying the queue of " + event, true);
   if (s.json)
     return put_line(told.text);
   const auto& f = told.body;
@@ -270,7 +272,7 @@ void show_fairness(const settings& s, const std::string& event) {
 
 void show_audit(const settings& s, const std::string& event, const std::string& seal) {
   admin_api api{s};
-  auto path = with_seal("/admin/v1/events/" + url_part(event) + "/audit", seal);
+  auto path = with_seal("/admin/v1/events/" + percent_encoded(event) + "/audit", seal);
   auto audit = api.get(path, "reading the log of " + event, true);
   if (s.json)
     put_line(audit.text);

@@ -1,5 +1,6 @@
 #include "sluicectl/events/earlier_event.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
@@ -106,7 +107,7 @@ std::optional<earlier_event> earlier_event_finder::ask_node(const std::string& i
     admin_api api{settings_};
     if (!api.has_key())
       return std::nullopt;
-    auto answer = api.try_get("/admin/v1/events/" + url_part(id));
+    auto answer = api.try_get("/admin/v1/events/" + percent_encoded(id));
     if (answer.status == 404)
       return std::nullopt;
     std::vector<json::document_error> errors; // a newer node may have settings that this program does not know

@@ -1,4 +1,5 @@
 // Setting events up and running them.
+#include "base/core/text/percent_encoding.hpp"
 #include "base/json/times.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "formats/event_file/event_file.hpp"
@@ -22,7 +23,7 @@ namespace sluice::ctl {
 namespace {
 
 std::string path_of(const std::string& event) {
-  return "/admin/v1/events/" + url_part(event);
+  return "/admin/v1/events/" + percent_encoded(event);
 }
 
 /// A time of the API where the event takes place.
@@ -168,7 +169,7 @@ std::vector<domain::definition_error> account_doubts(const settings& s, const lo
 }
 
 std::string current_state(admin_api& api, const domain::event_definition& d) {
-  auto event = api.get("/api/v1/events/" + url_part(d.id)).body;
+  auto event = api.get("/api/v1/events/" + percent_encoded(d.id)).body;
   return sale_state(d, text_in(event, "phase"), text_in(event, "saleStopped"), now());
 }
 
@@ -361,7 +362,7 @@ std::string event_list_path(const event_list_options& options) {
                                     {"limit", options.limit == 0 ? "" : std::to_string(options.limit)},
                                     {"after", options.after}})
     if (!value.empty())
-      query.append(query.empty() ? "?" : "&").append(name).append("=").append(url_part(value));
+      query.append(query.empty() ? "?" : "&").append(name).append("=").append(percent_encoded(value));
   return "/api/v1/events" + query;
 }
 
@@ -416,7 +417,7 @@ void show_event(const settings& s, const std::string& event) {
   if (!errors.empty())
     return put(pretty(file.body) + "\n");
   auto status = api.get(path_of(event) + "/stats").body;
-  auto shown = api.get_if_available("/api/v1/events/" + url_part(event));
+  auto shown = api.get_if_available("/api/v1/events/" + percent_encoded(event));
   auto stopped = shown ? text_in(shown->body, "saleStopped") : std::string{};
   auto heading = "# " + sale_state(definition, text_in(status, "phase"), stopped, now()) + "\n";
   if (flag_in(status, "standsStill"))
@@ -448,7 +449,7 @@ void act_on_event(const settings& s, const std::string& event, const std::string
                      : action == "drain"  ? "draining"
                                           : "closed";
   if (action == "close") {
-    auto now = api.get("/api/v1/events/" + url_part(event)).body;
+    auto now = api.get("/api/v1/events/" + percent_encoded(event)).body;
     const auto* sale = now.find("saleWindow");
     if (text_in(now, "phase") == "SCHEDULED" && sale != nullptr)
       done += " until " + local_time(text_in(*sale, "opensAt"), text_in(now, "timeZone")) +

@@ -1,6 +1,7 @@
 #include "sluicectl/events/event_export.hpp"
 
 #include "base/core/hash/facts_seal.hpp"
+#include "base/core/text/percent_encoding.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -28,7 +29,7 @@ std::string problem_code(const failure& why) {
 class event_exporter {
 public:
   event_exporter(const settings& s, const export_arguments& given)
-      : settings_{s}, given_{given}, api_{s}, path_{"/admin/v1/events/" + url_part(given.event)} {}
+      : settings_{s}, given_{given}, api_{s}, path_{"/admin/v1/events/" + percent_encoded(given.event)} {}
 
   void run() {
     auto stats = api_.get(path_ + "/stats").body;
@@ -150,7 +151,7 @@ private:
       if (next == nullptr || next->is == json::document::kind::null)
         return;
       auto after = next->is == json::document::kind::string ? next->text : std::to_string(next->integer);
-      page = api_.get(target + "&after=" + url_part(after), "reading " + std::string{list}, true);
+      page = api_.get(target + "&after=" + percent_encoded(after), "reading " + std::string{list}, true);
     }
   }
 
@@ -180,7 +181,7 @@ private:
   }
 
   void copy_records(export_file& file, std::int64_t event_number) {
-    auto target = "/api/v1/feed?limit=10000&event=" + url_part(given_.event);
+    auto target = "/api/v1/feed?limit=10000&event=" + percent_encoded(given_.event);
     for (std::string after;;) {
       auto page = api_.get_text(target + after, "reading the feed");
       if (page.fields["feed-offset"].empty())
@@ -196,7 +197,7 @@ private:
       }
       if (page.fields["feed-more"] != "true")
         return;
-      after = "&after=" + url_part(page.fields["feed-offset"]);
+      after = "&after=" + percent_encoded(page.fields["feed-offset"]);
     }
   }
 

@@ -1,5 +1,6 @@
 #include "sluicectl/events/event_series.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "base/json/times.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
@@ -81,7 +82,7 @@ void report_series(const settings& s, admin_api& api, std::span<const loaded_eve
 }
 
 std::vector<series_member> members_of(admin_api& api, const std::string& series) {
-  auto answer = api.get("/api/v1/events?series=" + url_part(series)).body;
+  auto answer = api.get("/api/v1/events?series=" + percent_encoded(series)).body;
   std::vector<std::pair<std::string, std::string>> dates; // start and id
   for (const auto& event : list_in(answer, "events")) {
     const auto* link = event.find("series");

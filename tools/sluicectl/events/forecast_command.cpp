@@ -1,5 +1,6 @@
 #include "sluicectl/events/forecast_command.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/events/forecast_text.hpp"
 
 #include <memory>
@@ -21,7 +22,7 @@ void show_forecast(const settings& s, const forecast_arguments& a) {
   for (const auto& [name, value] : {std::pair{"rate", a.rate}, {"maxActive", a.max_active}, {"stock", a.stock}})
     if (value)
       query.append(query.empty() ? "?" : "&").append(name).append("=").append(std::to_string(*value));
-  auto told = admin_api{s}.get("/admin/v1/events/" + url_part(a.event) + "/forecast" + query);
+  auto told = admin_api{s}.get("/admin/v1/events/" + percent_encoded(a.event) + "/forecast" + query);
   if (s.json)
     return put_line(told.text);
   for (const auto& line : forecast_lines(told.body))

@@ -1,5 +1,6 @@
 // event watch: events' figures, once a second. On a terminal it redraws one table; otherwise it prints a line per event
 // and tick for scripts. It continues when the node restarts.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -73,7 +74,7 @@ private:
     for (const auto& id : ids) {
       admin_api::answer got;
       try {
-        got = api_.get("/admin/v1/events/" + url_part(id) + "/stats");
+        got = api_.get("/admin/v1/events/" + percent_encoded(id) + "/stats");
       } catch (const failure& why) {
         // The event was deleted after it was listed.
         if (options_.events.empty() && why.problem().find("EVENT_UNKNOWN") != std::string::npos)

@@ -1,6 +1,7 @@
 // feed, consumer, webhook and deadletter.
 #include "sluicectl/feed/feed_commands.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/election_wait.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -126,7 +127,7 @@ std::string api_fields::query() const {
   std::string text = "?";
   for (const auto& [name, value] : all)
     if (!value.empty())
-      text.append(name).append("=").append(url_part(value)).append("&");
+      text.append(name).append("=").append(percent_encoded(value)).append("&");
   return text;
 }
 

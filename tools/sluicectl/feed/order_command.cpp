@@ -1,4 +1,5 @@
 // `sluicectl verify-order`: anybody can run it, without a key.
+#include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/feed/order_check.hpp"
@@ -24,7 +25,7 @@ void read_log(admin_api& api, const std::string& path, order_check& check) {
 
 void verify_order(const settings& s, const std::string& event, const std::string& receipt) {
   admin_api api{s};
-  auto path = "/api/v1/events/" + url_part(event) + "/order";
+  auto path = "/api/v1/events/" + percent_encoded(event) + "/order";
   auto summary = api.get(path).body;
   order_check check{event, api.get("/.well-known/jwks.json").body};
   read_log(api, path, check);

@@ -6,6 +6,7 @@
 #include "api/http/ticket_calls.hpp"
 #include "base/core/gate_cookies.hpp"
 #include "base/core/hash/hash.hpp"
+#include "base/core/text/percent_encoding.hpp"
 #include "base/net/way_back.hpp"
 #include "platform/auth/gate_pass.hpp"
 #include "platform/views/site_access.hpp"
@@ -73,7 +74,7 @@ net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_v
   const auto& id = c->plan->definition().id;
   auto location = page + "?event=" + id;
   if (net::is_own_path(from))
-    location += "&to=" + net::percent_encoded(from);
+    location += "&to=" + fully_percent_encoded(from);
   // A Location without a fragment lets the browser keep the visitor's own.
   if (!net::is_own_path(from) || !may_begin_visit(*c) || !has_current_gate(b))
     location += "#/event/" + id;

@@ -1,24 +1,11 @@
 #include "services/payments/adapters/request_writing.hpp"
 
+#include "base/core/text/percent_encoding.hpp"
 #include "base/core/text/text_id.hpp"
 
 #include <algorithm>
 
 namespace sluice::payments::adapters {
-
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string encoded;
-  for (char c : text) {
-    auto byte = static_cast<unsigned char>(c);
-    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' ||
-        c == '_' || c == '~')
-      encoded += c;
-    else
-      encoded.append({'%', digits[byte >> 4], digits[byte & 15]});
-  }
-  return encoded;
-}
 
 form& form::add(std::string_view name, std::string_view value) {
   text_.append(text_.empty() ? "" : "&").append(name).append("=").append(percent_encoded(value));

@@ -10,9 +10,6 @@ namespace sluice::payments::adapters {
 constexpr std::int64_t provider_amount_max = 1'000'000'000'000'000;
 constexpr std::size_t metadata_size_max = 8'192;
 
-/// Escapes all bytes but the unreserved characters of RFC 3986.
-std::string percent_encoded(std::string_view text);
-
 /// A query or a form body. Names are written as they are, so that their brackets stay readable.
 class form {
 public:

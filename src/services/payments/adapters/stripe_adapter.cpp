@@ -1,5 +1,6 @@
 // Stripe's hosted Checkout with manual capture. tests/payments/stripe_requests.jsonl shows every request.
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/percent_encoding.hpp"
 #include "base/core/text/text_id.hpp"
 #include "services/payments/adapters/adapters.hpp"
 #include "services/payments/adapters/request_writing.hpp"

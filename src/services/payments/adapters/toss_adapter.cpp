@@ -1,5 +1,6 @@
 // Toss Payments' payment window, for cards in KRW. The buyer only authenticates there: the confirmation, which is Sluice's
 // capture, takes the money or is declined. The order id is the reservation's id.
+#include "base/core/text/percent_encoding.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "services/payments/adapters/adapters.hpp"
