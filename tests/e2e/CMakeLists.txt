@@ -38,10 +38,7 @@ set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTOR
 
 # What suites may use beyond the programs of tools/run. Those of the basic check do without, so that it builds less.
 add_custom_target(e2e_programs)
-add_dependencies(e2e_programs sluice-bench sluiced-level-1 spoil-state store-text folder-search shifted-clock)
-if(TARGET manual)
-  add_dependencies(e2e_programs manual)
-endif()
+add_dependencies(e2e_programs sluice-bench sluiced-level-1 spoil-state store-text folder-search shifted-clock manual)
 
 e2e_test(contract_test TIMEOUT 120)
 e2e_test(contract_booking_test TIMEOUT 120)
