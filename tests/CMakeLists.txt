@@ -8,16 +8,17 @@ add_library(sluice_test_main STATIC support/main.cpp)
 sluice_compile(sluice_test_main test none)
 target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
 
-# The only file that knows where the checkout is; all others compile alike in every checkout.
-sluice_library(sluice_source_tree SOURCES support/source_tree.cpp SPEED test HEADERS none)
-target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
+# sluice_fixture(name source option of sluice_library...): a source file as the library sluice_NAME, compiled once for all test programs.
+function(sluice_fixture name source)
+  sluice_library(sluice_${name} SOURCES ${source} ${ARGN})
+  target_include_directories(sluice_${name} PRIVATE "${PROJECT_SOURCE_DIR}/tests")
+endfunction()
 
-# Fixtures that many test programs share, and that take long to compile.
-sluice_library(sluice_test_messages SOURCES support/any_message.cpp SPEED background LINKS sluice_codec)
-sluice_library(sluice_test_group SOURCES support/group.cpp SPEED background LINKS sluice_domain sluice_test_main)
-foreach(fixture source_tree test_messages test_group)
-  target_include_directories(sluice_${fixture} PRIVATE "${PROJECT_SOURCE_DIR}/tests")
-endforeach()
+# The only file that knows where the checkout is; all others compile alike in every checkout.
+sluice_fixture(source_tree support/source_tree.cpp SPEED test HEADERS none)
+target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJECT_SOURCE_DIR}")
+sluice_fixture(test_messages support/any_message.cpp SPEED background LINKS sluice_codec)
+sluice_fixture(test_group support/group.cpp SPEED background LINKS sluice_domain sluice_test_main)
 
 # Of an inline function that both have, the linker keeps the first copy: it should be the library's, not the unoptimised one of a
 # test. Only mold accepts libraries before the objects that need them.
@@ -84,9 +85,7 @@ if(NOT SLUICE_PURE_ONLY)
   foreach(module json event_file diagnosis tickets rpc payments abuse delivery admission alerts control gate)
     sluice_test(${module}_tests MODULE ${module} LINKS sluice_${module})
   endforeach()
-  # The in-process node is compiled apart, so that editing a route's test does not recompile it.
-  sluice_library(sluice_test_node SOURCES support/test_node.cpp SPEED test HEADERS none LINKS sluice_http)
-  target_include_directories(sluice_test_node PRIVATE "${PROJECT_SOURCE_DIR}/tests")
+  sluice_fixture(test_node support/test_node.cpp SPEED test HEADERS none LINKS sluice_http)
   sluice_test(analytics_tests MODULE analytics LINKS sluice_analytics sluice_audit sluice_test_node sluice_test_group)
   sluice_test(privacy_tests MODULE privacy LINKS sluice_privacy RocksDB::rocksdb-shared sluice_test_group)
   sluice_test(http_tests MODULE http LINKS sluice_test_node)
