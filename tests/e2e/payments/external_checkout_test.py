@@ -4,6 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from example_shop import ExampleShop
 from harness import Case, Customer, definition, main, wait_for
+from openapi_live_test import Specification
 
 
 class ShopCase(Case):
@@ -74,6 +75,20 @@ class Calls(ShopCase):
         self.assertEqual(self.book(hold, "free", 0, event="own").json["code"], "METHOD_NOT_ACCEPTED")
         reservation = buyer.try_pay(hold, {"method": "free"}).json["reservationId"]
         self.assert_problem(self.call(f"/orders/{reservation}/refunds", {"allSeats": True}, event="own", key="k"), 409, "NOT_REFUNDABLE")
+
+    def test_refusals_are_those_of_the_specification(self):
+        http = self.node.client()
+        specification = Specification(http.get("/openapi.json").json)
+        self.node.put_event(definition("changed", price=0))
+        buyer = Customer(self.node, "changed").enter()
+        booked = buyer.hold("A-1-1")
+        self.assertEqual(buyer.try_pay(booked, {"method": "free"}).json["state"], "CONFIRMED")
+        held = Customer(self.node, "show").enter().hold("A-2-1")
+        for event, hold, status, code in (("show", held, 404, "RESERVATION_UNKNOWN"), ("changed", booked, 409, "ORDER_CONFLICT")):
+            path = f"/api/v1/events/{event}/holds/{hold}/checkout"
+            answer = http.request("DELETE", path, None, self.key)
+            self.assert_problem(answer, status, code)
+            specification.check_answer("DELETE", path, answer.status, answer.json)
 
     def test_bad_input_books_nothing(self):
         hold = Customer(self.node, "show").enter().hold("A-1-4")
