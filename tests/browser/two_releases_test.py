@@ -27,14 +27,16 @@ class TwoReleases(ReleasedCluster, PageSteps):
         cls.addClassCleanup(cls.browser.close)
 
     def buy(self, event, page_from, rest_from):
-        """The requests for each path but the page's go to the nodes of `rest_from` in turn."""
+        """The buyer loads the page from `page_from`. All that the page requests, also when it reloads itself, goes to the nodes of
+        `rest_from`, which take turns for each path."""
         self.event = event
         self.cluster.put_event(definition(event, admission={"usersPerMinute": 6000, "maxActiveUsers": 1}))
         inside = Customer(self.cluster[1], event).enter()
         nodes = collections.defaultdict(lambda: itertools.cycle(rest_from))
         balancer = relay.Relay(self.new)
         self.addCleanup(balancer.close)
-        balancer.node_for = lambda exchange: page_from if exchange.path == "/" else next(nodes[exchange.path])
+        page_loads = [page_from] * 2
+        balancer.node_for = lambda exchange: page_loads.pop() if exchange.path == "/" and page_loads else next(nodes[exchange.path])
         self.browser.open(f"{balancer.url}/#/event/{event}")
         self.join()
         self.at_step("line")
@@ -46,7 +48,7 @@ class TwoReleases(ReleasedCluster, PageSteps):
         self.browser.find(".view-seats", 60)
         balancer.break_all()
         self.choose("A-1-1")
-        page_from = self.old if page_from == self.new else self.new
+        page_loads.append(self.old if page_from == self.new else self.new)
         self.reload_at("checkout")  # the other release's page goes on with what this one has stored
         self.wait_seat_map("checkout")
         self.pay()

@@ -1,5 +1,6 @@
 """The programs under test: started, stopped, killed and frozen, on free ports with folders of their own."""
 import errno
+import functools
 import http.client
 import json
 import os
@@ -194,6 +195,11 @@ class Provider(Program):
         return told
 
 
+@functools.cache
+def has_option(program, option):
+    return option in subprocess.run([program, "--help"], capture_output=True, text=True, check=True).stdout
+
+
 class Node(Program):
     """A node of Sluice; the same port and folder at every start."""
 
@@ -209,9 +215,9 @@ class Node(Program):
         self.key = None
 
     def start(self, wait=True, **launch):
-        # The sandbox's list does not lag. Another build may be a release without this flag.
+        # The sandbox's list does not lag. Version 0.2 lacks the option; all other nodes of a cluster must agree on it.
         has_lag = any(str(option).startswith("--payment-list-lag") for option in self.options)
-        no_lag = () if has_lag or self.build != PROGRAMS else ("--payment-list-lag", "0")
+        no_lag = ("--payment-list-lag", "0") if not has_lag and has_option(self.build / self.name, "--payment-list-lag") else ()
         self.launch("--data", self.data, "--listen", f"{self.host}:{self.port}", "--payment-provider",
                     f"{self.provider_host}:{self.provider_port}", "--partitions", "4", *no_lag, *self.options, **launch)
         if wait:
