@@ -1,6 +1,7 @@
 #include "domain/payment/assignment_handler.hpp"
 
 #include "base/core/text/letters.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/idempotency/key_store.hpp"
 #include "domain/rules/quota_usage.hpp"
 #include "domain/session/reservation_table.hpp"

@@ -11,7 +11,7 @@ namespace sluice::diagnosis {
 
 class queue_watch {
 public:
-  explicit queue_watch(milliseconds stall_max) : stall_max_{stall_max} {}
+  explicit queue_watch(milliseconds limit) : stall_max_{limit} {}
 
   /// `elapsed` is the time since the previous step. It does not count for a queue whose figures are stale.
   void step(const std::vector<sale_observation>& sales, milliseconds elapsed);

@@ -9,12 +9,12 @@ namespace sluice::analytics {
 time_grid time_grid::over(wall_time first, wall_time last, milliseconds least) {
   first = std::max(first, wall_time{});
   last = std::max(first, last);
-  auto with = [&](seconds step) {
-    auto from = period_start(first, step);
-    return time_grid{from, step, (last - from) / step + 1};
+  auto with = [&](seconds width) {
+    auto start = period_start(first, width);
+    return time_grid{start, width, (last - start) / width + 1};
   };
-  for (std::int64_t step : {10, 20, 30, 60, 120, 300, 600, 1'200, 1'800, 3'600, 7'200, 10'800, 21'600, 43'200})
-    if (auto grid = with(seconds{step}); grid.step >= least && grid.steps <= steps_max)
+  for (std::int64_t width : {10, 20, 30, 60, 120, 300, 600, 1'200, 1'800, 3'600, 7'200, 10'800, 21'600, 43'200})
+    if (auto grid = with(seconds{width}); grid.step >= least && grid.steps <= steps_max)
       return grid;
   auto shortest = std::max<milliseconds>({least, (last - first) / (steps_max - 2), milliseconds{1}});
   return with(std::chrono::ceil<std::chrono::days>(shortest));
