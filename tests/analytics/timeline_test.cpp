@@ -148,7 +148,8 @@ TEST_CASE("timeline: what happened while the clock was far ahead is shown at the
     waiting.push_back(step.peak.waiting);
   CHECK(waiting == std::vector<std::int64_t>{1, 1, 5, 6});
   CHECK(read.head().latest == start + 35s);
-  timeline.add(++n, start + 9'010h, {user_joined{{n}, "u"}});
+  ++n;
+  timeline.add(n, start + 9'010h, {user_joined{{n}, "u"}});
   CHECK(timeline.read().totals_before(start + 9'003h).joined == 6);
 }
 

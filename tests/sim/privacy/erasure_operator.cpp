@@ -1,6 +1,7 @@
 #include "sim/privacy/erasure_operator.hpp"
 
 #include "base/core/planted.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "formats/codec/event.hpp"
