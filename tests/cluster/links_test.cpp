@@ -6,6 +6,7 @@
 
 #include <catch2/catch.hpp>
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <future>
@@ -97,14 +98,14 @@ public:
   std::condition_variable wake;
   std::deque<std::pair<node_id, std::string>> heard;
   std::set<std::pair<node_id, std::string>> addresses;
-  int opens = 0;
-  int losses = 0;
-  int renewals = 0;
+  std::atomic<int> opens = 0;
+  std::atomic<int> losses = 0;
+  std::atomic<int> renewals = 0;
   unwelcome turned_away_for = unwelcome::no;
   std::optional<links> lines;
 
 private:
-  void count(int& what) {
+  void count(std::atomic<int>& what) {
     std::lock_guard guard{lock};
     ++what;
     wake.notify_all();
