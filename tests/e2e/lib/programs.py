@@ -217,7 +217,8 @@ class Node(Program):
     def start(self, wait=True, **launch):
         # The sandbox's list does not lag. Version 0.2 lacks the option; all other nodes of a cluster must agree on it.
         has_lag = any(str(option).startswith("--payment-list-lag") for option in self.options)
-        no_lag = ("--payment-list-lag", "0") if not has_lag and has_option(self.build / self.name, "--payment-list-lag") else ()
+        knows_lag = self.build == PROGRAMS or has_option(self.build / self.name, "--payment-list-lag")
+        no_lag = ("--payment-list-lag", "0") if knows_lag and not has_lag else ()
         self.launch("--data", self.data, "--listen", f"{self.host}:{self.port}", "--payment-provider",
                     f"{self.provider_host}:{self.provider_port}", "--partitions", "4", *no_lag, *self.options, **launch)
         if wait:

@@ -79,12 +79,12 @@ class Calls(ShopCase):
     def test_refusals_are_those_of_the_specification(self):
         http = self.node.client()
         specification = Specification(http.get("/openapi.json").json)
-        self.node.put_event(definition("changed", price=0))
-        buyer = Customer(self.node, "changed").enter()
+        self.node.put_event(definition("free", price=0))
+        buyer = Customer(self.node, "free").enter()
         booked = buyer.hold("A-1-1")
         self.assertEqual(buyer.try_pay(booked, {"method": "free"}).json["state"], "CONFIRMED")
         held = Customer(self.node, "show").enter().hold("A-2-1")
-        for event, hold, status, code in (("show", held, 404, "RESERVATION_UNKNOWN"), ("changed", booked, 409, "ORDER_CONFLICT")):
+        for event, hold, status, code in (("show", held, 404, "RESERVATION_UNKNOWN"), ("free", booked, 409, "ORDER_CONFLICT")):
             path = f"/api/v1/events/{event}/holds/{hold}/checkout"
             answer = http.request("DELETE", path, None, self.key)
             self.assert_problem(answer, status, code)
