@@ -94,11 +94,14 @@ check_procedures() {
 }
 
 check_planted() {
-  local bin=$PWD/build-planted/bin
+  local bin=$PWD/build-planted/bin bug
   need_packages tests
   configure build-planted -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON -DSLUICE_PLANTED_BUGS=ON
   build build-planted sluice-sim raft-sim sim_tests
-  also planted_faults 900 1800 "$bin/sluice-sim" --bugs
+  # Most bugs take a few seeds, and some take thousands. Too few seeds trigger answers_too_early, which has a unit test.
+  for bug in $(grep -oP '(?<!#define )SLUICE_PLANTED\(\K\w+' src/base/core/planted.hpp | grep -vx answers_too_early); do
+    also "planted_$bug" 15 3600 "$bin/sluice-sim" --bugs --bug "$bug"
+  done
   also planted_corpus 60 600 "$bin/sim_tests" "sim: what once failed holds,sim: a failure shrinks to a smaller one"
   also planted_raft_faults 300 1800 "$bin/raft-sim" --seeds 1..5000 --bugs
 }

@@ -279,12 +279,14 @@ private:
   std::uint64_t seeds_ = 0, violations_ = 0, thin_ = 0, steps_ = 0;
 };
 
+/// Searches for the bug that --bug names, or else for each.
 int hunt_all(const arguments& a) {
   unsigned missed = 0;
   std::vector<std::uint64_t> needed;
   for (const auto& p : planted_names) {
-    if (p.bug == planted::answers_too_early)
-      continue; // one seed in 23 000 meets it; replicas_test.cpp always does
+    // One seed in 23 000 meets answers_too_early; replicas_test.cpp always does.
+    if (a.bug == planted::none ? p.bug == planted::answers_too_early : p.bug != a.bug)
+      continue;
     auto report = hunt(p.bug, a.first, hunt_seeds_max);
     missed += report.caught ? 0 : 1;
     needed.push_back(report.seeds);
