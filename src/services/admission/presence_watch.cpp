@@ -27,7 +27,7 @@ struct presence_watch::round {
   std::string silence;  // see life_signs; the shortest that any node knows of
 };
 
-presence_watch::presence_watch(parts p) : parts_{std::move(p)} {
+presence_watch::presence_watch(parts p) : parts_{p} {
   parts_.asked->answer_with<rpc::calls::heard>([models = parts_.models](const rpc::calls::heard& q, const auto& done) {
     auto event = models->find(q.event);
     bool is_sound = event && q.first <= q.last && q.last.value - q.first.value < tickets_a_round;

@@ -17,6 +17,6 @@ rpc::on_text answer_from_leader(bridge& b, const call_ptr& c) {
       return answer(error{errc::node_not_ready, leaderless});
     answer(json);
   };
-}
+} // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the returned function owns the capture
 
 } // namespace sluice::http::routes
