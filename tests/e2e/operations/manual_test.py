@@ -229,6 +229,8 @@ class HowTo(Case):
         self.apply_concert(startsAt=self.sh("date -u -d yesterday +%FT%R").strip(), admission={"activeTtlSeconds": 5})
         self.node.act("concert", "close")
         wait_for(lambda: self.node.stats("concert")["activeUsers"] == 0, what="the visit ends", every=0.2)
+        wait_for(lambda: self.node.client().get("/api/v1/events/concert/order").json.get("says", {}).get("final"), 30,
+                 "the signed statement of the queue's order, which is the event's last record", 0.1)
 
     def importing(self):
         self.write("seats.csv", self.page.example("Seat lists"))
