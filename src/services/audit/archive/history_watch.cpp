@@ -25,8 +25,8 @@ error gap_around(const std::deque<history::stretch>& all, wall_time at) {
 } // namespace
 
 history_watch::history_watch(parts p)
-    : parts_{std::move(p)}, recorder_{*parts_.store, *parts_.store,
-                                      [map = parts_.routes->assigned()](event_number e) { return map.of_event(e); }} {
+    : parts_{p}, recorder_{*parts_.store, *parts_.store,
+                           [map = parts_.routes->assigned()](event_number e) { return map.of_event(e); }} {
   for (const auto& [event, all] : recorder_.stretches())
     logged_[event] = all.back().number;
 }
