@@ -34,10 +34,14 @@ bool take_out(std::vector<domain::priced_part>& parts, const domain::priced_part
   return true;
 }
 
-/// A card provider does not say who refunded the rest, so a refund in its dashboard may stand in.
-bool may_have_paid(const payment& p, std::uint32_t number) {
+/// A card provider does not say who refunded the rest, so a refund in its dashboard may stand in. So may a refund of the rest
+/// that took more than Sluice meant, because an earlier refund had just failed.
+bool may_have_paid(const payment& p, const booking& b, const domain::refund_record& own) {
   return p.is_tampered || std::any_of(p.refunds.begin(), p.refunds.end(), [&](const auto& refund) {
-           return refund.report.number == number || (p.account.empty() && refund.report.number == 0);
+           auto number = refund.report.number;
+           bool took_more = !refund.is_itemised && number >= 1 && number <= b.refunds.size() &&
+                            refund.report.amount >= b.refunds[number - 1].amount + own.amount;
+           return number == own.number || (p.account.empty() && (number == 0 || took_more));
          });
 }
 
@@ -63,7 +67,7 @@ void money_checker::on(const entry_stamp& at, event_number, const domain::refund
   run_.counts[deed::refund_owed] += refund.is_owed() ? 1 : 0;
   bool was_sent = refund.amount > 0 && refund.source != refund_source::provider && !is_paid_outside(b.method);
   const auto* p = provider_.find(f.reservation);
-  if (was_sent && refund.state == refund_state::succeeded && (p == nullptr || !may_have_paid(*p, refund.number)))
+  if (was_sent && refund.state == refund_state::succeeded && (p == nullptr || !may_have_paid(*p, b, refund)))
     return fail(at, f.reservation, "refund " + std::to_string(refund.number) + " succeeded, but the provider has none");
   changed(at, f.reservation, b);
 }
